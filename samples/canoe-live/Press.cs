@@ -20,12 +20,13 @@ internal sealed class Press(int number, double size)
     public bool IsWorn { get; set; }
 
     /// <summary>The next message of its sensors.</summary>
-    public string Read() => new JsonObject
-    {
-        ["vibration"] = Value(IsWorn ? 3.4 : 1.8, 0.3),
-        ["amps"] = Value(IsWorn ? 33 : 30, 1),
-        ["oil_bar"] = Value(150, 3),
-    }.ToJsonString();
+    public string Read() =>
+        new JsonObject
+        {
+            ["vibration"] = Value(IsWorn ? 3.4 : 1.8, 0.3),
+            ["amps"] = Value(IsWorn ? 33 : 30, 1),
+            ["oil_bar"] = Value(150, 3),
+        }.ToJsonString();
 
     private double Value(double mean, double noise) => Math.Round(size * (mean + (noise * ((2 * _random.NextDouble()) - 1))), 3);
 }

@@ -19,8 +19,24 @@ if (await FlameEdgeHost.RunAsync(["run", Folder, "--out", Out]) is not ExitCode.
 // The recording has only one window of each hour, and that is no silence.
 string[] keep =
 [
-    "watch", "--file", $"{Folder}/week.csv", "--device", "pump", "--telemetry", $"{Folder}/agent.json", "--set", "silentAfter=never",
-    "--keep", "pump-1", "pump-2", "pump-3", "pump-4", "--state", $"{Out}/agent", "--out", Out,
+    "watch",
+    "--file",
+    $"{Folder}/week.csv",
+    "--device",
+    "pump",
+    "--telemetry",
+    $"{Folder}/agent.json",
+    "--set",
+    "silentAfter=never",
+    "--keep",
+    "pump-1",
+    "pump-2",
+    "pump-3",
+    "pump-4",
+    "--state",
+    $"{Out}/agent",
+    "--out",
+    Out,
 ];
 using var notes = new StringWriter();
 if (await FlameEdgeHost.RunAsync(keep, null, null, TextWriter.Null, notes, CancellationToken.None) is not ExitCode.Ok and var failure)
@@ -45,7 +61,28 @@ async Task PlayAsync(string pump, params (string State, int Machine, int Seconds
     foreach (var (state, machine, seconds) in scenes)
     {
         await FlameEdgeHost.RunAsync(
-            ["sensor", "simulate", "firmware-profiles/esp32", "--device", pump, "--seed", $"{machine}", "--state", state, "--dwell", "86400", "--for", $"{seconds}", "--broker", url],
-            null, null, TextWriter.Null, Console.Error, CancellationToken.None);
+            [
+                "sensor",
+                "simulate",
+                "firmware-profiles/esp32",
+                "--device",
+                pump,
+                "--seed",
+                $"{machine}",
+                "--state",
+                state,
+                "--dwell",
+                "86400",
+                "--for",
+                $"{seconds}",
+                "--broker",
+                url,
+            ],
+            null,
+            null,
+            TextWriter.Null,
+            Console.Error,
+            CancellationToken.None
+        );
     }
 }

@@ -17,7 +17,10 @@ internal sealed class CautiousTrainer(RoleContext context) : SynchronousTrainer(
         {
             var change = Change.Values;
             ParameterMath.AddScaled(change, (float)((MaxNorm / norm) - 1), change);
-            Context.Observer.Say(Context.Worker.Id, string.Create(CultureInfo.InvariantCulture, $"clipped a change of {norm:0.000} to {MaxNorm}"));
+            Context.Observer.Say(
+                Context.Worker.Id,
+                string.Create(CultureInfo.InvariantCulture, $"clipped a change of {norm:0.000} to {MaxNorm}")
+            );
         }
 
         return Task.CompletedTask;

@@ -11,8 +11,8 @@ internal sealed class MidRange(float share) : IRobustRule
     public void Aggregate(IUpdateRows rows, Span<float> result)
     {
         var row = new float[rows.Length];
-var low = new float[rows.Length];
-var high = new float[rows.Length];
+        var low = new float[rows.Length];
+        var high = new float[rows.Length];
         for (var r = 0; r < rows.Count; r++)
         {
             rows.Read(r, 0, row);

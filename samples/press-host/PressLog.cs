@@ -16,13 +16,13 @@ internal sealed class PressLog
     private static Task<Dataset> ReadAsync(string press, double offset)
     {
         var values = new float[2 * Rows];
-var labels = new int[Rows];
+        var labels = new int[Rows];
         for (var row = 0; row < Rows; row++)
         {
             // Waves of different length in place of chance: the same rows at each start.
             var isWorn = row % 3 == 0;
-var wave = Math.Sin(row * 0.37 + offset);
-var noise = Math.Sin(row * 12.9898 + offset * 78.233);
+            var wave = Math.Sin(row * 0.37 + offset);
+            var noise = Math.Sin(row * 12.9898 + offset * 78.233);
             values[2 * row] = (float)(40 + (8 * offset) + (5 * wave) + (isWorn ? 4 : 0));
             values[(2 * row) + 1] = (float)(1 + (0.8 * noise) + (isWorn ? 1.5 : 0));
             labels[row] = isWorn ? 1 : 0;

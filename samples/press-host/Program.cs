@@ -5,7 +5,8 @@ using PressHost;
 
 var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { Args = args, ContentRootPath = AppContext.BaseDirectory });
 builder.Services.AddSingleton<PressLog>();
-builder.Services.AddFlameEdge(builder.Configuration.GetSection("FlameEdge"))
+builder
+    .Services.AddFlameEdge(builder.Configuration.GetSection("FlameEdge"))
     .AddBroker()
     .AddController()
     .AddAgent(agent => agent.Name = "hall-3")

@@ -19,7 +19,14 @@ public static class AgentHost
         RunAsync(args, roles, engines, Console.Out, Console.Error, CancellationToken.None);
 
     /// <summary>The same with other streams, for tests and for programs that embed the agent.</summary>
-    public static Task<int> RunAsync(string[] args, Action<RoleCatalog>? roles, IReadOnlyList<IEngine>? engines, TextWriter output, TextWriter error, CancellationToken cancellationToken)
+    public static Task<int> RunAsync(
+        string[] args,
+        Action<RoleCatalog>? roles,
+        IReadOnlyList<IEngine>? engines,
+        TextWriter output,
+        TextWriter error,
+        CancellationToken cancellationToken
+    )
     {
         var parts = HostParts.Of(roles, engines);
         return new CommandLine(Verbs(parts), parts.Engines).RunAsync(args, output, error, cancellationToken);

@@ -38,28 +38,44 @@ internal sealed class CommandLine
         {
             var settings = IsAsked(parsed) ? ClientSettings.Missing(parsed) : [];
             if (settings.Count != 0)
-{
-parsed = _verbs.Parse(Completed(written, settings));
-}
+            {
+                parsed = _verbs.Parse(Completed(written, settings));
+            }
 
             if (parsed.Action is ParseErrorAction)
             {
                 foreach (var problem in ParseFaults.Of(parsed))
                 {
-                    var places = settings.Where(setting => problem.Contains(setting.Option, StringComparison.Ordinal)).Select(setting => $"{setting.Option} comes from {setting.Value.Place}; ");
-                    await error.WriteLineAsync(Passwords.Hide($"{problem} ({string.Concat(places)}{ClientSettings.HintFor(parsed, problem)}{ParseFaults.Help(parsed)})"));
+                    var places = settings
+                        .Where(setting => problem.Contains(setting.Option, StringComparison.Ordinal))
+                        .Select(setting => $"{setting.Option} comes from {setting.Value.Place}; ");
+                    await error.WriteLineAsync(
+                        Passwords.Hide(
+                            $"{problem} ({string.Concat(places)}{ClientSettings.HintFor(parsed, problem)}{ParseFaults.Help(parsed)})"
+                        )
+                    );
                 }
 
                 return ExitCode.BadJob;
             }
 
-            var streams = new InvocationConfiguration { Output = output, Error = error, EnableDefaultExceptionHandler = false, ProcessTerminationTimeout = s_farewell };
+            var streams = new InvocationConfiguration
+            {
+                Output = output,
+                Error = error,
+                EnableDefaultExceptionHandler = false,
+                ProcessTerminationTimeout = s_farewell,
+            };
             await using var returning = FreedMemory.GiveBackRegularly(TimeProvider.System);
             return await parsed.InvokeAsync(streams, cancellationToken);
         }
         catch (OperationCanceledException)
         {
-            await error.WriteLineAsync(parsed.CommandResult.Command.Options.Any(static option => option.Name == "--resume") ? "interrupted; finished rounds are kept, continue with --resume" : "interrupted");
+            await error.WriteLineAsync(
+                parsed.CommandResult.Command.Options.Any(static option => option.Name == "--resume")
+                    ? "interrupted; finished rounds are kept, continue with --resume"
+                    : "interrupted"
+            );
             return ExitCode.Interrupted;
         }
         catch (OutOfMemoryException)
@@ -70,9 +86,11 @@ parsed = _verbs.Parse(Completed(written, settings));
         catch (Exception exception)
         {
             var message = Passwords.Hide(exception.Message.ReplaceLineEndings(" "));
-            await error.WriteLineAsync(exception is FlameEdgeException or IOException or UnauthorizedAccessException
-                ? message
-                : $"an error in FlameEdge itself: {exception.GetType().Name}: {message} Please report it with this line and the job file.");
+            await error.WriteLineAsync(
+                exception is FlameEdgeException or IOException or UnauthorizedAccessException
+                    ? message
+                    : $"an error in FlameEdge itself: {exception.GetType().Name}: {message} Please report it with this line and the job file."
+            );
             return ExitCodes.Of(exception);
         }
     }
@@ -87,7 +105,8 @@ parsed = _verbs.Parse(Completed(written, settings));
     }
 
     /// <summary>False where only help or the version is wanted: a broken settings file must not stand in the way of that.</summary>
-    private static bool IsAsked(ParseResult parsed) => parsed.Action is ParseErrorAction || parsed.Action == parsed.CommandResult.Command.Action;
+    private static bool IsAsked(ParseResult parsed) =>
+        parsed.Action is ParseErrorAction || parsed.Action == parsed.CommandResult.Command.Action;
 
     /// <summary>Options end at <c>--</c>.</summary>
     private static List<string> Completed(List<string> written, IReadOnlyList<(string Option, SettingValue Value)> settings)
@@ -100,5 +119,7 @@ parsed = _verbs.Parse(Completed(written, settings));
 
     /// <summary>Shells replace <c>~</c> at the start of a word only, not in <c>--out=~/x</c>, and those of Windows not at all.</summary>
     private static string WithHome(string argument) =>
-        argument.IndexOf('=', StringComparison.Ordinal) is var at and > 0 ? argument[..(at + 1)] + HomeFolder.Resolve(argument[(at + 1)..]) : HomeFolder.Resolve(argument);
+        argument.IndexOf('=', StringComparison.Ordinal) is var at and > 0
+            ? argument[..(at + 1)] + HomeFolder.Resolve(argument[(at + 1)..])
+            : HomeFolder.Resolve(argument);
 }

@@ -17,7 +17,8 @@ internal sealed class VersionAction(IReadOnlyList<IEngine> engines) : Synchronou
         var how = RuntimeFeature.IsDynamicCodeCompiled ? "just-in-time" : "native";
         var version = (program ?? typeof(JobPlan).Assembly.GetName()).Version!.ToString(3); // Every assembly of ours has one.
         parseResult.InvocationConfiguration.Output.WriteLine(
-            $"{program?.Name ?? "flame-edge"} {version} ({RuntimeInformation.RuntimeIdentifier}, {how}; {string.Join(", ", engines.Select(engine => $"{engine.Name} {engine.Version}"))})");
+            $"{program?.Name ?? "flame-edge"} {version} ({RuntimeInformation.RuntimeIdentifier}, {how}; {string.Join(", ", engines.Select(engine => $"{engine.Name} {engine.Version}"))})"
+        );
         return ExitCode.Ok;
     }
 }

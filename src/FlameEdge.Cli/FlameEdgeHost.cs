@@ -26,7 +26,14 @@ public static class FlameEdgeHost
         RunAsync(args, roles, engines, Console.Out, Console.Error, CancellationToken.None);
 
     /// <summary>The same with other streams, for tests and for programs that embed the tool.</summary>
-    public static async Task<int> RunAsync(string[] args, Action<RoleCatalog>? roles, IReadOnlyList<IEngine>? engines, TextWriter output, TextWriter error, CancellationToken cancellationToken)
+    public static async Task<int> RunAsync(
+        string[] args,
+        Action<RoleCatalog>? roles,
+        IReadOnlyList<IEngine>? engines,
+        TextWriter output,
+        TextWriter error,
+        CancellationToken cancellationToken
+    )
     {
         using var export = OtlpExport.Start();
         var parts = PartsOf(roles, engines);
@@ -34,17 +41,18 @@ public static class FlameEdgeHost
     }
 
     /// <summary>What the tool is made of.</summary>
-    internal static HostParts PartsOf(Action<RoleCatalog>? roles, IReadOnlyList<IEngine>? engines) => HostParts.Of(roles, engines) with
-    {
-        Tool = new()
+    internal static HostParts PartsOf(Action<RoleCatalog>? roles, IReadOnlyList<IEngine>? engines) =>
+        HostParts.Of(roles, engines) with
         {
-            ReadYaml = YamlSpecReader.Read,
-            Live = LiveProgress.On,
-            ShowRounds = ResultTable.Write,
-            ShowWorth = WorthText.Write,
-            Plots = LearningCurves.Of,
-        },
-    };
+            Tool = new()
+            {
+                ReadYaml = YamlSpecReader.Read,
+                Live = LiveProgress.On,
+                ShowRounds = ResultTable.Write,
+                ShowWorth = WorthText.Write,
+                Plots = LearningCurves.Of,
+            },
+        };
 
     /// <summary>All commands with their options; docs/reference/commands.md is made of them.</summary>
     internal static RootCommand Verbs(HostParts parts)
@@ -60,53 +68,48 @@ public static class FlameEdgeHost
 
     private static RootCommand Tree(HostParts parts) => Tree(parts, new JobSource(YamlSpecReader.Read, parts.Roles.Kinds));
 
-    private static RootCommand Tree(HostParts parts, JobSource jobs) => new("FlameEdge: edge devices learn together over MQTT, and their data stays on them.")
-    {
-        RunVerb.Create(parts, new CsvArguments(jobs, parts.Roles.Kinds)),
-        CompareVerb.Create(),
-        new Command("job", "Check job files, and manage the jobs that a controller runs.")
+    private static RootCommand Tree(HostParts parts, JobSource jobs) =>
+        new("FlameEdge: edge devices learn together over MQTT, and their data stays on them.")
         {
-            JobValidateVerb.Create(parts, jobs),
-            JobJsonVerb.Create(jobs),
-            JobPlanVerb.Create(jobs),
-            JobSubmitVerb.Create(jobs),
-            JobShowVerb.Create(),
-        },
-        new Command("model", "Use a learned model, or check and convert a model file.")
-        {
-            ModelPredictVerb.Create(),
-            ModelInspectVerb.Create(),
-            ModelCheckVerb.Create(),
-            ModelExportVerb.Create(jobs),
-        },
-        WatchVerb.Create(parts),
-        LearnVerb.Create(),
-        LiveVerb.Create(),
-        ViewVerb.Create(),
-        FleetVerbs.Create(),
-        ControllerVerb.Create(),
-        DoctorVerb.Create(parts.Engines),
-        ConfigExplainVerb.Create(parts),
-        new Command("topology", "Show who learns with whom, and write the access rights for it.")
-        {
-            TopologyExpandVerb.Create(jobs),
-            TopologyGraphVerb.Create(jobs),
-            TopologyAclVerb.Create(jobs),
-        },
-        IdentityVerbs.Create(),
-        new Command("broker", "Test brokers.")
-        {
-            BrokerProbeVerb.Create(),
-        },
-        new Command("sensor", "Simulate sensors, to try telemetry without hardware.")
-        {
-            SensorSimulateVerb.Create(),
-        },
-        new Command("canoe", "Measure what devices gain when they borrow knowledge from each other.")
-        {
-            CanoeBenchVerb.Create(),
-            CanoeStreamsVerb.Create(),
-            CanoeStoryVerb.Create(),
-        },
-    };
+            RunVerb.Create(parts, new CsvArguments(jobs, parts.Roles.Kinds)),
+            CompareVerb.Create(),
+            new Command("job", "Check job files, and manage the jobs that a controller runs.")
+            {
+                JobValidateVerb.Create(parts, jobs),
+                JobJsonVerb.Create(jobs),
+                JobPlanVerb.Create(jobs),
+                JobSubmitVerb.Create(jobs),
+                JobShowVerb.Create(),
+            },
+            new Command("model", "Use a learned model, or check and convert a model file.")
+            {
+                ModelPredictVerb.Create(),
+                ModelInspectVerb.Create(),
+                ModelCheckVerb.Create(),
+                ModelExportVerb.Create(jobs),
+            },
+            WatchVerb.Create(parts),
+            LearnVerb.Create(),
+            LiveVerb.Create(),
+            ViewVerb.Create(),
+            FleetVerbs.Create(),
+            ControllerVerb.Create(),
+            DoctorVerb.Create(parts.Engines),
+            ConfigExplainVerb.Create(parts),
+            new Command("topology", "Show who learns with whom, and write the access rights for it.")
+            {
+                TopologyExpandVerb.Create(jobs),
+                TopologyGraphVerb.Create(jobs),
+                TopologyAclVerb.Create(jobs),
+            },
+            IdentityVerbs.Create(),
+            new Command("broker", "Test brokers.") { BrokerProbeVerb.Create() },
+            new Command("sensor", "Simulate sensors, to try telemetry without hardware.") { SensorSimulateVerb.Create() },
+            new Command("canoe", "Measure what devices gain when they borrow knowledge from each other.")
+            {
+                CanoeBenchVerb.Create(),
+                CanoeStreamsVerb.Create(),
+                CanoeStoryVerb.Create(),
+            },
+        };
 }

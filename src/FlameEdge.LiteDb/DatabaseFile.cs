@@ -47,7 +47,16 @@ internal sealed class DatabaseFile : IDisposable
             }
 
             // Keys differ by letter case too. A file keeps the collation that it was made with.
-            Database = new LiteDatabase(new LiteEngine(new EngineSettings { DataStream = _data, LogStream = _log, Collation = _data.Length == 0 ? Collation.Binary : null }));
+            Database = new LiteDatabase(
+                new LiteEngine(
+                    new EngineSettings
+                    {
+                        DataStream = _data,
+                        LogStream = _log,
+                        Collation = _data.Length == 0 ? Collation.Binary : null,
+                    }
+                )
+            );
             ThrowFault();
         }
         catch

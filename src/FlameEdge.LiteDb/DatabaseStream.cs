@@ -46,7 +46,12 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
     public override void SetLength(long value) => Try(() => RandomAccess.SetLength(_file, value));
 
     public override long Seek(long offset, SeekOrigin origin) =>
-        Position = origin switch { SeekOrigin.Begin => offset, SeekOrigin.Current => Position + offset, _ => Length + offset };
+        Position = origin switch
+        {
+            SeekOrigin.Begin => offset,
+            SeekOrigin.Current => Position + offset,
+            _ => Length + offset,
+        };
 
     /// <summary>Gives up what was written behind this length, or half a page at the end.</summary>
     public void Cut(long length = long.MaxValue)

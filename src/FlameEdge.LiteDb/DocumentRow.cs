@@ -12,7 +12,13 @@ internal static class DocumentRow
     private const string Sum = "xxh3";
 
     /// <summary>The row of a document.</summary>
-    public static BsonDocument Of(string key, ReadOnlySpan<byte> json) => new() { [Id] = key, [Text] = Encoding.UTF8.GetString(json), [Sum] = Checksum(key, json) };
+    public static BsonDocument Of(string key, ReadOnlySpan<byte> json) =>
+        new()
+        {
+            [Id] = key,
+            [Text] = Encoding.UTF8.GetString(json),
+            [Sum] = Checksum(key, json),
+        };
 
     /// <summary>The key of a row.</summary>
     public static string Key(BsonDocument row) => row[Id].AsString;

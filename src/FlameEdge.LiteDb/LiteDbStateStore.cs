@@ -37,7 +37,8 @@ public sealed partial class LiteDbStateStore : IStateStore
     }
 
     /// <inheritdoc/>
-    public IBlobStore BlobsOf(WorkerId worker) => _blobs.GetOrAdd(worker, static (name, folder) => new FileBlobStore(Path.Combine(folder, "blobs", name.Value)), _folder);
+    public IBlobStore BlobsOf(WorkerId worker) =>
+        _blobs.GetOrAdd(worker, static (name, folder) => new FileBlobStore(Path.Combine(folder, "blobs", name.Value)), _folder);
 
     /// <summary>Opens or creates the state in <paramref name="folder"/>. A damaged database is set aside as <c>state.db.broken-n</c> and built again.</summary>
     /// <exception cref="StateException">The folder cannot be written, or another process holds it.</exception>
@@ -103,12 +104,18 @@ public sealed partial class LiteDbStateStore : IStateStore
             Write(changes);
             CrashPoint.Reach("state-after-commit");
             _manifests.Keep(changes.Where(change => change is { IsManifest: true, Document: not null }));
-            _contents.Add(changes.Where(static change => change is { IsManifest: false, Document: not null })
-                .Select(static change => change.Collection));
+            _contents.Add(
+                changes
+                    .Where(static change => change is { IsManifest: false, Document: not null })
+                    .Select(static change => change.Collection)
+            );
         }
         catch (IOException error)
         {
-            throw new StateException($"the state in {_folder} cannot be written: {CauseOf(error)}. Free space or give the process write access to the folder; a run goes on with --resume.", error);
+            throw new StateException(
+                $"the state in {_folder} cannot be written: {CauseOf(error)}. Free space or give the process write access to the folder; a run goes on with --resume.",
+                error
+            );
         }
     }
 
@@ -142,13 +149,17 @@ public sealed partial class LiteDbStateStore : IStateStore
         var names = file.Database.GetCollectionNames().ToList();
         if (names.Contains(PeoplesRows.Collection))
         {
-            _manifests.Keep(file.Database.GetCollection(PeoplesRows.Collection).FindAll()
-                .Select(static row => new StateChange(PeoplesRows.Collection, DocumentRow.Key(row), DocumentRow.Json(row)))
-                .Where(answers => !_manifests.IsCurrent(answers)));
+            _manifests.Keep(
+                file.Database.GetCollection(PeoplesRows.Collection)
+                    .FindAll()
+                    .Select(static row => new StateChange(PeoplesRows.Collection, DocumentRow.Key(row), DocumentRow.Json(row)))
+                    .Where(answers => !_manifests.IsCurrent(answers))
+            );
         }
 
-        _contents.Set(names.Where(name =>
-            file.Database.GetCollection(name).FindAll().Any(row => !_manifests.Has(name, DocumentRow.Key(row)))));
+        _contents.Set(
+            names.Where(name => file.Database.GetCollection(name).FindAll().Any(row => !_manifests.Has(name, DocumentRow.Key(row))))
+        );
     }
 
     private void Write(IReadOnlyList<StateChange> changes)
@@ -181,7 +192,10 @@ public sealed partial class LiteDbStateStore : IStateStore
         }
         catch (Exception error) when (error is not StateException)
         {
-            throw new StateException($"{_path} cannot be opened again: {CauseOf(error)}. Free space or give the process write access to the folder; then it goes on.", error);
+            throw new StateException(
+                $"{_path} cannot be opened again: {CauseOf(error)}. Free space or give the process write access to the folder; then it goes on.",
+                error
+            );
         }
     }
 
@@ -193,7 +207,10 @@ public sealed partial class LiteDbStateStore : IStateStore
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw new StateException($"the state folder {folder} cannot be made: {error.Message.TrimEnd('.')}. Give the process write access there, free space, or choose another folder.", error);
+            throw new StateException(
+                $"the state folder {folder} cannot be made: {error.Message.TrimEnd('.')}. Give the process write access there, free space, or choose another folder.",
+                error
+            );
         }
 
         var path = Path.Combine(folder, "lock");
@@ -203,7 +220,10 @@ public sealed partial class LiteDbStateStore : IStateStore
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw new StateException($"the state folder {folder} cannot be locked: {error.Message.TrimEnd('.')}. Stop the other process that uses it, or choose another folder.", error);
+            throw new StateException(
+                $"the state folder {folder} cannot be locked: {error.Message.TrimEnd('.')}. Stop the other process that uses it, or choose another folder.",
+                error
+            );
         }
     }
 
@@ -313,6 +333,7 @@ public sealed partial class LiteDbStateStore : IStateStore
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Path} could not be read ({Cause}); it was set aside as {Aside} and rebuilt from {Kept}. Lost: {Lost}.")]
+        Message = "{Path} could not be read ({Cause}); it was set aside as {Aside} and rebuilt from {Kept}. Lost: {Lost}."
+    )]
     private static partial void LogRebuilt(ILogger logger, string path, string cause, string aside, string kept, string lost);
 }

@@ -72,11 +72,17 @@ internal sealed class ManifestFolder(string folder)
         }
     }
 
-    public IReadOnlyList<StateChange> ReadAll() => !Directory.Exists(folder) ? [] :
-    [
-        .. Directory.EnumerateFiles(folder, "*" + Extension, SearchOption.AllDirectories).Select(path => new StateChange(
-            Path.GetFileName(Path.GetDirectoryName(path)!),
-            Uri.UnescapeDataString(Path.GetFileNameWithoutExtension(path)),
-            File.ReadAllBytes(path))),
-    ];
+    public IReadOnlyList<StateChange> ReadAll() =>
+        !Directory.Exists(folder)
+            ? []
+            :
+            [
+                .. Directory
+                    .EnumerateFiles(folder, "*" + Extension, SearchOption.AllDirectories)
+                    .Select(path => new StateChange(
+                        Path.GetFileName(Path.GetDirectoryName(path)!),
+                        Uri.UnescapeDataString(Path.GetFileNameWithoutExtension(path)),
+                        File.ReadAllBytes(path)
+                    )),
+            ];
 }

@@ -10,7 +10,8 @@ internal static class StateLoss
 {
     private const string NoteEnding = ".txt";
     private const int LongestNote = 800;
-    private const string Unknown = "all that had no file beside the database. "
+    private const string Unknown =
+        "all that had no file beside the database. "
         + "On an agent these are collected rows, the history of devices, what is usual for them, their alarms and pauses";
 
     /// <summary>What was lost; null for nothing.</summary>
@@ -37,8 +38,8 @@ internal static class StateLoss
 
     /// <summary>What was restored.</summary>
     public static string Kept(IReadOnlyList<StateChange> restored) =>
-        restored.Where(IsAnswers).Where(IsWhole).Select(static answers => answers.Key)
-            .Order(StringComparer.Ordinal).ToList() is [_, ..] names
+        restored.Where(IsAnswers).Where(IsWhole).Select(static answers => answers.Key).Order(StringComparer.Ordinal).ToList()
+            is [_, ..] names
             ? $"{restored.Count} files, with the classes that people have answered for {string.Join(", ", names)}"
             : $"{restored.Count} files";
 
@@ -60,7 +61,8 @@ internal static class StateLoss
     {
         try
         {
-            var note = new DirectoryInfo(folder).EnumerateFiles($"state.db.broken-*{NoteEnding}")
+            var note = new DirectoryInfo(folder)
+                .EnumerateFiles($"state.db.broken-*{NoteEnding}")
                 .Where(static file => File.Exists(file.FullName[..^NoteEnding.Length]))
                 .MaxBy(static file => file.LastWriteTimeUtc);
             if (note is null)
@@ -95,20 +97,21 @@ internal static class StateLoss
         }
     }
 
-    private static string WordsOf(string collection, bool hasCopies) => collection switch
-    {
-        "telemetry" => "the collected rows",
-        "telemetry_intake" => "incomplete windows, last values and Sparkplug's aliases",
-        "live" when hasCopies => "up to a day of what devices have learned without answers, and open questions",
-        "live" => "the devices with their alarms and pauses, and what is usual for them (also from the answers usual and unusual)",
-        MonitorStore.Copies => "the devices that had no file yet",
-        MonitorStore.Checks => "what all checks but range have learned, which they learn anew",
-        "live_history" or "live_states" => "the history of devices",
-        "live_questions" => "the record of questions",
-        "live_models" => "the models of jobs, which the controller sends again",
-        "budget" => "the count of today's bytes",
-        PeoplesRows.Collection => "people's answers",
-        Telemetry.AddedClasses.Collection => "the classes that people have added",
-        _ => $"the records '{collection}'",
-    };
+    private static string WordsOf(string collection, bool hasCopies) =>
+        collection switch
+        {
+            "telemetry" => "the collected rows",
+            "telemetry_intake" => "incomplete windows, last values and Sparkplug's aliases",
+            "live" when hasCopies => "up to a day of what devices have learned without answers, and open questions",
+            "live" => "the devices with their alarms and pauses, and what is usual for them (also from the answers usual and unusual)",
+            MonitorStore.Copies => "the devices that had no file yet",
+            MonitorStore.Checks => "what all checks but range have learned, which they learn anew",
+            "live_history" or "live_states" => "the history of devices",
+            "live_questions" => "the record of questions",
+            "live_models" => "the models of jobs, which the controller sends again",
+            "budget" => "the count of today's bytes",
+            PeoplesRows.Collection => "people's answers",
+            Telemetry.AddedClasses.Collection => "the classes that people have added",
+            _ => $"the records '{collection}'",
+        };
 }

@@ -12,7 +12,9 @@ internal static class BrokerAddress
     /// <summary>Reads an address; <c>host:port</c> and <c>host</c> alone mean <c>mqtt://</c>. User and password have no place in it, and only WebSockets have a path.</summary>
     public static bool TryParse(string text, [NotNullWhen(true)] out Uri? broker) =>
         Uri.TryCreate(text.Contains("://", StringComparison.Ordinal) ? text : $"mqtt://{text}", UriKind.Absolute, out broker)
-            && IsUsable(broker) && broker is { Host.Length: > 0, UserInfo: "", Query: "", Fragment: "" } && (IsWebSocket(broker) || broker.AbsolutePath is "" or "/");
+        && IsUsable(broker)
+        && broker is { Host.Length: > 0, UserInfo: "", Query: "", Fragment: "" }
+        && (IsWebSocket(broker) || broker.AbsolutePath is "" or "/");
 
     /// <summary>Whether there is a way to connect to it.</summary>
     public static bool IsUsable(Uri broker) => broker is { IsAbsoluteUri: true, Scheme: "mqtt" or "mqtts" or "ws" or "wss" };
@@ -24,7 +26,10 @@ internal static class BrokerAddress
     public static bool IsTls(Uri broker) => broker.Scheme is "mqtts" or "wss";
 
     /// <summary>Its port, or the usual one of MQTT.</summary>
-    public static int PortOf(Uri broker) => broker.Port > 0 ? broker.Port : IsTls(broker) ? 8883 : 1883;
+    public static int PortOf(Uri broker) =>
+        broker.Port > 0 ? broker.Port
+        : IsTls(broker) ? 8883
+        : 1883;
 
     /// <summary>Its host and port, for messages.</summary>
     public static string NameOf(Uri broker) => $"{broker.Host}:{PortOf(broker)}";
@@ -39,5 +44,6 @@ internal static class BrokerAddress
     public static string WithTls(Uri broker) => IsWebSocket(broker) ? $"wss://{broker.Host}" : $"mqtts://{broker.Host}";
 
     /// <summary>A refused address as it may be shown. Its password may hold blanks.</summary>
-    public static string Shown(string text) => text.Contains('@', StringComparison.Ordinal) ? Passwords.Hide(text.Replace(" ", "", StringComparison.Ordinal)) : text;
+    public static string Shown(string text) =>
+        text.Contains('@', StringComparison.Ordinal) ? Passwords.Hide(text.Replace(" ", "", StringComparison.Ordinal)) : text;
 }

@@ -16,13 +16,14 @@ internal sealed class BrokerList(IReadOnlyList<Uri> addresses)
     public IReadOnlyList<Uri> Addresses => addresses;
 
     /// <summary>Why the addresses cannot be used together; null if they can.</summary>
-    public string? Fault => addresses switch
-    {
-        { Count: > Most } => $"has {addresses.Count} addresses: write at most {Most}",
-        _ when addresses.Any(BrokerAddress.IsTls) && !addresses.All(BrokerAddress.IsTls) =>
-            "mixes addresses with and without TLS: write mqtts:// or wss:// for all of them, or for none",
-        _ => null,
-    };
+    public string? Fault =>
+        addresses switch
+        {
+            { Count: > Most } => $"has {addresses.Count} addresses: write at most {Most}",
+            _ when addresses.Any(BrokerAddress.IsTls) && !addresses.All(BrokerAddress.IsTls) =>
+                "mixes addresses with and without TLS: write mqtts:// or wss:// for all of them, or for none",
+            _ => null,
+        };
 
     /// <summary>Reads addresses with commas between them. Check <see cref="Fault"/> afterwards.</summary>
     public static bool TryParse(string text, [NotNullWhen(true)] out BrokerList? list)

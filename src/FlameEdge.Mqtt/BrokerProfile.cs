@@ -13,7 +13,11 @@ public sealed record BrokerProfile
     private const int LongestBytes = 64 * 1024;
 
     /// <summary>Version of MQTT: <c>5</c>, <c>3.1.1</c>, or <c>auto</c> to find out.</summary>
-    public string Protocol { get; init => field = value ?? "auto"; } = "auto"; // The generated reader gives null where a file lacks the key.
+    public string Protocol
+    {
+        get;
+        init => field = value ?? "auto";
+    } = "auto"; // The generated reader gives null where a file lacks the key.
 
     /// <summary>Largest packet that the broker accepts, in bytes. By default what it announces.</summary>
     public int? MaximumPacketBytes { get; init; }
@@ -39,16 +43,28 @@ public sealed record BrokerProfile
     {
         try
         {
-            if (new FileInfo(file).Length <= LongestBytes
+            if (
+                new FileInfo(file).Length <= LongestBytes
                 && JsonKeys.Read(JsonFile.ReadStrict(file), BrokerProfileJson.Default.BrokerProfile) is { } profile
-                && profile is { Protocol: "auto" or "5" or "3.1.1", MaximumPacketBytes: null or >= 1024, Window: null or > 0, QueuedPackets: null or > 0, QueuedBytes: null or > 0 })
+                && profile
+                    is {
+                        Protocol: "auto" or "5" or "3.1.1",
+                        MaximumPacketBytes: null or >= 1024,
+                        Window: null or > 0,
+                        QueuedPackets: null or > 0,
+                        QueuedBytes: null or > 0
+                    }
+            )
             {
                 return profile;
             }
         }
         catch (Exception exception) when (exception is JsonException or IOException or UnauthorizedAccessException)
         {
-            throw new StateException($"the broker profile {file} cannot be read: {exception.Message.TrimEnd('.')}; write one with 'flame-edge broker probe URL --out {file}'", exception);
+            throw new StateException(
+                $"the broker profile {file} cannot be read: {exception.Message.TrimEnd('.')}; write one with 'flame-edge broker probe URL --out {file}'",
+                exception
+            );
         }
 
         throw new StateException($"{file} is no broker profile; write one with 'flame-edge broker probe URL --out {file}'");
@@ -56,6 +72,13 @@ public sealed record BrokerProfile
 }
 
 /// <summary>JSON of broker profiles, generated ahead of time. Unknown fields, such as what else a probe measured, are ignored.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectNullableAnnotations = true, NumberHandling = JsonNumberHandling.AllowReadingFromString, WriteIndented = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true,
+    NumberHandling = JsonNumberHandling.AllowReadingFromString,
+    WriteIndented = true
+)]
 [JsonSerializable(typeof(BrokerProfile))]
 internal sealed partial class BrokerProfileJson : JsonSerializerContext;

@@ -31,12 +31,18 @@ internal sealed class BrokerTrust(X509Certificate2Collection? authorities, MqttO
         }
 
         var chainFault = authorities is null
-            ? (errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors) && presented is not null ? Fault(certificate, presented.ChainStatus) : null)
+            ? (
+                errors.HasFlag(SslPolicyErrors.RemoteCertificateChainErrors) && presented is not null
+                    ? Fault(certificate, presented.ChainStatus)
+                    : null
+            )
             : OwnChainFault(certificate, presented);
         return chainFault
-            ?? (errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch)
-                ? $"its certificate ({certificate.Subject}) is not for the host {options.Host}: use a name it carries, or have one issued with this name"
-                : null);
+            ?? (
+                errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch)
+                    ? $"its certificate ({certificate.Subject}) is not for the host {options.Host}: use a name it carries, or have one issued with this name"
+                    : null
+            );
     }
 
     private string? OwnChainFault(X509Certificate2 certificate, X509Chain? presented)
@@ -59,7 +65,8 @@ internal sealed class BrokerTrust(X509Certificate2Collection? authorities, MqttO
     private string Fault(X509Certificate2 certificate, X509ChainStatus[] found)
     {
         var all = found.Aggregate(X509ChainStatusFlags.NoError, (flags, status) => flags | status.Status);
-        const X509ChainStatusFlags Untrusted = X509ChainStatusFlags.UntrustedRoot | X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.NotSignatureValid;
+        const X509ChainStatusFlags Untrusted =
+            X509ChainStatusFlags.UntrustedRoot | X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.NotSignatureValid;
         if ((all & Untrusted) != X509ChainStatusFlags.NoError)
         {
             return options.CaFile is { } file

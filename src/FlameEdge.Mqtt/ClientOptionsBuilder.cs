@@ -26,7 +26,9 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
     /// <param name="version">The version of MQTT.</param>
     /// <param name="will">The topic and the retained message that the broker posts when the connection breaks; null for none.</param>
     public ConnectAttempt Passing(string clientId, MqttProtocolVersion version, (string Topic, byte[] Message)? will = null) =>
-        Build(clientId, version, builder => will is { } last ? WithWill(builder.WithCleanStart(), last.Topic, last.Message) : builder.WithCleanStart());
+        Build(clientId, version, builder =>
+            will is { } last ? WithWill(builder.WithCleanStart(), last.Topic, last.Message) : builder.WithCleanStart()
+        );
 
     /// <summary>A connection of MQTT 3.1.1 that continues the session which the broker has kept, without a last will.</summary>
     public ConnectAttempt Resuming(string clientId) =>
@@ -38,30 +40,36 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
     /// <param name="isFirst">True for the first connection of a run that needs nothing of a former session.</param>
     /// <param name="willTopic">Where the broker posts the will.</param>
     /// <param name="will">The will.</param>
-    public ConnectAttempt Lasting(string clientId, MqttProtocolVersion version, bool isFirst, string willTopic, byte[] will) => Build(clientId, version, builder =>
-    {
-        // MQTT 3.1.1 has no expiry, and some brokers keep each session for good, with all subscriptions it ever had. A first connection that starts clean removes them;
-        // a visitor leaves nothing behind.
-        var isPassing = !options.KeepsSession;
-        if (version == MqttProtocolVersion.V500)
+    public ConnectAttempt Lasting(string clientId, MqttProtocolVersion version, bool isFirst, string willTopic, byte[] will) =>
+        Build(clientId, version, builder =>
         {
-            builder.WithSessionExpiryInterval(isPassing ? 0 : (uint)options.SessionExpiry.TotalSeconds);
-        }
-        else
-        {
-            isPassing |= isFirst;
-        }
+            // MQTT 3.1.1 has no expiry, and some brokers keep each session for good, with all subscriptions it ever had. A first connection that starts clean removes them;
+            // a visitor leaves nothing behind.
+            var isPassing = !options.KeepsSession;
+            if (version == MqttProtocolVersion.V500)
+            {
+                builder.WithSessionExpiryInterval(isPassing ? 0 : (uint)options.SessionExpiry.TotalSeconds);
+            }
+            else
+            {
+                isPassing |= isFirst;
+            }
 
-        return WithWill(builder.WithCleanStart(isPassing), willTopic, will);
-    });
+            return WithWill(builder.WithCleanStart(isPassing), willTopic, will);
+        });
 
-    private static MqttClientOptionsBuilder WithWill(MqttClientOptionsBuilder builder, string topic, byte[] message) => builder
-        .WithWillTopic(topic)
-        .WithWillPayload(message)
-        .WithWillRetain()
-        .WithWillQualityOfServiceLevel(MQTTnet.Protocol.MqttQualityOfServiceLevel.AtLeastOnce);
+    private static MqttClientOptionsBuilder WithWill(MqttClientOptionsBuilder builder, string topic, byte[] message) =>
+        builder
+            .WithWillTopic(topic)
+            .WithWillPayload(message)
+            .WithWillRetain()
+            .WithWillQualityOfServiceLevel(MQTTnet.Protocol.MqttQualityOfServiceLevel.AtLeastOnce);
 
-    private ConnectAttempt Build(string clientId, MqttProtocolVersion version, Func<MqttClientOptionsBuilder, MqttClientOptionsBuilder> more)
+    private ConnectAttempt Build(
+        string clientId,
+        MqttProtocolVersion version,
+        Func<MqttClientOptionsBuilder, MqttClientOptionsBuilder> more
+    )
     {
         var builder = new MqttClientOptionsBuilder()
             .WithProtocolVersion(version)
@@ -90,7 +98,9 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
         builder.WithTlsOptions(tls =>
         {
             // None leaves the version to the system, which knows what is still safe.
-            tls.UseTls().WithSslProtocols(SslProtocols.None).WithTargetHost(host)
+            tls.UseTls()
+                .WithSslProtocols(SslProtocols.None)
+                .WithTargetHost(host)
                 .WithCertificateValidationHandler(shown =>
                 {
                     BrokerLife = shown.Certificate is X509Certificate2 own && own.Issuer == issuer ? CertificateLife.Of(own) : null;

@@ -21,20 +21,24 @@ internal static class ConnectFault
         // In TLS 1.3 the broker judges our certificate after our side has finished its handshake. What it says then may be overtaken by the end of the connection.
         var cause = Innermost(exception);
         var isTold = cause.Message.Contains(" alert ", StringComparison.Ordinal);
-        var isCutOff = cause is SocketException or WebSocketException or IOException || exception is MqttCommunicationException and not MqttCommunicationTimedOutException;
+        var isCutOff =
+            cause is SocketException or WebSocketException or IOException
+            || exception is MqttCommunicationException and not MqttCommunicationTimedOutException;
         if (attempt.Trust is not { HasAccepted: true } || !(isTold || isCutOff) || WebRefusal.Of(exception) is not null)
         {
             return null;
         }
 
-        var answer = isTold ? cause.Message[(cause.Message.LastIndexOf(':') + 1)..]
+        var answer =
+            isTold ? cause.Message[(cause.Message.LastIndexOf(':') + 1)..]
             : options.IsCluster ? "it ended the connection after the TLS handshake, as a cluster also does just after the loss of a node"
             : "it ended the connection after the TLS handshake";
         return new CredentialsException(
             options.CertificateFile is { } file
                 ? $"the broker at {options.Host}:{options.Port} refuses the certificate {file} ({answer}); have one issued by an authority it trusts"
                 : $"the broker at {options.Host}:{options.Port} asks for a certificate ({answer}); give this agent one with its key",
-            exception)
+            exception
+        )
         {
             IsCertain = isTold,
         };
@@ -60,7 +64,8 @@ internal static class ConnectFault
         return new ChannelException(
             $"cannot reach the broker at {addresses} within {options.StartTimeout.TotalSeconds:0.#} s ({ReasonOf(cause)}); "
                 + "check that it runs, its address and the firewall",
-            cause)
+            cause
+        )
         {
             Fault = ChannelFault.BrokerUnreachable,
         };
@@ -74,16 +79,21 @@ internal static class ConnectFault
             : Innermost(cause).Message.TrimEnd('.');
 
     /// <summary>The broker answered and said no: waiting does not cure it.</summary>
-    public static ChannelException Refused(Exception cause, string clientId, MqttOptions options) => new(
-        cause is CredentialsException ? cause.Message
-            : $"the broker at {options.Host}:{options.Port} refuses client {clientId} ({cause.Message}); "
-            + (cause is MqttRefusedException refusal && (refusal.IsTemporary || refusal.IsTooLarge)
-                ? refusal.Remedy
-                : "check user, password and access rights"),
-        cause)
-    {
-        Fault = ChannelFault.BrokerUnreachable,
-    };
+    public static ChannelException Refused(Exception cause, string clientId, MqttOptions options) =>
+        new(
+            cause is CredentialsException
+                ? cause.Message
+                : $"the broker at {options.Host}:{options.Port} refuses client {clientId} ({cause.Message}); "
+                    + (
+                        cause is MqttRefusedException refusal && (refusal.IsTemporary || refusal.IsTooLarge)
+                            ? refusal.Remedy
+                            : "check user, password and access rights"
+                    ),
+            cause
+        )
+        {
+            Fault = ChannelFault.BrokerUnreachable,
+        };
 
     private static Exception Innermost(Exception exception)
     {

@@ -26,7 +26,9 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         Reading("authorities", file, () => authorities.ImportFromPemFile(file));
         return authorities.Count > 0
             ? authorities
-            : throw new CredentialsException($"the authorities' file {file} holds no certificate; it needs a PEM text that begins with -----BEGIN CERTIFICATE-----");
+            : throw new CredentialsException(
+                $"the authorities' file {file} holds no certificate; it needs a PEM text that begins with -----BEGIN CERTIFICATE-----"
+            );
     }
 
     /// <summary>This agent's certificate with its key; null where it has none.</summary>
@@ -134,13 +136,15 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         var certificate = Joined(file, keyFile);
         var now = time.GetUtcNow().UtcDateTime;
         var from = certificate.NotBefore.ToUniversalTime();
-var until = certificate.NotAfter.ToUniversalTime();
+        var until = certificate.NotAfter.ToUniversalTime();
         if (now > until || now < from)
         {
             certificate.Dispose();
-            throw new CredentialsException(now > until
-                ? $"the certificate {file} expired on {until:u}; have a new one issued and put it in its place"
-                : $"the certificate {file} is not valid before {from:u}; check the clock of this device");
+            throw new CredentialsException(
+                now > until
+                    ? $"the certificate {file} expired on {until:u}; have a new one issued and put it in its place"
+                    : $"the certificate {file} is not valid before {from:u}; check the clock of this device"
+            );
         }
 
         return certificate;
@@ -156,7 +160,10 @@ var until = certificate.NotAfter.ToUniversalTime();
         }
         catch (Exception exception) when (exception is CryptographicException or ArgumentException)
         {
-            throw new CredentialsException($"the key {keyFile} does not belong to the certificate {file}, or is no PEM key; put a certificate and the key it was issued for side by side", exception);
+            throw new CredentialsException(
+                $"the key {keyFile} does not belong to the certificate {file}, or is no PEM key; put a certificate and the key it was issued for side by side",
+                exception
+            );
         }
     }
 

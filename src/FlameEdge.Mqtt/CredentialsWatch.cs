@@ -5,7 +5,13 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Mqtt;
 
 /// <summary>Looks after the files an agent shows the broker: when they change, its connections are renewed one after the other and its session is kept.</summary>
-internal sealed partial class CredentialsWatch(Credentials credentials, MqttOptions options, Func<CancellationToken, Task> renew, TimeProvider time, ILogger logger)
+internal sealed partial class CredentialsWatch(
+    Credentials credentials,
+    MqttOptions options,
+    Func<CancellationToken, Task> renew,
+    TimeProvider time,
+    ILogger logger
+)
 {
     private static readonly TimeSpan s_betweenWarnings = TimeSpan.FromDays(1);
 
@@ -81,12 +87,19 @@ internal sealed partial class CredentialsWatch(Credentials credentials, MqttOpti
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The certificate {File} ends at {Until:u}: call 'flame-edge identity renew', or put new files in the configured place.")]
+        Message = "The certificate {File} ends at {Until:u}: call 'flame-edge identity renew', or put new files in the configured place."
+    )]
     private partial void LogEnding(string file, DateTime until);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Certificate or password for the broker at {Host}:{Port} changed: the connections are renewed.")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Certificate or password for the broker at {Host}:{Port} changed: the connections are renewed."
+    )]
     private partial void LogRenewing(string host, int port);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Certificate or password changed and cannot be used: {Cause}. The present connections are kept.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Certificate or password changed and cannot be used: {Cause}. The present connections are kept."
+    )]
     private partial void LogUnusable(string cause);
 }

@@ -34,7 +34,9 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         server.ValidatingConnectionAsync += OnConnectingAsync;
         if (options is { Access: not null } or { PasswordFile: not null })
         {
-            new EmbeddedGate(options.Access, options.PasswordFile is { } file ? new PasswordBook(file) : null, LogNoPasswords).Guard(server);
+            new EmbeddedGate(options.Access, options.PasswordFile is { } file ? new PasswordBook(file) : null, LogNoPasswords).Guard(
+                server
+            );
         }
         else if (options.IndexedTopics is not null)
         {
@@ -50,7 +52,10 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     public int Port { get; }
 
     /// <summary>The address for clients on this machine.</summary>
-    public Uri Uri => new($"{(_options.IsTls ? "mqtts" : "mqtt")}://{(_options.Address.Equals(IPAddress.Any) ? IPAddress.Loopback : _options.Address)}:{Port}");
+    public Uri Uri =>
+        new(
+            $"{(_options.IsTls ? "mqtts" : "mqtt")}://{(_options.Address.Equals(IPAddress.Any) ? IPAddress.Loopback : _options.Address)}:{Port}"
+        );
 
     /// <summary>What it has carried so far.</summary>
     public BrokerTraffic Traffic => new(Interlocked.Read(ref _published), Interlocked.Read(ref _delivered), Interlocked.Read(ref _dropped));
@@ -69,7 +74,12 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         for (var attempt = 1; ; attempt++)
         {
             var port = options.Port == 0 ? FreePort(options.Address) : options.Port;
-            var broker = new EmbeddedBroker(ServerOf(Configure(options, port)), options, port, logger ?? NullLogger<EmbeddedBroker>.Instance);
+            var broker = new EmbeddedBroker(
+                ServerOf(Configure(options, port)),
+                options,
+                port,
+                logger ?? NullLogger<EmbeddedBroker>.Instance
+            );
             try
             {
                 await broker._server.StartAsync();
@@ -84,8 +94,17 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
                 }
 
                 throw exception.SocketErrorCode is SocketError.AddressAlreadyInUse
-                    ? new ChannelException($"port {port} on {options.Address} is taken by another program; stop it or choose another port (0 takes a free one)", exception) { Fault = ChannelFault.PortInUse }
-                    : new ChannelException($"cannot listen on {options.Address}:{port}: {exception.Message}; choose an address of this machine and a port above 1023", exception);
+                    ? new ChannelException(
+                        $"port {port} on {options.Address} is taken by another program; stop it or choose another port (0 takes a free one)",
+                        exception
+                    )
+                    {
+                        Fault = ChannelFault.PortInUse,
+                    }
+                    : new ChannelException(
+                        $"cannot listen on {options.Address}:{port}: {exception.Message}; choose an address of this machine and a port above 1023",
+                        exception
+                    );
             }
         }
     }
@@ -128,7 +147,9 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     {
         if (options is { Access: not null, IsTls: false, PasswordFile: null })
         {
-            throw new ChannelException("an access list tells clients apart by their certificates or passwords: give the embedded broker authorities, a certificate and its key, or a password file");
+            throw new ChannelException(
+                "an access list tells clients apart by their certificates or passwords: give the embedded broker authorities, a certificate and its key, or a password file"
+            );
         }
 
         try
@@ -166,13 +187,14 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         }
     }
 
-    private static MqttServerOptionsBuilder Listening(MqttServerOptionsBuilder builder, EmbeddedBrokerOptions options, int port) => options.IsTls
-        ? EmbeddedTls.AddListener(builder, options, port)
-        : builder
-            .WithDefaultEndpoint()
-            .WithDefaultEndpointBoundIPAddress(options.Address)
-            .WithDefaultEndpointBoundIPV6Address(IPAddress.None)
-            .WithDefaultEndpointPort(port);
+    private static MqttServerOptionsBuilder Listening(MqttServerOptionsBuilder builder, EmbeddedBrokerOptions options, int port) =>
+        options.IsTls
+            ? EmbeddedTls.AddListener(builder, options, port)
+            : builder
+                .WithDefaultEndpoint()
+                .WithDefaultEndpointBoundIPAddress(options.Address)
+                .WithDefaultEndpointBoundIPV6Address(IPAddress.None)
+                .WithDefaultEndpointPort(port);
 
     private static int FreePort(IPAddress address)
     {
@@ -203,8 +225,11 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         }
 
         Interlocked.Increment(ref _published);
-        if (_routes is not null && publish.ApplicationMessage is { Retain: false, Topic: { } topic } message
-            && topic.StartsWith(_options.IndexedTopics!, StringComparison.Ordinal)) // There are routes only for such topics.
+        if (
+            _routes is not null
+            && publish.ApplicationMessage is { Retain: false, Topic: { } topic } message
+            && topic.StartsWith(_options.IndexedTopics!, StringComparison.Ordinal)
+        ) // There are routes only for such topics.
         {
             publish.ProcessPublish = false;
             Interlocked.Add(ref _delivered, _routes.Deliver(publish.ClientId, message));
@@ -233,13 +258,19 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         return Task.CompletedTask;
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The embedded broker dropped a packet for {Client}: {Limit} were waiting. It reads too slowly or not at all; further drops are only counted.")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "The embedded broker dropped a packet for {Client}: {Limit} were waiting. It reads too slowly or not at all; further drops are only counted."
+    )]
     private partial void LogDropped(string client, int limit);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The embedded broker accepts no password: {Why}")]
     private partial void LogNoPasswords(string why);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The embedded broker disconnected {Client}: a payload of {Bytes} bytes exceeds the limit of {Limit}.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The embedded broker disconnected {Client}: a payload of {Bytes} bytes exceeds the limit of {Limit}."
+    )]
     private partial void LogTooLarge(string client, long bytes, int limit);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The embedded broker on port {Port} did not stop in time and is still running.")]

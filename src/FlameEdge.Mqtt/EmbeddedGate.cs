@@ -30,9 +30,11 @@ internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, 
     /// nobody pushes another out of its session.</summary>
     private Task OnConnectingAsync(ValidatingConnectionEventArgs connecting)
     {
-        if (UserOf(connecting) is { } user
+        if (
+            UserOf(connecting) is { } user
             && (access is null ? s_everything : access.Find(user)) is { } rights
-            && (connecting.ClientId == user || connecting.ClientId.StartsWith($"{user}_", StringComparison.Ordinal)))
+            && (connecting.ClientId == user || connecting.ClientId.StartsWith($"{user}_", StringComparison.Ordinal))
+        )
         {
             _clients[connecting.ClientId] = rights;
         }
@@ -53,7 +55,12 @@ internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, 
 
         try
         {
-            return passwords is not null && connecting is { UserName: { } user, RawPassword: { } password } && passwords.IsRight(user, password) ? user : null;
+            return
+                passwords is not null
+                && connecting is { UserName: { } user, RawPassword: { } password }
+                && passwords.IsRight(user, password)
+                ? user
+                : null;
         }
         catch (StateException exception)
         {

@@ -15,12 +15,22 @@ internal static class EmbeddedTls
     /// <exception cref="CredentialsException">A file cannot be used.</exception>
     public static MqttServerOptionsBuilder AddListener(MqttServerOptionsBuilder builder, EmbeddedBrokerOptions options, int port)
     {
-        var files = new Credentials(new MqttOptions { CaFile = options.CaFile, CertificateFile = options.CertificateFile, KeyFile = options.KeyFile }, TimeProvider.System);
+        var files = new Credentials(
+            new MqttOptions
+            {
+                CaFile = options.CaFile,
+                CertificateFile = options.CertificateFile,
+                KeyFile = options.KeyFile,
+            },
+            TimeProvider.System
+        );
         var authorities = files.Authorities();
-var certificate = files.Certificate();
+        var certificate = files.Certificate();
         if (authorities is null || certificate is null)
         {
-            throw new CredentialsException("the embedded broker needs a file of authorities, a certificate and its key for TLS: give all three");
+            throw new CredentialsException(
+                "the embedded broker needs a file of authorities, a certificate and its key for TLS: give all three"
+            );
         }
 
         return builder
@@ -30,7 +40,11 @@ var certificate = files.Certificate();
             .WithEncryptedEndpointBoundIPV6Address(IPAddress.None)
             .WithEncryptedEndpointPort(port)
             .WithEncryptionCertificate(certificate)
-            .WithClientCertificate((_, shown, _, _) => shown is X509Certificate2 client ? IsOf(authorities, client) : shown is null && options.PasswordFile is not null, false);
+            .WithClientCertificate(
+                (_, shown, _, _) =>
+                    shown is X509Certificate2 client ? IsOf(authorities, client) : shown is null && options.PasswordFile is not null,
+                false
+            );
     }
 
     private static bool IsOf(X509Certificate2Collection authorities, X509Certificate2 client)

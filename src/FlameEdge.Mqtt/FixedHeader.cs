@@ -26,7 +26,7 @@ internal readonly record struct FixedHeader(byte First, int Bytes, int BodyBytes
     public static bool TryReadLength(ReadOnlySpan<byte> bytes, out int length, out int lengthBytes)
     {
         length = 0;
-lengthBytes = 0;
+        lengthBytes = 0;
         foreach (var part in bytes[..Math.Min(bytes.Length, LongestLength)])
         {
             length |= (part & 0x7F) << (7 * lengthBytes++);
@@ -36,6 +36,8 @@ lengthBytes = 0;
             }
         }
 
-        return bytes.Length < LongestLength ? false : throw new MQTTnet.Exceptions.MqttProtocolViolationException("the broker sent a packet length that is not valid");
+        return bytes.Length < LongestLength
+            ? false
+            : throw new MQTTnet.Exceptions.MqttProtocolViolationException("the broker sent a packet length that is not valid");
     }
 }

@@ -32,7 +32,10 @@ internal sealed class GuestChannel(IMqttChannelAdapter client) : IMqttChannelAda
         var packet = await client.ReceivePacketAsync(cancellationToken);
 
         // The standard lets only sessions that end with the connection go without a name. In MQTT 5 the broker must also return it, which the library does.
-        if (packet is MqttConnectPacket { ClientId: null or "", CleanSession: true } guest && PacketFormatterAdapter.ProtocolVersion != MqttProtocolVersion.V500)
+        if (
+            packet is MqttConnectPacket { ClientId: null or "", CleanSession: true } guest
+            && PacketFormatterAdapter.ProtocolVersion != MqttProtocolVersion.V500
+        )
         {
             guest.ClientId = GuestListener.NewName();
         }
@@ -42,7 +45,8 @@ internal sealed class GuestChannel(IMqttChannelAdapter client) : IMqttChannelAda
 
     public void ResetStatistics() => client.ResetStatistics();
 
-    public Task SendPacketAsync(MqttPacket packet, CancellationToken cancellationToken) => client.SendPacketAsync(packet, cancellationToken);
+    public Task SendPacketAsync(MqttPacket packet, CancellationToken cancellationToken) =>
+        client.SendPacketAsync(packet, cancellationToken);
 
     public void Dispose() => client.Dispose();
 }

@@ -25,9 +25,8 @@ internal sealed class IndexedRoutes
         server.InterceptingSubscriptionAsync += added => Change(() => Add(added));
         server.ClientUnsubscribedTopicAsync += ended => Change(() => Remove(ended.ClientId, ended.TopicFilter));
         server.SessionDeletedAsync += deleted => Change(() => Forget(deleted.Id, deleted.SessionItems));
-        server.ValidatingConnectionAsync += connecting => connecting is { CleanSession: true, ClientId: { } client }
-            ? Change(() => Forget(client, session: null))
-            : Task.CompletedTask;
+        server.ValidatingConnectionAsync += connecting =>
+            connecting is { CleanSession: true, ClientId: { } client } ? Change(() => Forget(client, session: null)) : Task.CompletedTask;
     }
 
     /// <summary>Queues a message that is not retained for all its subscribers. Returns their number.</summary>
@@ -50,12 +49,13 @@ internal sealed class IndexedRoutes
 
     private static string LastLevel(string text) => text[(text.LastIndexOf('/') + 1)..] is not "+" and var level ? level : Open;
 
-    private static MqttApplicationMessage CopyOf(MqttApplicationMessage message, MqttQualityOfServiceLevel most) => new()
-    {
-        Topic = message.Topic,
-        Payload = message.Payload,
-        QualityOfServiceLevel = message.QualityOfServiceLevel < most ? message.QualityOfServiceLevel : most,
-    };
+    private static MqttApplicationMessage CopyOf(MqttApplicationMessage message, MqttQualityOfServiceLevel most) =>
+        new()
+        {
+            Topic = message.Topic,
+            Payload = message.Payload,
+            QualityOfServiceLevel = message.QualityOfServiceLevel < most ? message.QualityOfServiceLevel : most,
+        };
 
     private Task Change(Action change)
     {
@@ -81,7 +81,7 @@ internal sealed class IndexedRoutes
     private void Add(InterceptingSubscriptionEventArgs added)
     {
         var client = added.ClientId;
-var filter = added.TopicFilter.Topic;
+        var filter = added.TopicFilter.Topic;
         var level = LastLevel(filter);
         var filters = _routes.GetValueOrDefault(level) ?? (_routes[level] = new(StringComparer.Ordinal));
         var clients = filters.GetValueOrDefault(filter) ?? (filters[filter] = new(StringComparer.Ordinal));

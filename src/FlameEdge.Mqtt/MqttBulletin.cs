@@ -61,7 +61,11 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
 
         string[] filter = [session.Topics.Notice(topic)];
         await using var look = new RetainedRecheck(
-            token => session.Control.RenewAsync(filter, token), () => topic.IsRetained && watcher.Looks++ < Looks, time, session.Logger);
+            token => session.Control.RenewAsync(filter, token),
+            () => topic.IsRetained && watcher.Looks++ < Looks,
+            time,
+            session.Logger
+        );
         try
         {
             await session.Control.SubscribeOrRetryAsync(filter, cancellationToken);
@@ -82,7 +86,8 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
         }
     }
 
-    public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) => this.FirstAsync(topic, bound, time, cancellationToken);
+    public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) =>
+        this.FirstAsync(topic, bound, time, cancellationToken);
 
     /// <summary>Checks the signature of a notice and passes it to who watches its topic.</summary>
     internal void Tell(BulletinTopic topic, byte[] message) => Tell(signer.Read(topic, session.Topics.Place(topic), message));
@@ -127,7 +132,11 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
                 return true;
             }
 
-            if (_last.TryGetValue(notice.Topic, out var known) && known.Json.Span.SequenceEqual(notice.Json.Span) && known.Signature == notice.Signature)
+            if (
+                _last.TryGetValue(notice.Topic, out var known)
+                && known.Json.Span.SequenceEqual(notice.Json.Span)
+                && known.Signature == notice.Signature
+            )
             {
                 return false;
             }

@@ -55,7 +55,8 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
             token => AskAsync(MissingFilters(), token),
             () => _exchange.Peers.Count < _placement.Count,
             session.Time,
-            session.Logger);
+            session.Logger
+        );
         _look.Start();
     }
 
@@ -73,7 +74,11 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     public long PeakAssemblyBytes => _exchange.PeakAssemblyBytes;
 
     // The broker's bound holds for direct channels too: it may have to step in at any time.
-    int IPacketPort.MaximumPacketBytes => Math.Min(Math.Min(_session.Control.MaximumPacketBytes, _session.Bulk.MaximumPacketBytes) - PacketOverhead, IsDirect ? PeerFrame.LongestPacket : int.MaxValue);
+    int IPacketPort.MaximumPacketBytes =>
+        Math.Min(
+            Math.Min(_session.Control.MaximumPacketBytes, _session.Bulk.MaximumPacketBytes) - PacketOverhead,
+            IsDirect ? PeerFrame.LongestPacket : int.MaxValue
+        );
 
     int IPacketPort.RefusedPacketBytes => Math.Min(_session.Control.RefusedPacketBytes, _session.Bulk.RefusedPacketBytes);
 
@@ -91,7 +96,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         get
         {
             var profile = _session.Options.Profile;
-var share = 2 * Math.Max(1, _session.ListeningCount);
+            var share = 2 * Math.Max(1, _session.ListeningCount);
             var bytes = Math.Min(profile.QueuedBytes ?? long.MaxValue, IsDirect ? _session.Options.Direct.QueueBytes : long.MaxValue);
             return (Math.Max(1, (profile.QueuedPackets ?? int.MaxValue) / share), Math.Max(1, bytes / share));
         }
@@ -161,9 +166,11 @@ var share = 2 * Math.Max(1, _session.ListeningCount);
         await AskAsync(_filters.Of(added, _presenceFilters).Except(fresh, StringComparer.Ordinal), cancellationToken);
     }
 
-    public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) => _exchange.SendAsync(to, message, cancellationToken);
+    public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) =>
+        _exchange.SendAsync(to, message, cancellationToken);
 
-    public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) => _exchange.BroadcastAsync(message, quorum, cancellationToken);
+    public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) =>
+        _exchange.BroadcastAsync(message, quorum, cancellationToken);
 
     public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => _exchange.ReceiveAsync(cancellationToken);
 
@@ -209,7 +216,10 @@ var share = 2 * Math.Max(1, _session.ListeningCount);
     /// <summary>Takes a packet if it is meant for this worker or its role.</summary>
     internal void Take(DataTopic topic, ReadOnlySequence<byte> packet)
     {
-        var isMine = topic.Channel == Endpoint.Channel && topic.Group == Endpoint.Group && topic.Job == Endpoint.Job
+        var isMine =
+            topic.Channel == Endpoint.Channel
+            && topic.Group == Endpoint.Group
+            && topic.Job == Endpoint.Job
             && (topic.To == Endpoint.Self.Value || topic.To == Endpoint.Role.Value);
         var isOwn = topic.Worker == Endpoint.Self && topic.Agent == Endpoint.Agent;
         if (isMine && !isOwn)
@@ -221,7 +231,12 @@ var share = 2 * Math.Max(1, _session.ListeningCount);
     /// <summary>Takes a worker's presence note; empty where it was cleared.</summary>
     internal void Here(HereTopic topic, byte[] note)
     {
-        if (topic.Channel != Endpoint.Channel || topic.Group != Endpoint.Group || topic.Job != Endpoint.Job || topic.Worker == Endpoint.Self)
+        if (
+            topic.Channel != Endpoint.Channel
+            || topic.Group != Endpoint.Group
+            || topic.Job != Endpoint.Job
+            || topic.Worker == Endpoint.Self
+        )
         {
             return;
         }
@@ -277,8 +292,11 @@ var share = 2 * Math.Max(1, _session.ListeningCount);
         _exchange.Leave();
     }
 
-    private Task ReleaseAsync(string[] ofPresence, CancellationToken cancellationToken) => Task.WhenAll(
-        _session.Control.UnsubscribeAsync(ofPresence, cancellationToken), _session.Bulk.UnsubscribeAsync(_dataFilters, cancellationToken));
+    private Task ReleaseAsync(string[] ofPresence, CancellationToken cancellationToken) =>
+        Task.WhenAll(
+            _session.Control.UnsubscribeAsync(ofPresence, cancellationToken),
+            _session.Bulk.UnsubscribeAsync(_dataFilters, cancellationToken)
+        );
 
     private void ToldOfPresence()
     {
@@ -297,8 +315,8 @@ var share = 2 * Math.Max(1, _session.ListeningCount);
     // A peer is missing too if a newer run of it has sent packets.
     private string[] MissingFilters()
     {
-        var here = _exchange.Peers
-            .Where(peer => peer.Incarnation >= _unseen.GetValueOrDefault(peer.Worker))
+        var here = _exchange
+            .Peers.Where(peer => peer.Incarnation >= _unseen.GetValueOrDefault(peer.Worker))
             .Select(peer => peer.Worker)
             .ToHashSet();
         _unseen.Clear();

@@ -23,7 +23,10 @@ public sealed class MqttChannelBackend(MqttSession session, bool isDirect = fals
         ArgumentNullException.ThrowIfNull(endpoint);
         if (endpoint.Agent != session.Agent)
         {
-            throw new ArgumentException($"worker {endpoint.Self} runs on {endpoint.Agent}, this session is {session.Agent}'s", nameof(endpoint));
+            throw new ArgumentException(
+                $"worker {endpoint.Self} runs on {endpoint.Agent}, this session is {session.Agent}'s",
+                nameof(endpoint)
+            );
         }
 
         var channel = new MqttChannel(session, endpoint, isDirect);
@@ -36,7 +39,8 @@ public sealed class MqttChannelBackend(MqttSession session, bool isDirect = fals
     }
 
     /// <inheritdoc/>
-    public async ValueTask<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) => await session.SeenIncarnationAsync(ends, cancellationToken);
+    public async ValueTask<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) =>
+        await session.SeenIncarnationAsync(ends, cancellationToken);
 
     /// <summary>Disposes the channels it opened: their workers leave.</summary>
     public async ValueTask DisposeAsync()

@@ -47,7 +47,15 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <param name="refused">What the broker refused on earlier connections.</param>
     /// <param name="speed">Measures the link's speed.</param>
     public MqttConnection(
-        int number, Action<MqttApplicationMessage> received, Action heard, MqttTrafficCounter traffic, TimeProvider? time = null, Action<string, int>? skipped = null, RefusedTopics? refused = null, LineSpeed? speed = null)
+        int number,
+        Action<MqttApplicationMessage> received,
+        Action heard,
+        MqttTrafficCounter traffic,
+        TimeProvider? time = null,
+        Action<string, int>? skipped = null,
+        RefusedTopics? refused = null,
+        LineSpeed? speed = null
+    )
     {
         Number = number;
         _traffic = traffic;
@@ -57,11 +65,15 @@ internal sealed class MqttConnection : IAsyncDisposable
         _tasks = new TaskGroup(OnWatchFailed, Lost);
         Opened = _time.GetTimestamp();
         _watch = new ConnectionWatch(heard, _time);
-        _wire = new WireAdapterFactory(message =>
-        {
-            traffic.Comes(message);
-            received(message);
-        }, skipped ?? (static (_, _) => { }), _watch);
+        _wire = new WireAdapterFactory(
+            message =>
+            {
+                traffic.Comes(message);
+                received(message);
+            },
+            skipped ?? (static (_, _) => { }),
+            _watch
+        );
         _client = new MqttClientFactory().CreateMqttClient(_wire);
         _client.DisconnectedAsync += OnDisconnectedAsync;
     }
@@ -130,7 +142,11 @@ internal sealed class MqttConnection : IAsyncDisposable
         {
             // Brokers of 3.1.1 answer a newer client with their own code, 1.
             var isOfVersion = answer.ResultCode is MqttClientConnectResultCode.UnsupportedProtocolVersion or (MqttClientConnectResultCode)1;
-            throw new MqttRefusedException(isOfVersion ? $"it does not take MQTT {(attempt.Version == MqttProtocolVersion.V500 ? "5" : "3.1.1")}" : answer.ResultCode.ToString()) 
+            throw new MqttRefusedException(
+                isOfVersion
+                    ? $"it does not take MQTT {(attempt.Version == MqttProtocolVersion.V500 ? "5" : "3.1.1")}"
+                    : answer.ResultCode.ToString()
+            )
             {
                 IsOfVersion = isOfVersion,
                 IsTemporary = IsTemporary(answer.ResultCode),
@@ -141,11 +157,23 @@ internal sealed class MqttConnection : IAsyncDisposable
 
         // The library says 0 where the broker said nothing, as those of 3.1.1 always do: a profile may know.
         var profile = options.Profile;
-        MaximumPacketBytes = Math.Min(answer.MaximumPacketSize is > 0 and < int.MaxValue and var bytes ? (int)bytes : int.MaxValue, profile.MaximumPacketBytes ?? int.MaxValue);
-        _underWay = new SemaphoreSlim(Math.Min(answer.ReceiveMaximum is > 0 and < MaximumUnderWay and var count ? count : MaximumUnderWay, profile.Window ?? MaximumUnderWay));
+        MaximumPacketBytes = Math.Min(
+            answer.MaximumPacketSize is > 0 and < int.MaxValue and var bytes ? (int)bytes : int.MaxValue,
+            profile.MaximumPacketBytes ?? int.MaxValue
+        );
+        _underWay = new SemaphoreSlim(
+            Math.Min(
+                answer.ReceiveMaximum is > 0 and < MaximumUnderWay and var count ? count : MaximumUnderWay,
+                profile.Window ?? MaximumUnderWay
+            )
+        );
 
         // The broker may ask for more frequent signs of life than we want to give; fewer would only mean that we notice its loss later.
-        if (answer.ServerKeepAlive > 0 && TimeSpan.FromSeconds(answer.ServerKeepAlive) is var wanted && (wanted < _watch.KeepAlive || _watch.KeepAlive == TimeSpan.Zero))
+        if (
+            answer.ServerKeepAlive > 0
+            && TimeSpan.FromSeconds(answer.ServerKeepAlive) is var wanted
+            && (wanted < _watch.KeepAlive || _watch.KeepAlive == TimeSpan.Zero)
+        )
         {
             _watch.KeepAlive = wanted;
         }
@@ -176,18 +204,26 @@ internal sealed class MqttConnection : IAsyncDisposable
             }
 
             var answer = await AnswerAsync(_client.SubscribeAsync(subscribe.Build(), cancellationToken));
-            refused.AddRange(answer.Items
-                .Where(item => item.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2)
-                .Select(item => new RefusedFilter(item.TopicFilter.Topic, item.ResultCode)));
+            refused.AddRange(
+                answer
+                    .Items.Where(item => item.ResultCode > MqttClientSubscribeResultCode.GrantedQoS2)
+                    .Select(item => new RefusedFilter(item.TopicFilter.Topic, item.ResultCode))
+            );
         }
 
         return refused;
     }
 
     /// <summary>Subscribes with a quality of service and says which one is granted.</summary>
-    public async Task<MqttClientSubscribeResultCode> GrantedAsync(string filter, MqttQualityOfServiceLevel wanted, CancellationToken cancellationToken)
+    public async Task<MqttClientSubscribeResultCode> GrantedAsync(
+        string filter,
+        MqttQualityOfServiceLevel wanted,
+        CancellationToken cancellationToken
+    )
     {
-        var answer = await AnswerAsync(_client.SubscribeAsync(new MqttClientSubscribeOptionsBuilder().WithTopicFilter(filter, wanted).Build(), cancellationToken));
+        var answer = await AnswerAsync(
+            _client.SubscribeAsync(new MqttClientSubscribeOptionsBuilder().WithTopicFilter(filter, wanted).Build(), cancellationToken)
+        );
         return answer.Items.Single().ResultCode;
     }
 
@@ -241,12 +277,13 @@ internal sealed class MqttConnection : IAsyncDisposable
     }
 
     /// <summary>Asks the broker for a sign of life. It does not wait: on a stalled line the ping is behind other packets.</summary>
-    public void Ping() {
-if (_asking.IsCompleted)
-{
-_asking = _tasks.Start(AskAsync);
-}
-}
+    public void Ping()
+    {
+        if (_asking.IsCompleted)
+        {
+            _asking = _tasks.Start(AskAsync);
+        }
+    }
 
     /// <summary>Says good-bye, so that the broker keeps the will to itself.</summary>
     public async Task CloseAsync(TimeSpan bound)
@@ -279,8 +316,12 @@ _asking = _tasks.Start(AskAsync);
 
     // Of these a broker says itself that they pass. 3 is what one of MQTT 3.1.1 says when it is unavailable.
     private static bool IsTemporary(MqttClientConnectResultCode code) =>
-        code is MqttClientConnectResultCode.ServerUnavailable or MqttClientConnectResultCode.ServerBusy or MqttClientConnectResultCode.QuotaExceeded or MqttClientConnectResultCode.ConnectionRateExceeded
-            or (MqttClientConnectResultCode)3;
+        code
+            is MqttClientConnectResultCode.ServerUnavailable
+                or MqttClientConnectResultCode.ServerBusy
+                or MqttClientConnectResultCode.QuotaExceeded
+                or MqttClientConnectResultCode.ConnectionRateExceeded
+                or (MqttClientConnectResultCode)3;
 
     private MqttRefusedException Refused(string topic, MqttClientPublishReasonCode code)
     {
@@ -305,7 +346,7 @@ _asking = _tasks.Start(AskAsync);
 
     private void NoteSize(long bytes)
     {
-        for (var known = 0L; known < bytes;)
+        for (var known = 0L; known < bytes; )
         {
             var found = Interlocked.CompareExchange(ref _largestSent, bytes, known);
             known = found == known ? bytes : found;

@@ -21,17 +21,23 @@ public sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFac
 
     /// <inheritdoc/>
     public async ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) =>
-        await (await ConnectAsync(endpoint.Agent, cancellationToken).ConfigureAwait(false)).Backend.OpenAsync(endpoint, cancellationToken).ConfigureAwait(false);
+        await (await ConnectAsync(endpoint.Agent, cancellationToken).ConfigureAwait(false))
+            .Backend.OpenAsync(endpoint, cancellationToken)
+            .ConfigureAwait(false);
 
     /// <inheritdoc/>
     public async ValueTask<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) =>
-        await (await ConnectAsync(ends[0].Agent, cancellationToken).ConfigureAwait(false)).Session.SeenIncarnationAsync(ends, cancellationToken).ConfigureAwait(false);
+        await (await ConnectAsync(ends[0].Agent, cancellationToken).ConfigureAwait(false))
+            .Session.SeenIncarnationAsync(ends, cancellationToken)
+            .ConfigureAwait(false);
 
     /// <summary>The messages of an agent.</summary>
-    public async Task<IBulletin> BulletinOfAsync(AgentId agent, CancellationToken cancellationToken) => (await ConnectAsync(agent, cancellationToken).ConfigureAwait(false)).Session.Bulletin;
+    public async Task<IBulletin> BulletinOfAsync(AgentId agent, CancellationToken cancellationToken) =>
+        (await ConnectAsync(agent, cancellationToken).ConfigureAwait(false)).Session.Bulletin;
 
     /// <summary>The sensors' messages that an agent receives.</summary>
-    public async Task<ITopicFeed> FeedOfAsync(AgentId agent, CancellationToken cancellationToken) => (await ConnectAsync(agent, cancellationToken).ConfigureAwait(false)).Session.Feed;
+    public async Task<ITopicFeed> FeedOfAsync(AgentId agent, CancellationToken cancellationToken) =>
+        (await ConnectAsync(agent, cancellationToken).ConfigureAwait(false)).Session.Feed;
 
     /// <summary>Disconnects all agents.</summary>
     public async ValueTask DisposeAsync()
@@ -77,7 +83,8 @@ public sealed class MqttFleet(MqttOptions options, TimeProvider time, ILoggerFac
         public async ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) =>
             await (await fleet.ConnectAsync(endpoint.Agent, cancellationToken)).Direct.OpenAsync(endpoint, cancellationToken);
 
-        public ValueTask<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) => fleet.SeenIncarnationAsync(ends, cancellationToken);
+        public ValueTask<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) =>
+            fleet.SeenIncarnationAsync(ends, cancellationToken);
 
         public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }

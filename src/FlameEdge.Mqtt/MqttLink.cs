@@ -63,7 +63,8 @@ internal sealed partial class MqttLink : IAsyncDisposable
         Action<MqttApplicationMessage> received,
         TimeProvider time,
         ILogger logger,
-        bool leads = true)
+        bool leads = true
+    )
     {
         _clientId = clientId;
         _options = options;
@@ -85,7 +86,8 @@ internal sealed partial class MqttLink : IAsyncDisposable
             configure,
             number => new MqttConnection(number, received, Heard, _traffic, time, Skipped, refusedTopics, Speed) { Limit = _limit },
             PrepareAsync,
-            logger)
+            logger
+        )
         {
             Leads = leads,
         };
@@ -196,7 +198,11 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>Publishes until the broker has the message, across reconnects and refusals that pass.</summary>
     public async Task PublishAsync(string topic, ReadOnlyMemory<byte> payload, bool retain, CancellationToken cancellationToken)
     {
-        for (var pause = s_messageAgain; !await TryPublishAsync(topic, payload, retain, cancellationToken); pause = pause * 2 < s_messageAtMost ? pause * 2 : s_messageAtMost)
+        for (
+            var pause = s_messageAgain;
+            !await TryPublishAsync(topic, payload, retain, cancellationToken);
+            pause = pause * 2 < s_messageAtMost ? pause * 2 : s_messageAtMost
+        )
         {
             await Task.Delay(pause, _time, cancellationToken);
         }
@@ -240,13 +246,14 @@ internal sealed partial class MqttLink : IAsyncDisposable
     }
 
     /// <summary>A message as every part of FlameEdge publishes it.</summary>
-    public static MqttApplicationMessage ToMessage(string topic, System.Buffers.ReadOnlySequence<byte> payload, bool retain) => new()
-    {
-        Topic = topic,
-        Payload = payload,
-        Retain = retain,
-        QualityOfServiceLevel = MqttQualityOfServiceLevel.AtLeastOnce,
-    };
+    public static MqttApplicationMessage ToMessage(string topic, System.Buffers.ReadOnlySequence<byte> payload, bool retain) =>
+        new()
+        {
+            Topic = topic,
+            Payload = payload,
+            Retain = retain,
+            QualityOfServiceLevel = MqttQualityOfServiceLevel.AtLeastOnce,
+        };
 
     /// <summary>Closes the present connection in peace and returns when the next may be used: who it is and what it shows are read anew.</summary>
     public async Task RenewAsync(CancellationToken cancellationToken)
@@ -288,9 +295,17 @@ internal sealed partial class MqttLink : IAsyncDisposable
                 await action(connection).WaitAsync(either.Token);
                 return;
             }
-            catch (Exception exception) when (attempt == HangUpsThatRefuse && connection.IsOldVersion && !either.IsCancellationRequested && ConnectionTrouble.Is(exception))
+            catch (Exception exception)
+                when (attempt == HangUpsThatRefuse
+                    && connection.IsOldVersion
+                    && !either.IsCancellationRequested
+                    && ConnectionTrouble.Is(exception)
+                )
             {
-                throw new ChannelException($"the broker at {_options.Host}:{_options.Port} closed the connection of client {_clientId} {attempt} times in a row after the same request. With MQTT 3.1.1 some brokers refuse in this way: check its access rights", exception);
+                throw new ChannelException(
+                    $"the broker at {_options.Host}:{_options.Port} closed the connection of client {_clientId} {attempt} times in a row after the same request. With MQTT 3.1.1 some brokers refuse in this way: check its access rights",
+                    exception
+                );
             }
             catch (MqttRefusedException exception)
             {
@@ -352,15 +367,21 @@ internal sealed partial class MqttLink : IAsyncDisposable
     }
 
     [LoggerMessage(
-        Level = LogLevel.Error, Message = "The broker refuses client {Client} {Cause}. {Remedy}; further refusals are not logged.")]
+        Level = LogLevel.Error,
+        Message = "The broker refuses client {Client} {Cause}. {Remedy}; further refusals are not logged."
+    )]
     private partial void LogRefused(string client, string cause, string remedy);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "The broker refuses a message of {Bytes} bytes from {Client} as too large. Models travel in parts below {Most} bytes.")]
+        Message = "The broker refuses a message of {Bytes} bytes from {Client} as too large. Models travel in parts below {Most} bytes."
+    )]
     private partial void LogSmallerParts(string client, int bytes, int most);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The message on {Topic} has {Bytes:N0} bytes and is ignored: at most {Most:N0} are accepted.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The message on {Topic} has {Bytes:N0} bytes and is ignored: at most {Most:N0} are accepted."
+    )]
     private partial void LogSkipped(string topic, int bytes, int most);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "A packet for {Client} was ignored: {Cause}.")]

@@ -48,7 +48,10 @@ internal sealed class MqttLiveBoard : ILiveBoard
 
     /// <inheritdoc/>
     public async IAsyncEnumerable<LiveMessage> WatchAsync(
-        AgentId? agent, IReadOnlyList<LiveKind> kinds, [EnumeratorCancellation] CancellationToken cancellationToken)
+        AgentId? agent,
+        IReadOnlyList<LiveKind> kinds,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var reader = Add(agent, kinds);
         var isRefused = false;
@@ -137,7 +140,11 @@ internal sealed class MqttLiveBoard : ILiveBoard
             _readers.Remove(reader);
             while (reader.Messages.Reader.TryRead(out var unread))
             {
-                if (!unread.IsRetained && IsRequest(reader.Agent, unread.Topic.Kind) && !_readers.Exists(other => other.Wants(unread.Topic)))
+                if (
+                    !unread.IsRetained
+                    && IsRequest(reader.Agent, unread.Topic.Kind)
+                    && !_readers.Exists(other => other.Wants(unread.Topic))
+                )
                 {
                     _held.Add(unread);
                 }

@@ -35,7 +35,11 @@ public sealed class MqttOptions
     public Uri Broker { get; set; } = new("mqtt://localhost:1883");
 
     /// <summary>Addresses of the other nodes of a cluster. The program tries them in turn when its node is away.</summary>
-    public IReadOnlyList<Uri> OtherBrokers { get; set => field = value ?? []; } = [];
+    public IReadOnlyList<Uri> OtherBrokers
+    {
+        get;
+        set => field = value ?? [];
+    } = [];
 
     /// <summary>True for a cluster: the broker keeps nothing for a program that is away, so any node can take it.</summary>
     /// <remarks>It is always true with <see cref="OtherBrokers"/>. Set it for the one address of a load balancer.</remarks>
@@ -138,14 +142,18 @@ public sealed class MqttOptions
     internal ProtocolChoice Versions { get; } = new();
 
     /// <summary>What sets this run apart from others at the broker: eight hexadecimal digits, the same in every process of the run and when it is resumed.</summary>
-    internal string? Run => Job is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Prefix}/{Job}")).AsSpan(0, RunBytes));
+    internal string? Run =>
+        Job is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Prefix}/{Job}")).AsSpan(0, RunBytes));
 
     /// <summary>When one connection is tried again. Visitors are few, and a person waits for them.</summary>
     internal ReconnectPolicy NewReconnectPolicy() =>
         new(ReconnectAfter, ReconnectAtMost, _isReconnectSet || IsVisit, new Random(RandomNumberGenerator.GetInt32(int.MaxValue)))
         {
             Addresses = OtherBrokers.Count + 1,
-            QuickAttempts = OtherBrokers.Count > 0 ? QuickPasses * (OtherBrokers.Count + 1) : IsCluster ? AttemptsAtBalancer : 0,
+            QuickAttempts =
+                OtherBrokers.Count > 0 ? QuickPasses * (OtherBrokers.Count + 1)
+                : IsCluster ? AttemptsAtBalancer
+                : 0,
         };
 
     /// <summary>All addresses.</summary>
@@ -204,17 +212,26 @@ public sealed class MqttOptions
 
         if (Protocol is not ("auto" or "5" or "3.1.1"))
         {
-            throw new ChannelException($"'{Protocol}' is no version of MQTT: write auto, 5 or 3.1.1") { Fault = ChannelFault.BrokerUnreachable };
+            throw new ChannelException($"'{Protocol}' is no version of MQTT: write auto, 5 or 3.1.1")
+            {
+                Fault = ChannelFault.BrokerUnreachable,
+            };
         }
 
         if (CertificateFile is null != KeyFile is null)
         {
-            throw new ChannelException("a certificate and its key go together: give both files, or neither") { Fault = ChannelFault.BrokerUnreachable };
+            throw new ChannelException("a certificate and its key go together: give both files, or neither")
+            {
+                Fault = ChannelFault.BrokerUnreachable,
+            };
         }
 
         if (!IsTls && (CertificateFile ?? CaFile) is { } file)
         {
-            throw new ChannelException($"{file} has no effect without TLS: write {BrokerAddress.WithTls(Broker)} for the broker's address") { Fault = ChannelFault.BrokerUnreachable };
+            throw new ChannelException($"{file} has no effect without TLS: write {BrokerAddress.WithTls(Broker)} for the broker's address")
+            {
+                Fault = ChannelFault.BrokerUnreachable,
+            };
         }
     }
 }

@@ -17,7 +17,8 @@ internal sealed class MqttRefusedException(string message) : Exception(message)
     public bool HasNoReason { get; init; }
 
     /// <summary>What a person can do about a refused request.</summary>
-    public string Remedy => IsTooLarge ? "raise the broker's limit for the size of a message"
+    public string Remedy =>
+        IsTooLarge ? "raise the broker's limit for the size of a message"
         : HasNoReason ? "check its access rights, and the broker's log"
         : IsTemporary ? "check the broker's log and its quotas, and try again"
         : "check its access rights";

@@ -60,7 +60,12 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         _name = new NameClaim(time);
         var runs = new RunSigns(options.Run);
         _poster = new RetainedPoster(
-            _book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time, logger, _tasks);
+            _book,
+            (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token),
+            time,
+            logger,
+            _tasks
+        );
         _refresh = new(_book, (topic, payload, token) => Control!.TryPublishAsync(topic, payload, retain: true, token), time);
         _presence = new OwnPresence(_aliveTopic, SessionId, options, _name, runs, _book, _poster, logger);
 
@@ -72,14 +77,21 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             controlId,
             options,
             _name,
-            (connection, version) => connects.Lasting(
-                controlId, version, isFirst: connection == 1 && !KeepsRequests, _aliveTopic, _presence.SignOf(connection, AliveNote.Lost)),
+            (connection, version) =>
+                connects.Lasting(
+                    controlId,
+                    version,
+                    isFirst: connection == 1 && !KeepsRequests,
+                    _aliveTopic,
+                    _presence.SignOf(connection, AliveNote.Lost)
+                ),
             OnControlConnecting,
             _presence.AnnounceAsync,
             OnControlConnected,
             Dispatch,
             time,
-            logger);
+            logger
+        );
         var stateTopic = Topics.Notice(BulletinTopic.OfFleet(agent, BulletinKind.State));
         Task PostStateAsync(CancellationToken token) =>
             _book.Find(stateTopic) is { } state ? _poster.PostAsync(stateTopic, state, token) : Task.CompletedTask;
@@ -95,7 +107,8 @@ public sealed class MqttSession : IContact, IAsyncDisposable
             Dispatch,
             time,
             logger,
-            leads: false);
+            leads: false
+        );
 
         // A node that was silent for a while posts the last wills long after the agent has left it.
         _presence.FoundOwnWill = options.IsCluster && _stateWill is not null ? _stateWill.PostAgain : null;
@@ -128,7 +141,8 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
     /// <summary>Publishes on a topic of others, as a sensor would. Completes when the broker has the message.</summary>
     /// <exception cref="ChannelException">The broker refuses it.</exception>
-    public Task PublishAsync(string topic, ReadOnlyMemory<byte> payload, bool retain, CancellationToken cancellationToken) => Bulk.PublishAsync(topic, payload, retain, cancellationToken);
+    public Task PublishAsync(string topic, ReadOnlyMemory<byte> payload, bool retain, CancellationToken cancellationToken) =>
+        Bulk.PublishAsync(topic, payload, retain, cancellationToken);
 
     /// <inheritdoc/>
     /// <summary>True while the broker is connected.</summary>
@@ -147,9 +161,10 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
     /// <inheritdoc/>
     /// <summary>What a person must do, such as renaming one of two agents; null for nothing.</summary>
-    public string? Alert => _name.IsDisputed
-        ? $"another client uses the name {Agent} at the broker: give each agent a name of its own, or stop one"
-        : _obstacles.Any;
+    public string? Alert =>
+        _name.IsDisputed
+            ? $"another client uses the name {Agent} at the broker: give each agent a name of its own, or stop one"
+            : _obstacles.Any;
 
     /// <inheritdoc/>
     public string? Obstacle => _obstacles.OfWorkers;
@@ -210,7 +225,12 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <exception cref="ArgumentException">The name cannot be part of a topic.</exception>
     /// <exception cref="ChannelException">The broker is not reached within <see cref="MqttOptions.StartTimeout"/>, or refuses the agent.</exception>
     public static async Task<MqttSession> ConnectAsync(
-        MqttOptions options, AgentId agent, TimeProvider? time = null, ILoggerFactory? loggers = null, CancellationToken cancellationToken = default)
+        MqttOptions options,
+        AgentId agent,
+        TimeProvider? time = null,
+        ILoggerFactory? loggers = null,
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentNullException.ThrowIfNull(options);
         options.RequireUsable();
@@ -223,9 +243,9 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
         // Each session moves from node to node by itself.
         if (options.IsCluster)
-{
-options = options.Copy();
-}
+        {
+            options = options.Copy();
+        }
 
         var session = new MqttSession(options, agent, time ?? TimeProvider.System, loggers ?? NullLoggerFactory.Instance);
         try
@@ -284,7 +304,8 @@ options = options.Copy();
     internal ulong NextMessageId() => Interlocked.Increment(ref _messageCount);
 
     /// <summary>The newest run of a worker whose presence is still posted on any of its ends; 0 for none, or where the broker does not answer in time. One question for all of them.</summary>
-    internal Task<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) => _former.NewestAsync(ends, cancellationToken);
+    internal Task<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) =>
+        _former.NewestAsync(ends, cancellationToken);
 
     /// <summary>Channels that share the connections.</summary>
     internal int ListeningCount => _channels.All.Length;
@@ -309,7 +330,8 @@ options = options.Copy();
     internal void Unlisten(MqttChannel channel) => _channels.Remove(channel);
 
     /// <summary>Posts a retained message and repeats it after every reconnect.</summary>
-    internal Task RetainAsync(string topic, byte[] payload, CancellationToken cancellationToken) => _poster.PostAsync(topic, payload, cancellationToken);
+    internal Task RetainAsync(string topic, byte[] payload, CancellationToken cancellationToken) =>
+        _poster.PostAsync(topic, payload, cancellationToken);
 
     /// <summary>Takes a retained message down.</summary>
     internal Task ClearAsync(string topic, CancellationToken cancellationToken)

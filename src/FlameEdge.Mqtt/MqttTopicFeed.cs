@@ -20,7 +20,10 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
 
     /// <summary>The same for a reader that must know when the broker has confirmed the subscription.</summary>
     public async IAsyncEnumerable<TopicMessage> WatchAsync(
-        IReadOnlyList<string> filters, Action subscribed, [EnumeratorCancellation] CancellationToken cancellationToken)
+        IReadOnlyList<string> filters,
+        Action subscribed,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var queue = new FeedQueue(queueName);
         var reader = (filters.ToArray(), queue);

@@ -17,7 +17,10 @@ internal sealed class PresenceFilters(MqttSession session, ChannelEndpoint endpo
     private BrokerProfile Profile => session.Options.Profile;
 
     // Some brokers bring no retained messages for wildcards, and others hold few subscriptions.
-    private int AlwaysNamed => Profile.ExactRetained ? int.MaxValue : Profile.FewSubscriptions ? 0 : FewPeers;
+    private int AlwaysNamed =>
+        Profile.ExactRetained ? int.MaxValue
+        : Profile.FewSubscriptions ? 0
+        : FewPeers;
 
     /// <summary>The filters to hold for the current placement. <see cref="Release"/> ends their use.</summary>
     public string[] Choose()

@@ -14,13 +14,18 @@ internal sealed class ProtocolChoice
 
     /// <summary>The version to try first.</summary>
     public MqttProtocolVersion First(string wanted) =>
-        wanted == "3.1.1" || (wanted == "auto" && Volatile.Read(ref _doubts) >= DoubtsThatProve) ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
+        wanted == "3.1.1" || (wanted == "auto" && Volatile.Read(ref _doubts) >= DoubtsThatProve)
+            ? MqttProtocolVersion.V311
+            : MqttProtocolVersion.V500;
 
     /// <summary>True where this end of an attempt may be meant for the version: brokers of 3.1.1 say so (NATS) or hang up without a word (RabbitMQ).</summary>
     public static bool MayBeOfVersion(Exception failure, string wanted, MqttProtocolVersion tried) =>
-        wanted == "auto" && tried == MqttProtocolVersion.V500
-        && failure is MqttRefusedException { IsOfVersion: true } or CredentialsException { IsCertain: false }
-            or MqttConnectingFailedException { InnerException: MqttCommunicationException and not MqttCommunicationTimedOutException };
+        wanted == "auto"
+        && tried == MqttProtocolVersion.V500
+        && failure
+            is MqttRefusedException { IsOfVersion: true }
+                or CredentialsException { IsCertain: false }
+                or MqttConnectingFailedException { InnerException: MqttCommunicationException and not MqttCommunicationTimedOutException };
 
     /// <summary>The broker took the newer version.</summary>
     public void TookNew() => Volatile.Write(ref _doubts, 0);

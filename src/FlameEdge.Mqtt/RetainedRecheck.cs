@@ -35,7 +35,10 @@ internal sealed class RetainedRecheck(Func<CancellationToken, Task> ask, Func<bo
         {
             await Task.Delay(s_soonest, time, stopping);
             var isProven = await _hurry.WaitAsync(pause - s_soonest, time, stopping);
-            pause = isProven ? s_soonest : pause < s_seldom ? pause * 2 : s_seldom;
+            pause =
+                isProven ? s_soonest
+                : pause < s_seldom ? pause * 2
+                : s_seldom;
             if (isProven || isMissing())
             {
                 // The group logs a failure, and the loop continues.

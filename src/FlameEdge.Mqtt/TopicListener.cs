@@ -29,9 +29,10 @@ internal sealed class TopicListener : IAsyncDisposable
             static () => { },
             Take,
             time,
-            NullLogger.Instance);
+            NullLogger.Instance
+        );
         Own = new(_link);
-Others = new(_link);
+        Others = new(_link);
     }
 
     /// <summary>FlameEdge's topics.</summary>
@@ -53,7 +54,11 @@ Others = new(_link);
     /// <param name="cancellationToken">Cancels the start.</param>
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses the login.</exception>
     public static async Task<TopicListener> ConnectAsync(
-        MqttOptions options, string name, TimeProvider time, CancellationToken cancellationToken)
+        MqttOptions options,
+        string name,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         var visit = options.Copy();
         visit.IsVisit = true;

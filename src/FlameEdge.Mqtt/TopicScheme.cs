@@ -26,16 +26,22 @@ public sealed class TopicScheme
     /// <exception cref="ChannelException">The prefix is not one level of those characters.</exception>
     public TopicScheme(string prefix)
     {
-        if (prefix.Length is 0 or > 36 || !prefix.All(static character => char.IsAsciiLetterLower(character) || char.IsAsciiDigit(character) || character == '-'))
+        if (
+            prefix.Length is 0 or > 36
+            || !prefix.All(static character => char.IsAsciiLetterLower(character) || char.IsAsciiDigit(character) || character == '-')
+        )
         {
-            throw new ChannelException($"the topic prefix '{prefix}' is not one level of 1 to 36 lower-case letters, digits and hyphens; choose another, such as 'flameedge'");
+            throw new ChannelException(
+                $"the topic prefix '{prefix}' is not one level of 1 to 36 lower-case letters, digits and hyphens; choose another, such as 'flameedge'"
+            );
         }
 
         _prefix = prefix;
     }
 
     /// <summary>What a worker publishes on: to one worker, or to all of the other role.</summary>
-    public string Data(ChannelEndpoint from, WorkerId? to) => Data(from, from.Agent.Value, from.Self.Value, to?.Value ?? from.OtherRole.Value);
+    public string Data(ChannelEndpoint from, WorkerId? to) =>
+        Data(from, from.Agent.Value, from.Self.Value, to?.Value ?? from.OtherRole.Value);
 
     /// <summary>What a worker listens to: everything sent to it, and everything sent to its role.</summary>
     public string[] DataFilters(ChannelEndpoint self) => [Data(self, Any, Any, self.Role.Value), Data(self, Any, Any, self.Self.Value)];
@@ -53,17 +59,19 @@ public sealed class TopicScheme
     public string AnyAlive() => $"{_prefix}/fleet/{Any}/alive";
 
     /// <summary>Where a notice stands, or a filter for the notices of all agents.</summary>
-    public string Notice(BulletinTopic topic) => topic.Job is { } job
-        ? $"{_prefix}/job/{job.Value}/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}"
-        : $"{_prefix}/fleet/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}";
+    public string Notice(BulletinTopic topic) =>
+        topic.Job is { } job
+            ? $"{_prefix}/job/{job.Value}/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}"
+            : $"{_prefix}/fleet/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}";
 
     /// <summary>The same without the prefix, which a bridge may change.</summary>
     public string Place(BulletinTopic topic) => Notice(topic)[(_prefix.Length + 1)..];
 
     /// <summary>Where a message about live data stands.</summary>
-    public string Live(LiveTopic topic) => topic.Kind == LiveKind.Discovery
-        ? $"{topic.DiscoveryPrefix}/device/{topic.Agent.Value}/{topic.Dataset}_{topic.Device}/config"
-        : Live(topic.Agent.Value, topic.Dataset, topic.Device, topic.Kind);
+    public string Live(LiveTopic topic) =>
+        topic.Kind == LiveKind.Discovery
+            ? $"{topic.DiscoveryPrefix}/device/{topic.Agent.Value}/{topic.Dataset}_{topic.Device}/config"
+            : Live(topic.Agent.Value, topic.Dataset, topic.Device, topic.Kind);
 
     /// <summary>The messages of a kind of one agent's devices, or of all.</summary>
     public string AnyLive(AgentId? agent, LiveKind kind) =>
@@ -76,24 +84,45 @@ public sealed class TopicScheme
             ? ReadLevels(topic)
             : null;
 
-    private ReceivedTopic? ReadLevels(string topic) => topic.Split('/') switch
-    {
-        [var first, "data", var job, var channel, var group, var agent, var worker, var to] when first == _prefix =>
-            new DataTopic(new JobId(job), new ChannelName(channel), new GroupName(group), new AgentId(agent), new WorkerId(worker), to),
-        [var first, "here", var job, var channel, var group, var agent, var worker] when first == _prefix =>
-            new HereTopic(new JobId(job), new ChannelName(channel), new GroupName(group), new AgentId(agent), new WorkerId(worker)),
-        [var first, "fleet", var agent, "alive"] when first == _prefix => new AliveTopic(new AgentId(agent)),
-        [var first, "fleet", var agent, var level] when first == _prefix && KindOf(level) is { } kind => new NoticeTopic(new BulletinTopic(null, new AgentId(agent), kind)),
-        [var first, "job", var job, var agent, var level] when first == _prefix && KindOf(level) is { } kind =>
-            new NoticeTopic(new BulletinTopic(new JobId(job), new AgentId(agent), kind)),
-        [var first, "live", var agent, "devices"] when first == _prefix =>
-            new LiveDataTopic(new(new AgentId(agent), string.Empty, string.Empty, LiveKind.Devices)),
-        [var first, "live", var agent, var dataset, "model"] when first == _prefix => new LiveDataTopic(new(new AgentId(agent), dataset, string.Empty, LiveKind.Model)),
-        [var first, "live", var agent, var dataset, var device, var level] when first == _prefix && LiveKindOf(level) is { } kind => new LiveDataTopic(new(new AgentId(agent), dataset, device, kind)),
-        [HomeAssistant, "device", _, _, "config"] when ReadDiscovery(topic) is { } announced => new LiveDataTopic(announced),
-        [HomeAssistant, "status"] => new LiveDataTopic(new(new AgentId(HomeAssistant), string.Empty, string.Empty, LiveKind.HomeAssistant)),
-        _ => null,
-    };
+    private ReceivedTopic? ReadLevels(string topic) =>
+        topic.Split('/') switch
+        {
+            [var first, "data", var job, var channel, var group, var agent, var worker, var to] when first == _prefix => new DataTopic(
+                new JobId(job),
+                new ChannelName(channel),
+                new GroupName(group),
+                new AgentId(agent),
+                new WorkerId(worker),
+                to
+            ),
+            [var first, "here", var job, var channel, var group, var agent, var worker] when first == _prefix => new HereTopic(
+                new JobId(job),
+                new ChannelName(channel),
+                new GroupName(group),
+                new AgentId(agent),
+                new WorkerId(worker)
+            ),
+            [var first, "fleet", var agent, "alive"] when first == _prefix => new AliveTopic(new AgentId(agent)),
+            [var first, "fleet", var agent, var level] when first == _prefix && KindOf(level) is { } kind => new NoticeTopic(
+                new BulletinTopic(null, new AgentId(agent), kind)
+            ),
+            [var first, "job", var job, var agent, var level] when first == _prefix && KindOf(level) is { } kind => new NoticeTopic(
+                new BulletinTopic(new JobId(job), new AgentId(agent), kind)
+            ),
+            [var first, "live", var agent, "devices"] when first == _prefix => new LiveDataTopic(
+                new(new AgentId(agent), string.Empty, string.Empty, LiveKind.Devices)
+            ),
+            [var first, "live", var agent, var dataset, "model"] when first == _prefix => new LiveDataTopic(
+                new(new AgentId(agent), dataset, string.Empty, LiveKind.Model)
+            ),
+            [var first, "live", var agent, var dataset, var device, var level] when first == _prefix && LiveKindOf(level) is { } kind =>
+                new LiveDataTopic(new(new AgentId(agent), dataset, device, kind)),
+            [HomeAssistant, "device", _, _, "config"] when ReadDiscovery(topic) is { } announced => new LiveDataTopic(announced),
+            [HomeAssistant, "status"] => new LiveDataTopic(
+                new(new AgentId(HomeAssistant), string.Empty, string.Empty, LiveKind.HomeAssistant)
+            ),
+            _ => null,
+        };
 
     /// <summary>The announcements of one agent's devices, or of all.</summary>
     internal static string AnyDiscovery(string discoveryPrefix, AgentId? agent) =>
@@ -106,63 +135,67 @@ public sealed class TopicScheme
             ? new(new AgentId(agent), dataset, level, LiveKind.Discovery) { DiscoveryPrefix = string.Join('/', first) }
             : null;
 
-    private static string LevelOf(BulletinKind kind) => kind switch
-    {
-        BulletinKind.Spec => "spec",
-        BulletinKind.State => "state",
-        BulletinKind.Round => "round",
-        BulletinKind.Event => "event",
-        BulletinKind.Birth => "birth",
-        BulletinKind.Metrics => "metrics",
-        BulletinKind.Task => "task",
-        BulletinKind.Config => "config",
-        BulletinKind.Desired => "desired",
-        BulletinKind.Alive => "alive",
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "no such notice"),
-    };
+    private static string LevelOf(BulletinKind kind) =>
+        kind switch
+        {
+            BulletinKind.Spec => "spec",
+            BulletinKind.State => "state",
+            BulletinKind.Round => "round",
+            BulletinKind.Event => "event",
+            BulletinKind.Birth => "birth",
+            BulletinKind.Metrics => "metrics",
+            BulletinKind.Task => "task",
+            BulletinKind.Config => "config",
+            BulletinKind.Desired => "desired",
+            BulletinKind.Alive => "alive",
+            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "no such notice"),
+        };
 
-    private static BulletinKind? KindOf(string level) => level switch
-    {
-        "spec" => BulletinKind.Spec,
-        "state" => BulletinKind.State,
-        "round" => BulletinKind.Round,
-        "event" => BulletinKind.Event,
-        "birth" => BulletinKind.Birth,
-        "metrics" => BulletinKind.Metrics,
-        "task" => BulletinKind.Task,
-        "config" => BulletinKind.Config,
-        "desired" => BulletinKind.Desired,
-        _ => null,
-    };
+    private static BulletinKind? KindOf(string level) =>
+        level switch
+        {
+            "spec" => BulletinKind.Spec,
+            "state" => BulletinKind.State,
+            "round" => BulletinKind.Round,
+            "event" => BulletinKind.Event,
+            "birth" => BulletinKind.Birth,
+            "metrics" => BulletinKind.Metrics,
+            "task" => BulletinKind.Task,
+            "config" => BulletinKind.Config,
+            "desired" => BulletinKind.Desired,
+            _ => null,
+        };
 
-    private static LiveKind? LiveKindOf(string level) => level switch
-    {
-        "state" => LiveKind.State,
-        "alarm" => LiveKind.Alarm,
-        "question" => LiveKind.Question,
-        "answer" => LiveKind.Answer,
-        "command" => LiveKind.Command,
-        "refusal" => LiveKind.Refusal,
-        "history" => LiveKind.History,
-        "pong" => LiveKind.Pong,
-        _ => null,
-    };
+    private static LiveKind? LiveKindOf(string level) =>
+        level switch
+        {
+            "state" => LiveKind.State,
+            "alarm" => LiveKind.Alarm,
+            "question" => LiveKind.Question,
+            "answer" => LiveKind.Answer,
+            "command" => LiveKind.Command,
+            "refusal" => LiveKind.Refusal,
+            "history" => LiveKind.History,
+            "pong" => LiveKind.Pong,
+            _ => null,
+        };
 
-    private string Live(string agent, string dataset, string device, LiveKind kind) => kind switch
-    {
-        LiveKind.State => $"{_prefix}/live/{agent}/{dataset}/{device}/state",
-        LiveKind.Alarm => $"{_prefix}/live/{agent}/{dataset}/{device}/alarm",
-        LiveKind.Question => $"{_prefix}/live/{agent}/{dataset}/{device}/question",
-        LiveKind.Answer => $"{_prefix}/live/{agent}/{dataset}/{device}/answer",
-        LiveKind.Command => $"{_prefix}/live/{agent}/{dataset}/{device}/command",
-        LiveKind.History => $"{_prefix}/live/{agent}/{dataset}/{device}/history",
-        LiveKind.Pong => $"{_prefix}/live/{agent}/{dataset}/{device}/pong",
-        LiveKind.Model => $"{_prefix}/live/{agent}/{dataset}/model",
-        LiveKind.Refusal => $"{_prefix}/live/{agent}/{dataset}/{device}/refusal",
-        LiveKind.Devices => $"{_prefix}/live/{agent}/devices",
-        LiveKind.HomeAssistant => $"{HomeAssistant}/status",
-        _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "no such message"),
-    };
+    private string Live(string agent, string dataset, string device, LiveKind kind) =>
+        kind switch
+        {
+            LiveKind.State => $"{_prefix}/live/{agent}/{dataset}/{device}/state",
+            LiveKind.Alarm => $"{_prefix}/live/{agent}/{dataset}/{device}/alarm",
+            LiveKind.Question => $"{_prefix}/live/{agent}/{dataset}/{device}/question",
+            LiveKind.Answer => $"{_prefix}/live/{agent}/{dataset}/{device}/answer",
+            LiveKind.Command => $"{_prefix}/live/{agent}/{dataset}/{device}/command",
+            LiveKind.History => $"{_prefix}/live/{agent}/{dataset}/{device}/history",
+            LiveKind.Pong => $"{_prefix}/live/{agent}/{dataset}/{device}/pong",
+            LiveKind.Model => $"{_prefix}/live/{agent}/{dataset}/model",
+            LiveKind.Refusal => $"{_prefix}/live/{agent}/{dataset}/{device}/refusal",
+            LiveKind.Devices => $"{_prefix}/live/{agent}/devices",
+            LiveKind.HomeAssistant => $"{HomeAssistant}/status",
+            _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "no such message"),
+        };
 
     private string Data(ChannelEndpoint at, string agent, string worker, string to) =>
         $"{_prefix}/data/{at.Job.Value}/{at.Channel.Value}/{at.Group.Value}/{agent}/{worker}/{to}";

@@ -18,7 +18,13 @@ namespace FlameEdge.Mqtt;
 /// <summary>What lies between the client library and the socket: messages are handed on from the buffer they were read into, and acknowledged, without passing through the library.</summary>
 /// <remarks>The library copies every message twice and queues it without a bound. Here the handler runs where the bytes are read: a slow one slows the broker down,
 /// and a message of a quarter of a megabyte allocates nothing but its topic. All other packets are the library's.</remarks>
-internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapter formatter, Action<MqttApplicationMessage> received, Action<string, int> skipped, ConnectionWatch watch) : IMqttChannelAdapter
+internal sealed class WireAdapter(
+    IMqttChannel channel,
+    MqttPacketFormatterAdapter formatter,
+    Action<MqttApplicationMessage> received,
+    Action<string, int> skipped,
+    ConnectionWatch watch
+) : IMqttChannelAdapter
 {
     // Many small packets are read by one call; the rest of a large one goes straight into a buffer of its size.
     private const int SmallBytes = 16 * 1024;
@@ -68,10 +74,11 @@ internal sealed class WireAdapter(IMqttChannel channel, MqttPacketFormatterAdapt
 
     public Task DisconnectAsync(CancellationToken cancellationToken) => channel.DisconnectAsync(cancellationToken);
 
-    public void ResetStatistics() {
-BytesReceived = 0;
-BytesSent = 0;
-}
+    public void ResetStatistics()
+    {
+        BytesReceived = 0;
+        BytesSent = 0;
+    }
 
     public void Dispose()
     {
@@ -148,7 +155,9 @@ BytesSent = 0;
             connect.KeepAlivePeriod = (ushort)Math.Min(Math.Ceiling(watch.KeepAlive.TotalSeconds), ushort.MaxValue);
         }
 
-        var identifier = packet is MqttPublishPacket or MqttSubscribePacket or MqttUnsubscribePacket ? ((MqttPacketWithIdentifier)packet).PacketIdentifier : (ushort)0;
+        var identifier = packet is MqttPublishPacket or MqttSubscribePacket or MqttUnsubscribePacket
+            ? ((MqttPacketWithIdentifier)packet).PacketIdentifier
+            : (ushort)0;
         using var held = await _writing.EnterAsync(cancellationToken);
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         var encoded = formatter.Encode(packet);
@@ -193,18 +202,22 @@ BytesSent = 0;
         }
 
         watch.Progressed();
-        received(new MqttApplicationMessage
-        {
-            Topic = topic,
-            Payload = new ReadOnlySequence<byte>(body.Array!, body.Offset + at, body.Count - at), // An array stands behind every segment made here.
-            Retain = (header.First & 1) != 0,
-            QualityOfServiceLevel = (MqttQualityOfServiceLevel)quality,
-        });
+        received(
+            new MqttApplicationMessage
+            {
+                Topic = topic,
+                Payload = new ReadOnlySequence<byte>(body.Array!, body.Offset + at, body.Count - at), // An array stands behind every segment made here.
+                Retain = (header.First & 1) != 0,
+                QualityOfServiceLevel = (MqttQualityOfServiceLevel)quality,
+            }
+        );
         return null;
     }
 
     private static bool Require(ArraySegment<byte> body, int bytes) =>
-        body.Count >= bytes ? true : throw new MqttProtocolViolationException($"the broker sends a message of {body.Count} bytes that ends within its head");
+        body.Count >= bytes
+            ? true
+            : throw new MqttProtocolViolationException($"the broker sends a message of {body.Count} bytes that ends within its head");
 
     private void Note(ReadOnlySpan<byte> identifier)
     {
@@ -234,7 +247,9 @@ BytesSent = 0;
     {
         if (header.First >> 4 != PublishType)
         {
-            throw new MqttProtocolViolationException($"the broker sends a packet of {header.BodyBytes} bytes; at most {LargestPacketBytes} are accepted");
+            throw new MqttProtocolViolationException(
+                $"the broker sends a packet of {header.BodyBytes} bytes; at most {LargestPacketBytes} are accepted"
+            );
         }
 
         _start += header.Bytes;
@@ -253,11 +268,11 @@ BytesSent = 0;
             Note(_small.AsSpan(_start + 2 + topicBytes, 2));
         }
 
-        for (var left = header.BodyBytes; ;)
+        for (var left = header.BodyBytes; ; )
         {
             var here = Math.Min(left, _end - _start);
             _start = _start + here;
-left = left - here;
+            left = left - here;
             if (left == 0)
             {
                 return true;
@@ -290,7 +305,7 @@ left = left - here;
         var have = _end - _start;
         _small.AsSpan(_start, have).CopyTo(large);
         _start = 0;
-_end = 0;
+        _end = 0;
         if (_acknowledgements.WrittenCount > 0)
         {
             await AcknowledgeAsync(cancellationToken);

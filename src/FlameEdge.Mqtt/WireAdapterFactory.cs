@@ -13,7 +13,8 @@ namespace FlameEdge.Mqtt;
 /// <param name="received">Called with every message.</param>
 /// <param name="skipped">Called with topic and bytes of a message that is too large to accept.</param>
 /// <param name="watch">Sees what is sent and received.</param>
-internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received, Action<string, int> skipped, ConnectionWatch watch) : IMqttClientAdapterFactory
+internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received, Action<string, int> skipped, ConnectionWatch watch)
+    : IMqttClientAdapterFactory
 {
     // What the library itself starts with and keeps at most.
     private const int WriterBytes = 4096;
@@ -27,7 +28,9 @@ internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received
 
     public IMqttChannelAdapter CreateClientAdapter(MqttClientOptions options, MqttPacketInspector packetInspector, IMqttNetLogger logger)
     {
-        IMqttChannel channel = options.ChannelOptions is MqttClientWebSocketOptions address ? new MqttWebSocketChannel(address) : new MqttTcpChannel(options);
+        IMqttChannel channel = options.ChannelOptions is MqttClientWebSocketOptions address
+            ? new MqttWebSocketChannel(address)
+            : new MqttTcpChannel(options);
         var formatter = new MqttPacketFormatterAdapter(options.ProtocolVersion, new MqttBufferWriter(WriterBytes, WriterBytesAtMost));
         var adapter = new WireAdapter(channel, formatter, received, skipped, watch)
         {
@@ -38,5 +41,6 @@ internal sealed class WireAdapterFactory(Action<MqttApplicationMessage> received
     }
 
     /// <summary>Sends a packet past the client library.</summary>
-    public Task SendAsync(MqttPacket packet, CancellationToken cancellationToken) => _send?.Invoke(packet, cancellationToken) ?? Task.CompletedTask;
+    public Task SendAsync(MqttPacket packet, CancellationToken cancellationToken) =>
+        _send?.Invoke(packet, cancellationToken) ?? Task.CompletedTask;
 }

@@ -121,8 +121,10 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     /// <inheritdoc/>
     public IGradientPass OpenPass(IReadOnlyList<string> taps)
     {
-        var points = taps.Select(name => TapPoints.FirstOrDefault(point => point.Name == name)
-            ?? throw new ArgumentException($"{_model.Graph.Name} has no tap point '{name}'", nameof(taps)));
+        var points = taps.Select(name =>
+            TapPoints.FirstOrDefault(point => point.Name == name)
+            ?? throw new ArgumentException($"{_model.Graph.Name} has no tap point '{name}'", nameof(taps))
+        );
         return new GradientPass(_model, _state, _classCount, [.. points], () => _rule, _training.Threads);
     }
 

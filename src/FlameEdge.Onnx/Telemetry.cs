@@ -9,7 +9,11 @@ internal static partial class Telemetry
 {
     // It asks the C library, which does not see what .NET sets, and it asks once, before anything else of it runs: hence so early.
     [ModuleInitializer]
-    [System.Diagnostics.CodeAnalysis.SuppressMessage("Usage", "CA2255", Justification = "A device must not report to strangers, whichever of our classes is used first.")]
+    [System.Diagnostics.CodeAnalysis.SuppressMessage(
+        "Usage",
+        "CA2255",
+        Justification = "A device must not report to strangers, whichever of our classes is used first."
+    )]
     internal static void Disable()
     {
         if (!OperatingSystem.IsWindows())

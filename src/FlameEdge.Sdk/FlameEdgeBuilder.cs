@@ -1,5 +1,5 @@
-using FlameEdge.Collaborative.Streams;
 using FlameEdge.Collaborative.Roles;
+using FlameEdge.Collaborative.Streams;
 using FlameEdge.Control.Jobs;
 using FlameEdge.Hosting;
 using FlameEdge.Live.Settings;
@@ -23,7 +23,8 @@ public sealed class FlameEdgeBuilder : IKindOwner
         Services = services;
         _parts = new HostedParts(new HostedConfiguration(section), Roles);
         services.AddSingleton<IHostedService>(new StartCheck(_parts));
-        services.AddHealthChecks()
+        services
+            .AddHealthChecks()
             .Add(new("flameedge-live", new ServiceHealth(_parts, isReady: false), null, ["live"]))
             .Add(new("flameedge-ready", new ServiceHealth(_parts, isReady: true), null, ["ready"]));
     }

@@ -36,7 +36,10 @@ public sealed partial class FlameEdgeClient
     /// <summary>Every job of all controllers, then each of them again when it changes. A slow reader gets the newest state of each job, and misses older ones.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public IAsyncEnumerable<FleetJob> WatchJobsAsync(CancellationToken cancellationToken = default) =>
-        StreamAsync((session, token) => new Latest<string, FleetJob>(static job => job.Name).WatchAsync(new JobFeed(session).WatchAsync, token), cancellationToken);
+        StreamAsync(
+            (session, token) => new Latest<string, FleetJob>(static job => job.Name).WatchAsync(new JobFeed(session).WatchAsync, token),
+            cancellationToken
+        );
 
     /// <summary>What happens in jobs: first the newest round of each, then each message. A reader that falls far behind misses the oldest ones.</summary>
     /// <param name="job">Name of the job; null for all.</param>
@@ -55,7 +58,11 @@ public sealed partial class FlameEdgeClient
     public IAsyncEnumerable<JobWorker> WatchWorkersAsync(string job, CancellationToken cancellationToken = default)
     {
         var id = IdOf(job);
-        return StreamAsync((session, token) => new Latest<string, JobWorker>(static worker => worker.Name).WatchAsync(new WorkerFeed(session, id).WatchAsync, token), cancellationToken);
+        return StreamAsync(
+            (session, token) =>
+                new Latest<string, JobWorker>(static worker => worker.Name).WatchAsync(new WorkerFeed(session, id).WatchAsync, token),
+            cancellationToken
+        );
     }
 
     /// <summary>Fetches a job's description from the controller: its roles, its channels, and on which agent each worker runs. It takes an operator's rights.</summary>
@@ -87,7 +94,11 @@ public sealed partial class FlameEdgeClient
     internal Task<ReadOnlyMemory<byte>> FetchPredictorAsync(string job, CancellationToken cancellationToken) =>
         MeetAsync(job, JobResults.FetchPredictorAsync, cancellationToken);
 
-    private async Task<T> MeetAsync<T>(string job, Func<OperatorSession, JobId, TimeSpan, CancellationToken, Task<T>> readAsync, CancellationToken cancellationToken)
+    private async Task<T> MeetAsync<T>(
+        string job,
+        Func<OperatorSession, JobId, TimeSpan, CancellationToken, Task<T>> readAsync,
+        CancellationToken cancellationToken
+    )
     {
         var id = IdOf(job);
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);

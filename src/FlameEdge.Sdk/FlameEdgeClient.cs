@@ -25,9 +25,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <param name="broker">Its address: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS; a cluster has several.</param>
     /// <exception cref="ArgumentException">It is no address.</exception>
     public FlameEdgeClient(string broker = "mqtt://localhost:1883")
-        : this(new FlameEdgeClientOptions { Mqtt = { Brokers = BrokersOf(broker) } })
-    {
-    }
+        : this(new FlameEdgeClientOptions { Mqtt = { Brokers = BrokersOf(broker) } }) { }
 
     /// <summary>A client with a login, a name or another controller.</summary>
     /// <param name="options">How it connects. Later changes have no effect.</param>
@@ -107,22 +105,39 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <exception cref="ModelMismatchException">The job's workers agreed on no description of their data, so their model takes no named columns.</exception>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public async Task<FlameEdgeModel> FetchModelAsync(string job, CancellationToken cancellationToken = default) =>
-        FlameEdgeModel.Of((await MeetAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false)).ToArray(), $"the model of '{job}'");
+        FlameEdgeModel.Of(
+            (await MeetAsync(job, JobResults.FetchPredictorAsync, cancellationToken).ConfigureAwait(false)).ToArray(),
+            $"the model of '{job}'"
+        );
 
     /// <summary>The agents of the fleet, by name.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public async Task<IReadOnlyList<AgentStatus>> ListAgentsAsync(CancellationToken cancellationToken = default)
     {
         var session = await OpenAsync(cancellationToken).ConfigureAwait(false);
-        return [.. (await FleetReading.ReadAsync(session, cancellationToken).ConfigureAwait(false)).Select(static agent => new AgentStatus(agent.Birth.Agent, agent.Condition, agent.IsUp, agent.IsDrained, agent.Birth, agent.State))];
+        return
+        [
+            .. (await FleetReading.ReadAsync(session, cancellationToken).ConfigureAwait(false)).Select(static agent => new AgentStatus(
+                agent.Birth.Agent,
+                agent.Condition,
+                agent.IsUp,
+                agent.IsDrained,
+                agent.Birth,
+                agent.State
+            )),
+        ];
     }
 
     /// <summary>Every device that agents monitor, then each of them again when it changes. A slow reader gets the newest state of each device, and misses older ones.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached, or does not let this client read.</exception>
-    public IAsyncEnumerable<LiveDevice> WatchAsync(CancellationToken cancellationToken = default) => StreamAsync(
-        (session, token) => new Latest<DeviceId, DeviceReading>(static device => device.Id)
-            .WatchAsync(FeedOf(session).WatchAsync, token).Select(LiveDevice.Of),
-        cancellationToken);
+    public IAsyncEnumerable<LiveDevice> WatchAsync(CancellationToken cancellationToken = default) =>
+        StreamAsync(
+            (session, token) =>
+                new Latest<DeviceId, DeviceReading>(static device => device.Id)
+                    .WatchAsync(FeedOf(session).WatchAsync, token)
+                    .Select(LiveDevice.Of),
+            cancellationToken
+        );
 
     /// <summary>Says what a device showed: the answer to its question, or without one about its alarm, else about its last window.</summary>
     /// <param name="device">The device.</param>
@@ -134,9 +149,14 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(device);
         ArgumentException.ThrowIfNullOrWhiteSpace(answer);
-        return device.Question is { Classes: var classes } && answer is not ("usual" or "unusual")
+        return
+            device.Question is { Classes: var classes }
+            && answer is not ("usual" or "unusual")
             && !classes.Select(ComposedText.Of).Contains(ComposedText.Of(answer), StringComparer.OrdinalIgnoreCase)
-            ? throw new ArgumentException($"'{answer}' is none of the question's classes: {string.Join(", ", classes)}. 'usual' and 'unusual' are answers too", nameof(answer))
+            ? throw new ArgumentException(
+                $"'{answer}' is none of the question's classes: {string.Join(", ", classes)}. 'usual' and 'unusual' are answers too",
+                nameof(answer)
+            )
             : PostAsync(device, LiveKind.Answer, DeviceWords.Answer(device.Question, answer), cancellationToken);
     }
 
@@ -157,7 +177,13 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="ArgumentException">The time ends before it begins.</exception>
     /// <exception cref="ChannelException">The broker cannot be reached, or the agent uses a cluster and is away.</exception>
-    public Task LabelAsync(LiveDevice device, DateTimeOffset from, DateTimeOffset to, string label, CancellationToken cancellationToken = default)
+    public Task LabelAsync(
+        LiveDevice device,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        string label,
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentNullException.ThrowIfNull(device);
         ArgumentException.ThrowIfNullOrWhiteSpace(label);
@@ -175,7 +201,10 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(device);
         ArgumentOutOfRangeException.ThrowIfLessThan(span, TimeSpan.FromSeconds(1));
-        return StreamAsync((session, token) => new DeviceHistory(session.Session.Live, device.Key, _options.Timeout, _time).ReadAsync(span, token), cancellationToken);
+        return StreamAsync(
+            (session, token) => new DeviceHistory(session.Session.Live, device.Key, _options.Timeout, _time).ReadAsync(span, token),
+            cancellationToken
+        );
     }
 
     /// <summary>Ends all streams and disconnects.</summary>
@@ -194,31 +223,42 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
 
     /// <summary>A brief history, or one that ends in the past, for the page.</summary>
     internal IAsyncEnumerable<LiveWindow> ReadHistoryAsync(
-        LiveDevice device, TimeSpan span, DateTimeOffset? until, bool isBrief, CancellationToken cancellationToken) => StreamAsync(
-        (session, token) => new DeviceHistory(session.Session.Live, device.Key, _options.Timeout, _time)
-        {
-            Until = until,
-            IsBrief = isBrief,
-        }.ReadAsync(span, token),
-        cancellationToken);
+        LiveDevice device,
+        TimeSpan span,
+        DateTimeOffset? until,
+        bool isBrief,
+        CancellationToken cancellationToken
+    ) =>
+        StreamAsync(
+            (session, token) =>
+                new DeviceHistory(session.Session.Live, device.Key, _options.Timeout, _time) { Until = until, IsBrief = isBrief }.ReadAsync(
+                    span,
+                    token
+                ),
+            cancellationToken
+        );
 
-    private static Mqtt.BrokerList BrokersOf(string broker) => broker switch
-    {
-        not null when Mqtt.BrokerList.TryParse(broker, out var list) && list.Addresses.Count > 1 => list,
-        _ when Uri.TryCreate(broker, UriKind.Absolute, out var address) => new([address]),
-        _ => throw new ArgumentException($"'{broker}' is no address of a broker. Write it like mqtt://localhost:1883", nameof(broker)),
-    };
+    private static Mqtt.BrokerList BrokersOf(string broker) =>
+        broker switch
+        {
+            not null when Mqtt.BrokerList.TryParse(broker, out var list) && list.Addresses.Count > 1 => list,
+            _ when Uri.TryCreate(broker, UriKind.Absolute, out var address) => new([address]),
+            _ => throw new ArgumentException($"'{broker}' is no address of a broker. Write it like mqtt://localhost:1883", nameof(broker)),
+        };
 
     private static JobId IdOf(string job)
     {
         ArgumentException.ThrowIfNullOrEmpty(job);
-        return SafeName.IsSafe(job) ? new(job) : throw new ArgumentException($"'{job}' cannot be the name of a job. JobStatus.Job has it", nameof(job));
+        return SafeName.IsSafe(job)
+            ? new(job)
+            : throw new ArgumentException($"'{job}' cannot be the name of a job. JobStatus.Job has it", nameof(job));
     }
 
-    private LiveFeed FeedOf(OperatorSession session) => new(session.Session.Live, session.Bulletin, session.Self, static _ => true, _time)
-    {
-        Finder = new(session.Session, session.Controller),
-    };
+    private LiveFeed FeedOf(OperatorSession session) =>
+        new(session.Session.Live, session.Bulletin, session.Self, static _ => true, _time)
+        {
+            Finder = new(session.Session, session.Controller),
+        };
 
     private async Task PostAsync(LiveDevice device, LiveKind kind, string text, CancellationToken cancellationToken)
     {
@@ -237,7 +277,10 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         return new(session, controller, _options.Timeout) { Names = OptionNames.Client };
     }
 
-    private async IAsyncEnumerable<T> StreamAsync<T>(Func<OperatorSession, CancellationToken, IAsyncEnumerable<T>> watch, [EnumeratorCancellation] CancellationToken cancellationToken)
+    private async IAsyncEnumerable<T> StreamAsync<T>(
+        Func<OperatorSession, CancellationToken, IAsyncEnumerable<T>> watch,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _ended.Token);
         IAsyncEnumerator<T>? items = null;
@@ -264,7 +307,11 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
                 items ??= watch(await OpenAsync(either.Token).ConfigureAwait(false), either.Token).GetAsyncEnumerator(either.Token);
                 return await items.MoveNextAsync().ConfigureAwait(false);
             }
-            catch (Exception error) when (error is OperationCanceledException or ChannelException && _ended.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+            catch (Exception error)
+                when (error is OperationCanceledException or ChannelException
+                    && _ended.IsCancellationRequested
+                    && !cancellationToken.IsCancellationRequested
+                )
             {
                 return false;
             }

@@ -26,5 +26,11 @@ public sealed class FlameEdgeClientOptions
 
     /// <summary>The same, which the caller cannot change any more.</summary>
     internal FlameEdgeClientOptions Copy() =>
-        new() { Mqtt = Mqtt.Copy(), Name = Name, NamedController = NamedController, Timeout = Timeout };
+        new()
+        {
+            Mqtt = Mqtt.Copy(),
+            Name = Name,
+            NamedController = NamedController,
+            Timeout = Timeout,
+        };
 }

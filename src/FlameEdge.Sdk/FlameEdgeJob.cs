@@ -19,7 +19,12 @@ public static class FlameEdgeJob
     /// <exception cref="JobFailedException">The job has failed, so there is no model to rely on.</exception>
     /// <exception cref="UserCodeException">Code of your own has failed.</exception>
     /// <exception cref="FlameEdgeException">Data, the state folder or a broker stands in the way.</exception>
-    public static Task<FlameEdgeResult> RunAsync(string path, FlameEdgeJobOptions? options = null, IProgress<RoundResult>? progress = null, CancellationToken cancellationToken = default)
+    public static Task<FlameEdgeResult> RunAsync(
+        string path,
+        FlameEdgeJobOptions? options = null,
+        IProgress<RoundResult>? progress = null,
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
         options ??= new();
@@ -34,7 +39,12 @@ public static class FlameEdgeJob
     /// <param name="options">Where results go, a broker, and code of your own; null for a run that leaves nothing behind.</param>
     /// <param name="progress">Gets each round when it is over, in order. An exception from it stops the job.</param>
     /// <param name="cancellationToken">Stops the job. Finished rounds stay in <see cref="FlameEdgeJobOptions.Folder"/>.</param>
-    public static Task<FlameEdgeResult> RunAsync(JobSpec job, FlameEdgeJobOptions? options = null, IProgress<RoundResult>? progress = null, CancellationToken cancellationToken = default)
+    public static Task<FlameEdgeResult> RunAsync(
+        JobSpec job,
+        FlameEdgeJobOptions? options = null,
+        IProgress<RoundResult>? progress = null,
+        CancellationToken cancellationToken = default
+    )
     {
         ArgumentNullException.ThrowIfNull(job);
         options ??= new();
@@ -77,7 +87,8 @@ public static class FlameEdgeJob
     {
         string[] paths = [.. files.Select(Path.GetFullPath)];
         return paths is [] ? throw new ArgumentException("There are no files. Check their folder and pattern", nameof(files))
-            : Array.Find(paths, static path => !File.Exists(path)) is { } missing ? throw new ArgumentException($"'{missing}' does not exist", nameof(files))
+            : Array.Find(paths, static path => !File.Exists(path)) is { } missing
+                ? throw new ArgumentException($"'{missing}' does not exist", nameof(files))
             : paths;
     }
 }

@@ -58,7 +58,12 @@ public sealed class FlameEdgeJobOptions : IKindOwner
     internal JobPlan Read(string path)
     {
         var parts = Parts; // Its engines are words of the job file too.
-        var reading = new JobSource(YamlSpecReader.Read, Kinds).Read(path, [.. Overrides.Select(static value => $"{value.Key}={value.Value}")], parts.Roles.Names, ChosenWorkers.RolesOf([.. Workers]));
+        var reading = new JobSource(YamlSpecReader.Read, Kinds).Read(
+            path,
+            [.. Overrides.Select(static value => $"{value.Key}={value.Value}")],
+            parts.Roles.Names,
+            ChosenWorkers.RolesOf([.. Workers])
+        );
         return reading.Plan ?? throw new TopologyException(string.Join('\n', reading.Found.All));
     }
 }

@@ -13,7 +13,8 @@ public sealed class FlameEdgeModel : IDisposable
 {
     // Enough that switching threads costs nothing beside predicting.
     private const int RowsAtOnce = 1024;
-    private const string NeedsFigures = "The model was learned with 'standardize: local' and needs 'mean' and 'deviation' of the machine, "
+    private const string NeedsFigures =
+        "The model was learned with 'standardize: local' and needs 'mean' and 'deviation' of the machine, "
         + "so one row is not enough: give PredictAsync a file of the same machine";
 
     private readonly Predictor _predictor;
@@ -54,7 +55,10 @@ public sealed class FlameEdgeModel : IDisposable
     public Prediction Predict(IReadOnlyDictionary<string, object?> row)
     {
         ArgumentNullException.ThrowIfNull(row);
-        return _predictor.Description.Shape is not null ? throw new InvalidOperationException("The model takes images or values without names. Use FlameEdge.Onnx.Predicting.Predictor")
+        return _predictor.Description.Shape is not null
+                ? throw new InvalidOperationException(
+                    "The model takes images or values without names. Use FlameEdge.Onnx.Predicting.Predictor"
+                )
             : IsStandardizedLocally ? throw new InvalidOperationException(NeedsFigures)
             : Prediction.Of(_predictor, NamedRow.Of(_predictor.Description, row));
     }

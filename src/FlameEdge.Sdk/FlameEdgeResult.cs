@@ -12,19 +12,21 @@ public sealed class FlameEdgeResult : IDisposable
     private readonly string? _note;
     private FlameEdgeModel? _model;
 
-    internal FlameEdgeResult(string folder, bool isTemporary, JobResult? record, string? note) {
-Folder = folder;
-_isTemporary = isTemporary;
-_record = record;
-_note = note;
-}
+    internal FlameEdgeResult(string folder, bool isTemporary, JobResult? record, string? note)
+    {
+        Folder = folder;
+        _isTemporary = isTemporary;
+        _record = record;
+        _note = note;
+    }
 
     /// <summary>The folder with all files of the run: <c>result.json</c>, <c>predictor.onnx</c>, <c>personal/</c> and others.</summary>
     public string Folder { get; }
 
     /// <summary>All rounds, with scores, and what became of each worker.</summary>
     /// <exception cref="InvalidOperationException">The top aggregator ran elsewhere, or the job has none.</exception>
-    public JobResult Record => _record ?? throw new InvalidOperationException("The results of a job are where its top aggregator runs, and it did not run here");
+    public JobResult Record =>
+        _record ?? throw new InvalidOperationException("The results of a job are where its top aggregator runs, and it did not run here");
 
     /// <summary>Share of held-out rows that the last model classifies correctly, from 0 to 1; null without held-out rows, and for models of measured values.</summary>
     public double? Accuracy => _record is { Rounds: [.., var last] } ? last.Accuracy : null;
@@ -62,5 +64,6 @@ _note = note;
         }
     }
 
-    private FlameEdgeModel Open(string path) => File.Exists(path) || _note is null ? FlameEdgeModel.Open(path) : throw new ModelMismatchException(_note);
+    private FlameEdgeModel Open(string path) =>
+        File.Exists(path) || _note is null ? FlameEdgeModel.Open(path) : throw new ModelMismatchException(_note);
 }

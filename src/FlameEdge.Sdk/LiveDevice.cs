@@ -44,17 +44,19 @@ public sealed record LiveDevice
     internal DeviceId Key => new(new(Agent), Dataset, Id);
 
     /// <summary>A device as its messages show it.</summary>
-    internal static LiveDevice Of(DeviceReading device) => new()
-    {
-        Agent = device.Id.Agent.Value,
-        Dataset = device.Id.Dataset,
-        Id = device.Id.Device,
-        State = device.State?.Value ?? new() { Device = device.Id.Device, Since = device.Alarm?.Value.Time ?? device.Question?.Value.Time ?? default },
-        Alarm = device.Alarm?.Value,
-        Question = device.Question?.Value,
-        Refusal = device.Refusal?.Value,
-        IsLost = device.IsLost,
-        IsLearning = device.IsLearning,
-        IsGone = device.Condition == DeviceCondition.Gone,
-    };
+    internal static LiveDevice Of(DeviceReading device) =>
+        new()
+        {
+            Agent = device.Id.Agent.Value,
+            Dataset = device.Id.Dataset,
+            Id = device.Id.Device,
+            State = device.State?.Value
+                ?? new() { Device = device.Id.Device, Since = device.Alarm?.Value.Time ?? device.Question?.Value.Time ?? default },
+            Alarm = device.Alarm?.Value,
+            Question = device.Question?.Value,
+            Refusal = device.Refusal?.Value,
+            IsLost = device.IsLost,
+            IsLearning = device.IsLearning,
+            IsGone = device.Condition == DeviceCondition.Gone,
+        };
 }

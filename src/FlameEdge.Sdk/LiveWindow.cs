@@ -6,7 +6,11 @@ namespace FlameEdge;
 /// <param name="Time">When it was complete, by the agent's clock.</param>
 /// <param name="Values">Its values by name, such as <c>vibration.x std</c>; NaN where one is missing.</param>
 /// <param name="Usual">For each value with a known usual range its lowest and highest; the same object for all windows of an answer.</param>
-public sealed record LiveWindow(DateTimeOffset Time, IReadOnlyDictionary<string, double> Values, IReadOnlyDictionary<string, (double Low, double High)> Usual)
+public sealed record LiveWindow(
+    DateTimeOffset Time,
+    IReadOnlyDictionary<string, double> Values,
+    IReadOnlyDictionary<string, (double Low, double High)> Usual
+)
 {
     /// <summary>What the device showed in all the time that was asked for, the oldest first; the same object for all windows of an answer. Empty if the agent does not say.</summary>
     public IReadOnlyList<LiveEarlierState> States { get; init; } = [];

@@ -9,7 +9,12 @@ namespace FlameEdge;
 /// <param name="Confidence">Its probability, from 0 to 1; 0 without a class.</param>
 /// <param name="Values">Measured values by the name of their column, each in its own unit, NaN where a value is missing; empty from models of classes.</param>
 /// <param name="Probabilities">The probability of each class, in the order of <see cref="FlameEdgeModel.Classes"/>; empty from models of measured values.</param>
-public sealed record Prediction(string? Class, double Confidence, IReadOnlyDictionary<string, double> Values, IReadOnlyList<double> Probabilities)
+public sealed record Prediction(
+    string? Class,
+    double Confidence,
+    IReadOnlyDictionary<string, double> Values,
+    IReadOnlyList<double> Probabilities
+)
 {
     private static readonly Dictionary<string, double> s_none = [];
 
@@ -18,7 +23,12 @@ public sealed record Prediction(string? Class, double Confidence, IReadOnlyDicti
     {
         if (predictor.Labels.Count > 0)
         {
-            return OfValues(predictor, new OlderValues(predictor).Lacking(row, 0) is null ? predictor.PredictNumbers(row) : [.. predictor.Labels.Select(static _ => float.NaN)]);
+            return OfValues(
+                predictor,
+                new OlderValues(predictor).Lacking(row, 0) is null
+                    ? predictor.PredictNumbers(row)
+                    : [.. predictor.Labels.Select(static _ => float.NaN)]
+            );
         }
 
         var found = predictor.Predict(row, out var probabilities)[0];
@@ -26,9 +36,10 @@ public sealed record Prediction(string? Class, double Confidence, IReadOnlyDicti
     }
 
     /// <summary>The prediction for a row of a file.</summary>
-    internal static Prediction Of(Predictor predictor, PredictedRow row) => predictor.Labels.Count > 0
-        ? OfValues(predictor, row.Values)
-        : OfClass(row.Prediction.Index < 0 ? null : row.Prediction.Class, row.Prediction.Confidence, row.Probabilities.Span);
+    internal static Prediction Of(Predictor predictor, PredictedRow row) =>
+        predictor.Labels.Count > 0
+            ? OfValues(predictor, row.Values)
+            : OfClass(row.Prediction.Index < 0 ? null : row.Prediction.Class, row.Prediction.Confidence, row.Probabilities.Span);
 
     private static Prediction OfClass(string? name, float confidence, ReadOnlySpan<float> probabilities)
     {
@@ -42,5 +53,12 @@ public sealed record Prediction(string? Class, double Confidence, IReadOnlyDicti
     }
 
     private static Prediction OfValues(Predictor predictor, IReadOnlyList<float> values) =>
-        new(null, 0, predictor.Labels.Zip(values).ToDictionary(static pair => pair.First.Column, static pair => (double)pair.Second, StringComparer.Ordinal), []);
+        new(
+            null,
+            0,
+            predictor
+                .Labels.Zip(values)
+                .ToDictionary(static pair => pair.First.Column, static pair => (double)pair.Second, StringComparer.Ordinal),
+            []
+        );
 }

@@ -44,13 +44,18 @@ public sealed class TorchEngine : IEngine
         return new TorchTrainer(NetworkOf(model, sampleShape, classCount), training);
     }
 
-    private Network NetworkOf(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount) => model.Kind switch
-    {
-        _ when DeclaredModel.IsDeclared(model) => DeclaredNetwork.Of(DeclaredModel.Of(model, sampleShape, classCount)),
-        "torch" => ModuleNetwork.Of(model, FactoryOf(model.Module), sampleShape, classCount),
-        "onnx" => throw new ModelMismatchException("a model of kind 'onnx' is a file for the onnx runtime: say runtime: onnx, or declare the model as softmax, mlp, lenet or torch"),
-        _ => throw new ModelMismatchException($"there is no model of kind '{model.Kind}': the torch runtime takes softmax, mlp, lenet and torch"),
-    };
+    private Network NetworkOf(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount) =>
+        model.Kind switch
+        {
+            _ when DeclaredModel.IsDeclared(model) => DeclaredNetwork.Of(DeclaredModel.Of(model, sampleShape, classCount)),
+            "torch" => ModuleNetwork.Of(model, FactoryOf(model.Module), sampleShape, classCount),
+            "onnx" => throw new ModelMismatchException(
+                "a model of kind 'onnx' is a file for the onnx runtime: say runtime: onnx, or declare the model as softmax, mlp, lenet or torch"
+            ),
+            _ => throw new ModelMismatchException(
+                $"there is no model of kind '{model.Kind}': the torch runtime takes softmax, mlp, lenet and torch"
+            ),
+        };
 
     private ModuleFactory FactoryOf(string? name)
     {
@@ -59,12 +64,13 @@ public sealed class TorchEngine : IEngine
             return create;
         }
 
-        var known = _modules.Count == 0
-            ? "this program brings none (TorchEngine.AddModule)"
-            : NearestName.Of(name ?? "", _modules.Keys) is { } nearest
-                ? $"did you mean '{nearest}'?"
-                : $"this program brings {string.Join(", ", _modules.Keys.Order(StringComparer.Ordinal))}";
-        throw new ModelMismatchException(name is null ? $"a model of kind 'torch' names its module; {known}" : $"there is no module '{name}'; {known}");
+        var known =
+            _modules.Count == 0 ? "this program brings none (TorchEngine.AddModule)"
+            : NearestName.Of(name ?? "", _modules.Keys) is { } nearest ? $"did you mean '{nearest}'?"
+            : $"this program brings {string.Join(", ", _modules.Keys.Order(StringComparer.Ordinal))}";
+        throw new ModelMismatchException(
+            name is null ? $"a model of kind 'torch' names its module; {known}" : $"there is no module '{name}'; {known}"
+        );
     }
 }
 

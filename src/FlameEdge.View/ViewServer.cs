@@ -22,10 +22,11 @@ internal sealed class ViewServer : IAsyncDisposable
     private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(3);
     private readonly WebApplication _app;
 
-    private ViewServer(WebApplication app, Uri address) {
-_app = app;
-Address = address;
-}
+    private ViewServer(WebApplication app, Uri address)
+    {
+        _app = app;
+        Address = address;
+    }
 
     /// <summary>What a browser opens. Without a password it holds the key, so only people who see it can use the page.</summary>
     public Uri Address { get; }
@@ -42,19 +43,21 @@ Address = address;
 
         // Empty: a settings file in the current folder, or a variable, must not open another port.
         var builder = WebApplication.CreateEmptyBuilder(new());
-        builder.WebHost.UseKestrelCore().ConfigureKestrel(options =>
-        {
-            options.AddServerHeader = false;
-            options.Limits.MaxRequestBodySize = LongestBody;
-            options.Limits.MaxConcurrentConnections = MostConnections;
-            options.Listen(entrance.Endpoint, listen =>
+        builder
+            .WebHost.UseKestrelCore()
+            .ConfigureKestrel(options =>
             {
-                if (entrance.Certificate is { } certificate)
+                options.AddServerHeader = false;
+                options.Limits.MaxRequestBodySize = LongestBody;
+                options.Limits.MaxConcurrentConnections = MostConnections;
+                options.Listen(entrance.Endpoint, listen =>
                 {
-                    listen.UseHttps(https => https.ServerCertificateSelector = (_, _) => certificate.Current);
-                }
+                    if (entrance.Certificate is { } certificate)
+                    {
+                        listen.UseHttps(https => https.ServerCertificateSelector = (_, _) => certificate.Current);
+                    }
+                });
             });
-        });
         builder.Services.AddRoutingCore().AddSingleton(time).Configure<HostOptions>(static options => options.ShutdownTimeout = s_farewell);
         builder.Services.AddFlameEdge(settings).AddClient();
         builder.Services.AddSingleton(services => new DeviceBoard(services.GetRequiredService<FlameEdgeClient>(), log, time));
@@ -72,8 +75,8 @@ Address = address;
         try
         {
             var key = new PageKey();
-var board = app.Services.GetRequiredService<DeviceBoard>();
-var client = app.Services.GetRequiredService<FlameEdgeClient>();
+            var board = app.Services.GetRequiredService<DeviceBoard>();
+            var client = app.Services.GetRequiredService<FlameEdgeClient>();
             var requests = new PageRequests(client, time);
             var certificates = app.Services.GetService<CertificateWarning>();
             var beat = new StatusBeat(client, settings["FlameEdge:Mqtt:Broker"] ?? "mqtt://localhost:1883", certificates, time);
@@ -105,7 +108,13 @@ var client = app.Services.GetRequiredService<FlameEdgeClient>();
     {
         var stopped = _app.WaitForShutdownAsync();
         await (input is null ? stopped : Task.WhenAny(stopped, Task.Run(() => input.CopyToAsync(Stream.Null))));
-        foreach (var failed in _app.Services.GetServices<IHostedService>().OfType<BackgroundService>().Select(static service => service.ExecuteTask).Where(static task => task?.IsFaulted == true))
+        foreach (
+            var failed in _app
+                .Services.GetServices<IHostedService>()
+                .OfType<BackgroundService>()
+                .Select(static service => service.ExecuteTask)
+                .Where(static task => task?.IsFaulted == true)
+        )
         {
             await failed!; // .NET has stopped the server for it, without a word.
         }

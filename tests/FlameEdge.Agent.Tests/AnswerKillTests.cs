@@ -39,10 +39,22 @@ public sealed class AnswerKillTests : IDisposable
         }
 
         await using var broker = await Mosquitto.StartAsync();
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new($"mqtt://127.0.0.1:{broker.Port}") }, new AgentId("operator"), cancellationToken: TestContext.Current.CancellationToken);
-        await session.Bulletin.PostAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.Config), Encoding.UTF8.GetBytes(Configuration), TestContext.Current.CancellationToken);
-        await using (var agent = RunningProgram.Start(
-            Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"), ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", s_edge.Value, "--state", _folder["state"]]))
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new($"mqtt://127.0.0.1:{broker.Port}") },
+            new AgentId("operator"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
+        await session.Bulletin.PostAsync(
+            BulletinTopic.OfFleet(s_edge, BulletinKind.Config),
+            Encoding.UTF8.GetBytes(Configuration),
+            TestContext.Current.CancellationToken
+        );
+        await using (
+            var agent = RunningProgram.Start(
+                Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"),
+                ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", s_edge.Value, "--state", _folder["state"]]
+            )
+        )
         {
             await AnswerAsync(session);
             Assert.True(await agent.KillAsync());
@@ -51,7 +63,14 @@ public sealed class AnswerKillTests : IDisposable
         await using var kept = Open();
         using var answers = JsonDocument.Parse((await kept.ReadAsync("live_answers", "press", TestContext.Current.CancellationToken))!); // There is one, or it was lost.
         var answer = Assert.Single(answers.RootElement.GetProperty("answers").EnumerateArray());
-        Assert.Equal(("all", "high", 3f), (answer.GetProperty("device").GetString(), answer.GetProperty("class").GetString(), BitConverter.ToSingle(answer.GetProperty("rows").GetBytesFromBase64())));
+        Assert.Equal(
+            ("all", "high", 3f),
+            (
+                answer.GetProperty("device").GetString(),
+                answer.GetProperty("class").GetString(),
+                BitConverter.ToSingle(answer.GetProperty("rows").GetBytesFromBase64())
+            )
+        );
         using var device = JsonDocument.Parse((await kept.ReadAsync("live", "press.all", TestContext.Current.CancellationToken))!); // It was there before.
         Assert.False(device.RootElement.TryGetProperty("question", out _));
     }
@@ -65,7 +84,9 @@ public sealed class AnswerKillTests : IDisposable
         var topic = new LiveTopic(s_edge, "press", LiveTopic.All, LiveKind.Answer);
         var gone = GoneAsync(session, cancellationToken);
         await Eventually.RepeatAsync(
-            () => session.Live.PostAsync(topic, """{"id":"w7","class":"high"}"""u8.ToArray(), cancellationToken), until: gone);
+            () => session.Live.PostAsync(topic, """{"id":"w7","class":"high"}"""u8.ToArray(), cancellationToken),
+            until: gone
+        );
     }
 
     private static async Task GoneAsync(MqttSession session, CancellationToken cancellationToken)

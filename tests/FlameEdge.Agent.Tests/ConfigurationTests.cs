@@ -19,17 +19,31 @@ public sealed class ConfigurationTests : IDisposable
     [Fact]
     public void Each_layer_stands_above_the_one_before_and_says_where_its_value_stands()
     {
-        File.WriteAllText(_folder["agent.json"], """{ "name": "file", "prefix": "file", "broker": { "url": "mqtt://file:1", "user": "file" }, "limits": { "threads": 1 } }""");
+        File.WriteAllText(
+            _folder["agent.json"],
+            """{ "name": "file", "prefix": "file", "broker": { "url": "mqtt://file:1", "user": "file" }, "limits": { "threads": 1 } }"""
+        );
         Directory.CreateDirectory(_folder["agent.d"]);
         File.WriteAllText(_folder["agent.d", "10-a.json"], """{ "prefix": "first", "broker": { "url": "mqtt://first:1" } }""");
         File.WriteAllText(_folder["agent.d", "20-b.json"], """{ "broker": { "url": "mqtt://second:1" } }""");
 
-        var read = Read([KeyValuePair.Create("FLAMEEDGE_AGENT_BROKER__URL", "mqtt://variable:1"), KeyValuePair.Create("FLAMEEDGE_LIMITS__THREADS", "2")], ("limits.threads", "3", "--set limits.threads"));
-        var topic = TopicConfiguration.Of(read, read, new AgentPolicy(), """{ "limits": { "threads": 4 }, "labels": { "site": "north" } }"""u8.ToArray());
+        var read = Read(
+            [
+                KeyValuePair.Create("FLAMEEDGE_AGENT_BROKER__URL", "mqtt://variable:1"),
+                KeyValuePair.Create("FLAMEEDGE_LIMITS__THREADS", "2"),
+            ],
+            ("limits.threads", "3", "--set limits.threads")
+        );
+        var topic = TopicConfiguration.Of(
+            read,
+            read,
+            new AgentPolicy(),
+            """{ "limits": { "threads": 4 }, "labels": { "site": "north" } }"""u8.ToArray()
+        );
 
         Assert.Empty(read.Problems);
         var settings = read.Settings;
-var broker = read.Settings.Broker;
+        var broker = read.Settings.Broker;
         Assert.Equal(("file", "first", "file", 3), (settings.Name, settings.Prefix, broker.User, settings.Limits.Threads));
         Assert.Equal("mqtt://variable:1", broker.Url.ToString());
         Assert.Equal(("drop-in", _folder["agent.d", "10-a.json"] + ":1:13"), (read.Values["prefix"].Layer, read.Values["prefix"].Place));
@@ -48,7 +62,13 @@ var broker = read.Settings.Broker;
     public void A_list_or_a_key_makes_a_cluster_whose_loss_is_noticed_sooner(string file, bool isCluster, int keepAlive)
     {
         File.WriteAllText(_folder["agent.json"], file);
-        HardwareFacts hardware = new() { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 1 };
+        HardwareFacts hardware = new()
+        {
+            Architecture = "x64",
+            Cores = 1,
+            MemoryBytes = 1,
+            FreeStorageBytes = 1,
+        };
         var read = Read([]);
 
         var options = new AgentParts(HostParts.With(new(), []), new(), null, hardware).MqttOf(read.Settings);
@@ -60,24 +80,36 @@ var broker = read.Settings.Broker;
     [Fact]
     public void Where_peers_connect_is_read()
     {
-        File.WriteAllText(_folder["agent.json"], """{ "peer": { "listen": "0.0.0.0", "announce": "gw.example:47000", "ports": "47000-47009" } }""");
+        File.WriteAllText(
+            _folder["agent.json"],
+            """{ "peer": { "listen": "0.0.0.0", "announce": "gw.example:47000", "ports": "47000-47009" } }"""
+        );
 
         var peer = Read([]).Settings.Peer;
 
-        Assert.Equal(("0.0.0.0", "gw.example:47000", 47000, 47009), (peer.Listen?.ToString(), peer.Announce, peer.FirstPort, peer.LastPort));
+        Assert.Equal(
+            ("0.0.0.0", "gw.example:47000", 47000, 47009),
+            (peer.Listen?.ToString(), peer.Announce, peer.FirstPort, peer.LastPort)
+        );
     }
 
     [Fact]
     public void Values_mean_what_people_mean()
     {
-        File.WriteAllText(_folder["agent.json"], """{ "broker": { "url": "press:1884", "passwordFile": "~/password" }, "limits": { "isMetered": "True", "threads": 2.0, "power": "Solar" }, "logLevel": "Warning" }""");
+        File.WriteAllText(
+            _folder["agent.json"],
+            """{ "broker": { "url": "press:1884", "passwordFile": "~/password" }, "limits": { "isMetered": "True", "threads": 2.0, "power": "Solar" }, "logLevel": "Warning" }"""
+        );
 
         var settings = Read([]).Settings;
 
         var home = Environment.GetFolderPath(Environment.SpecialFolder.UserProfile);
         Assert.Equal("mqtt://press:1884", $"{settings.Broker.Url}");
         Assert.Equal(Path.Combine(home, "password"), settings.Broker.PasswordFile);
-        Assert.Equal((true, 2, "solar", Microsoft.Extensions.Logging.LogLevel.Warning), (settings.Limits.IsMetered, settings.Limits.Threads, settings.Limits.Power, settings.LogLevel));
+        Assert.Equal(
+            (true, 2, "solar", Microsoft.Extensions.Logging.LogLevel.Warning),
+            (settings.Limits.IsMetered, settings.Limits.Threads, settings.Limits.Power, settings.LogLevel)
+        );
     }
 
     [Theory]
@@ -96,7 +128,10 @@ var broker = read.Settings.Broker;
     {
         File.WriteAllText(_folder["agent.json"], text);
 
-        Assert.Contains(Read([]).Problems, problem => problem.Message.Contains(says, StringComparison.Ordinal) && problem.Message.Contains("agent.json", StringComparison.Ordinal) | text.Contains("nam\"", StringComparison.Ordinal));
+        Assert.Contains(Read([]).Problems, problem =>
+            problem.Message.Contains(says, StringComparison.Ordinal)
+            && problem.Message.Contains("agent.json", StringComparison.Ordinal) | text.Contains("nam\"", StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -109,7 +144,12 @@ var broker = read.Settings.Broker;
     {
         var local = Read([]);
 
-        var (configuration, report) = TopicConfiguration.Of(local, local, new AgentPolicy { ConfigKeys = ["labels.*", "limits.*"] }, Encoding.UTF8.GetBytes(topic));
+        var (configuration, report) = TopicConfiguration.Of(
+            local,
+            local,
+            new AgentPolicy { ConfigKeys = ["labels.*", "limits.*"] },
+            Encoding.UTF8.GetBytes(topic)
+        );
 
         var refused = Assert.Single(report.Refused);
         Assert.Equal(key, refused.Key);
@@ -134,11 +174,24 @@ var broker = read.Settings.Broker;
         File.WriteAllText(_folder["data", "rows.csv"], "x,y\n1,0\n");
         File.CreateSymbolicLink(_folder["data", "link.csv"], _folder["home", "rows.csv"]);
         Directory.CreateSymbolicLink(_folder["data", "folder"], _folder["home"]);
-        File.WriteAllText(_folder["agent.json"], $$"""{ "data": "{{_folder["data"]}}", "datasets": [{ "name": "own", "path": "{{path}}", "label": "y" }] }""");
+        File.WriteAllText(
+            _folder["agent.json"],
+            $$"""{ "data": "{{_folder["data"]}}", "datasets": [{ "name": "own", "path": "{{path}}", "label": "y" }] }"""
+        );
         var local = Read([]);
 
-        var allowed = TopicConfiguration.Of(local, local, new AgentPolicy(), """{ "datasets": [{ "name": "d", "path": "rows.csv", "label": "y" }] }"""u8.ToArray());
-        var (configuration, report) = TopicConfiguration.Of(local, local, new AgentPolicy(), Encoding.UTF8.GetBytes($$"""{ "datasets": [{ "name": "d", "path": "{{path}}", "label": "y" }], "labels": { "a": "b" } }"""));
+        var allowed = TopicConfiguration.Of(
+            local,
+            local,
+            new AgentPolicy(),
+            """{ "datasets": [{ "name": "d", "path": "rows.csv", "label": "y" }] }"""u8.ToArray()
+        );
+        var (configuration, report) = TopicConfiguration.Of(
+            local,
+            local,
+            new AgentPolicy(),
+            Encoding.UTF8.GetBytes($$"""{ "datasets": [{ "name": "d", "path": "{{path}}", "label": "y" }], "labels": { "a": "b" } }""")
+        );
 
         Assert.Empty(allowed.Report.Refused);
         Assert.Equal(1, RowsOf(Assert.Single(allowed.Configuration.Settings.Datasets).Value));
@@ -146,7 +199,10 @@ var broker = read.Settings.Broker;
         Assert.Equal("datasets", refused.Key);
         Assert.Contains("outside the device's data folder", refused.Why, StringComparison.Ordinal);
         Assert.Equal("b", configuration.Settings.Labels["a"]);
-        Assert.Equal(("own", 2), (Assert.Single(configuration.Settings.Datasets).Key.Value, RowsOf(configuration.Settings.Datasets[new("own")])));
+        Assert.Equal(
+            ("own", 2),
+            (Assert.Single(configuration.Settings.Datasets).Key.Value, RowsOf(configuration.Settings.Datasets[new("own")]))
+        );
     }
 
     [Fact]
@@ -155,11 +211,26 @@ var broker = read.Settings.Broker;
         Directory.CreateDirectory(_folder["data"]);
         File.WriteAllText(_folder["secret.csv"], "x,y\n1,0\n");
         var local = Read([], ("data", _folder["data"], "--data"));
-        var dataset = Assert.Single(TopicConfiguration.Of(local, local, new AgentPolicy(), """{ "datasets": [{ "name": "d", "path": "later.csv", "label": "y" }] }"""u8.ToArray()).Configuration.Settings.Datasets).Value;
+        var dataset = Assert
+            .Single(
+                TopicConfiguration
+                    .Of(
+                        local,
+                        local,
+                        new AgentPolicy(),
+                        """{ "datasets": [{ "name": "d", "path": "later.csv", "label": "y" }] }"""u8.ToArray()
+                    )
+                    .Configuration.Settings.Datasets
+            )
+            .Value;
 
         File.CreateSymbolicLink(_folder["data", "later.csv"], _folder["secret.csv"]);
 
-        Assert.Contains("a link leads out of it", Assert.Throws<Diagnostics.DatasetException>(() => RowsOf(dataset)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "a link leads out of it",
+            Assert.Throws<Diagnostics.DatasetException>(() => RowsOf(dataset)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -176,10 +247,18 @@ var broker = read.Settings.Broker;
     public void A_policy_narrows_and_never_widens()
     {
         File.WriteAllText(_folder["policy.json"], """{ "programs": ["train*"], "most": { "threads": 2, "memoryBytes": 100000000 } }""");
-        var hardware = new HardwareFacts { Architecture = "x64", Cores = 8, MemoryBytes = 50_000_000, FreeStorageBytes = 1 };
+        var hardware = new HardwareFacts
+        {
+            Architecture = "x64",
+            Cores = 8,
+            MemoryBytes = 50_000_000,
+            FreeStorageBytes = 1,
+        };
         var settings = Read([], ("limits.threads", "6", "--set"), ("limits.dailyBytes", "1000", "--set")).Settings;
 
-        var birth = new AgentParts(HostParts.Of(null, null), AgentPolicy.Read(_folder["policy.json"]), null, hardware).FactsOf(settings, null, new Dictionary<DatasetId, int> { [new("vibration")] = 70 }).Birth;
+        var birth = new AgentParts(HostParts.Of(null, null), AgentPolicy.Read(_folder["policy.json"]), null, hardware)
+            .FactsOf(settings, null, new Dictionary<DatasetId, int> { [new("vibration")] = 70 })
+            .Birth;
 
         Assert.Equal((2, 50_000_000L, 1000L), (birth.Limits.Threads, birth.Limits.MemoryBytes, birth.Limits.DailyBytes));
         Assert.Equal(["trainer"], birth.Programs);
@@ -192,7 +271,13 @@ var broker = read.Settings.Broker;
     [InlineData("false", false, false)]
     public void Log_lines_stay_on_a_metered_device_and_on_one_without_history(string isMetered, bool? history, bool isSent)
     {
-        var hardware = new HardwareFacts { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 1 };
+        var hardware = new HardwareFacts
+        {
+            Architecture = "x64",
+            Cores = 1,
+            MemoryBytes = 1,
+            FreeStorageBytes = 1,
+        };
         var log = new RecentLog(TimeProvider.System);
         log.Add("heat is no number");
         log.TryRenew();
@@ -208,13 +293,20 @@ var broker = read.Settings.Broker;
     {
         File.WriteAllText(_folder["policy.json"], """{ "program": ["trainer"] }""");
 
-        Assert.Contains("there is no key 'program'; known are programs, jobs, controllers, operators, requireSigned, most, configKeys, history (did you mean 'programs'?)", Assert.Throws<Diagnostics.TopologyException>(() => AgentPolicy.Read(_folder["policy.json"])).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "there is no key 'program'; known are programs, jobs, controllers, operators, requireSigned, most, configKeys, history (did you mean 'programs'?)",
+            Assert.Throws<Diagnostics.TopologyException>(() => AgentPolicy.Read(_folder["policy.json"])).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void Datasets_are_declared_as_in_job_files()
     {
-        File.WriteAllText(_folder["agent.json"], $$"""{ "data": "{{_folder.Path}}", "datasets": [{ "name": "line-1", "path": "rows.csv", "label": "y" }] }""");
+        File.WriteAllText(
+            _folder["agent.json"],
+            $$"""{ "data": "{{_folder.Path}}", "datasets": [{ "name": "line-1", "path": "rows.csv", "label": "y" }] }"""
+        );
 
         var read = Read([]);
 
@@ -229,7 +321,14 @@ var broker = read.Settings.Broker;
         using var output = new StringWriter();
         using var error = new StringWriter();
 
-        var code = await AgentHost.RunAsync(["config", "explain", "--config", _folder["agent.json"], "--name", "edge-1", "--state", _folder["state"]], null, null, output, error, TestContext.Current.CancellationToken);
+        var code = await AgentHost.RunAsync(
+            ["config", "explain", "--config", _folder["agent.json"], "--name", "edge-1", "--state", _folder["state"]],
+            null,
+            null,
+            output,
+            error,
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal((ExitCode.Ok, ""), (code, error.ToString()));
         Assert.Matches($@"(?m)^broker\.passwordFile +secrets/password +file {_folder["agent.json"]}:1:\d+\r?$", output.ToString());
@@ -239,13 +338,21 @@ var broker = read.Settings.Broker;
 
     private static int RowsOf(DatasetSpec dataset) => new DatasetLoader().Load(dataset).Count;
 
-    private AgentConfiguration Read(IEnumerable<KeyValuePair<string, string>> variables, params (string Key, string Text, string Place)[] options)
+    private AgentConfiguration Read(
+        IEnumerable<KeyValuePair<string, string>> variables,
+        params (string Key, string Text, string Place)[] options
+    )
     {
         if (!File.Exists(_folder["agent.json"]))
         {
             File.WriteAllText(_folder["agent.json"], "{}");
         }
 
-        return new ConfigSources { File = _folder["agent.json"], Environment = variables, CommandLine = options }.Read();
+        return new ConfigSources
+        {
+            File = _folder["agent.json"],
+            Environment = variables,
+            CommandLine = options,
+        }.Read();
     }
 }

@@ -58,7 +58,12 @@ public sealed class EndedSignatureTests : IDisposable
     {
         var options = ConfigLayer.OfCommandLine([("name", "press", "--name"), ("state", _folder.Path, "--state")]);
         var local = new AgentConfiguration([options], new());
-        var policy = new AgentPolicy { Controllers = ["boss"], Operators = [@operator], RequireSigned = true };
+        var policy = new AgentPolicy
+        {
+            Controllers = ["boss"],
+            Operators = [@operator],
+            RequireSigned = true,
+        };
         return new(local, policy, new(null, policy, new TestClock(), NullLogger.Instance));
     }
 }

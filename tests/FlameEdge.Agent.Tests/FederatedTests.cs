@@ -32,9 +32,12 @@ public sealed class FederatedTests : IDisposable
         await first.KillAsync();
         await using var second = RunningProgram.Start(s_sample, [.. run, .. s_trainers, "--out", _folder["trainers"], "--resume"]);
         var ended = await top.EndAsync();
-var trained = await second.EndAsync();
+        var trained = await second.EndAsync();
 
-        Assert.True((ended.Code, trained.Code) == (ExitCode.Ok, ExitCode.Ok), $"{ended.Code}: {ended.Error}\n{trained.Code}: {trained.Error}");
+        Assert.True(
+            (ended.Code, trained.Code) == (ExitCode.Ok, ExitCode.Ok),
+            $"{ended.Code}: {ended.Error}\n{trained.Code}: {trained.Error}"
+        );
         Assert.Contains("clipped a change", trained.Output, StringComparison.Ordinal);
         await using var single = RunningProgram.Start(s_sample, ["run", job, "--out", _folder["alone"]]);
         var alone = await single.EndAsync();
@@ -55,9 +58,12 @@ var trained = await second.EndAsync();
         await top.SaidAsync("round 2/3");
         var own = device.MostPrivateBytes();
         var ended = await top.EndAsync();
-var trained = await device.EndAsync();
+        var trained = await device.EndAsync();
 
-        Assert.True((ended.Code, trained.Code) == (ExitCode.Ok, ExitCode.Ok), $"{ended.Code}: {ended.Error}\n{trained.Code}: {trained.Error}");
+        Assert.True(
+            (ended.Code, trained.Code) == (ExitCode.Ok, ExitCode.Ok),
+            $"{ended.Code}: {ended.Error}\n{trained.Code}: {trained.Error}"
+        );
         Assert.InRange(own, 1, LargestPrivate);
     }
 

@@ -15,12 +15,14 @@ public sealed class ItemChangeTests : IDisposable
     public void One_item_changes_and_the_others_stay()
     {
         var (whole, report) = Post(
-            """{"monitors.lathe.model":"cnc","monitors.lathe.alarm.raiseAfter":"2m","telemetry.fan.filter":"x/y"}""");
+            """{"monitors.lathe.model":"cnc","monitors.lathe.alarm.raiseAfter":"2m","telemetry.fan.filter":"x/y"}"""
+        );
 
         Assert.Empty(report.Refused);
         Assert.Equal(
             [("lathe", "cnc", "2m", "1h"), ("fan", null, "30s", null)],
-            whole.Settings.Watched.Monitors.Select(one => (one.Dataset, one.Model, one.Alarm.RaiseAfter, one.SilentAfter)));
+            whole.Settings.Watched.Monitors.Select(one => (one.Dataset, one.Model, one.Alarm.RaiseAfter, one.SilentAfter))
+        );
         Assert.Equal(["hall/lathe", "x/y"], whole.Settings.Telemetry.Sources.Select(one => one.Filter));
     }
 
@@ -31,12 +33,14 @@ public sealed class ItemChangeTests : IDisposable
             """
             {"monitors.saw.model":"cnc","monitors.saw":{},"monitors.fan":null,"monitors.lathe.silentAfter":null,
              "telemetry.saw":{"filter":"hall/saw","fields":["v"],"window":{"samples":8}}}
-            """);
+            """
+        );
 
         Assert.Empty(report.Refused);
         Assert.Equal(
             [("lathe", null, null), ("saw", "cnc", (string?)null)],
-            whole.Settings.Watched.Monitors.Select(one => (one.Dataset, one.Model, one.SilentAfter)));
+            whole.Settings.Watched.Monitors.Select(one => (one.Dataset, one.Model, one.SilentAfter))
+        );
     }
 
     [Theory]
@@ -76,7 +80,9 @@ public sealed class ItemChangeTests : IDisposable
 
         Assert.Empty(report.Refused);
         Assert.Equal(
-            [_folder["data", "new.csv"], _folder["log.csv"]], whole.Settings.Datasets.Values.SelectMany(one => one.Source?.Paths ?? []));
+            [_folder["data", "new.csv"], _folder["log.csv"]],
+            whole.Settings.Datasets.Values.SelectMany(one => one.Source?.Paths ?? [])
+        );
     }
 
     [Theory]
@@ -111,7 +117,8 @@ public sealed class ItemChangeTests : IDisposable
               "telemetry": [{ "name": "lathe", "filter": "hall/lathe", "fields": ["v"], "window": { "samples": 8 } },
                             { "name": "fan", "filter": "hall/fan", "fields": ["v"], "window": { "samples": 8 } }],
               "monitors": [{ "dataset": "lathe", "silentAfter": "1h" }, { "dataset": "fan" }] }
-            """);
+            """
+        );
         var local = new ConfigSources { File = _folder["agent.json"], Environment = [] }.Read();
         Assert.Empty(local.Faults);
         return local;

@@ -15,8 +15,19 @@ internal static class Jobs
     /// <summary>Two trainers of an MLP with a hundred rows each: so little data that what is measured is the program.</summary>
     public static async Task<string> SmallAsync(TemporaryFolder folder)
     {
-        var rows = Enumerable.Range(0, 200).Select(row => string.Join(',', Enumerable.Range(0, 17).Select(column => column == 0 ? row % 4 : (row * column % 7) + (column % 4 == row % 4 ? 5 : 0))));
-        await File.WriteAllLinesAsync(folder["rows.csv"], rows.Prepend(string.Join(',', Enumerable.Range(0, 16).Select(column => $"p{column}").Prepend("label"))), TestContext.Current.CancellationToken);
+        var rows = Enumerable
+            .Range(0, 200)
+            .Select(row =>
+                string.Join(
+                    ',',
+                    Enumerable.Range(0, 17).Select(column => column == 0 ? row % 4 : (row * column % 7) + (column % 4 == row % 4 ? 5 : 0))
+                )
+            );
+        await File.WriteAllLinesAsync(
+            folder["rows.csv"],
+            rows.Prepend(string.Join(',', Enumerable.Range(0, 16).Select(column => $"p{column}").Prepend("label"))),
+            TestContext.Current.CancellationToken
+        );
         await File.WriteAllTextAsync(
             folder["small.json"],
             """
@@ -29,7 +40,8 @@ internal static class Jobs
                 { "name": "test", "path": "rows.csv", "label": "label", "classes": 4 }],
               "evaluation": "test", "model": { "kind": "mlp", "hidden": [128] }, "rounds": { "count": 3, "quorum": "all" } }
             """,
-            TestContext.Current.CancellationToken);
+            TestContext.Current.CancellationToken
+        );
         return folder["small.json"];
     }
 
@@ -37,7 +49,14 @@ internal static class Jobs
     {
         using var output = new StringWriter();
         using var error = new StringWriter();
-        var code = await FlameEdgeHost.RunAsync(["job", "json", Path.Combine(SharedData.RepositoryRoot, "samples", sample), .. sets.SelectMany(set => new[] { "--set", set })], null, null, output, error, TestContext.Current.CancellationToken);
+        var code = await FlameEdgeHost.RunAsync(
+            ["job", "json", Path.Combine(SharedData.RepositoryRoot, "samples", sample), .. sets.SelectMany(set => new[] { "--set", set })],
+            null,
+            null,
+            output,
+            error,
+            TestContext.Current.CancellationToken
+        );
         Assert.True(code == ExitCode.Ok, error.ToString());
         var path = folder[sample + ".json"];
         await File.WriteAllTextAsync(path, output.ToString(), TestContext.Current.CancellationToken);

@@ -38,12 +38,18 @@ public sealed class LastGoodValuesTests : IDisposable
         var present = Take(
             """{ "labels": { "room": "hall" }, "limits": { "workers": 2, "threads": 3 }, "logLevel": "debug" }""",
             """{ "labels": { "room": "kitchen" }, "limits": { "workers": "many" } }""",
-            """{ "labels": { "room": "attic" }, "limits": { "workers": "few" } }""");
+            """{ "labels": { "room": "attic" }, "limits": { "workers": "few" } }"""
+        );
 
         var settings = present.Configuration.Settings;
-        Assert.Equal(("attic", 2, null, LogLevel.Information), (settings.Labels["room"], settings.Limits.Workers, settings.Limits.Threads, settings.LogLevel));
+        Assert.Equal(
+            ("attic", 2, null, LogLevel.Information),
+            (settings.Labels["room"], settings.Limits.Workers, settings.Limits.Threads, settings.LogLevel)
+        );
         Assert.Equal("limits.workers", Assert.Single(present.Report.Refused).Key);
-        Assert.Null(Take("""{ "limits": { "workers": 2 } }""", "{}", """{ "limits": { "workers": "few" } }""").Configuration.Settings.Limits.Workers);
+        Assert.Null(
+            Take("""{ "limits": { "workers": 2 } }""", "{}", """{ "limits": { "workers": "few" } }""").Configuration.Settings.Limits.Workers
+        );
     }
 
     [Theory]

@@ -21,23 +21,51 @@ public sealed class MarkedFileTests : IDisposable
     [InlineData("utf-16BE")]
     public void Every_file_is_read_as_without_the_mark(string encoding)
     {
-        const string Telemetry = """[ { "name": "lathe", "filter": "hall/lathe/spindle", "fields": ["kühlung"], "window": { "samples": 4 }, "classes": ["an", "aus"], "label": { "topic": "hall/lathe/state" } } ]""";
+        const string Telemetry =
+            """[ { "name": "lathe", "filter": "hall/lathe/spindle", "fields": ["kühlung"], "window": { "samples": 4 }, "classes": ["an", "aus"], "label": { "topic": "hall/lathe/state" } } ]""";
 
         Assert.Equal("kühlung", Assert.Single(TelemetryFile.Read(Save(encoding, Telemetry))).Fields[0]);
         Assert.Equal(["trainer"], AgentPolicy.Read(Save(encoding, """{ "programs": ["trainer"] }""")).Programs);
         Assert.Equal(7, BrokerProfile.Read(Save(encoding, """{ "protocol": "auto", "window": 7 }""")).Window);
         Assert.Equal("esp32", SensorProfile.Read(Save(encoding, Profile("esp32"))).Name);
         Assert.Equal("raspberry-pi-5", FirmwareProfile.Read(Save(encoding, Profile("raspberry-pi-5"))).Name);
-        Assert.Equal("saw-3", new ConfigSources { File = Save(encoding, """{ "name": "saw-3" }"""), Environment = [], CommandLine = [] }.Read().Settings.Name);
+        Assert.Equal(
+            "saw-3",
+            new ConfigSources
+            {
+                File = Save(encoding, """{ "name": "saw-3" }"""),
+                Environment = [],
+                CommandLine = [],
+            }
+                .Read()
+                .Settings.Name
+        );
     }
 
     [Fact]
     public void Comments_and_commas_at_an_end_and_numbers_in_other_forms_are_read()
     {
         Assert.Equal(7, BrokerProfile.Read(Save("utf-8", """{ "window": 7.0, /* measured */ "maximumPacketBytes": "2048", }""")).Window);
-        Assert.Equal(532480, SensorProfile.Read(Save("utf-8", Profile("esp32").Replace("532480,", "532480.0, // 520 KB", StringComparison.Ordinal))).MemoryBytes);
+        Assert.Equal(
+            532480,
+            SensorProfile
+                .Read(Save("utf-8", Profile("esp32").Replace("532480,", "532480.0, // 520 KB", StringComparison.Ordinal)))
+                .MemoryBytes
+        );
         Assert.Equal(2, AgentPolicy.Read(Save("utf-8", """{ "most": { "threads": "2" }, }""")).Most.Threads);
-        Assert.Equal(4, Assert.Single(TelemetryFile.Read(Save("utf-8", """[ { "name": "lathe", "filter": "hall/lathe", "fields": ["x"], "window": { "samples": 4.0 }, "classes": ["on", "off"], "label": { "topic": "hall/state" } }, ]"""))).Window.Samples);
+        Assert.Equal(
+            4,
+            Assert
+                .Single(
+                    TelemetryFile.Read(
+                        Save(
+                            "utf-8",
+                            """[ { "name": "lathe", "filter": "hall/lathe", "fields": ["x"], "window": { "samples": 4.0 }, "classes": ["on", "off"], "label": { "topic": "hall/state" } }, ]"""
+                        )
+                    )
+                )
+                .Window.Samples
+        );
     }
 
     [Fact]
@@ -55,7 +83,9 @@ public sealed class MarkedFileTests : IDisposable
     {
         const string Text = "{\n\"window\": 7,\n\"protocol\": \"auto\" }";
 
-        var error = Assert.Throws<StateException>(() => BrokerProfile.Read(Save("utf-8", Text.Replace(sound, wrong, StringComparison.Ordinal))));
+        var error = Assert.Throws<StateException>(() =>
+            BrokerProfile.Read(Save("utf-8", Text.Replace(sound, wrong, StringComparison.Ordinal)))
+        );
 
         Assert.Contains(message, error.Message, StringComparison.Ordinal);
         Assert.DoesNotContain("System", error.Message, StringComparison.Ordinal);
@@ -72,14 +102,18 @@ public sealed class MarkedFileTests : IDisposable
     [Fact]
     public void A_telemetry_file_in_another_encoding_is_refused_with_its_line()
     {
-        File.WriteAllBytes(_folder["ansi.json"], Encoding.Latin1.GetBytes("{ \"telemetry\": [\n { \"name\": \"lathe\", \"classes\": [\"kühl\", \"heiß\"] } ] }"));
+        File.WriteAllBytes(
+            _folder["ansi.json"],
+            Encoding.Latin1.GetBytes("{ \"telemetry\": [\n { \"name\": \"lathe\", \"classes\": [\"kühl\", \"heiß\"] } ] }")
+        );
 
         var error = Assert.Throws<TopologyException>(() => TelemetryFile.Read(_folder["ansi.json"]));
 
         Assert.Contains("line 2: a character here is not UTF-8", error.Message, StringComparison.Ordinal);
     }
 
-    private static string Profile(string name) => File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "firmware-profiles", name, "profile.json"));
+    private static string Profile(string name) =>
+        File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "firmware-profiles", name, "profile.json"));
 
     private string Save(string encoding, string text)
     {

@@ -18,7 +18,21 @@ public sealed class ModelFilesTests : IDisposable
     {
         Classes = ["healthy", "worn"],
         Standardize = "pooled",
-        Features = [new() { Column = "temperature", Mean = [60], Deviation = [5] }, new() { Column = "pressure", Mean = [1000], Deviation = [40] }],
+        Features =
+        [
+            new()
+            {
+                Column = "temperature",
+                Mean = [60],
+                Deviation = [5],
+            },
+            new()
+            {
+                Column = "pressure",
+                Mean = [1000],
+                Deviation = [40],
+            },
+        ],
     };
 
     private readonly TemporaryFolder _folder = new();
@@ -70,20 +84,36 @@ public sealed class ModelFilesTests : IDisposable
     [Fact]
     public void The_model_of_a_client_s_own_stands_alone_too()
     {
-        var results = Learned("softmax", (run, model, exporter) => run.PersonalModelEnded(new WorkerId("trainer_0"), new PersonalModel("ditto", model, null, null, exporter) { Description = s_description, Round = 3 }));
+        var results = Learned("softmax", (run, model, exporter) =>
+            run.PersonalModelEnded(
+                new WorkerId("trainer_0"),
+                new PersonalModel("ditto", model, null, null, exporter) { Description = s_description, Round = 3 }
+            )
+        );
 
-        Assert.Equal(["personal/trainer_0.json", "personal/trainer_0.onnx", "personal/trainer_0.parameters", "personal/trainer_0.predictor.onnx"], results.Files.Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["personal/trainer_0.json", "personal/trainer_0.onnx", "personal/trainer_0.parameters", "personal/trainer_0.predictor.onnx"],
+            results.Files.Order(StringComparer.Ordinal)
+        );
         Assert.Equal(("worn", "healthy"), Predicted("personal/trainer_0.predictor.onnx"));
     }
 
-    private RunResults End(string kind, DataDescription? description, bool isExported) => Learned(kind, (run, model, exporter) =>
-        run.JobEnded(new WorkerId("aggregator_0"), new JobEnd("run", "completed", null, [], model, isExported ? exporter : null) { Description = description }));
+    private RunResults End(string kind, DataDescription? description, bool isExported) =>
+        Learned(kind, (run, model, exporter) =>
+            run.JobEnded(
+                new WorkerId("aggregator_0"),
+                new JobEnd("run", "completed", null, [], model, isExported ? exporter : null) { Description = description }
+            )
+        );
 
     // A hot press is worn: the weights of temperature say so, whatever the pressure.
     private RunResults Learned(string kind, Action<RunResults, ParameterSet, IModelExporter> end)
     {
         using var trainer = new OnnxEngine().Open(new ModelSpec { Kind = "softmax" }, [2], 2, new TrainingSpec());
-        var model = new ParameterSet(trainer.Layout, [.. trainer.Layout.Entries.SelectMany(entry => entry.Shape.Count == 2 ? new float[] { -1, 0, 1, 0 } : [0, 0])]);
+        var model = new ParameterSet(
+            trainer.Layout,
+            [.. trainer.Layout.Entries.SelectMany(entry => entry.Shape.Count == 2 ? new float[] { -1, 0, 1, 0 } : [0, 0])]
+        );
         trainer.Load(model.Values);
         var results = new RunResults(_folder.Path, PlanOf(kind), () => "a test", plots: null);
         end(results, model, (IModelExporter)trainer);
@@ -98,14 +128,17 @@ public sealed class ModelFilesTests : IDisposable
 
     private JobPlan PlanOf(string kind)
     {
-        File.WriteAllText(_folder["job.json"], $$"""
+        File.WriteAllText(
+            _folder["job.json"],
+            $$"""
             { "job": "presses", "backend": "memory",
               "topology": {
                 "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }],
                 "channels": [{ "name": "param", "pair": ["trainer", "aggregator"] }] },
               "datasets": [{ "name": "rows", "path": "rows.csv", "label": "state" }],
               "model": { "kind": "{{kind}}"{{(kind == "torch" ? ", \"module\": \"my-net\"" : "")}} } }
-            """);
+            """
+        );
         return new JobSource(yaml: null).Read(_folder["job.json"], [], programs: null).Plan!; // not null: the job is sound
     }
 }

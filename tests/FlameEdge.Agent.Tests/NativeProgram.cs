@@ -55,15 +55,15 @@ public sealed class NativeProgram
 
     /// <summary>Starts it with another home folder, to see what it leaves there.</summary>
     public RunningProgram StartAt(string home, params string[] args) => RunningProgram.Start(Path, args, environment =>
-    {
-        AsOnADevice(environment);
-        environment["HOME"] = home;
+        {
+            AsOnADevice(environment);
+            environment["HOME"] = home;
 
-        // Where these are set ONNX Runtime is quiet by itself.
-        environment.Remove("CI");
-        environment.Remove("XDG_CACHE_HOME");
-        environment.Remove("ORT_DISABLE_TELEMETRY");
-    });
+            // Where these are set ONNX Runtime is quiet by itself.
+            environment.Remove("CI");
+            environment.Remove("XDG_CACHE_HOME");
+            environment.Remove("ORT_DISABLE_TELEMETRY");
+        });
 
     /// <summary>Runs it to its end.</summary>
     public async Task<(int Code, string Output, string Error)> CallAsync(params string[] args)
@@ -92,10 +92,14 @@ public sealed class NativeProgram
     }
 
     private static bool IsInstalled(string program) =>
-        (Environment.GetEnvironmentVariable("PATH") ?? string.Empty).Split(':').Any(folder => File.Exists(System.IO.Path.Combine(folder, program)));
+        (Environment.GetEnvironmentVariable("PATH") ?? string.Empty)
+            .Split(':')
+            .Any(folder => File.Exists(System.IO.Path.Combine(folder, program)));
 
     private static async Task<NativeProgram> AgentOnceAsync() =>
-        await Task.Run(() => NativeAgent.Published) is { } agent ? new(agent, NativeAgent.Log) : await PublishAsync("src/FlameEdge.Agent", "flame-edge-agent");
+        await Task.Run(() => NativeAgent.Published) is { } agent
+            ? new(agent, NativeAgent.Log)
+            : await PublishAsync("src/FlameEdge.Agent", "flame-edge-agent");
 
     // Below obj: build output of this project, replaced by the next run, and nobody's work.
     private static async Task<NativeProgram> PublishAsync(string project, string name)
@@ -107,7 +111,24 @@ public sealed class NativeProgram
         }
 
         // The build has run the analyzers; the native compiler warns for itself.
-        var start = new ProcessStartInfo("dotnet", ["publish", System.IO.Path.Combine(SharedData.RepositoryRoot, project), "-c", "Release", "-r", $"linux-{Architecture}", "-o", folder, "-v", "quiet", "--nologo", "-nodeReuse:false", "-p:RunAnalyzers=false"])
+        var start = new ProcessStartInfo(
+            "dotnet",
+            [
+                "publish",
+                System.IO.Path.Combine(SharedData.RepositoryRoot, project),
+                "-c",
+                "Release",
+                "-r",
+                $"linux-{Architecture}",
+                "-o",
+                folder,
+                "-v",
+                "quiet",
+                "--nologo",
+                "-nodeReuse:false",
+                "-p:RunAnalyzers=false",
+            ]
+        )
         {
             UseShellExecute = false,
             RedirectStandardOutput = true,
@@ -115,7 +136,9 @@ public sealed class NativeProgram
         };
 
         // What the test's own host was started with is nothing to the publish.
-        foreach (var variable in start.Environment.Keys.Where(key => key.StartsWith("MSBUILD", StringComparison.OrdinalIgnoreCase)).ToList())
+        foreach (
+            var variable in start.Environment.Keys.Where(key => key.StartsWith("MSBUILD", StringComparison.OrdinalIgnoreCase)).ToList()
+        )
         {
             start.Environment.Remove(variable);
         }

@@ -100,10 +100,12 @@ public sealed class NotifyKillTests : IAsyncDisposable
         return json.RootElement.GetProperty(key).GetString();
     }
 
-    private RunningProgram Serve(string url) => RunningProgram.Start(
-        Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"),
-        ["serve", "--config", _folder["agent.json"], "--broker", url, "--name", "gw-1", "--state", _folder["state"]],
-        RunningProgram.CompileQuickly);
+    private RunningProgram Serve(string url) =>
+        RunningProgram.Start(
+            Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"),
+            ["serve", "--config", _folder["agent.json"], "--broker", url, "--name", "gw-1", "--state", _folder["state"]],
+            RunningProgram.CompileQuickly
+        );
 
     private async Task RaiseTestAlarmAsync(string url)
     {
@@ -115,7 +117,8 @@ public sealed class NotifyKillTests : IAsyncDisposable
                 await session.PublishAsync("plant/press/x", """{"x":1}"""u8.ToArray(), retain: false, Token);
                 await session.Live.PostAsync(command, "test"u8.ToArray(), Token);
             },
-            until: Eventually.HoldsAsync(() => _server.Requests.Count > 0));
+            until: Eventually.HoldsAsync(() => _server.Requests.Count > 0)
+        );
     }
 
     private async Task DoctorShowsAsync(string url, string start, string end)
@@ -127,8 +130,11 @@ public sealed class NotifyKillTests : IAsyncDisposable
                 await FlameEdgeHost.RunAsync(["doctor", "--broker", url, "--state", _folder.Path], null, null, output, output, Token);
                 return output.ToString();
             },
-            lines => lines.Split('\n')
-                .Any(line => line.StartsWith(start, StringComparison.Ordinal) && line.EndsWith(end, StringComparison.Ordinal)));
+            lines =>
+                lines
+                    .Split('\n')
+                    .Any(line => line.StartsWith(start, StringComparison.Ordinal) && line.EndsWith(end, StringComparison.Ordinal))
+        );
 
         Assert.DoesNotContain(WebhookServer.Secret, text, StringComparison.Ordinal);
     }

@@ -35,8 +35,16 @@ public sealed class OwnedSensorTests : IDisposable
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = broker.Uri }, new("edge-1"), cancellationToken: cancellationToken);
-        await using var person = await MqttSession.ConnectAsync(new MqttOptions { Broker = broker.Uri }, new("person"), cancellationToken: cancellationToken);
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = broker.Uri },
+            new("edge-1"),
+            cancellationToken: cancellationToken
+        );
+        await using var person = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = broker.Uri },
+            new("person"),
+            cancellationToken: cancellationToken
+        );
         await using var state = LiteDbStateStore.Open(_folder["state"], NullLogger.Instance);
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var time = new TestClock(new(2026, 1, 5, 0, 0, 0, TimeSpan.Zero));
@@ -51,7 +59,10 @@ public sealed class OwnedSensorTests : IDisposable
 
         Assert.Equal("silent", (await alarm).GetProperty("kind").GetString());
         Assert.StartsWith($"{device}: silent for ", (await alarm).GetProperty("text").GetString(), StringComparison.Ordinal);
-        Assert.True(passed > Contract(name).Telemetry.IntervalSeconds, $"{name} counts as silent after {passed} s, before its next message");
+        Assert.True(
+            passed > Contract(name).Telemetry.IntervalSeconds,
+            $"{name} counts as silent after {passed} s, before its next message"
+        );
         Assert.Contains($"cannot see '{device}': silent for ", Assert.Single(told), StringComparison.Ordinal);
         Assert.True(Assert.Single(datasets.Figures).Value.Messages > 0);
         await stopping.CancelAsync();
@@ -64,7 +75,12 @@ public sealed class OwnedSensorTests : IDisposable
     {
         using var profile = JsonDocument.Parse(File.ReadAllText(Path.Combine(s_profiles, name, "profile.json")));
         File.WriteAllText(_folder["agent.json"], profile.RootElement.GetProperty("settings").GetRawText());
-        var read = new ConfigSources { File = _folder["agent.json"], Environment = [], CommandLine = [] }.Read();
+        var read = new ConfigSources
+        {
+            File = _folder["agent.json"],
+            Environment = [],
+            CommandLine = [],
+        }.Read();
         Assert.Empty(read.Problems);
         return read.Settings;
     }
@@ -72,7 +88,26 @@ public sealed class OwnedSensorTests : IDisposable
     private static async Task PlayAsync(string name, string device, Uri broker, CancellationToken cancellationToken)
     {
         using var output = new StringWriter();
-        var code = await FlameEdgeHost.RunAsync(["sensor", "simulate", Path.Combine(s_profiles, name), "--broker", $"{broker}", "--device", device, "--speed", "1000", "--for", "1"], null, null, output, output, cancellationToken);
+        var code = await FlameEdgeHost.RunAsync(
+            [
+                "sensor",
+                "simulate",
+                Path.Combine(s_profiles, name),
+                "--broker",
+                $"{broker}",
+                "--device",
+                device,
+                "--speed",
+                "1000",
+                "--for",
+                "1",
+            ],
+            null,
+            null,
+            output,
+            output,
+            cancellationToken
+        );
         Assert.True(code == ExitCode.Ok, $"{output}");
     }
 

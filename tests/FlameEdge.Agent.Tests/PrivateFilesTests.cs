@@ -25,7 +25,10 @@ public sealed class PrivateFilesTests : IDisposable
         await RunAsync();
 
         Assert.False(RightsOf(model).HasFlag(UnixFileMode.OtherRead));
-        Assert.All(Directory.EnumerateFileSystemEntries(_folder["state"], "*", SearchOption.AllDirectories).Append(_folder["state"]), path => Assert.Equal(UnixFileMode.None, RightsOf(path) & Others));
+        Assert.All(
+            Directory.EnumerateFileSystemEntries(_folder["state"], "*", SearchOption.AllDirectories).Append(_folder["state"]),
+            path => Assert.Equal(UnixFileMode.None, RightsOf(path) & Others)
+        );
     }
 
     [Fact]
@@ -33,7 +36,7 @@ public sealed class PrivateFilesTests : IDisposable
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows keeps other rights");
         var data = Make("state", "data");
-var results = Make("state", "results");
+        var results = Make("state", "results");
 
         await RunAsync();
 
@@ -94,7 +97,13 @@ var results = Make("state", "results");
     {
         var program = Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll");
         await using var broker = await Mosquitto.StartAsync();
-        await using var agent = RunningProgram.Start("/bin/sh", ["-c", $"umask 000; exec dotnet '{program}' serve --broker mqtt://127.0.0.1:{broker.Port} --name edge-1 --state '{_folder["state"]}'"]);
+        await using var agent = RunningProgram.Start(
+            "/bin/sh",
+            [
+                "-c",
+                $"umask 000; exec dotnet '{program}' serve --broker mqtt://127.0.0.1:{broker.Port} --name edge-1 --state '{_folder["state"]}'",
+            ]
+        );
 
         // Its state is open by then, and it hears signals.
         await agent.SaidAsync("has joined the fleet");

@@ -31,7 +31,12 @@ public class PublishTests
         var sample = await NativeProgram.SampleAsync();
 
         CheckFolder(sample, LargestTool, "libHarfBuzzSharp.so", "libSkiaSharp.so", "libonnxruntime.so", "my-own-role");
-        var (code, output, error) = await sample.CallAsync("run", await Jobs.CautiousAsync(folder, "rounds.count=3"), "--out", folder["alone"]);
+        var (code, output, error) = await sample.CallAsync(
+            "run",
+            await Jobs.CautiousAsync(folder, "rounds.count=3"),
+            "--out",
+            folder["alone"]
+        );
         Assert.True(code == ExitCode.Ok, error);
         Assert.Contains("clipped a change", output, StringComparison.Ordinal);
     }
@@ -58,7 +63,13 @@ public class PublishTests
     private static void CheckFolder(NativeProgram program, long largest, params string[] files)
     {
         Assert.DoesNotMatch(new Regex(@"\bwarning\b|\bIL\d{4}\b", RegexOptions.IgnoreCase, TimeSpan.FromMinutes(1)), program.Log);
-        Assert.Equal(files.Order(StringComparer.Ordinal), Directory.EnumerateFileSystemEntries(Path.GetDirectoryName(program.Path)!).Select(Path.GetFileName).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            files.Order(StringComparer.Ordinal),
+            Directory
+                .EnumerateFileSystemEntries(Path.GetDirectoryName(program.Path)!)
+                .Select(Path.GetFileName)
+                .Order(StringComparer.Ordinal)
+        );
         Assert.InRange(new FileInfo(program.Path).Length, 1, largest);
     }
 }

@@ -27,12 +27,14 @@ public sealed class RecentLogTests
         var log = new RecentLog(time);
         Assert.False(log.TryRenew());
 
-        var renewals = Enumerable.Range(0, 60).Count(_ =>
-        {
-            log.Add("late");
-            time.Advance(TimeSpan.FromSeconds(1));
-            return log.TryRenew();
-        });
+        var renewals = Enumerable
+            .Range(0, 60)
+            .Count(_ =>
+            {
+                log.Add("late");
+                time.Advance(TimeSpan.FromSeconds(1));
+                return log.TryRenew();
+            });
 
         Assert.Equal(2, renewals);
         time.Advance(TimeSpan.FromHours(1));

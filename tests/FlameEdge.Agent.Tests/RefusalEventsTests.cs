@@ -17,7 +17,8 @@ public sealed class RefusalEventsTests
                 sent.Add(Encoding.UTF8.GetString(json));
                 return Task.CompletedTask;
             },
-            time);
+            time
+        );
 
         for (var request = 0; request < 2000; request++)
         {

@@ -22,7 +22,11 @@ public sealed class ServeTests : IDisposable
     public async Task It_joins_is_configured_through_the_broker_survives_a_kill_and_says_good_bye()
     {
         await using var broker = await Mosquitto.StartAsync();
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new($"mqtt://127.0.0.1:{broker.Port}") }, new AgentId("operator"), cancellationToken: TestContext.Current.CancellationToken);
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new($"mqtt://127.0.0.1:{broker.Port}") },
+            new AgentId("operator"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
         await using (var agent = Start(broker))
         {
             var birth = await BirthAsync(session, birth => birth.Incarnation == 1);
@@ -31,11 +35,15 @@ public sealed class ServeTests : IDisposable
             Assert.True(birth.Hardware.MemoryBytes > 0 && birth.Limits.MemoryBytes <= birth.Hardware.MemoryBytes);
 
             // As any MQTT client would write it.
-            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.Config), """
+            await session.Bulletin.PostAsync(
+                BulletinTopic.OfFleet(s_edge, BulletinKind.Config),
+                """
                 { "labels": { "site": "north" }, "name": "other", "limits": { "workers": 3 },
                   "telemetry": [ { "name": "press", "filter": "plant/press/vibration", "fields": ["x"], "window": { "samples": 16 }, "classes": ["a", "b"], "label": { "topic": "plant/label" } },
                                  { "name": "bad" } ] }
-                """u8.ToArray(), TestContext.Current.CancellationToken);
+                """u8.ToArray(),
+                TestContext.Current.CancellationToken
+            );
             await BirthAsync(session, birth => birth.Labels.GetValueOrDefault("site") == "north");
             var state = await StateAsync(session, state => state.Config?.Hash.Length == 16);
             Assert.Contains(state.Config!.Refused, refused => refused.Key == "name");
@@ -44,8 +52,14 @@ public sealed class ServeTests : IDisposable
             Assert.Equal((new DatasetOnBoard("press", 0), 3), (collecting.Datasets[0], collecting.Limits.Workers));
 
             // The end of the text is missing, and it stays so at the broker: the text before holds, over a kill too.
-            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.Config), """{ "labels": { "site": "south" """u8.ToArray(), TestContext.Current.CancellationToken);
-            await StateAsync(session, state => state.Config!.Refused.Any(refused => refused.Key == "*" && refused.Why.Contains("malformed JSON", StringComparison.Ordinal)));
+            await session.Bulletin.PostAsync(
+                BulletinTopic.OfFleet(s_edge, BulletinKind.Config),
+                """{ "labels": { "site": "south" """u8.ToArray(),
+                TestContext.Current.CancellationToken
+            );
+            await StateAsync(session, state =>
+                state.Config!.Refused.Any(refused => refused.Key == "*" && refused.Why.Contains("malformed JSON", StringComparison.Ordinal))
+            );
             Assert.True(await agent.KillAsync());
             await StateAsync(session, state => state is { Incarnation: 0, State: AgentCondition.Lost });
         }
@@ -65,7 +79,11 @@ public sealed class ServeTests : IDisposable
     [Fact]
     public async Task It_waits_for_a_broker_that_is_not_there()
     {
-        await using var agent = RunningProgram.Start(Program, ["serve", "--broker", "mqtt://127.0.0.1:1", "--name", s_edge.Value, "--state", _folder["state"], "--set", "logLevel=warning"], Quiet);
+        await using var agent = RunningProgram.Start(
+            Program,
+            ["serve", "--broker", "mqtt://127.0.0.1:1", "--name", s_edge.Value, "--state", _folder["state"], "--set", "logLevel=warning"],
+            Quiet
+        );
         await agent.SaidAsync("keeps trying");
         agent.Signal("TERM");
 
@@ -75,7 +93,11 @@ public sealed class ServeTests : IDisposable
     private static string Program => Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll");
 
     private RunningProgram Start(Mosquitto broker) =>
-        RunningProgram.Start(Program, ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", s_edge.Value, "--state", _folder["state"]], Quiet);
+        RunningProgram.Start(
+            Program,
+            ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", s_edge.Value, "--state", _folder["state"]],
+            Quiet
+        );
 
     // What the tests' own machine has set is no configuration of this agent.
     private static void Quiet(IDictionary<string, string?> environment)
@@ -92,7 +114,12 @@ public sealed class ServeTests : IDisposable
     private static Task<AgentState> StateAsync(MqttSession session, Func<AgentState, bool> isIt) =>
         NoticeAsync(session, BulletinKind.State, json => FleetJson.Read(json.Span, FleetJson.Default.AgentState), isIt);
 
-    private static async Task<T> NoticeAsync<T>(MqttSession session, BulletinKind kind, Func<ReadOnlyMemory<byte>, T?> read, Func<T, bool> isIt)
+    private static async Task<T> NoticeAsync<T>(
+        MqttSession session,
+        BulletinKind kind,
+        Func<ReadOnlyMemory<byte>, T?> read,
+        Func<T, bool> isIt
+    )
         where T : class
     {
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);

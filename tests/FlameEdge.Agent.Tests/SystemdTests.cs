@@ -40,7 +40,13 @@ public sealed class SystemdTests : IDisposable
     {
         using var notifier = new SystemdNotifier("@nobody", "3000000");
 
-        var watch = new ProgressWatch(notifier, () => TimeSpan.FromSeconds(sinceTurn), () => silence is { } seconds ? TimeSpan.FromSeconds(seconds) : null, () => "", TimeProvider.System);
+        var watch = new ProgressWatch(
+            notifier,
+            () => TimeSpan.FromSeconds(sinceTurn),
+            () => silence is { } seconds ? TimeSpan.FromSeconds(seconds) : null,
+            () => "",
+            TimeProvider.System
+        );
 
         Assert.Equal(isAlive, watch.HasProgress);
     }

@@ -33,7 +33,11 @@ public sealed class TelemetryKillTests : IDisposable
     public async Task What_was_written_survives_a_kill_and_no_window_is_counted_twice()
     {
         await using var broker = await Mosquitto.StartAsync();
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new($"mqtt://127.0.0.1:{broker.Port}") }, new AgentId("operator"), cancellationToken: TestContext.Current.CancellationToken);
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new($"mqtt://127.0.0.1:{broker.Port}") },
+            new AgentId("operator"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
         await using (var agent = Start(broker))
         {
             await RowsAsync(session, rows => rows == 0);
@@ -60,15 +64,25 @@ public sealed class TelemetryKillTests : IDisposable
         Assert.Equal(all.Count, all.Distinct().Count());
     }
 
-    private RunningProgram Start(Mosquitto broker) => RunningProgram.Start(
-        Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"), ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", s_edge.Value, "--state", _folder["state"]]);
+    private RunningProgram Start(Mosquitto broker) =>
+        RunningProgram.Start(
+            Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"),
+            ["serve", "--broker", $"mqtt://127.0.0.1:{broker.Port}", "--name", s_edge.Value, "--state", _folder["state"]]
+        );
 
     /// <summary>Windows of one value each, all of them different.</summary>
     private static async Task MeasureAsync(MqttSession session, int first, int count)
     {
         for (var value = first; value < first + count; value++)
         {
-            await session.PublishAsync("plant/press/x", Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $$"""{"x":[{{value}},{{value}},{{value}},{{value}}]}""")), retain: false, TestContext.Current.CancellationToken);
+            await session.PublishAsync(
+                "plant/press/x",
+                Encoding.ASCII.GetBytes(
+                    string.Create(CultureInfo.InvariantCulture, $$"""{"x":[{{value}},{{value}},{{value}},{{value}}]}""")
+                ),
+                retain: false,
+                TestContext.Current.CancellationToken
+            );
         }
     }
 
@@ -82,14 +96,19 @@ public sealed class TelemetryKillTests : IDisposable
         {
             Assert.False(bound.IsCancellationRequested, $"waited {s_bound}; there are {last} rows");
             var step = string.Create(CultureInfo.InvariantCulture, $"{++_steps}");
-            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.Config), Encoding.UTF8.GetBytes($$"""
-                { "labels": { "step": "{{step}}" },
-                  "telemetry": [ { "name": "press", "filter": "plant/press/x", "fields": ["x"], "window": { "samples": 4 }, "features": ["mean"], "classes": ["low", "high"], "maximumRate": 10000,
-                                   "label": { "rules": [ { "field": "x", "above": 300, "class": "high" } ], "otherwise": "low" }, "reservoir": { "capacity": 5000 } } ] }
-                """), bound.Token);
+            await session.Bulletin.PostAsync(
+                BulletinTopic.OfFleet(s_edge, BulletinKind.Config),
+                Encoding.UTF8.GetBytes(
+                    $$"""
+                    { "labels": { "step": "{{step}}" },
+                      "telemetry": [ { "name": "press", "filter": "plant/press/x", "fields": ["x"], "window": { "samples": 4 }, "features": ["mean"], "classes": ["low", "high"], "maximumRate": 10000,
+                                       "label": { "rules": [ { "field": "x", "above": 300, "class": "high" } ], "otherwise": "low" }, "reservoir": { "capacity": 5000 } } ] }
+                    """
+                ),
+                bound.Token
+            );
             last = await CountAsync(session, step, bound.Token) ?? last;
-        }
-        while (last is not { } rows || !areThere(rows));
+        } while (last is not { } rows || !areThere(rows));
     }
 
     private static async Task<long?> CountAsync(MqttSession session, string step, CancellationToken cancellationToken)
@@ -98,7 +117,10 @@ public sealed class TelemetryKillTests : IDisposable
         {
             await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.Birth), cancellationToken))
             {
-                if (FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth) is { } birth && birth.Labels.GetValueOrDefault("step") == step)
+                if (
+                    FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth) is { } birth
+                    && birth.Labels.GetValueOrDefault("step") == step
+                )
                 {
                     return birth.Datasets.SingleOrDefault(dataset => dataset.Name == "press")?.Rows;
                 }
@@ -117,7 +139,9 @@ public sealed class TelemetryKillTests : IDisposable
     {
         await using var store = LiteDbStateStore.Open(Path.Combine(_folder["state"], "agent"), NullLogger.Instance);
         using var head = JsonDocument.Parse((await store.ReadAsync(Collection, "press", TestContext.Current.CancellationToken))!); // Written with the first batch.
-        var rows = (await store.ListAsync(Collection, TestContext.Current.CancellationToken)).Where(entry => entry.Key.StartsWith("press.", StringComparison.Ordinal));
+        var rows = (await store.ListAsync(Collection, TestContext.Current.CancellationToken)).Where(entry =>
+            entry.Key.StartsWith("press.", StringComparison.Ordinal)
+        );
         return ([.. rows.Select(ValueOf).Order()], head.RootElement.GetProperty("seen").EnumerateArray().Sum(count => count.GetInt64()));
     }
 

@@ -91,13 +91,17 @@ public sealed class TelemetryReporterTests
         Assert.True(reporter.Update(Of(messages: 720, rows: 116)));
     }
 
-    private static Dictionary<string, TelemetryFigures> Of(long messages, int rows = 0, long dropped = 0) => new(StringComparer.Ordinal)
-    {
-        ["press"] = new()
+    private static Dictionary<string, TelemetryFigures> Of(long messages, int rows = 0, long dropped = 0) =>
+        new(StringComparer.Ordinal)
         {
-            Messages = messages,
-            Rows = new Dictionary<string, int>(StringComparer.Ordinal) { ["good"] = rows },
-            Dropped = dropped == 0 ? new Dictionary<string, long>(StringComparer.Ordinal) : new(StringComparer.Ordinal) { ["malformed x"] = dropped },
-        },
-    };
+            ["press"] = new()
+            {
+                Messages = messages,
+                Rows = new Dictionary<string, int>(StringComparer.Ordinal) { ["good"] = rows },
+                Dropped =
+                    dropped == 0
+                        ? new Dictionary<string, long>(StringComparer.Ordinal)
+                        : new(StringComparer.Ordinal) { ["malformed x"] = dropped },
+            },
+        };
 }

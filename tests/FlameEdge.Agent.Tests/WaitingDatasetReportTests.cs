@@ -22,14 +22,28 @@ public sealed class WaitingDatasetReportTests
         Assert.False(IsPosted(s_waiting with { Messages = 210, DroppedPercent = 4, Waiting = "the first window has 210 of 1000 samples" }));
 
     [Fact]
-    public void Progress_the_first_window_and_losses_of_more_than_half_are_posted() => Assert.All(
-        [
-            s_waiting with { Messages = 300 },
-            s_waiting with { Waiting = null },
-            s_waiting with { Windows = 1 },
-            s_waiting with { DroppedPercent = 51 },
-        ],
-        static figures => Assert.True(IsPosted(figures)));
+    public void Progress_the_first_window_and_losses_of_more_than_half_are_posted() =>
+        Assert.All(
+            [
+                s_waiting with
+                {
+                    Messages = 300,
+                },
+                s_waiting with
+                {
+                    Waiting = null,
+                },
+                s_waiting with
+                {
+                    Windows = 1,
+                },
+                s_waiting with
+                {
+                    DroppedPercent = 51,
+                },
+            ],
+            static figures => Assert.True(IsPosted(figures))
+        );
 
     private static bool IsPosted(TelemetryFigures figures)
     {

@@ -84,7 +84,11 @@ public static class FlameFolderGenerator
         for (var group = 0; group < groups; group++)
         {
             var first = group;
-            WriteTexts(json, Group(group), Enumerable.Range(0, (datasets - first + groups - 1) / groups).Select(at => Dataset(first + (at * groups))));
+            WriteTexts(
+                json,
+                Group(group),
+                Enumerable.Range(0, (datasets - first + groups - 1) / groups).Select(at => Dataset(first + (at * groups)))
+            );
         }
 
         json.WriteEndObject();

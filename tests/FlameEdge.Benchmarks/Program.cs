@@ -213,7 +213,8 @@ static int? Canoe(string[] args)
             {
                 var (accuracy, rate) = SensorDifficulty.Of(noise, [2000, 2001, 2002, 2003, 2004]);
                 Console.WriteLine(
-                    string.Create(CultureInfo.InvariantCulture, $"noise {noise}: isolated converges to {accuracy:0.0000} at rate {rate}"));
+                    string.Create(CultureInfo.InvariantCulture, $"noise {noise}: isolated converges to {accuracy:0.0000} at rate {rate}")
+                );
             }
 
             return 0;
@@ -225,4 +226,5 @@ static int? Canoe(string[] args)
     }
 }
 
-static int Number(string[] values, int at, int otherwise) => at < values.Length ? int.Parse(values[at], CultureInfo.InvariantCulture) : otherwise;
+static int Number(string[] values, int at, int otherwise) =>
+    at < values.Length ? int.Parse(values[at], CultureInfo.InvariantCulture) : otherwise;

@@ -62,7 +62,8 @@ internal static class Topologies
         """;
 
     /// <summary>With the clients' names in place.</summary>
-    public static string Over(string topology, IReadOnlyList<string> clients) => topology
-        .Replace("{west}", string.Join(", ", clients.Take(clients.Count / 2)), StringComparison.Ordinal)
-        .Replace("{east}", string.Join(", ", clients.Skip(clients.Count / 2)), StringComparison.Ordinal);
+    public static string Over(string topology, IReadOnlyList<string> clients) =>
+        topology
+            .Replace("{west}", string.Join(", ", clients.Take(clients.Count / 2)), StringComparison.Ordinal)
+            .Replace("{east}", string.Join(", ", clients.Skip(clients.Count / 2)), StringComparison.Ordinal);
 }

@@ -35,7 +35,15 @@ public class TrainingBenchmarks
             new ModelSpec { Kind = Model, Hidden = [128] },
             _data.SampleShape,
             _data.ClassCount,
-            new TrainingSpec { BatchSize = BatchSize, Steps = StepsPerCall, LearningRate = 0.01, Momentum = 0.9, Optimizer = Optimizer });
+            new TrainingSpec
+            {
+                BatchSize = BatchSize,
+                Steps = StepsPerCall,
+                LearningRate = 0.01,
+                Momentum = 0.9,
+                Optimizer = Optimizer,
+            }
+        );
         _trainer.Initialize(1);
     }
 

@@ -13,19 +13,39 @@ public class BrokerFolderTests
     [Fact]
     public async Task A_job_runs_over_mosquitto_with_exactly_our_configuration()
     {
-        var ours = await File.ReadAllLinesAsync(Path.Combine(s_folder, "mosquitto", "mosquitto.conf"), TestContext.Current.CancellationToken);
+        var ours = await File.ReadAllLinesAsync(
+            Path.Combine(s_folder, "mosquitto", "mosquitto.conf"),
+            TestContext.Current.CancellationToken
+        );
         Assert.Single(ours, "listener 1883 127.0.0.1");
         Assert.Single(ours, "persistence_location /var/lib/mosquitto/");
-        await using var mosquitto = await Mosquitto.StartAsync((home, port) => ours.Select(line => line switch
-        {
-            "listener 1883 127.0.0.1" => $"listener {port} 127.0.0.1",
-            "persistence_location /var/lib/mosquitto/" => $"persistence_location {home}/",
-            _ => line,
-        }));
+        await using var mosquitto = await Mosquitto.StartAsync(
+            (home, port) =>
+                ours.Select(line =>
+                    line switch
+                    {
+                        "listener 1883 127.0.0.1" => $"listener {port} 127.0.0.1",
+                        "persistence_location /var/lib/mosquitto/" => $"persistence_location {home}/",
+                        _ => line,
+                    }
+                )
+        );
         using var folder = new TemporaryFolder();
 
-        var outcome = await Outcome.OfAsync("run", Path.Combine(SharedData.RepositoryRoot, "samples", "federated-vibration"), "--set", "rounds.count=2", "--set", "rounds.quorum=all",
-            "--broker", $"mqtt://127.0.0.1:{mosquitto.Port}", "--out", folder["out"], "--format", "json");
+        var outcome = await Outcome.OfAsync(
+            "run",
+            Path.Combine(SharedData.RepositoryRoot, "samples", "federated-vibration"),
+            "--set",
+            "rounds.count=2",
+            "--set",
+            "rounds.quorum=all",
+            "--broker",
+            $"mqtt://127.0.0.1:{mosquitto.Port}",
+            "--out",
+            folder["out"],
+            "--format",
+            "json"
+        );
 
         Assert.True(outcome.Code == ExitCode.Ok, outcome.Error);
         var result = JsonSerializer.Deserialize(outcome.Output, RoundsJson.Default.JobResult)!; // A run that is done prints one.

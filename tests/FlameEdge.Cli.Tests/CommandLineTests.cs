@@ -38,7 +38,9 @@ public class CommandLineTests : Tool
             var (exit, _, error) = await RunAsync([.. args, number]);
 
             Assert.Equal(ExitCode.BadJob, exit);
-            Assert.Contains(error.Split('\n'), line => line.StartsWith(option, StringComparison.Ordinal) && line.Contains(number, StringComparison.Ordinal));
+            Assert.Contains(error.Split('\n'), line =>
+                line.StartsWith(option, StringComparison.Ordinal) && line.Contains(number, StringComparison.Ordinal)
+            );
         }
     }
 

@@ -46,7 +46,19 @@ public partial class ConflictTableTests : Tool
     // By the words of the table: the forms that a setting has, and what each adds to a job.
     private static readonly Dictionary<string, (string Form, Setting Setting)[]> s_settings = new(StringComparer.Ordinal)
     {
-        ["asynchronous"] = [("", new(Topology: OneAggregator.Replace("{ name: aggregator }", "{ name: aggregator, program: asynchronous-aggregator }", StringComparison.Ordinal)))],
+        ["asynchronous"] =
+        [
+            (
+                "",
+                new(
+                    Topology: OneAggregator.Replace(
+                        "{ name: aggregator }",
+                        "{ name: aggregator, program: asynchronous-aggregator }",
+                        StringComparison.Ordinal
+                    )
+                )
+            ),
+        ],
         ["rings"] = [("ring", new(Topology: Ring)), ("below", new(Topology: RingsBelow))],
         ["replicas, coordinator"] = [("replicas", new(Topology: Replicas)), ("coordinator", new(Topology: Coordinator))],
         ["`fedavg`"] = [("", new("optimizer: fedavg"))],
@@ -60,7 +72,11 @@ public partial class ConflictTableTests : Tool
         ["`fednova`"] = [("", new("optimizer: fednova"))],
         ["`fedgft`"] = [("", new("optimizer: { kind: fedgft, fair: sp, feature: p0 }"))],
         ["`robust`"] = [("", new("robust: median"))],
-        ["`privacy`"] = [("kind: server", new("privacy: { kind: server, clip: 1.0, noise: 1.0 }")), ("kind: client", new("privacy: { kind: client, clip: 1.0, noise: 1.0 }"))],
+        ["`privacy`"] =
+        [
+            ("kind: server", new("privacy: { kind: server, clip: 1.0, noise: 1.0 }")),
+            ("kind: client", new("privacy: { kind: client, clip: 1.0, noise: 1.0 }")),
+        ],
         ["`secureAggregation`"] = [("", new("secureAggregation: {}"))],
         ["`sampler`"] = [("", new("sampler: fedbalancer"))],
         ["`selector`"] =
@@ -78,20 +94,35 @@ public partial class ConflictTableTests : Tool
             ("fedper", new("personal: { kind: fedper, tensors: [head] }")),
             ("fine-tune", new("personal: { kind: fine-tune, steps: 5 }")),
         ],
-        ["[codec](codecs.md) `top-k` or `sign` up"] = [("top-k", new(Channel: ", codec: { up: top-k 1% }")), ("sign", new(Channel: ", codec: { up: sign }"))],
+        ["[codec](codecs.md) `top-k` or `sign` up"] =
+        [
+            ("top-k", new(Channel: ", codec: { up: top-k 1% }")),
+            ("sign", new(Channel: ", codec: { up: sign }")),
+        ],
         ["codec `delta` down"] = [("", new(Channel: ", codec: { down: delta + int8 }"))],
     };
 
     [Fact]
     public void Each_cell_says_what_the_reader_accepts()
     {
-        var rows = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "algorithms.md")).ReplaceLineEndings("\n").Split("## What does not go together\n")[1]
-            .Split('\n').Where(line => line.StartsWith('|')).Select(line => line.Trim('|').Split(" |").Select(cell => cell.Trim(' ', '|')).ToArray()).ToList();
+        var rows = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "algorithms.md"))
+            .ReplaceLineEndings("\n")
+            .Split("## What does not go together\n")[1]
+            .Split('\n')
+            .Where(line => line.StartsWith('|'))
+            .Select(line => line.Trim('|').Split(" |").Select(cell => cell.Trim(' ', '|')).ToArray())
+            .ToList();
         var columns = rows[0];
 
         // A replay is an option of a run, not of a job.
-        var cells = rows.Skip(2).Where(row => row[0] != "`run --replay`")
-            .SelectMany(row => NamesIn(row[0]).SelectMany(name => columns.Skip(1).Select((column, index) => (Row: name, Column: column, Cell: row[index + 1])))).Where(cell => cell.Cell.Length > 0).ToList();
+        var cells = rows.Skip(2)
+            .Where(row => row[0] != "`run --replay`")
+            .SelectMany(row =>
+                NamesIn(row[0])
+                    .SelectMany(name => columns.Skip(1).Select((column, index) => (Row: name, Column: column, Cell: row[index + 1])))
+            )
+            .Where(cell => cell.Cell.Length > 0)
+            .ToList();
 
         Assert.True(cells.Count > 100);
         Assert.Empty(cells.SelectMany(cell => Wrong(cell.Row, cell.Column, cell.Cell)));
@@ -131,12 +162,19 @@ public partial class ConflictTableTests : Tool
 
     private sealed record Setting(string Line = "", string Channel = "", string Topology = OneAggregator)
     {
-        public string With(Setting other) => string.Join('\n',
-            "job: conflicts",
-            (Topology == OneAggregator ? other.Topology : Topology).Replace("CHANNEL", Channel + other.Channel, StringComparison.Ordinal),
-            "datasets: [{ name: digits, path: digits.csv, label: label, features: [p0..p3], partition: { kind: modulo, parts: 4 } }]",
-            "model: { kind: softmax }",
-            Line,
-            other.Line);
+        public string With(Setting other) =>
+            string.Join(
+                '\n',
+                "job: conflicts",
+                (Topology == OneAggregator ? other.Topology : Topology).Replace(
+                    "CHANNEL",
+                    Channel + other.Channel,
+                    StringComparison.Ordinal
+                ),
+                "datasets: [{ name: digits, path: digits.csv, label: label, features: [p0..p3], partition: { kind: modulo, parts: 4 } }]",
+                "model: { kind: softmax }",
+                Line,
+                other.Line
+            );
     }
 }

@@ -9,7 +9,10 @@ public partial class ExitCodeTests
     [Fact]
     public void The_page_has_a_section_and_a_row_for_every_code_and_no_other()
     {
-        var codes = typeof(ExitCode).GetFields(BindingFlags.Public | BindingFlags.Static).Select(field => $"{field.GetRawConstantValue()} {field.Name}").ToArray();
+        var codes = typeof(ExitCode)
+            .GetFields(BindingFlags.Public | BindingFlags.Static)
+            .Select(field => $"{field.GetRawConstantValue()} {field.Name}")
+            .ToArray();
 
         var page = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "exit-codes.md"));
 

@@ -12,20 +12,31 @@ public class JobFileTests : Tool
         var yaml = Write("job.yaml", SoundJob);
         var bare = Write("bare", SoundJob);
 
-        Assert.All([Folder, Folder + "/", yaml, bare], path => Assert.Equal(4, JobFile.Read(path, [], Programs.BuiltIn).Plan?.Workers.Count));
+        Assert.All([Folder, Folder + "/", yaml, bare], path =>
+            Assert.Equal(4, JobFile.Read(path, [], Programs.BuiltIn).Plan?.Workers.Count)
+        );
     }
 
     [Fact]
     public void YAML_and_JSON_of_a_job_are_the_same_job()
     {
         var yaml = JobFile.Read(Write("a.yaml", SoundJob), [], null).Plan!;
-        var json = JobFile.Read(Write("b.json", """
-            { "job": "two-tiers", "parameters": { "data": "../shared" },
-              "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
-                "channels": [ { "name": "param", "pair": [ "trainer", "aggregator" ] } ] },
-              "datasets": [ { "name": "digits", "path": "${data}/digits.csv.gz", "label": "label", "partition": { "kind": "modulo", "parts": 3 } } ],
-              "rounds": { "count": 2, "deadline": "5s" } }
-            """), [], null).Plan!;
+        var json = JobFile
+            .Read(
+                Write(
+                    "b.json",
+                    """
+                    { "job": "two-tiers", "parameters": { "data": "../shared" },
+                      "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
+                        "channels": [ { "name": "param", "pair": [ "trainer", "aggregator" ] } ] },
+                      "datasets": [ { "name": "digits", "path": "${data}/digits.csv.gz", "label": "label", "partition": { "kind": "modulo", "parts": 3 } } ],
+                      "rounds": { "count": 2, "deadline": "5s" } }
+                    """
+                ),
+                [],
+                null
+            )
+            .Plan!;
 
         Assert.Equivalent(yaml.Job, json.Job, strict: true);
         Assert.Equivalent(yaml.Workers, json.Workers, strict: true);
@@ -73,7 +84,10 @@ public class JobFileTests : Tool
 
         var reading = JobFile.Read(Write("job.yaml", text), [], null);
 
-        Assert.Contains(reading.Found.All, problem => problem.Message.Contains("nested deeper", StringComparison.Ordinal) || problem.Message.Contains("malformed", StringComparison.Ordinal));
+        Assert.Contains(reading.Found.All, problem =>
+            problem.Message.Contains("nested deeper", StringComparison.Ordinal)
+            || problem.Message.Contains("malformed", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -109,10 +123,16 @@ public class JobFileTests : Tool
     public void The_reference_s_example_is_sound()
     {
         var text = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "job-file.md")).ReplaceLineEndings("\n");
-        var examples = text.Split("```yaml\n").Skip(1).Select(block => block.Split("\n```")[0]).Where(block => block.StartsWith("job:", StringComparison.Ordinal)).ToList();
+        var examples = text.Split("```yaml\n")
+            .Skip(1)
+            .Select(block => block.Split("\n```")[0])
+            .Where(block => block.StartsWith("job:", StringComparison.Ordinal))
+            .ToList();
 
         Assert.NotEmpty(examples);
-        Assert.All(examples, example => Assert.Equal("", string.Join('\n', JobFile.Read(Write("job.yaml", example), [], Programs.BuiltIn).Found.All)));
+        Assert.All(examples, example =>
+            Assert.Equal("", string.Join('\n', JobFile.Read(Write("job.yaml", example), [], Programs.BuiltIn).Found.All))
+        );
     }
 
     private static string Refusal(string path) => Assert.Single(JobFile.Read(path, [], null).Found.All).ToString();

@@ -7,14 +7,22 @@ namespace FlameEdge.Cli.Tests;
 /// <summary><c>job json</c>: what a device reads is the job its author wrote.</summary>
 public class JobJsonTests : Tool
 {
-    public static TheoryData<string> Samples => [.. Directory.EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, "samples"), "job.yaml", SearchOption.AllDirectories).Select(path => Path.GetRelativePath(SharedData.RepositoryRoot, path))];
+    public static TheoryData<string> Samples =>
+        [
+            .. Directory
+                .EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, "samples"), "job.yaml", SearchOption.AllDirectories)
+                .Select(path => Path.GetRelativePath(SharedData.RepositoryRoot, path)),
+        ];
 
     [Theory]
     [MemberData(nameof(Samples))]
     public async Task A_sample_is_the_same_job_and_the_same_run(string sample)
     {
         // In the sample's own place its paths lead where they led.
-        var yaml = Write("job.yaml", await File.ReadAllTextAsync(Path.Combine(SharedData.RepositoryRoot, sample), TestContext.Current.CancellationToken));
+        var yaml = Write(
+            "job.yaml",
+            await File.ReadAllTextAsync(Path.Combine(SharedData.RepositoryRoot, sample), TestContext.Current.CancellationToken)
+        );
 
         await SameAsync(yaml);
     }
@@ -39,7 +47,9 @@ public class JobJsonTests : Tool
 
         var job = JobFile.Read(written, [], null).Plan!.Job;
         Assert.Equal(7, job.Rounds.Count);
-        Assert.All(job.Datasets.Values, dataset => Assert.Equal(Path.Combine(Folder, "elsewhere", "digits.csv.gz"), Assert.Single(dataset.Source!.Paths))); // A dataset with a path has a source.
+        Assert.All(job.Datasets.Values, dataset =>
+            Assert.Equal(Path.Combine(Folder, "elsewhere", "digits.csv.gz"), Assert.Single(dataset.Source!.Paths))
+        ); // A dataset with a path has a source.
         Assert.DoesNotContain("parameters", json, StringComparison.Ordinal);
     }
 
@@ -57,7 +67,10 @@ public class JobJsonTests : Tool
     public async Task A_folder_of_Flames_is_left_as_it_is()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
-        var flame = Directory.EnumerateFiles(SharedData.Path("tags"), "schema.json", SearchOption.AllDirectories).Select(path => Path.GetDirectoryName(path)!).First(path => JobFile.Read(path, [], null).Plan is not null);
+        var flame = Directory
+            .EnumerateFiles(SharedData.Path("tags"), "schema.json", SearchOption.AllDirectories)
+            .Select(path => Path.GetDirectoryName(path)!)
+            .First(path => JobFile.Read(path, [], null).Plan is not null);
 
         var (code, output, error) = await RunAsync("job", "json", flame);
 
@@ -72,7 +85,7 @@ public class JobJsonTests : Tool
         var written = Write("job.json", json);
 
         var first = JobFile.Read(yaml, [], null);
-var second = JobFile.Read(written, [], null);
+        var second = JobFile.Read(written, [], null);
 
         Assert.Equal("", string.Join('\n', second.Found.All));
         Assert.Equivalent(first.Plan!.Job, second.Plan!.Job, strict: true);

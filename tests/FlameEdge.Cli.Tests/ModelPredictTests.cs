@@ -15,20 +15,37 @@ public class ModelPredictTests : Tool
         Label = "state",
         Classes = ["healthy", "worn"],
         Standardize = "pooled",
-        Features = [new() { Column = "temperature", Mean = [60], Deviation = [5] }, new() { Column = "pressure", Mean = [1000], Deviation = [40] }],
+        Features =
+        [
+            new()
+            {
+                Column = "temperature",
+                Mean = [60],
+                Deviation = [5],
+            },
+            new()
+            {
+                Column = "pressure",
+                Mean = [1000],
+                Deviation = [40],
+            },
+        ],
     };
 
     [Fact]
     public async Task Rows_are_written_with_class_and_confidence()
     {
         // A spreadsheet's file: other order and capitals, semicolons, decimal commas, a column that nobody learned from.
-        var rows = Write("new.csv", """
+        var rows = Write(
+            "new.csv",
+            """
             note;Pressure;Temperature
             "a;b";1000,5;62,5
             =1+1;990,5;50,5
 
             -5;;61,5
-            """);
+            """
+        );
 
         var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(s_press), rows);
 
@@ -41,42 +58,62 @@ public class ModelPredictTests : Tool
             -5;;61,5;worn;0,6457
 
             """.ReplaceLineEndings("\n"),
-            output);
+            output
+        );
         Assert.Equal("", error);
     }
 
     [Fact]
     public async Task A_file_with_labels_is_scored_class_by_class()
     {
-        var rows = Write("new.csv", """
+        var rows = Write(
+            "new.csv",
+            """
             temperature,pressure,state,class
             70,1000,worn,A
             50,1000,healthy,B
             55,1000,Worn,A
             65,1000,cracked,A
             51,1000,,B
-            """);
+            """
+        );
 
         var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(s_press), rows, "--format", "json");
 
         Assert.True(exit == ExitCode.Ok, error);
         var result = JsonDocument.Parse(output).RootElement;
         var first = result.GetProperty("rows")[0];
-        Assert.Equal((70, "A", "worn"), (first.GetProperty("temperature").GetDouble(), first.GetProperty("class").GetString(), first.GetProperty("predicted class").GetString()));
+        Assert.Equal(
+            (70, "A", "worn"),
+            (
+                first.GetProperty("temperature").GetDouble(),
+                first.GetProperty("class").GetString(),
+                first.GetProperty("predicted class").GetString()
+            )
+        );
         Assert.Equal(0.982, first.GetProperty("confidence").GetDouble(), 1e-3);
-        Assert.Equal(["[1,0]", "[1,1]"], result.GetProperty("matrix").GetProperty("counts").EnumerateArray().Select(row => row.GetRawText()));
+        Assert.Equal(
+            ["[1,0]", "[1,1]"],
+            result.GetProperty("matrix").GetProperty("counts").EnumerateArray().Select(row => row.GetRawText())
+        );
         Assert.Contains("accuracy 0.6667 on 3 rows", error, StringComparison.Ordinal);
         Assert.Contains("1 rows of 'cracked' are not scored", error, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("new.json", """[{"pressure": 1000, "Temperature": 70, "state": "worn"}, {"Temperature": 50, "note": "a,\"b\""}, {"Temperature": "?", "state": "Healthy"}]""")]
-    [InlineData("new.jsonl", """
-        {"pressure": 1000.0, "Temperature": 7e1, "state": "worn"}
-        {"Temperature": "50", "pressure": null, "note": "a,\"b\""}
+    [InlineData(
+        "new.json",
+        """[{"pressure": 1000, "Temperature": 70, "state": "worn"}, {"Temperature": 50, "note": "a,\"b\""}, {"Temperature": "?", "state": "Healthy"}]"""
+    )]
+    [InlineData(
+        "new.jsonl",
+        """
+            {"pressure": 1000.0, "Temperature": 7e1, "state": "worn"}
+            {"Temperature": "50", "pressure": null, "note": "a,\"b\""}
 
-        {"state": "Healthy"}
-        """)]
+            {"state": "Healthy"}
+            """
+    )]
     public async Task Rows_of_json_are_read_like_those_of_csv(string name, string text)
     {
         var (exit, output, error) = await RunAsync("model", "predict", PredictorOf(s_press), Write(name, text));
@@ -84,7 +121,10 @@ public class ModelPredictTests : Tool
         Assert.True(exit == ExitCode.Ok, error);
         var rows = output.Trim().Split('\n');
         Assert.Equal("pressure,Temperature,state,note,class,confidence", rows[0]);
-        Assert.Equal(["worn,0.9820", "healthy,0.9820", "healthy,0.5000"], rows.Skip(1).Select(row => string.Join(',', row.Split(',')[^2..])));
+        Assert.Equal(
+            ["worn,0.9820", "healthy,0.9820", "healthy,0.5000"],
+            rows.Skip(1).Select(row => string.Join(',', row.Split(',')[^2..]))
+        );
         Assert.Contains(",\"a,\"\"b\"\"\",", rows[2], StringComparison.Ordinal);
         Assert.Contains("accuracy 1.0000 on 2 rows", error, StringComparison.Ordinal);
     }
@@ -117,7 +157,12 @@ public class ModelPredictTests : Tool
         Assert.EndsWith("70,1000,worn,0.9820\n", output, StringComparison.Ordinal);
         Assert.Contains("half.csv: there is no column 'pressure'", error, StringComparison.Ordinal);
         Assert.Contains("no rows", (await RunAsync("model", "predict", PredictorOf(s_press), empty)).Error, StringComparison.Ordinal);
-        (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), none)).IsRefusal(ExitCode.BadData, "none.csv", "2 of the model's 2 columns", "'temperature'");
+        (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), none)).IsRefusal(
+            ExitCode.BadData,
+            "none.csv",
+            "2 of the model's 2 columns",
+            "'temperature'"
+        );
     }
 
     [Fact]
@@ -125,7 +170,11 @@ public class ModelPredictTests : Tool
     {
         var images = PredictorOf(new() { Classes = ["0", "1"], Shape = [1, 1, 2] });
 
-        (await Outcome.OfAsync("model", "predict", images, Write("new.csv", "a,b\n1,2\n"))).IsRefusal(ExitCode.BadData, "new.csv", "images of 1 x 1 x 2");
+        (await Outcome.OfAsync("model", "predict", images, Write("new.csv", "a,b\n1,2\n"))).IsRefusal(
+            ExitCode.BadData,
+            "new.csv",
+            "images of 1 x 1 x 2"
+        );
     }
 
     [Fact]
@@ -144,12 +193,22 @@ public class ModelPredictTests : Tool
     [Fact]
     public async Task A_machine_that_standardizes_for_itself_names_its_own_rows()
     {
-        var local = PredictorOf(s_press with { Standardize = "local", Features = [new() { Column = "temperature" }, new() { Column = "pressure" }] });
+        var local = PredictorOf(
+            s_press with
+            {
+                Standardize = "local",
+                Features = [new() { Column = "temperature" }, new() { Column = "pressure" }],
+            }
+        );
         var known = Write("press-1.csv", "temperature,pressure\n30,1\n40,2\n50,3\n");
         var rows = Write("new.csv", "temperature,pressure\n44,2\n");
 
         // Mean 40, deviation √(200/3): 44 is above; alone it is its own mean, and the model is in doubt.
-        Assert.EndsWith("44,2,worn,0.7271\n", (await RunAsync("model", "predict", local, rows, "--like", known)).Output, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "44,2,worn,0.7271\n",
+            (await RunAsync("model", "predict", local, rows, "--like", known)).Output,
+            StringComparison.Ordinal
+        );
         Assert.EndsWith("44,2,healthy,0.5000\n", (await RunAsync("model", "predict", local, rows)).Output, StringComparison.Ordinal);
         Assert.Contains("needs 'mean' and 'deviation'", (await RunAsync("model", "predict", local, rows)).Error, StringComparison.Ordinal);
         (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), rows, "--like", known)).IsRefusal(ExitCode.BadData, "--like");
@@ -160,7 +219,12 @@ public class ModelPredictTests : Tool
     {
         var rows = Write("new.csv", "temperature;pressure\n65;1,015\n62;1,001\n");
 
-        (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), rows)).IsRefusal(ExitCode.BadData, "new.csv:2", "'pressure'", "--decimal");
+        (await Outcome.OfAsync("model", "predict", PredictorOf(s_press), rows)).IsRefusal(
+            ExitCode.BadData,
+            "new.csv:2",
+            "'pressure'",
+            "--decimal"
+        );
         Assert.Equal(ExitCode.Ok, (await RunAsync("model", "predict", PredictorOf(s_press), rows, "--decimal", ",")).Exit);
     }
 
@@ -171,7 +235,10 @@ public class ModelPredictTests : Tool
         trainer.Load([.. trainer.Layout.Entries.SelectMany(entry => entry.Shape.Count == 2 ? new float[] { -1, 0, 1, 0 } : [0, 0])]);
         var path = Path.Combine(Folder, "predictor.onnx");
         ((IModelExporter)trainer).Export(path);
-        File.WriteAllBytes(path, PredictorModel.Of(File.ReadAllBytes(path), description, LossKind.CrossEntropy, new("presses", 20, "0af3")));
+        File.WriteAllBytes(
+            path,
+            PredictorModel.Of(File.ReadAllBytes(path), description, LossKind.CrossEntropy, new("presses", 20, "0af3"))
+        );
         return path;
     }
 }

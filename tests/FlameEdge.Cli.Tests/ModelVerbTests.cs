@@ -21,9 +21,20 @@ public class ModelVerbTests : Tool
         Assert.Equal(13, report.GetProperty("opset").GetInt32());
         Assert.Equal(2612, report.GetProperty("trainable").GetInt32());
         Assert.Equal(JsonValueKind.Null, report.GetProperty("obstacle").ValueKind);
-        var tensors = report.GetProperty("nodes").EnumerateArray().SelectMany(node => node.GetProperty("tensors").EnumerateArray()).ToList();
+        var tensors = report
+            .GetProperty("nodes")
+            .EnumerateArray()
+            .SelectMany(node => node.GetProperty("tensors").EnumerateArray())
+            .ToList();
         Assert.Equal(16, tensors.Count(tensor => tensor.GetProperty("use").GetString() == "trained"));
-        Assert.Equal([32, 16], tensors.First(tensor => tensor.GetProperty("name").GetString() == "block1.up.weight").GetProperty("shape").EnumerateArray().Select(size => size.GetInt32()));
+        Assert.Equal(
+            [32, 16],
+            tensors
+                .First(tensor => tensor.GetProperty("name").GetString() == "block1.up.weight")
+                .GetProperty("shape")
+                .EnumerateArray()
+                .Select(size => size.GetInt32())
+        );
     }
 
     [Fact]
@@ -36,7 +47,11 @@ public class ModelVerbTests : Tool
 
         Assert.Equal(ExitCode.Ok, exit);
         Assert.Contains("no gradient rule for Frobnicate", output, StringComparison.Ordinal);
-        Assert.Contains("Cumulate", output.Split('\n').Last(line => line.Contains("no gradient rule", StringComparison.Ordinal)), StringComparison.Ordinal);
+        Assert.Contains(
+            "Cumulate",
+            output.Split('\n').Last(line => line.Contains("no gradient rule", StringComparison.Ordinal)),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -48,7 +63,9 @@ public class ModelVerbTests : Tool
         var report = JsonDocument.Parse(output).RootElement;
         Assert.True(report.GetProperty("isRight").GetBoolean());
         Assert.Equal(16, report.GetProperty("tensors").GetArrayLength());
-        Assert.All(report.GetProperty("tensors").EnumerateArray(), tensor => Assert.InRange(tensor.GetProperty("error").GetDouble(), 0, 0.01));
+        Assert.All(report.GetProperty("tensors").EnumerateArray(), tensor =>
+            Assert.InRange(tensor.GetProperty("error").GetDouble(), 0, 0.01)
+        );
     }
 
     [Fact]
@@ -59,7 +76,15 @@ public class ModelVerbTests : Tool
         Assert.Equal(ExitCode.Ok, (await RunAsync("run", job, "--set", "rounds.count=1", "--out", run)).Exit);
         var exported = Path.Combine(Folder, "later", "exported.onnx");
 
-        var (exit, output, error) = await RunAsync("model", "export", job, "--parameters", Path.Combine(run, "model.parameters"), "--output", exported);
+        var (exit, output, error) = await RunAsync(
+            "model",
+            "export",
+            job,
+            "--parameters",
+            Path.Combine(run, "model.parameters"),
+            "--output",
+            exported
+        );
 
         Assert.True(exit == ExitCode.Ok, error);
         Assert.Contains(exported, output, StringComparison.Ordinal);
@@ -89,8 +114,11 @@ public class ModelVerbTests : Tool
     public async Task Values_of_another_model_are_refused()
     {
         var job = Path.Combine(SharedData.RepositoryRoot, "samples", "fine-tune-onnx", "job.yaml");
-        (await Outcome.OfAsync("model", "export", job, "--parameters", s_foreign, "--output", Path.Combine(Folder, "x.onnx")))
-            .IsRefusal(ExitCode.BadData, "--parameters", "model.parameters");
+        (await Outcome.OfAsync("model", "export", job, "--parameters", s_foreign, "--output", Path.Combine(Folder, "x.onnx"))).IsRefusal(
+            ExitCode.BadData,
+            "--parameters",
+            "model.parameters"
+        );
         Assert.False(File.Exists(Path.Combine(Folder, "x.onnx")));
     }
 

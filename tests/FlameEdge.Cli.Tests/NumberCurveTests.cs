@@ -9,19 +9,30 @@ namespace FlameEdge.Cli.Tests;
 public class NumberCurveTests : Tool
 {
     private static readonly (int Round, double Loss, double Mae)[] s_reference =
-        [(1, 0.411769, 34.9216), (2, 0.318088, 30.0362), (5, 0.266917, 27.2831), (10, 0.254069, 26.5284), (20, 0.250807, 26.4933)];
+    [
+        (1, 0.411769, 34.9216),
+        (2, 0.318088, 30.0362),
+        (5, 0.266917, 27.2831),
+        (10, 0.254069, 26.5284),
+        (20, 0.250807, 26.4933),
+    ];
 
     [Fact]
     public async Task Beijing_leads_to_the_reference()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var folder = SharedData.Path("data", "beijing-air");
-        var stations = string.Join(", ", Directory.EnumerateFiles(folder, "*.csv.gz").Select(path => Path.GetFileName(path).Split('.')[0]).Order(StringComparer.Ordinal));
+        var stations = string.Join(
+            ", ",
+            Directory.EnumerateFiles(folder, "*.csv.gz").Select(path => Path.GetFileName(path).Split('.')[0]).Order(StringComparer.Ordinal)
+        );
         var columns = """
             label: { column: PM2.5, unit: µg/m³ }, require: "*",
                 features: [SO2, NO2, CO, O3, TEMP, PRES, DEWP, RAIN, WSPM, { compass: wd }, { cycle: hour, period: 24 }, { cycle: month, period: 12, offset: 1 }]
             """;
-        var job = Write("job.yaml", $$"""
+        var job = Write(
+            "job.yaml",
+            $$"""
             job: reference curve
             backend: memory
             predict: number
@@ -35,7 +46,8 @@ public class NumberCurveTests : Tool
             model: { kind: linear }
             training: { loss: mean-squared, learningRate: 0.05, batchSize: all, epochs: 5 }
             rounds: { count: 20 }
-            """);
+            """
+        );
 
         var run = await Outcome.OfAsync("run", job, "--out", Path.Combine(Folder, "out"));
 

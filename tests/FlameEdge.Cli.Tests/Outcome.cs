@@ -17,7 +17,14 @@ public sealed partial record Outcome(int Code, string Output, string Error)
         using var bound = new CancellationTokenSource(s_patience);
         using var output = new StringWriter();
         using var error = new StringWriter();
-        var code = await FlameEdgeHost.RunAsync(args, null, null, TextWriter.Synchronized(output), TextWriter.Synchronized(error), bound.Token);
+        var code = await FlameEdgeHost.RunAsync(
+            args,
+            null,
+            null,
+            TextWriter.Synchronized(output),
+            TextWriter.Synchronized(error),
+            bound.Token
+        );
         return new(code, output.ToString(), error.ToString());
     }
 
@@ -48,14 +55,24 @@ public sealed partial record Outcome(int Code, string Output, string Error)
     /// <summary>Nothing in the folder that looks like a result, and nothing left of an attempt at one. What workers reported of their data may stand there.</summary>
     public static void HasNoResults(string folder)
     {
-        var files = Directory.Exists(folder) ? Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Select(path => Path.GetRelativePath(folder, path)).ToList() : [];
+        var files = Directory.Exists(folder)
+            ? Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Select(path => Path.GetRelativePath(folder, path)).ToList()
+            : [];
         Assert.DoesNotContain(files, file => !file.StartsWith("state", StringComparison.Ordinal) && file != "events.jsonl");
         HasNothingHalfWritten(folder);
     }
 
     /// <summary>No file of the folder is an unfinished one.</summary>
     public static void HasNothingHalfWritten(string folder) =>
-        Assert.Empty(!Directory.Exists(folder) ? [] : Directory.EnumerateFiles(folder, "*", SearchOption.AllDirectories).Where(path => path.EndsWith(".tmp", StringComparison.Ordinal) || path.EndsWith(".unfinished", StringComparison.Ordinal)));
+        Assert.Empty(
+            !Directory.Exists(folder)
+                ? []
+                : Directory
+                    .EnumerateFiles(folder, "*", SearchOption.AllDirectories)
+                    .Where(path =>
+                        path.EndsWith(".tmp", StringComparison.Ordinal) || path.EndsWith(".unfinished", StringComparison.Ordinal)
+                    )
+        );
 
     [GeneratedRegex(@"^   at ", RegexOptions.Multiline, 60_000)]
     private static partial Regex TraceLine();

@@ -31,11 +31,18 @@ public class PlantFilesTests
         var run = await Outcome.OfAsync("run", bench["job.yaml"], "--out", bench.Out);
 
         Assert.Equal(0, run.Code);
-        Assert.Contains("press: 20 rows; idle 10, worn 10; features current, heat; left out time (time stamp)", run.Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "press: 20 rows; idle 10, worn 10; features current, heat; left out time (time stamp)",
+            run.Output,
+            StringComparison.Ordinal
+        );
         Assert.Contains("completed after 10 rounds, accuracy 1.0000 on 30 rows", run.Output, StringComparison.Ordinal);
         using var result = JsonDocument.Parse(File.ReadAllBytes(Path.Combine(bench.Out, "result.json")));
         var data = result.RootElement.GetProperty("data");
-        Assert.Equal(["idle", "jammed", "worn"], data.GetProperty("description").GetProperty("classes").EnumerateArray().Select(name => name.GetString()));
+        Assert.Equal(
+            ["idle", "jammed", "worn"],
+            data.GetProperty("description").GetProperty("classes").EnumerateArray().Select(name => name.GetString())
+        );
         Assert.Equal(10, data.GetProperty("datasets").GetProperty("lathe").GetProperty("classes").GetProperty("Worn").GetInt32());
     }
 
@@ -55,12 +62,16 @@ public class PlantFilesTests
     {
         var bench = new Bench();
         bench.Write("job.yaml", Job);
-        bench.Write("press.csv", "time,current,heat,state\n" + Rows(row => $"2026-03-01T08:{row:00}:00Z,{(row % 2 == 0 ? "0,0,idle" : "4,0,worn")}"));
+        bench.Write(
+            "press.csv",
+            "time,current,heat,state\n" + Rows(row => $"2026-03-01T08:{row:00}:00Z,{(row % 2 == 0 ? "0,0,idle" : "4,0,worn")}")
+        );
         bench.Write("lathe.csv", "current,heat,state\n" + Rows(row => row % 2 == 0 ? "0,0,idle" : "4,0,Worn"));
         bench.Write("test.csv", "current,heat,state\n" + Rows(row => row % 2 == 0 ? "0,0,idle" : "4,0,worn") + Rows(_ => "0,4,jammed", 10));
         bench.Write(name, content);
         return bench;
     }
 
-    private static string Rows(Func<int, string> row, int count = 20) => string.Concat(Enumerable.Range(0, count).Select(index => row(index) + "\n"));
+    private static string Rows(Func<int, string> row, int count = 20) =>
+        string.Concat(Enumerable.Range(0, count).Select(index => row(index) + "\n"));
 }

@@ -33,7 +33,11 @@ public class PredictedScoreTests
     [Theory]
     [InlineData("found columns and names", "label: state", "standardize: pooled")]
     [InlineData("as measured", "label: state, features: [load]", "standardize: none")]
-    [InlineData("scaled by hand", "label: state, features: [load, heat], scale: 0.01", "standardize: { mean: [0.5, 0.6], deviation: [0.3, 0.1] }")]
+    [InlineData(
+        "scaled by hand",
+        "label: state, features: [load, heat], scale: 0.01",
+        "standardize: { mean: [0.5, 0.6], deviation: [0.3, 0.1] }"
+    )]
     [InlineData("each machine for itself", "label: state", "standardize: local")]
     [InlineData("hours and winds", "label: state, features: [heat, { compass: wind }, { cycle: hour, period: 24 }]", "standardize: pooled")]
     [InlineData("texts", "label: state, features: [load, { category: wind }]", "standardize: pooled")]
@@ -43,15 +47,31 @@ public class PredictedScoreTests
     {
         using var bench = new Bench();
         var common = standardize.EndsWith("pooled", StringComparison.Ordinal) ? "standardize: { like: machines }" : standardize;
-        bench.Write("job.yaml", $"{Head}  - {{ name: machines, devices: [press, lathe], path: '{{device}}.csv', {columns}, {standardize} }}\n  - {{ name: test, path: test.csv, {columns}, {common} }}\n");
+        bench.Write(
+            "job.yaml",
+            $"{Head}  - {{ name: machines, devices: [press, lathe], path: '{{device}}.csv', {columns}, {standardize} }}\n  - {{ name: test, path: test.csv, {columns}, {common} }}\n"
+        );
         var generator = new PortableRandom(14);
         foreach (var (file, rows) in new[] { ("press.csv", 200), ("lathe.csv", 150), ("test.csv", 300) })
         {
-            bench.Write(file, "time,load,heat,wind,hour,state,code,wear\n" + string.Concat(Enumerable.Range(0, rows).Select(row => Row(generator, row, hasGaps: standardize != "standardize: none"))));
+            bench.Write(
+                file,
+                "time,load,heat,wind,hour,state,code,wear\n"
+                    + string.Concat(
+                        Enumerable.Range(0, rows).Select(row => Row(generator, row, hasGaps: standardize != "standardize: none"))
+                    )
+            );
         }
 
         var own = await MatrixOfRunAsync(bench);
-        var predicted = await Outcome.OfAsync("model", "predict", Path.Combine(bench.Out, "predictor.onnx"), bench["test.csv"], "--format", "json");
+        var predicted = await Outcome.OfAsync(
+            "model",
+            "predict",
+            Path.Combine(bench.Out, "predictor.onnx"),
+            bench["test.csv"],
+            "--format",
+            "json"
+        );
 
         Assert.True(predicted.Code == ExitCode.Ok, predicted.Error);
         Assert.True(own == Counts(JsonDocument.Parse(predicted.Output).RootElement), $"{kind}: {own}\n{predicted.Error}");
@@ -76,7 +96,10 @@ public class PredictedScoreTests
         bench.Write("images.idx", images);
         bench.Write("labels.idx", labels);
         const string Source = "format: idx, path: images.idx, labelsPath: labels.idx, scale: 0.00392156862745098";
-        bench.Write("job.yaml", $"{Head}  - {{ name: camera, {Source}, standardize: pooled }}\n  - {{ name: test, {Source}, standardize: {{ like: camera }} }}\n");
+        bench.Write(
+            "job.yaml",
+            $"{Head}  - {{ name: camera, {Source}, standardize: pooled }}\n  - {{ name: test, {Source}, standardize: {{ like: camera }} }}\n"
+        );
 
         var own = await MatrixOfRunAsync(bench);
 
@@ -88,7 +111,10 @@ public class PredictedScoreTests
     {
         using var bench = new Bench();
         const string Test = "format: vibration, generator: { sites: 2, windows: 60, site: -1, test: 1 }";
-        bench.Write("job.yaml", $"{Head}  - {{ name: machines, format: vibration, devices: [press, lathe], generator: {{ sites: 2, windows: 60 }}, standardize: pooled }}\n  - {{ name: test, {Test}, standardize: {{ like: machines }} }}\n");
+        bench.Write(
+            "job.yaml",
+            $"{Head}  - {{ name: machines, format: vibration, devices: [press, lathe], generator: {{ sites: 2, windows: 60 }}, standardize: pooled }}\n  - {{ name: test, {Test}, standardize: {{ like: machines }} }}\n"
+        );
 
         var own = await MatrixOfRunAsync(bench);
 
@@ -100,14 +126,26 @@ public class PredictedScoreTests
     {
         using var bench = new Bench();
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
-        await using var press = await MqttSession.ConnectAsync(new MqttOptions { Broker = broker.Uri }, new AgentId("press"), cancellationToken: TestContext.Current.CancellationToken);
+        await using var press = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = broker.Uri },
+            new AgentId("press"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
         var generator = new PortableRandom(14);
-        (double Load, double Heat)[] windows = [.. Enumerable.Range(0, 60).Select(_ => (Math.Round(generator.Uniform(0, 6), 1), Math.Round(generator.Uniform(50, 70), 1)))];
+        (double Load, double Heat)[] windows =
+        [
+            .. Enumerable.Range(0, 60).Select(_ => (Math.Round(generator.Uniform(0, 6), 1), Math.Round(generator.Uniform(50, 70), 1))),
+        ];
         foreach (var (number, (load, heat)) in windows.Index())
         {
             // Retained: they arrive whenever the run subscribes.
             var message = string.Create(CultureInfo.InvariantCulture, $$"""{"load":[{{load}},{{load}}],"heat":[{{heat}},{{heat}}]}""");
-            await press.PublishAsync($"plant/press/{number}", Encoding.UTF8.GetBytes(message), retain: true, TestContext.Current.CancellationToken);
+            await press.PublishAsync(
+                $"plant/press/{number}",
+                Encoding.UTF8.GetBytes(message),
+                retain: true,
+                TestContext.Current.CancellationToken
+            );
         }
 
         const string Collected = """
@@ -119,7 +157,14 @@ public class PredictedScoreTests
 
         var own = await MatrixOfRunAsync(bench, "--broker", broker.Uri.ToString(), "--telemetry", bench["telemetry.json"]);
 
-        Assert.Equal(own, CountsOf(bench, [.. windows.SelectMany(window => new[] { (float)window.Load, (float)window.Heat })], [.. windows.Select(window => window.Load > 3 ? 1 : 0)]));
+        Assert.Equal(
+            own,
+            CountsOf(
+                bench,
+                [.. windows.SelectMany(window => new[] { (float)window.Load, (float)window.Heat })],
+                [.. windows.Select(window => window.Load > 3 ? 1 : 0)]
+            )
+        );
     }
 
     // Load and heat tell the state, but for noise: some rows are taken for another class.
@@ -150,7 +195,8 @@ public class PredictedScoreTests
         return Counts(result.RootElement.GetProperty("rounds").EnumerateArray().Last());
     }
 
-    private static string Counts(JsonElement scored) => string.Concat(scored.GetProperty("matrix").GetProperty("counts").GetRawText().Where(next => !char.IsWhiteSpace(next)));
+    private static string Counts(JsonElement scored) =>
+        string.Concat(scored.GetProperty("matrix").GetProperty("counts").GetRawText().Where(next => !char.IsWhiteSpace(next)));
 
     // What a csv file cannot hold goes in as the loader reads it, neither scaled nor standardized.
     private static string CountsOf(Bench bench)

@@ -27,8 +27,9 @@ public class PredictedSeriesTests
         Assert.Equal(ownScore, score);
         Assert.Equal(
             "long.csv: 80 of 120 rows are of other series and get no prediction. "
-            + $"The model has learned only from rows whose 'tag' is \"b\".{Environment.NewLine}{ownError}",
-            error);
+                + $"The model has learned only from rows whose 'tag' is \"b\".{Environment.NewLine}{ownError}",
+            error
+        );
     }
 
     [Theory]
@@ -70,7 +71,9 @@ public class PredictedSeriesTests
         var common = $"path: long.csv, label: {{ column: value, unit: kW }}, ahead: 1m, standardize: {standardize}";
         var datasets = chosen.Select((value, at) => $"{{ name: d{at}, {common}, rows: {{ where: {{ {column}: {value} }} }} }}");
         bench.Write("long.csv", $"{column},time,value\n{string.Concat(rows)}");
-        bench.Write("job.yaml", $$"""
+        bench.Write(
+            "job.yaml",
+            $$"""
             job: series
             predict: number
             backend: memory
@@ -80,7 +83,8 @@ public class PredictedSeriesTests
             model: { kind: mlp, hidden: [4] }
             rounds: { count: 1 }
             datasets: [{{string.Join(", ", datasets)}}]
-            """);
+            """
+        );
 
         var run = await Outcome.OfAsync("run", bench["job.yaml"], "--out", bench.Out);
 

@@ -18,7 +18,8 @@ namespace FlameEdge.Cli.Tests;
 /// <summary>A healthy and a worn gear that differ only in their frequency, from the job file to a monitor.</summary>
 public sealed class RawSignalTests : IDisposable
 {
-    private const int Samples = 40, RowsOfClass = 410;
+    private const int Samples = 40,
+        RowsOfClass = 410;
 
     private static readonly string[] s_all = [.. WindowFeatures.Known, "spectrum", "envelope"];
 
@@ -28,11 +29,24 @@ public sealed class RawSignalTests : IDisposable
     public RawSignalTests()
     {
         var random = new PortableRandom(5);
-        _rows = [.. Enumerable.Range(0, 2 * RowsOfClass).Select(row => (
-            (Math.Sin(row * (row < RowsOfClass ? 0.8 : 2.2)) + (0.2 * random.NextDouble())).ToString("F4", CultureInfo.InvariantCulture),
-            row < RowsOfClass ? "healthy" : "worn"))];
+        _rows =
+        [
+            .. Enumerable
+                .Range(0, 2 * RowsOfClass)
+                .Select(row =>
+                    (
+                        (Math.Sin(row * (row < RowsOfClass ? 0.8 : 2.2)) + (0.2 * random.NextDouble())).ToString(
+                            "F4",
+                            CultureInfo.InvariantCulture
+                        ),
+                        row < RowsOfClass ? "healthy" : "worn"
+                    )
+                ),
+        ];
         _bench.Write(
-            "gears.csv", "x,cause,state\n" + string.Concat(_rows.Select(static row => $"{row.X},{row.State.Length},{row.State}\n")));
+            "gears.csv",
+            "x,cause,state\n" + string.Concat(_rows.Select(static row => $"{row.X},{row.State.Length},{row.State}\n"))
+        );
     }
 
     private string Model => Path.Combine(_bench.Out, "predictor.onnx");
@@ -51,7 +65,13 @@ public sealed class RawSignalTests : IDisposable
 
         Assert.True(run.Code == ExitCode.Ok, run.Error);
         using var json = JsonDocument.Parse(labelled.Output);
-        Assert.Equal([[10, 0], [0, 10]], json.RootElement.GetProperty("matrix").GetProperty("counts").Deserialize<int[][]>());
+        Assert.Equal(
+            [
+                [10, 0],
+                [0, 10],
+            ],
+            json.RootElement.GetProperty("matrix").GetProperty("counts").Deserialize<int[][]>()
+        );
         Assert.Matches(@"^n,x,class,confidence\n39,[^,]+,worn,[\d.]+\n79,[^,]+,worn,[\d.]+\n$", plain.Output);
         Assert.Equal("new.csv: 20 of 100 rows give no window; one needs 40 rows without a break.", plain.Error.Trim());
         Assert.Contains($"windows of 40 samples, step 40: {string.Join(", ", s_all)} of x", inspected.Output, StringComparison.Ordinal);
@@ -74,7 +94,7 @@ public sealed class RawSignalTests : IDisposable
     {
         var token = TestContext.Current.CancellationToken;
         var loader = new DatasetLoader();
-var dataset = Gears();
+        var dataset = Gears();
         var ofFile = loader.Load(dataset);
         var settings = Settings();
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
@@ -99,26 +119,37 @@ var dataset = Gears();
         Assert.Equal(BitsOf(ofFile), BitsOf(ofSensor));
     }
 
-    private static TelemetrySettings Settings() => new()
-    {
-        Name = "gears",
-        Filter = "plant/gear",
-        Fields = ["x"],
-        Features = [.. s_all],
-        Window = new() { Samples = Samples, Step = 15 },
-        Classes = ["healthy", "worn"],
-        Label = new() { Field = "state" },
-    };
+    private static TelemetrySettings Settings() =>
+        new()
+        {
+            Name = "gears",
+            Filter = "plant/gear",
+            Fields = ["x"],
+            Features = [.. s_all],
+            Window = new() { Samples = Samples, Step = 15 },
+            Classes = ["healthy", "worn"],
+            Label = new() { Field = "state" },
+        };
 
     // Telemetry keeps its rows in an order of its own.
-    private static IEnumerable<string> BitsOf(Dataset rows) => rows.Features.ToArray().Chunk(rows.Features.Length / rows.Count)
-        .Zip(rows.Labels.ToArray(), static (row, label) => $"{label} {string.Join(' ', row.Select(BitConverter.SingleToInt32Bits))}")
-        .Order(StringComparer.Ordinal);
+    private static IEnumerable<string> BitsOf(Dataset rows) =>
+        rows
+            .Features.ToArray()
+            .Chunk(rows.Features.Length / rows.Count)
+            .Zip(rows.Labels.ToArray(), static (row, label) => $"{label} {string.Join(' ', row.Select(BitConverter.SingleToInt32Bits))}")
+            .Order(StringComparer.Ordinal);
 
     private DatasetSpec Gears()
     {
         var window = new WindowSpec { Samples = Samples, Step = 15 };
-        var source = new SourceSpec { Format = "csv", Paths = [_bench["gears.csv"]], Label = "state", Ignore = ["cause"], Window = window };
+        var source = new SourceSpec
+        {
+            Format = "csv",
+            Paths = [_bench["gears.csv"]],
+            Label = "state",
+            Ignore = ["cause"],
+            Window = window,
+        };
         return new() { Id = new("gears"), Source = source };
     }
 
@@ -127,7 +158,9 @@ var dataset = Gears();
         var token = TestContext.Current.CancellationToken;
         using var model = FlameEdgeModel.Open(Model);
         Assert.Equal(
-            ["worn", "worn"], await model.PredictAsync(_bench["new.csv"], token).Select(static one => one.Class).ToListAsync(token));
+            ["worn", "worn"],
+            await model.PredictAsync(_bench["new.csv"], token).Select(static one => one.Class).ToListAsync(token)
+        );
 
         var content = await File.ReadAllBytesAsync(Model, token);
         using var live = LiveClassifier.Open(content, "gears", [.. WindowFeatures.NamesOf(Settings())], []);
@@ -138,7 +171,8 @@ var dataset = Gears();
         Assert.EndsWith(
             $"write \"window\": {{ \"samples\": 40 }}, \"features\": [\"{string.Join("\", \"", s_all)}\"] in the dataset",
             Assert.Throws<ModelMismatchException>(() => LiveClassifier.Open(content, "gears", usual, [])).Message,
-            StringComparison.Ordinal);
+            StringComparison.Ordinal
+        );
     }
 
     private Task<Outcome> RunAsync(string verb, string ignored, params string[] options)

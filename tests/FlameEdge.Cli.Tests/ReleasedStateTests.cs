@@ -17,7 +17,8 @@ public class ReleasedStateTests : Tool
 
     private static readonly string s_released = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.Cli.Tests", "Released");
 
-    public static TheoryData<string> Jobs => [.. Directory.EnumerateDirectories(s_released).Select(folder => Path.GetFileName(folder)).Order(StringComparer.Ordinal)];
+    public static TheoryData<string> Jobs =>
+        [.. Directory.EnumerateDirectories(s_released).Select(folder => Path.GetFileName(folder)).Order(StringComparer.Ordinal)];
 
     [Theory]
     [MemberData(nameof(Jobs))]
@@ -30,16 +31,28 @@ public class ReleasedStateTests : Tool
         }
 
         var telemetry = Path.Combine(folder, "telemetry.json");
-        var outcome = await Outcome.OfAsync(["run", folder, "--resume", "--out", Folder, .. File.Exists(telemetry) ? new[] { "--telemetry", telemetry } : []]);
+        var outcome = await Outcome.OfAsync([
+            "run",
+            folder,
+            "--resume",
+            "--out",
+            Folder,
+            .. File.Exists(telemetry) ? new[] { "--telemetry", telemetry } : [],
+        ]);
 
         Assert.True(outcome.Code == 0, outcome.Error);
         var expected = await File.ReadAllBytesAsync(Path.Combine(folder, "model.parameters"), TestContext.Current.CancellationToken);
         var model = await File.ReadAllBytesAsync(Path.Combine(Folder, "model.parameters"), TestContext.Current.CancellationToken);
-        using var result = JsonDocument.Parse(await File.ReadAllTextAsync(Path.Combine(Folder, "result.json"), TestContext.Current.CancellationToken));
+        using var result = JsonDocument.Parse(
+            await File.ReadAllTextAsync(Path.Combine(Folder, "result.json"), TestContext.Current.CancellationToken)
+        );
         Assert.Equal(6, result.RootElement.GetProperty("rounds").GetArrayLength());
         Assert.Equal(expected.Length, model.Length);
         Assert.All(Values(expected).Zip(Values(model)), pair => Assert.Equal(pair.First, pair.Second, Rounding));
-        if (result.RootElement.GetProperty("runtime").GetString() == (await File.ReadAllTextAsync(Path.Combine(folder, "runtime.txt"), TestContext.Current.CancellationToken)).Trim())
+        if (
+            result.RootElement.GetProperty("runtime").GetString()
+            == (await File.ReadAllTextAsync(Path.Combine(folder, "runtime.txt"), TestContext.Current.CancellationToken)).Trim()
+        )
         {
             Assert.Equal(expected, model);
         }

@@ -13,11 +13,22 @@ public sealed class SettingsTests : IDisposable
     [InlineData("--broker mqtt://127.0.0.1:1", "127.0.0.1:1 ")]
     [InlineData("", "127.0.0.1:2 ")]
     [InlineData("", "127.0.0.1:3 ", "FLAMEEDGE_BROKER", "")]
-    public async Task The_command_line_wins_over_a_variable_and_that_over_the_file(string written, string met, string variable = "FLAMEEDGE_BROKER", string value = "mqtt://127.0.0.1:2")
+    public async Task The_command_line_wins_over_a_variable_and_that_over_the_file(
+        string written,
+        string met,
+        string variable = "FLAMEEDGE_BROKER",
+        string value = "mqtt://127.0.0.1:2"
+    )
     {
-        File.WriteAllText(_folder["flame-edge.json"], """{ "// where": "the plant", "broker": "mqtt://127.0.0.1:3", "caFile": "no.pem", "controller": "boss" }""");
+        File.WriteAllText(
+            _folder["flame-edge.json"],
+            """{ "// where": "the plant", "broker": "mqtt://127.0.0.1:3", "caFile": "no.pem", "controller": "boss" }"""
+        );
 
-        (await AskAsync($"job list {written} --timeout 0.2", (variable, value))).IsRefusal(ExitCode.BrokerUnreachable, $"cannot reach the broker at {met}");
+        (await AskAsync($"job list {written} --timeout 0.2", (variable, value))).IsRefusal(
+            ExitCode.BrokerUnreachable,
+            $"cannot reach the broker at {met}"
+        );
     }
 
     [Theory]
@@ -36,7 +47,10 @@ public sealed class SettingsTests : IDisposable
 
     [Fact]
     public async Task A_named_file_that_is_missing_is_refused() =>
-        (await AskAsync("job list", ("FLAMEEDGE_CONFIG", "gone.json"))).IsRefusal(ExitCode.BadJob, "the settings file gone.json cannot be read");
+        (await AskAsync("job list", ("FLAMEEDGE_CONFIG", "gone.json"))).IsRefusal(
+            ExitCode.BadJob,
+            "the settings file gone.json cannot be read"
+        );
 
     [Fact]
     public async Task Files_are_found_beside_the_settings_and_a_job_of_the_same_name_is_none()
@@ -56,13 +70,17 @@ public sealed class SettingsTests : IDisposable
     private async Task<Outcome> AskAsync(string command, params (string Name, string Value)[] variables)
     {
         var tool = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
-        await using var process = RunningProgram.Start("/bin/sh", ["-c", $"cd '{_folder.Path}' && exec dotnet '{tool}' {command}"], environment =>
-        {
-            foreach (var (name, value) in variables)
+        await using var process = RunningProgram.Start(
+            "/bin/sh",
+            ["-c", $"cd '{_folder.Path}' && exec dotnet '{tool}' {command}"],
+            environment =>
             {
-                environment[name] = value;
+                foreach (var (name, value) in variables)
+                {
+                    environment[name] = value;
+                }
             }
-        });
+        );
         var (code, output, error) = await process.EndAsync();
         return new(code, output, error);
     }

@@ -60,13 +60,18 @@ public sealed class SimulateTests : IDisposable
     [InlineData("--worker", "trainer_0")]
     [InlineData("--telemetry", "telemetry.json")]
     public async Task An_option_that_needs_a_broker_is_refused(string option, string value) =>
-        (await Outcome.OfAsync("run", Job(trainers: 2), "--simulate", option, value, "--out", _folder["out"]))
-            .IsRefusal(ExitCode.BadJob, "--simulate", option);
+        (await Outcome.OfAsync("run", Job(trainers: 2), "--simulate", option, value, "--out", _folder["out"])).IsRefusal(
+            ExitCode.BadJob,
+            "--simulate",
+            option
+        );
 
     private string Job(int trainers, string more = "", string codec = "float32")
     {
         File.WriteAllText(_folder["rows.csv"], Corners.Csv("rows", [0, 1, 2], after: 0));
-        File.WriteAllText(_folder["job.yaml"], $$"""
+        File.WriteAllText(
+            _folder["job.yaml"],
+            $$"""
             job: many
             seed: 3
             topology:
@@ -77,7 +82,8 @@ public sealed class SimulateTests : IDisposable
             training: { learningRate: 0.1, batchSize: 16 }
             rounds: { count: 2, deadline: 4m, patience: 4m }
             {{more}}
-            """);
+            """
+        );
         return _folder["job.yaml"];
     }
 

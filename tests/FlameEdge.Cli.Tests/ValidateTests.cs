@@ -29,7 +29,9 @@ public class ValidateTests
     {
         using var bench = new Bench();
         bench.Write("press.csv", Bench.Csv());
-        bench.Write("job.yaml", """
+        bench.Write(
+            "job.yaml",
+            """
             job: three faults
             backend: memory
             topology:
@@ -42,7 +44,8 @@ public class ValidateTests
                 label: y
               - { name: mill, path: press.csv, label: y, features: [a, bb] }
             model: { kind: softmax }
-            """);
+            """
+        );
 
         var outcome = await Outcome.OfAsync("job", "validate", bench["job.yaml"]);
 
@@ -64,20 +67,27 @@ public class ValidateTests
     public async Task Says_in_one_line_that_data_of_devices_was_not_looked_for(string dataset, string named)
     {
         using var bench = new Bench();
-        bench.Write("job.yaml", $$"""
+        bench.Write(
+            "job.yaml",
+            $$"""
             job: elsewhere
             topology:
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
               channels: [{ name: param, pair: [trainer, aggregator] }]
             datasets: [{{dataset}}]
             model: { kind: softmax }
-            """);
+            """
+        );
 
         var outcome = await Outcome.OfAsync("job", "validate", bench["job.yaml"]);
 
         Assert.Equal(ExitCode.Ok, outcome.Code);
         Assert.StartsWith("not checked: ", outcome.Error, StringComparison.Ordinal);
-        Assert.Contains($"{named}; the devices that learn from it need it", Assert.Single(outcome.Error.TrimEnd().Split('\n')), StringComparison.Ordinal);
+        Assert.Contains(
+            $"{named}; the devices that learn from it need it",
+            Assert.Single(outcome.Error.TrimEnd().Split('\n')),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -85,14 +95,17 @@ public class ValidateTests
     {
         using var bench = new Bench();
         bench.Write("press.csv", Bench.Csv());
-        bench.Write("job.yaml", """
+        bench.Write(
+            "job.yaml",
+            """
             job: one missing
             topology:
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
               channels: [{ name: param, pair: [trainer, aggregator] }]
             datasets: [{ name: machines, devices: [press, lathe], path: '{device}.csv', label: y }]
             model: { kind: softmax }
-            """);
+            """
+        );
 
         (await Outcome.OfAsync("job", "validate", bench["job.yaml"])).IsRefusal(ExitCode.BadData, "lathe.csv", "does not exist");
     }

@@ -10,7 +10,13 @@ public class VerbTests : Tool
     {
         var root = SharedData.RepositoryRoot;
 
-        var (exit, output, error) = await RunAsync("job", "plan", Path.Combine(root, "samples", "three-machines"), "--profiles", Path.Combine(root, "firmware-profiles"));
+        var (exit, output, error) = await RunAsync(
+            "job",
+            "plan",
+            Path.Combine(root, "samples", "three-machines"),
+            "--profiles",
+            Path.Combine(root, "firmware-profiles")
+        );
 
         Assert.Equal((ExitCode.Ok, string.Empty), (exit, error));
         Assert.Contains("raspberry-pi-5", output, StringComparison.Ordinal);
@@ -29,8 +35,14 @@ public class VerbTests : Tool
         Assert.Equal("two-tiers", plan.RootElement.GetProperty("job").GetString());
         Assert.Equal("""{"aggregator":1,"trainer":3}""", Compact(plan.RootElement.GetProperty("countsPerRole")));
         var workers = plan.RootElement.GetProperty("workers");
-        Assert.Equal("""{"index":1,"id":"aggregator_0","role":"aggregator","dataset":null,"agent":null,"groups":{"param":"default"}}""", Compact(workers[0]));
-        Assert.Equal("""{"index":4,"id":"trainer_2","role":"trainer","dataset":"digits-2","agent":null,"groups":{"param":"default"}}""", Compact(workers[3]));
+        Assert.Equal(
+            """{"index":1,"id":"aggregator_0","role":"aggregator","dataset":null,"agent":null,"groups":{"param":"default"}}""",
+            Compact(workers[0])
+        );
+        Assert.Equal(
+            """{"index":4,"id":"trainer_2","role":"trainer","dataset":"digits-2","agent":null,"groups":{"param":"default"}}""",
+            Compact(workers[3])
+        );
     }
 
     [Fact]
@@ -52,12 +64,19 @@ public class VerbTests : Tool
     [InlineData("graph", "--format", "mermaid")]
     public async Task A_refused_job_leaves_standard_output_empty(params string[] verb)
     {
-        var path = Write("job.yaml", SoundJob.Replace("pair: [trainer, aggregator]", "pair: [trainer, agregator]", StringComparison.Ordinal));
+        var path = Write(
+            "job.yaml",
+            SoundJob.Replace("pair: [trainer, aggregator]", "pair: [trainer, agregator]", StringComparison.Ordinal)
+        );
 
         var (exit, output, error) = await RunAsync(["topology", .. verb, path]);
 
         Assert.Equal((2, ""), (exit, output));
-        Assert.StartsWith($"{path}:10:23: channel 'param': pair names the unknown role 'agregator'; declare it under roles (did you mean 'aggregator'?)", error, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"{path}:10:23: channel 'param': pair names the unknown role 'agregator'; declare it under roles (did you mean 'aggregator'?)",
+            error,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -65,7 +84,17 @@ public class VerbTests : Tool
     {
         Write("job.yaml", SoundJob);
 
-        var (exit, output, _) = await RunAsync("topology", "expand", Folder, "--format", "json", "--set", "datasets.digits.partition.parts=7", "--set", "data=/x");
+        var (exit, output, _) = await RunAsync(
+            "topology",
+            "expand",
+            Folder,
+            "--format",
+            "json",
+            "--set",
+            "datasets.digits.partition.parts=7",
+            "--set",
+            "data=/x"
+        );
         var (refused, _, error) = await RunAsync("topology", "expand", Folder, "--set", "dat=/x");
         var (shapeless, _, _) = await RunAsync("topology", "expand", Folder, "--set", "data");
 
@@ -92,12 +121,19 @@ public class VerbTests : Tool
     [Fact]
     public async Task Validate_refuses_a_program_that_is_not_on_board_and_takes_one_that_is()
     {
-        var path = Write("job.yaml", SoundJob.Replace("- name: aggregator", "- name: aggregator\n      program: hub", StringComparison.Ordinal));
+        var path = Write(
+            "job.yaml",
+            SoundJob.Replace("- name: aggregator", "- name: aggregator\n      program: hub", StringComparison.Ordinal)
+        );
 
         var (exit, output, error) = await RunAsync("job", "validate", path);
 
         Assert.Equal((2, ""), (exit, output));
-        Assert.Contains($"{path}:8:16: role 'aggregator': this program does not include the program 'hub'; use aggregator, asynchronous-aggregator, coordinator, directory, hybrid-trainer, middle-aggregator, ring-trainer, site, trainer", error, StringComparison.Ordinal);
+        Assert.Contains(
+            $"{path}:8:16: role 'aggregator': this program does not include the program 'hub'; use aggregator, asynchronous-aggregator, coordinator, directory, hybrid-trainer, middle-aggregator, ring-trainer, site, trainer",
+            error,
+            StringComparison.Ordinal
+        );
         Assert.Equal(0, (await RunAsync("topology", "expand", path)).Exit);
     }
 
@@ -110,12 +146,15 @@ public class VerbTests : Tool
         var (_, dot, _) = await RunAsync("topology", "graph", Folder, "--format", "dot");
 
         Assert.Equal(0, exit);
-        Assert.Equal("""
+        Assert.Equal(
+            """
             flowchart BT
               role-trainer["trainer<br/>3 workers"]
               role-aggregator["aggregator<br/>1 worker"]
               role-trainer ---|"param / default: 3 to 1"| role-aggregator
-            """.ReplaceLineEndings("\n"), mermaid.ReplaceLineEndings("\n").Trim());
+            """.ReplaceLineEndings("\n"),
+            mermaid.ReplaceLineEndings("\n").Trim()
+        );
         Assert.Contains("\"trainer\" -- \"aggregator\" [label=\"param / default: 3 to 1\"];", dot, StringComparison.Ordinal);
     }
 
@@ -123,13 +162,19 @@ public class VerbTests : Tool
     public async Task Graph_sums_up_many_groups()
     {
         var groups = string.Join(", ", Enumerable.Range(0, 50).Select(at => $"g{at}"));
-        Write("job.yaml", $$"""
+        Write(
+            "job.yaml",
+            $$"""
             job: many
             topology:
-              roles: [{ name: t, isDataConsumer: true, datasets: { {{string.Join(", ", Enumerable.Range(0, 50).Select(at => $"g{at}: [d-{at}]"))}} } }, { name: a }]
+              roles: [{ name: t, isDataConsumer: true, datasets: { {{string.Join(
+                ", ",
+                Enumerable.Range(0, 50).Select(at => $"g{at}: [d-{at}]")
+            )}} } }, { name: a }]
               channels: [{ name: c, pair: [t, a], groupBy: [{{groups}}] }]
             datasets: [{ name: d, path: x.csv, partition: { kind: iid, parts: 50 } }]
-            """);
+            """
+        );
 
         var (_, mermaid, error) = await RunAsync("topology", "graph", Folder);
 
@@ -154,7 +199,8 @@ public class VerbTests : Tool
     }
 
     [Fact]
-    public async Task Help_is_a_result() => Assert.Equal((0, ""), await RunAsync("--help") is var (exit, _, error) ? (exit, error) : default);
+    public async Task Help_is_a_result() =>
+        Assert.Equal((0, ""), await RunAsync("--help") is var (exit, _, error) ? (exit, error) : default);
 
     private static string Compact(JsonElement element) => JsonSerializer.Serialize(element);
 }

@@ -27,7 +27,7 @@ switch (args)
         return 0;
     case ["try", var target, var number, var folder, var file]:
         var run = new ParserRun(ParserOf(target, number), new(folder), "open");
-var input = File.ReadAllBytes(file);
+        var input = File.ReadAllBytes(file);
         File.WriteAllBytes(Path.Combine(folder, "tried.content"), run.ContentOf(input));
         run.Try(input);
         return 0;

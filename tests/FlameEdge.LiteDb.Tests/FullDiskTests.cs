@@ -60,7 +60,13 @@ public sealed class FullDiskTests
         var began = Stopwatch.GetTimestamp();
         try
         {
-            await store.CommitAsync([new StateChange("rows", key, Encoding.UTF8.GetBytes($"\"{text}\""), IsManifest: key.EndsWith('0'))], TestContext.Current.CancellationToken).AsTask().WaitAsync(s_prompt);
+            await store
+                .CommitAsync(
+                    [new StateChange("rows", key, Encoding.UTF8.GetBytes($"\"{text}\""), IsManifest: key.EndsWith('0'))],
+                    TestContext.Current.CancellationToken
+                )
+                .AsTask()
+                .WaitAsync(s_prompt);
             kept[key] = $"\"{text}\"";
         }
         finally
@@ -70,5 +76,11 @@ public sealed class FullDiskTests
     }
 
     private static async Task<SortedDictionary<string, string>> ReadAsync(LiteDbStateStore store) =>
-        new((await store.ListAsync("rows", TestContext.Current.CancellationToken)).ToDictionary(row => row.Key, row => Encoding.UTF8.GetString(row.Value)), StringComparer.Ordinal);
+        new(
+            (await store.ListAsync("rows", TestContext.Current.CancellationToken)).ToDictionary(
+                row => row.Key,
+                row => Encoding.UTF8.GetString(row.Value)
+            ),
+            StringComparer.Ordinal
+        );
 }

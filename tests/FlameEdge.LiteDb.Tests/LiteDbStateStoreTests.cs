@@ -34,7 +34,10 @@ public sealed class LiteDbStateStoreTests : IDisposable
     {
         await using var store = Open();
 
-        await store.CommitAsync([Put("rows", "Press", "1"), Put("rows", "press", "2"), Put("rows", "straße", "3"), Put("rows", "strasse", "4")], default);
+        await store.CommitAsync(
+            [Put("rows", "Press", "1"), Put("rows", "press", "2"), Put("rows", "straße", "3"), Put("rows", "strasse", "4")],
+            default
+        );
 
         Assert.Equal(4, (await store.ListAsync("rows", default)).Count);
         Assert.Equal("1"u8.ToArray(), await store.ReadAsync("rows", "Press", default));
@@ -60,13 +63,19 @@ public sealed class LiteDbStateStoreTests : IDisposable
     {
         await using (var store = Open())
         {
-            await Task.WhenAll(Enumerable.Range(0, 8).Select(writer => Task.Run(async () =>
-            {
-                for (var i = 0; i < 20; i++)
-                {
-                    await store.CommitAsync([Put($"c{writer}", $"{i}", "{}")], default);
-                }
-            })));
+            await Task.WhenAll(
+                Enumerable
+                    .Range(0, 8)
+                    .Select(writer =>
+                        Task.Run(async () =>
+                        {
+                            for (var i = 0; i < 20; i++)
+                            {
+                                await store.CommitAsync([Put($"c{writer}", $"{i}", "{}")], default);
+                            }
+                        })
+                    )
+            );
         }
 
         await using var again = Open();

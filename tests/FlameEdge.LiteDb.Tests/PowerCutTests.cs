@@ -34,14 +34,14 @@ public sealed class PowerCutTests : IDisposable
             }
         }
 
-        Assert.All(
-            cuts.Where(cut => cut.Confirmed > 0),
-            cut => Assert.InRange(NumberIn(cut.Data, cut.Log), cut.Confirmed, cut.Confirmed + 1));
+        Assert.All(cuts.Where(cut => cut.Confirmed > 0), cut =>
+            Assert.InRange(NumberIn(cut.Data, cut.Log), cut.Confirmed, cut.Confirmed + 1)
+        );
 
         void Flush(SafeFileHandle handle)
         {
             var newData = Read(path);
-var newLog = Read(DatabaseFile.LogOf(path));
+            var newLog = Read(DatabaseFile.LogOf(path));
             cuts.Add((confirmed, Mix(data, newData, random), Mix(log, newLog, random)));
             cuts.Add((confirmed, Mix(data, newData, random), Mix(log, newLog, random)));
             if (Read(handle).AsSpan().SequenceEqual(newData))
@@ -49,7 +49,7 @@ var newLog = Read(DatabaseFile.LogOf(path));
                 // The log is emptied next. That reaches the disk at the latest with its next pages.
                 cuts.Add((confirmed, newData, log));
                 data = newData;
-log = [];
+                log = [];
             }
             else
             {
@@ -86,10 +86,13 @@ log = [];
 
     // A page that was not flushed has its new content, or its old one; zeros if it had none.
     private static byte[] Mix(byte[] flushed, byte[] written, Random random) =>
-    [
-        .. written.Chunk(PageBytes)
-            .SelectMany((page, at) => random.Next(2) == 0 ? page : flushed.Chunk(PageBytes).ElementAtOrDefault(at) ?? new byte[PageBytes]),
-    ];
+        [
+            .. written
+                .Chunk(PageBytes)
+                .SelectMany(
+                    (page, at) => random.Next(2) == 0 ? page : flushed.Chunk(PageBytes).ElementAtOrDefault(at) ?? new byte[PageBytes]
+                ),
+        ];
 
     private static byte[] Read(string path)
     {

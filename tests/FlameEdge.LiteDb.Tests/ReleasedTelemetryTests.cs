@@ -15,7 +15,10 @@ public sealed class ReleasedTelemetryTests : IDisposable
 {
     private const string Collection = "telemetry";
     private static readonly string s_released = Path.Combine(SharedData.RepositoryRoot, "tests", "FlameEdge.LiteDb.Tests", "Released");
-    private static readonly IReadOnlyList<string[]> s_later = [.. File.ReadLines(Path.Combine(s_released, "later.txt")).Select(static line => line.Split(' ', 2))];
+    private static readonly IReadOnlyList<string[]> s_later =
+    [
+        .. File.ReadLines(Path.Combine(s_released, "later.txt")).Select(static line => line.Split(' ', 2)),
+    ];
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -26,14 +29,23 @@ public sealed class ReleasedTelemetryTests : IDisposable
         var expected = await DocumentsAsync("after");
         var before = await DocumentsAsync("before");
         var told = new List<string>();
-        var feed = new TestFeed { Recorded = [.. s_later.Select(static line => new TopicMessage(line[0], Encoding.UTF8.GetBytes(line[1])))] };
+        var feed = new TestFeed
+        {
+            Recorded = [.. s_later.Select(static line => new TopicMessage(line[0], Encoding.UTF8.GetBytes(line[1])))],
+        };
         var measured = s_later.Count(static message => !message[0].EndsWith("/label", StringComparison.Ordinal));
         await using (var store = await OpenAsync("before"))
         await using (var collector = new TelemetryCollector(feed, store, TimeProvider.System, told.Add))
         {
-            await collector.ApplyAsync(TelemetryReading.Read(await File.ReadAllBytesAsync(Path.Combine(s_released, "telemetry.json"), TestContext.Current.CancellationToken)).Sources, TestContext.Current.CancellationToken);
+            await collector.ApplyAsync(
+                TelemetryReading
+                    .Read(await File.ReadAllBytesAsync(Path.Combine(s_released, "telemetry.json"), TestContext.Current.CancellationToken))
+                    .Sources,
+                TestContext.Current.CancellationToken
+            );
             await Eventually.HoldsAsync(async () =>
-                (await collector.StatusAsync(TestContext.Current.CancellationToken)).Sum(static dataset => dataset.Messages) >= measured);
+                (await collector.StatusAsync(TestContext.Current.CancellationToken)).Sum(static dataset => dataset.Messages) >= measured
+            );
         }
 
         // Two of the messages have a time that is 5 s ahead. The released version made no row of them either.
@@ -59,12 +71,23 @@ public sealed class ReleasedTelemetryTests : IDisposable
     private async Task<SortedDictionary<string, string>> DocumentsAsync(string name)
     {
         await using var store = await OpenAsync(name);
-        return new((await store.ListAsync(Collection, TestContext.Current.CancellationToken)).ToDictionary(static document => document.Key, static document => ReleasedPart(document.Value)), StringComparer.Ordinal);
+        return new(
+            (await store.ListAsync(Collection, TestContext.Current.CancellationToken)).ToDictionary(
+                static document => document.Key,
+                static document => ReleasedPart(document.Value)
+            ),
+            StringComparer.Ordinal
+        );
     }
 
     private static string ReleasedPart(byte[] document)
     {
         using var json = JsonDocument.Parse(document);
-        return string.Join(' ', json.RootElement.EnumerateObject().Where(static property => property.Name is not ("taken" or "number" or "form")).Select(static property => $"{property.Name}: {property.Value.GetRawText()}"));
+        return string.Join(
+            ' ',
+            json.RootElement.EnumerateObject()
+                .Where(static property => property.Name is not ("taken" or "number" or "form"))
+                .Select(static property => $"{property.Name}: {property.Value.GetRawText()}")
+        );
     }
 }

@@ -33,9 +33,12 @@ public sealed class AwayRequestTests
         await using var second = await JoinAsync(broker, protocol);
 
         using var limit = new CancellationTokenSource(Eventually.Limit);
-        var late = await second.Live.WatchAsync(s_agent, [LiveKind.Command, LiveKind.Answer], limit.Token)
+        var late = await second
+            .Live.WatchAsync(s_agent, [LiveKind.Command, LiveKind.Answer], limit.Token)
             .Select(static message => (Text: Encoding.UTF8.GetString(message.Payload.Span), message.IsLate))
-            .Where(static message => message.Text != "test").Take(2).ToListAsync(limit.Token);
+            .Where(static message => message.Text != "test")
+            .Take(2)
+            .ToListAsync(limit.Token);
         Assert.Equal([("pause 1h", true), ("usual", true)], late);
     }
 
@@ -142,7 +145,8 @@ public sealed class AwayRequestTests
 
         Assert.Equal(
             ["flameedge/live/bakery/ovens/oven-1/alarm", "home/found/device/bakery/ovens_oven-3/config"],
-            found.Order(StringComparer.Ordinal));
+            found.Order(StringComparer.Ordinal)
+        );
 
         Task RetainAsync(string topic, string json) => agent.PublishAsync(topic, Encoding.UTF8.GetBytes(json), retain: true, Stop);
     }

@@ -112,7 +112,8 @@ internal sealed class EmbeddedTestBroker : ITestBroker
 
     public BrokerTraffic Traffic => _broker.Traffic;
 
-    public static async Task<ITestBroker> StartAsync() => new EmbeddedTestBroker(await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions()));
+    public static async Task<ITestBroker> StartAsync() =>
+        new EmbeddedTestBroker(await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions()));
 
     public async Task RestartAsync(bool keepsData)
     {

@@ -26,7 +26,10 @@ public abstract class BrokerContract : ChannelContract
 
         World.CableOf(new AgentId("shared")).Cut(staysDown: true);
 
-        await aggregator.UntilAsync(events => events.Contains(new PeerLeft(Fleet.Trainer(0))) && events.Contains(new PeerLeft(Fleet.Trainer(1))), "both departures");
+        await aggregator.UntilAsync(
+            events => events.Contains(new PeerLeft(Fleet.Trainer(0))) && events.Contains(new PeerLeft(Fleet.Trainer(1))),
+            "both departures"
+        );
         Assert.Equal(Fleet.Trainer(2), Assert.Single(aggregator.Channel.Peers).Worker);
         World.CableOf(new AgentId("shared")).Restore();
         await aggregator.MeetsAsync(Fleet.Trainer(0), Fleet.Trainer(1));
@@ -101,7 +104,9 @@ public abstract class BrokerContract : ChannelContract
     {
         const int Senders = 3;
         var (aggregator, trainers) = await SitAsync(new Fleet(Senders), Senders);
-        var sends = trainers.Select((trainer, index) => trainer.Channel.SendAsync(Fleet.Aggregator, Update(Bytes(20_000_000, index)), Never)).ToList();
+        var sends = trainers
+            .Select((trainer, index) => trainer.Channel.SendAsync(Fleet.Aggregator, Update(Bytes(20_000_000, index)), Never))
+            .ToList();
         sends.Add(aggregator.Channel.BroadcastAsync(Model(Bytes(20_000_000, 99), round: 1), Senders, Never));
         await UntilMovingAsync(aggregator);
 
@@ -113,7 +118,10 @@ public abstract class BrokerContract : ChannelContract
         {
             await trainer.ReceivesAsync(1);
             Assert.Equal(Bytes(20_000_000, 99), Assert.Single(trainer.Messages).Body);
-            Assert.Equal(Bytes(20_000_000, index), Assert.Single(aggregator.Messages, message => message.From == Fleet.Trainer(index)).Body);
+            Assert.Equal(
+                Bytes(20_000_000, index),
+                Assert.Single(aggregator.Messages, message => message.From == Fleet.Trainer(index)).Body
+            );
         }
 
         await aggregator.MeetsAsync([.. Enumerable.Range(0, Senders).Select(Fleet.Trainer)]);
@@ -173,11 +181,15 @@ public abstract class BrokerContract : ChannelContract
     [Fact]
     public async Task Assembled_bytes_stay_within_their_bound_however_many_send_at_once()
     {
-        const int Senders = 6, Size = 3_000_000;
+        const int Senders = 6,
+            Size = 3_000_000;
         World.Configure = options => options.Transfer.MaximumAssemblyBytes = 2 * Size;
         var (aggregator, trainers) = await SitAsync(new Fleet(Senders), Senders);
 
-        await Task.WhenAll(trainers.Select((trainer, index) => trainer.Channel.SendAsync(Fleet.Aggregator, Update(Bytes(Size, index)), Never))).WaitAsync(Seat.Bound);
+        await Task.WhenAll(
+                trainers.Select((trainer, index) => trainer.Channel.SendAsync(Fleet.Aggregator, Update(Bytes(Size, index)), Never))
+            )
+            .WaitAsync(Seat.Bound);
 
         await aggregator.ReceivesAsync(Senders);
         Assert.InRange(((IChannelDiagnostics)aggregator.Channel).PeakAssemblyBytes, Size, 2 * Size);
@@ -189,7 +201,9 @@ public abstract class BrokerContract : ChannelContract
         World.Configure = options => options.Transfer.MaximumAssemblyBytes = 1_000_000;
         var (_, trainers) = await SitAsync(new Fleet(1), 1);
 
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => trainers[0].Channel.SendAsync(Fleet.Aggregator, Update(new byte[1_000_001]), Never).WaitAsync(Seat.Bound));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() =>
+            trainers[0].Channel.SendAsync(Fleet.Aggregator, Update(new byte[1_000_001]), Never).WaitAsync(Seat.Bound)
+        );
 
         Assert.Equal(ChannelFault.Refused, failure.Fault);
     }
@@ -230,7 +244,13 @@ public abstract class BrokerContract : ChannelContract
     {
         var reader = await World.SessionAsync("reader");
 
-        Assert.Null(await reader.Bulletin.ReadAsync(BulletinTopic.AnyOfJob(new JobId("digits"), BulletinKind.State), TimeSpan.FromMilliseconds(100), Never));
+        Assert.Null(
+            await reader.Bulletin.ReadAsync(
+                BulletinTopic.AnyOfJob(new JobId("digits"), BulletinKind.State),
+                TimeSpan.FromMilliseconds(100),
+                Never
+            )
+        );
     }
 
     /// <summary>Waits until a departure caused before this call would have been told: a worker is cut off for good and its departure seen.</summary>

@@ -14,15 +14,32 @@ public sealed class BrokerProbeTests
     [Fact]
     public async Task Mosquitto_does_everything_and_nothing_of_the_probe_stays()
     {
-        await using var broker = await Mosquitto.StartAsync(new MosquittoSetup { More = ["max_packet_size 300000", "max_inflight_messages 40"] });
+        await using var broker = await Mosquitto.StartAsync(
+            new MosquittoSetup { More = ["max_packet_size 300000", "max_inflight_messages 40"] }
+        );
         var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}") };
 
         var found = await BrokerProbe.RunAsync(options, name: null, TestContext.Current.CancellationToken);
 
         Assert.Equal(("5", 300_000, 40, 2), (found.Protocol, found.MaximumPacketBytes, found.Window, found.GrantedQos));
-        Assert.True(found is { RetainedByTopic: true, RetainedByWildcard: true, ResumesSessions: true, SpeaksWills: true, SharesSubscriptions: true, ExactRetained: false, FewSubscriptions: false }, found.ToString());
+        Assert.True(
+            found
+                is {
+                    RetainedByTopic: true,
+                    RetainedByWildcard: true,
+                    ResumesSessions: true,
+                    SpeaksWills: true,
+                    SharesSubscriptions: true,
+                    ExactRetained: false,
+                    FewSubscriptions: false
+                },
+            found.ToString()
+        );
         Assert.True(found is { RetainedAfterReconnect: true, ExpiresMessages: true, DelaysWills: true }, found.ToString());
-        Assert.True(found is { RoundTripMilliseconds: > 0, MegabytesPerSecond: > 1, LargestPacketBytes: 300_000, UnmetNeeds: [] }, found.ToString());
+        Assert.True(
+            found is { RoundTripMilliseconds: > 0, MegabytesPerSecond: > 1, LargestPacketBytes: 300_000, UnmetNeeds: [] },
+            found.ToString()
+        );
         await using var late = await LateAsync(options);
         await late.SubscribeAsync("flameedge/#", TestContext.Current.CancellationToken);
         await late.PublishAsync("flameedge/end", "the end");
@@ -38,7 +55,18 @@ public sealed class BrokerProbeTests
         var found = await BrokerProbe.RunAsync(new MqttOptions { Broker = broker.Uri }, name: null, TestContext.Current.CancellationToken);
 
         Assert.InRange(found.MaximumPacketBytes!.Value, 3_000_000 * 15 / 16, 3_000_000 + 256);
-        Assert.True(found is { Protocol: "5", RetainedByWildcard: true, RetainedAfterReconnect: true, ResumesSessions: true, SpeaksWills: true, SharesSubscriptions: false }, found.ToString());
+        Assert.True(
+            found
+                is {
+                    Protocol: "5",
+                    RetainedByWildcard: true,
+                    RetainedAfterReconnect: true,
+                    ResumesSessions: true,
+                    SpeaksWills: true,
+                    SharesSubscriptions: false
+                },
+            found.ToString()
+        );
     }
 
     [Fact]
@@ -46,9 +74,24 @@ public sealed class BrokerProbeTests
     {
         await using var broker = await Mosquitto.StartAsync();
 
-        var found = await BrokerProbe.RunAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}"), Protocol = "3.1.1" }, name: null, TestContext.Current.CancellationToken);
+        var found = await BrokerProbe.RunAsync(
+            new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}"), Protocol = "3.1.1" },
+            name: null,
+            TestContext.Current.CancellationToken
+        );
 
-        Assert.True(found is { Protocol: "3.1.1", MaximumPacketBytes: null, LargestPacketBytes: > 1_000_000, ExpiresMessages: false, DelaysWills: false, ResumesSessions: true }, found.ToString());
+        Assert.True(
+            found
+                is {
+                    Protocol: "3.1.1",
+                    MaximumPacketBytes: null,
+                    LargestPacketBytes: > 1_000_000,
+                    ExpiresMessages: false,
+                    DelaysWills: false,
+                    ResumesSessions: true
+                },
+            found.ToString()
+        );
     }
 
     [Fact]
@@ -60,14 +103,25 @@ public sealed class BrokerProbeTests
         book.Set("desk", "secret");
         book.Set("press-1", "secret");
         var rights = AccessRules.For(new AccessRequest { Agents = [new("press-1")], Operators = [new("desk")] });
-        await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { PasswordFile = folder["passwords"], Access = rights });
+        await using var broker = await EmbeddedBroker.StartAsync(
+            new EmbeddedBrokerOptions { PasswordFile = folder["passwords"], Access = rights }
+        );
         var options = new MqttOptions { Broker = broker.Uri, PasswordFile = folder["secret"] };
 
         var found = await BrokerProbe.RunAsync(options, "desk", TestContext.Current.CancellationToken);
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => BrokerProbe.RunAsync(options, "press-1", TestContext.Current.CancellationToken));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() =>
+            BrokerProbe.RunAsync(options, "press-1", TestContext.Current.CancellationToken)
+        );
 
-        Assert.True(found is { RetainedByWildcard: true, ResumesSessions: true, SpeaksWills: true, FewSubscriptions: false }, found.ToString());
-        Assert.Contains("does not let 'press-1' write and read flameedge/fleet/press-1/probe/#: probe as an operator", failure.Message, StringComparison.Ordinal);
+        Assert.True(
+            found is { RetainedByWildcard: true, ResumesSessions: true, SpeaksWills: true, FewSubscriptions: false },
+            found.ToString()
+        );
+        Assert.Contains(
+            "does not let 'press-1' write and read flameedge/fleet/press-1/probe/#: probe as an operator",
+            failure.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -76,8 +130,21 @@ public sealed class BrokerProbeTests
         // As a hosted broker with a free plan may be.
         var found = new BrokerFindings
         {
-            Protocol = "5", LargestPacketBytes = 32_000, Subscriptions = 10, GrantedQos = 1, RetainedByTopic = false, RetainedByWildcard = false, RetainedAfterReconnect = false, ExpiresMessages = false,
-            ResumesSessions = true, SpeaksWills = true, DelaysWills = false, SharesSubscriptions = false, RoundTripMilliseconds = 1, MegabytesPerSecond = 1, CarriesLongTopics = false,
+            Protocol = "5",
+            LargestPacketBytes = 32_000,
+            Subscriptions = 10,
+            GrantedQos = 1,
+            RetainedByTopic = false,
+            RetainedByWildcard = false,
+            RetainedAfterReconnect = false,
+            ExpiresMessages = false,
+            ResumesSessions = true,
+            SpeaksWills = true,
+            DelaysWills = false,
+            SharesSubscriptions = false,
+            RoundTripMilliseconds = 1,
+            MegabytesPerSecond = 1,
+            CarriesLongTopics = false,
         };
 
         Assert.Equal(
@@ -87,12 +154,22 @@ public sealed class BrokerProbeTests
                 "packets above 32,000 bytes do not arrive: an agent's configuration may have 67,584",
                 "a client may have 10 subscriptions: an agent needs up to 20",
             ],
-            found.UnmetNeeds);
+            found.UnmetNeeds
+        );
     }
 
     private static Task<ProbeClient> LateAsync(MqttOptions options) =>
-        ProbeClient.ConnectAsync(options, "late", "late", MQTTnet.Formatter.MqttProtocolVersion.V500, will: null, isLasting: false,
-            TimeSpan.Zero, TimeProvider.System, TestContext.Current.CancellationToken);
+        ProbeClient.ConnectAsync(
+            options,
+            "late",
+            "late",
+            MQTTnet.Formatter.MqttProtocolVersion.V500,
+            will: null,
+            isLasting: false,
+            TimeSpan.Zero,
+            TimeProvider.System,
+            TestContext.Current.CancellationToken
+        );
 
     [Theory]
     [InlineData("mosquitto", "5", false)]

@@ -16,7 +16,9 @@ public sealed class BrokerStartTests
     {
         await using var first = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
 
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { Port = first.Port }));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() =>
+            EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { Port = first.Port })
+        );
 
         Assert.Equal(ChannelFault.PortInUse, failure.Fault);
         Assert.Contains($"{first.Port}", failure.Message, StringComparison.Ordinal);
@@ -34,7 +36,11 @@ public sealed class BrokerStartTests
         var failure = await FailureAsync(options);
 
         Assert.Equal(ChannelFault.BrokerUnreachable, failure.Fault);
-        Assert.StartsWith($"cannot reach the broker at 127.0.0.1:{port} within 1 s (Connection refused)", failure.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"cannot reach the broker at 127.0.0.1:{port} within 1 s (Connection refused)",
+            failure.Message,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain('\n', failure.Message);
     }
 
@@ -62,7 +68,11 @@ public sealed class BrokerStartTests
         // What `mosquitto_sub -V 5` sends: no client id at all.
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
         using var guest = new MqttClientFactory().CreateMqttClient();
-        var options = new MqttClientOptionsBuilder().WithTcpServer("127.0.0.1", broker.Port).WithClientId("").WithProtocolVersion(MqttProtocolVersion.V500).Build();
+        var options = new MqttClientOptionsBuilder()
+            .WithTcpServer("127.0.0.1", broker.Port)
+            .WithClientId("")
+            .WithProtocolVersion(MqttProtocolVersion.V500)
+            .Build();
 
         var answer = await guest.ConnectAsync(options, TestContext.Current.CancellationToken);
 

@@ -6,5 +6,6 @@ namespace FlameEdge.Mqtt.Tests;
 [Collection(nameof(BrokerContract))]
 public sealed class DirectChannelTests : ChannelContract
 {
-    protected override async ValueTask<IChannelBench> SetUpAsync() => new BrokerBench(await EmbeddedTestBroker.StartAsync(), isDirect: true);
+    protected override async ValueTask<IChannelBench> SetUpAsync() =>
+        new BrokerBench(await EmbeddedTestBroker.StartAsync(), isDirect: true);
 }

@@ -69,7 +69,9 @@ public sealed class DirectPathTests : IAsyncLifetime
     {
         var relay = Kept(BrokerRelay.Start(Broker));
         var closed = FreePort();
-        var (aggregator, trainer) = await MeetAsync(options => (options.Broker, options.Direct.Announce) = (relay.Uri, $"127.0.0.1:{closed}"));
+        var (aggregator, trainer) = await MeetAsync(options =>
+            (options.Broker, options.Direct.Announce) = (relay.Uri, $"127.0.0.1:{closed}")
+        );
 
         await ExchangeAsync(aggregator, trainer);
         await ExchangeAsync(aggregator, trainer);
@@ -84,7 +86,10 @@ public sealed class DirectPathTests : IAsyncLifetime
     {
         var relay = Kept(BrokerRelay.Start(Broker));
         var closed = FreePort();
-        var (aggregator, trainer) = await MeetAsync(options => options.Broker = relay.Uri, ofTrainer: options => options.Direct.Announce = $"127.0.0.1:{closed}");
+        var (aggregator, trainer) = await MeetAsync(
+            options => options.Broker = relay.Uri,
+            ofTrainer: options => options.Direct.Announce = $"127.0.0.1:{closed}"
+        );
         await SendAsync(trainer, Fleet.Aggregator, 1);
         await aggregator.Seat.ReceivesAsync(1);
         var before = DataOf(relay);
@@ -107,7 +112,8 @@ public sealed class DirectPathTests : IAsyncLifetime
                 options.Transfer.WindowBytes = 1024 * 1024;
                 options.Transfer.StallAfter = TimeSpan.FromSeconds(5); // A busy machine pauses for longer than a second, and what is then asked for twice was not lost with the cable.
             },
-            ofAggregator: options => ListenBehind(options, port, cable));
+            ofAggregator: options => ListenBehind(options, port, cable)
+        );
         var sending = SendAsync(trainer, Fleet.Aggregator, 3, Large);
         await Eventually.HoldsAsync(() => ((IMeteredChannel)aggregator.Seat.Channel).Traffic.Received >= Large / 4);
 
@@ -182,7 +188,10 @@ public sealed class DirectPathTests : IAsyncLifetime
         var (aggregator, trainer) = await MeetAsync();
         await using var connection = await ConnectAsync(aggregator, SelfSigned("device-0"));
 
-        await connection.WriteAsync(new byte[] { (byte)length, (byte)(length >> 8), (byte)(length >> 16), (byte)(length >> 24), 10, 0 }, s_never);
+        await connection.WriteAsync(
+            new byte[] { (byte)length, (byte)(length >> 8), (byte)(length >> 16), (byte)(length >> 24), 10, 0 },
+            s_never
+        );
 
         Assert.True(await IsHungUpAsync(connection));
         await ExchangeAsync(aggregator, trainer);
@@ -193,7 +202,16 @@ public sealed class DirectPathTests : IAsyncLifetime
     {
         using var identities = new TestIdentities();
         using var others = new TestIdentities();
-        var secured = Kept(await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { CaFile = identities.CaFile, CertificateFile = identities.Broker.Certificate, KeyFile = identities.Broker.Key }));
+        var secured = Kept(
+            await EmbeddedBroker.StartAsync(
+                new EmbeddedBrokerOptions
+                {
+                    CaFile = identities.CaFile,
+                    CertificateFile = identities.Broker.Certificate,
+                    KeyFile = identities.Broker.Key,
+                }
+            )
+        );
         var fleet = new Fleet(1);
         var aggregator = await SitAsync(fleet.AggregatorEnd(), identities.OptionsOf(identities.Issued("hub"), secured.Port));
         var trainer = await SitAsync(fleet.TrainerEnd(0), identities.OptionsOf(identities.Issued("device-0"), secured.Port));
@@ -205,23 +223,29 @@ public sealed class DirectPathTests : IAsyncLifetime
         Assert.Empty(_log.Warnings);
 
         await KnockAsync(aggregator, trainer, Of(identities.Issue("device-9")));
-        await _log.UntilAsync(line => line.Contains("it uses the name device-0: its certificate (CN=device-9) is another agent's", StringComparison.Ordinal));
+        await _log.UntilAsync(line =>
+            line.Contains("it uses the name device-0: its certificate (CN=device-9) is another agent's", StringComparison.Ordinal)
+        );
         await KnockAsync(aggregator, trainer, Of(others.Issue("device-0")));
-        await _log.UntilAsync(line => line.Contains("was refused", StringComparison.Ordinal) && !line.Contains("device-9", StringComparison.Ordinal));
+        await _log.UntilAsync(line =>
+            line.Contains("was refused", StringComparison.Ordinal) && !line.Contains("device-9", StringComparison.Ordinal)
+        );
         await KnockAsync(aggregator, trainer, SelfSigned("device-0"));
         await ExchangeAsync(aggregator, trainer);
     }
 
-    private static void Impatient(MqttOptions options) {
-options.Direct.HeartbeatEvery = TimeSpan.FromMilliseconds(500);
-options.Direct.SilentAfter = TimeSpan.FromSeconds(2);
-}
+    private static void Impatient(MqttOptions options)
+    {
+        options.Direct.HeartbeatEvery = TimeSpan.FromMilliseconds(500);
+        options.Direct.SilentAfter = TimeSpan.FromSeconds(2);
+    }
 
-    private static void ListenBehind(MqttOptions options, int port, TcpProxy cable) {
-options.Direct.FirstPort = port;
-options.Direct.LastPort = port;
-options.Direct.Announce = $"127.0.0.1:{cable.Port}";
-}
+    private static void ListenBehind(MqttOptions options, int port, TcpProxy cable)
+    {
+        options.Direct.FirstPort = port;
+        options.Direct.LastPort = port;
+        options.Direct.Announce = $"127.0.0.1:{cable.Port}";
+    }
 
     private static long DataOf(BrokerRelay relay) => relay.Bytes.Where(kind => kind.Key.Name == "data").Sum(kind => kind.Value);
 
@@ -240,13 +264,30 @@ options.Direct.Announce = $"127.0.0.1:{cable.Port}";
     }
 
     private static Task SendAsync(Guest from, WorkerId to, int seed, int length = Size) =>
-        from.Seat.Channel.SendAsync(to, new Message { Kind = MessageKind.User, Round = seed, Body = new ReadOnlySequence<byte>(Bytes(seed, length)) }, s_never).WaitAsync(Seat.Bound);
+        from
+            .Seat.Channel.SendAsync(
+                to,
+                new Message
+                {
+                    Kind = MessageKind.User,
+                    Round = seed,
+                    Body = new ReadOnlySequence<byte>(Bytes(seed, length)),
+                },
+                s_never
+            )
+            .WaitAsync(Seat.Bound);
 
     private static async Task ExchangeAsync(Guest aggregator, Guest trainer)
     {
         var up = aggregator.Seat.Messages.Count();
-var down = trainer.Seat.Messages.Count();
-        await aggregator.Seat.Channel.BroadcastAsync(new Message { Kind = MessageKind.Model, Body = new ReadOnlySequence<byte>(Bytes(up, Size)) }, 1, s_never).WaitAsync(Seat.Bound);
+        var down = trainer.Seat.Messages.Count();
+        await aggregator
+            .Seat.Channel.BroadcastAsync(
+                new Message { Kind = MessageKind.Model, Body = new ReadOnlySequence<byte>(Bytes(up, Size)) },
+                1,
+                s_never
+            )
+            .WaitAsync(Seat.Bound);
         await SendAsync(trainer, Fleet.Aggregator, down);
         await aggregator.Seat.ReceivesAsync(up + 1);
         await trainer.Seat.ReceivesAsync(down + 1);
@@ -267,7 +308,10 @@ var down = trainer.Seat.Messages.Count();
     private static async Task KnockAsync(Guest at, Guest pretended, X509Certificate2 certificate, string name = "device-0")
     {
         await using var connection = await ConnectAsync(at, certificate);
-        var greeting = System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(new AliveNote(pretended.Session.SessionId, 1, AliveNote.Online), PresenceJson.Default.AliveNote);
+        var greeting = System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(
+            new AliveNote(pretended.Session.SessionId, 1, AliveNote.Online),
+            PresenceJson.Default.AliveNote
+        );
         var head = new byte[PeerFrame.HeaderBytes + PeerFrame.LongestTopic];
         var length = PeerFrame.WriteHead(head, new TopicScheme("flameedge").Alive(new AgentId(name)), greeting.Length);
         try
@@ -291,13 +335,17 @@ var down = trainer.Seat.Messages.Count();
             var client = new TcpClient();
             await client.ConnectAsync(address!.Host, address.Port);
             var stream = new SslStream(client.GetStream(), leaveInnerStreamOpen: false);
-            await stream.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
-            {
-                TargetHost = "hub",
-                ClientCertificates = [certificate],
-                EnabledSslProtocols = SslProtocols.None,
-                RemoteCertificateValidationCallback = (_, shown, _, _) => shown is X509Certificate2 found && (address.Fingerprint is not { } announced || announced == found.GetCertHashString(HashAlgorithmName.SHA256)),
-            });
+            await stream.AuthenticateAsClientAsync(
+                new SslClientAuthenticationOptions
+                {
+                    TargetHost = "hub",
+                    ClientCertificates = [certificate],
+                    EnabledSslProtocols = SslProtocols.None,
+                    RemoteCertificateValidationCallback = (_, shown, _, _) =>
+                        shown is X509Certificate2 found
+                        && (address.Fingerprint is not { } announced || announced == found.GetCertHashString(HashAlgorithmName.SHA256)),
+                }
+            );
             return stream;
         }
     }
@@ -314,7 +362,11 @@ var down = trainer.Seat.Messages.Count();
         }
     }
 
-    private async Task<(Guest Aggregator, Guest Trainer)> MeetAsync(Action<MqttOptions>? ofBoth = null, Action<MqttOptions>? ofAggregator = null, Action<MqttOptions>? ofTrainer = null)
+    private async Task<(Guest Aggregator, Guest Trainer)> MeetAsync(
+        Action<MqttOptions>? ofBoth = null,
+        Action<MqttOptions>? ofAggregator = null,
+        Action<MqttOptions>? ofTrainer = null
+    )
     {
         var fleet = new Fleet(1);
         var aggregator = await SitAsync(fleet.AggregatorEnd(), options => (ofBoth + ofAggregator)?.Invoke(options));

@@ -24,7 +24,13 @@ public sealed class ForgetfulBrokerTests : IAsyncLifetime
             _options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{((IPEndPoint)probe.LocalEndpoint).Port}") };
         }
 
-        _server = new MqttServerFactory().CreateMqttServer(new MqttServerOptionsBuilder().WithDefaultEndpoint().WithDefaultEndpointPort(_options.Broker.Port).WithPersistentSessions().Build());
+        _server = new MqttServerFactory().CreateMqttServer(
+            new MqttServerOptionsBuilder()
+                .WithDefaultEndpoint()
+                .WithDefaultEndpointPort(_options.Broker.Port)
+                .WithPersistentSessions()
+                .Build()
+        );
         _server.InterceptingClientEnqueueAsync += enqueue =>
         {
             lock (_gate)
@@ -73,5 +79,6 @@ public sealed class ForgetfulBrokerTests : IAsyncLifetime
         Assert.Contains(_keptBack, lost => lost.Client == "reader" && lost.Topic.EndsWith("/birth", StringComparison.Ordinal));
     }
 
-    private static bool IsLostOnce(string topic) => topic.Contains("/here/", StringComparison.Ordinal) || topic.EndsWith("/birth", StringComparison.Ordinal);
+    private static bool IsLostOnce(string topic) =>
+        topic.Contains("/here/", StringComparison.Ordinal) || topic.EndsWith("/birth", StringComparison.Ordinal);
 }

@@ -14,10 +14,21 @@ public sealed class GuestTests
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
         using var first = new MqttClientFactory().CreateMqttClient();
         using var second = new MqttClientFactory().CreateMqttClient();
-        var options = new MqttClientOptionsBuilder().WithTcpServer("127.0.0.1", broker.Port).WithProtocolVersion(version).WithClientId("").WithCleanSession().Build();
+        var options = new MqttClientOptionsBuilder()
+            .WithTcpServer("127.0.0.1", broker.Port)
+            .WithProtocolVersion(version)
+            .WithClientId("")
+            .WithCleanSession()
+            .Build();
 
-        Assert.Equal(MqttClientConnectResultCode.Success, (await first.ConnectAsync(options, TestContext.Current.CancellationToken)).ResultCode);
-        Assert.Equal(MqttClientConnectResultCode.Success, (await second.ConnectAsync(options, TestContext.Current.CancellationToken)).ResultCode);
+        Assert.Equal(
+            MqttClientConnectResultCode.Success,
+            (await first.ConnectAsync(options, TestContext.Current.CancellationToken)).ResultCode
+        );
+        Assert.Equal(
+            MqttClientConnectResultCode.Success,
+            (await second.ConnectAsync(options, TestContext.Current.CancellationToken)).ResultCode
+        );
         await second.PingAsync(TestContext.Current.CancellationToken);
         await first.PingAsync(TestContext.Current.CancellationToken);
     }

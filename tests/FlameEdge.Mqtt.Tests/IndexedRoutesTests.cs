@@ -72,8 +72,12 @@ public sealed class IndexedRoutesTests
                 reader._topics.Enqueue(received.ApplicationMessage.Topic);
                 return Task.CompletedTask;
             };
-            var options = new MqttClientOptionsBuilder().WithTcpServer("127.0.0.1", broker.Port).WithClientId(name)
-                .WithProtocolVersion(MqttProtocolVersion.V500).WithCleanStart(isClean).WithSessionExpiryInterval(3600);
+            var options = new MqttClientOptionsBuilder()
+                .WithTcpServer("127.0.0.1", broker.Port)
+                .WithClientId(name)
+                .WithProtocolVersion(MqttProtocolVersion.V500)
+                .WithCleanStart(isClean)
+                .WithSessionExpiryInterval(3600);
             await reader.Client.ConnectAsync(options.Build(), Token);
             foreach (var filter in filters.Append(Last))
             {

@@ -26,20 +26,23 @@ public sealed class ManySitesTests
         await using var fleet = new MqttFleet(new MqttOptions { Broker = broker.Uri }, TimeProvider.System, NullLoggerFactory.Instance);
         await using var backend = new OpenedChannels(fleet);
         var observer = new RecordingObserver();
-        var run = new JobRunner(new JobSetup
-        {
-            Plan = PlanOf(hasDirectory),
-            Roles = StandardRoles.Catalog(),
-            Engines = [new SoftmaxEngine()],
-            LoadAsync = static (spec, _) =>
-                Task.FromResult(Corners.Stream(spec.Id.Value, spec.Id.Value == "rows-0" ? [0, 1] : [0, 1, 2], after: 600)),
-            State = new MemoryStateStore(),
-            Backends = new Dictionary<string, IChannelBackend> { ["mqtt"] = backend },
-            Observer = observer,
-        }).RunAsync(stopping.Token);
+        var run = new JobRunner(
+            new JobSetup
+            {
+                Plan = PlanOf(hasDirectory),
+                Roles = StandardRoles.Catalog(),
+                Engines = [new SoftmaxEngine()],
+                LoadAsync = static (spec, _) =>
+                    Task.FromResult(Corners.Stream(spec.Id.Value, spec.Id.Value == "rows-0" ? [0, 1] : [0, 1, 2], after: 600)),
+                State = new MemoryStateStore(),
+                Backends = new Dictionary<string, IChannelBackend> { ["mqtt"] = backend },
+                Observer = observer,
+            }
+        ).RunAsync(stopping.Token);
 
         await Eventually.HoldsAsync(() => run.IsCompleted || EventsOf(observer, "site_0").Any(static one => one.Accepted == true));
-        var watched = backend.All.Where(static channel => channel.Endpoint.Channel.Value == "packet")
+        var watched = backend
+            .All.Where(static channel => channel.Endpoint.Channel.Value == "packet")
             .ToDictionary(static channel => channel.Endpoint.Self.Value, static channel => channel.Endpoint.Placement.Keys.ToList());
         await stopping.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => run);
@@ -50,8 +53,10 @@ public sealed class ManySitesTests
     }
 
     private static IEnumerable<CanoeEvent> EventsOf(RecordingObserver observer, string worker) =>
-        observer.Events.Where(one => one.Worker.Value == worker)
-            .Select(static one => CanoeEvent.Read(one.Event.Json.Span)).OfType<CanoeEvent>();
+        observer
+            .Events.Where(one => one.Worker.Value == worker)
+            .Select(static one => CanoeEvent.Read(one.Event.Json.Span))
+            .OfType<CanoeEvent>();
 
     private static JobPlan PlanOf(bool hasDirectory)
     {

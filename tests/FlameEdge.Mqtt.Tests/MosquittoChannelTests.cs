@@ -18,13 +18,27 @@ public sealed class MosquittoChannelTests : BrokerContract
         {
             options.Transfer.AssemblyFolder = folder.FullName;
             options.Transfer.ChunkBytes = 64 * 1024;
-options.Transfer.WindowBytes = 512 * 1024;
-options.Transfer.BulkConcurrency = 2;
+            options.Transfer.WindowBytes = 512 * 1024;
+            options.Transfer.BulkConcurrency = 2;
             options.Transfer.StallAfter = TimeSpan.FromSeconds(3); // What a busy machine asks for twice was not lost with the broker; a request that was may cost three stalls, each twice as long.
         };
         var (aggregator, trainers) = await SitAsync(new Fleet(Senders), Senders);
         var bodies = Enumerable.Range(0, Senders).Select(seed => Random(Bytes, seed)).ToList();
-        var sends = trainers.Select((trainer, index) => trainer.Channel.SendAsync(Fleet.Aggregator, new Message { Kind = MessageKind.Update, Round = index, Body = new ReadOnlySequence<byte>(bodies[index]) }, CancellationToken.None)).ToList();
+        var sends = trainers
+            .Select(
+                (trainer, index) =>
+                    trainer.Channel.SendAsync(
+                        Fleet.Aggregator,
+                        new Message
+                        {
+                            Kind = MessageKind.Update,
+                            Round = index,
+                            Body = new ReadOnlySequence<byte>(bodies[index]),
+                        },
+                        CancellationToken.None
+                    )
+            )
+            .ToList();
         await UntilMovingAsync(aggregator);
 
         // The one that comes knows nobody: no session, no subscription, no packet.
@@ -40,7 +54,8 @@ options.Transfer.BulkConcurrency = 2;
         folder.Delete(recursive: true);
     }
 
-    private protected override async Task<ITestBroker> StartBrokerAsync() => new MosquittoTestBroker(await Mosquitto.StartAsync(isPersistent: true));
+    private protected override async Task<ITestBroker> StartBrokerAsync() =>
+        new MosquittoTestBroker(await Mosquitto.StartAsync(isPersistent: true));
 
     private static byte[] Random(int bytes, int seed)
     {

@@ -17,7 +17,10 @@ public sealed class MosquittoOldVersionTests : ChannelContract
 public sealed class NatsChannelTests : ChannelContract
 {
     protected override async ValueTask<IChannelBench> SetUpAsync() =>
-        new BrokerBench(new ProcessTestBroker(await NatsServer.StartAsync())) { Configure = static options => options.BrokerProfile = BrokerFolders.ProfileOf("nats") };
+        new BrokerBench(new ProcessTestBroker(await NatsServer.StartAsync()))
+        {
+            Configure = static options => options.BrokerProfile = BrokerFolders.ProfileOf("nats"),
+        };
 }
 
 /// <summary>The channel contract over RabbitMQ, which brings no retained messages for filters with wildcards.</summary>
@@ -29,10 +32,12 @@ public sealed class RabbitMqChannelTests(SharedRabbitMq rabbit) : ChannelContrac
     {
         // A prefix of its own keeps a test from the retained messages of another.
         var prefix = $"t{Guid.NewGuid():n}"[..30];
-        return ValueTask.FromResult<IChannelBench>(new BrokerBench(new BorrowedBroker(rabbit.Node!.Port)) // Started by the fixture.
-        {
-            Configure = options => (options.BrokerProfile, options.Prefix) = (BrokerFolders.ProfileOf("rabbitmq"), prefix),
-        });
+        return ValueTask.FromResult<IChannelBench>(
+            new BrokerBench(new BorrowedBroker(rabbit.Node!.Port)) // Started by the fixture.
+            {
+                Configure = options => (options.BrokerProfile, options.Prefix) = (BrokerFolders.ProfileOf("rabbitmq"), prefix),
+            }
+        );
     }
 
     private sealed class BorrowedBroker(int port) : ITestBroker

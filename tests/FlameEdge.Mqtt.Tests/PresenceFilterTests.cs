@@ -23,8 +23,11 @@ public sealed class PresenceFilterTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _address = new($"mqtt://127.0.0.1:{FreePort.Find()}");
-        var options = new MqttServerOptionsBuilder().WithDefaultEndpoint().WithDefaultEndpointPort(_address.Port)
-            .WithDefaultEndpointBoundIPAddress(IPAddress.Loopback).WithDefaultEndpointBoundIPV6Address(IPAddress.None);
+        var options = new MqttServerOptionsBuilder()
+            .WithDefaultEndpoint()
+            .WithDefaultEndpointPort(_address.Port)
+            .WithDefaultEndpointBoundIPAddress(IPAddress.Loopback)
+            .WithDefaultEndpointBoundIPV6Address(IPAddress.None);
         _server = new MqttServerFactory().CreateMqttServer(options.WithPersistentSessions().Build());
         _server.InterceptingSubscriptionAsync += subscription =>
         {
@@ -35,7 +38,7 @@ public sealed class PresenceFilterTests : IAsyncLifetime
         {
             var isLost = enqueue.ReceiverClientId == s_hub.Value && enqueue.ApplicationMessage.Topic == _lostOnce;
             enqueue.AcceptEnqueue = !isLost;
-_lostOnce = isLost ? null : _lostOnce;
+            _lostOnce = isLost ? null : _lostOnce;
             return Task.CompletedTask;
         };
         await _server.StartAsync();
@@ -121,6 +124,11 @@ _lostOnce = isLost ? null : _lostOnce;
         Assert.Equal([lost, "flameedge/fleet/device/alive"], filters.Of([new(Fleet.Trainer(5), new("device"))], filters.Choose()));
     }
 
-    private Task<MqttSession> ConnectAsync(AgentId agent, TimeProvider? time = null, string? profile = null) => MqttSession.ConnectAsync(
-        new() { Broker = _address, BrokerProfile = profile }, agent, time, cancellationToken: TestContext.Current.CancellationToken);
+    private Task<MqttSession> ConnectAsync(AgentId agent, TimeProvider? time = null, string? profile = null) =>
+        MqttSession.ConnectAsync(
+            new() { Broker = _address, BrokerProfile = profile },
+            agent,
+            time,
+            cancellationToken: TestContext.Current.CancellationToken
+        );
 }

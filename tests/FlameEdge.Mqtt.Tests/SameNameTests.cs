@@ -27,8 +27,8 @@ public sealed class SameNameTests
         });
 
         var errors = _log.Errors.ToList();
-var warnings = _log.Warnings.ToList();
-var lines = _log.Lines.ToList();
+        var warnings = _log.Warnings.ToList();
+        var lines = _log.Lines.ToList();
 
         // A session that ends waits for a connection to take its leave.
         var ending = Task.WhenAll(first.DisposeAsync().AsTask(), second.DisposeAsync().AsTask());
@@ -45,7 +45,13 @@ var lines = _log.Lines.ToList();
 
     private Task<MqttSession> ConnectAsync(Mosquitto broker, TimeProvider time)
     {
-        var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}"), ConnectTimeout = s_span, StartTimeout = s_span, KeepAlive = TimeSpan.FromMinutes(10) };
+        var options = new MqttOptions
+        {
+            Broker = new Uri($"mqtt://127.0.0.1:{broker.Port}"),
+            ConnectTimeout = s_span,
+            StartTimeout = s_span,
+            KeepAlive = TimeSpan.FromMinutes(10),
+        };
         return MqttSession.ConnectAsync(options, new AgentId("press-1"), time, _log);
     }
 }

@@ -24,11 +24,18 @@ public sealed class SharedRabbitMq : IAsyncLifetime, ICollectionFixture<SharedRa
     internal async Task<IReadOnlyList<string>> ApplyAsync(AccessList rules, string password = "guest")
     {
         await File.WriteAllTextAsync(Identities["password"], password);
-        var options = new MqttOptions { Broker = new Uri($"http://127.0.0.1:{Node!.ManagementPort}"), PasswordFile = Identities["password"] }; // Started before any test.
+        var options = new MqttOptions
+        {
+            Broker = new Uri($"http://127.0.0.1:{Node!.ManagementPort}"),
+            PasswordFile = Identities["password"],
+        }; // Started before any test.
         return await RabbitMqManagement.ApplyAsync(options, "guest", rules, CancellationToken.None);
     }
 
     /// <summary>The node's rights, as its administrator has them; after <see cref="ApplyAsync"/>, which writes the password.</summary>
     internal RabbitMqStore Connect() =>
-        RabbitMqStore.Connect(new MqttOptions { Broker = new Uri($"http://127.0.0.1:{Node!.ManagementPort}"), PasswordFile = Identities["password"] }, "guest"); // As above.
+        RabbitMqStore.Connect(
+            new MqttOptions { Broker = new Uri($"http://127.0.0.1:{Node!.ManagementPort}"), PasswordFile = Identities["password"] },
+            "guest"
+        ); // As above.
 }

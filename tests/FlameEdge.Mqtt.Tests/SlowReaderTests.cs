@@ -19,7 +19,13 @@ public sealed class SlowReaderTests
         await using var session = await MqttSession.ConnectAsync(new() { Broker = broker.Uri }, new("edge-1"), cancellationToken: token);
         var feed = new HeldFeed(session.Feed);
         await using var collector = new TelemetryCollector(feed, new MemoryStateStore(), TimeProvider.System, static _ => { });
-        var settings = new TelemetrySettings { Name = "rows", Filter = "plant/x", Fields = ["x"], Window = new() { Samples = 2 } };
+        var settings = new TelemetrySettings
+        {
+            Name = "rows",
+            Filter = "plant/x",
+            Fields = ["x"],
+            Window = new() { Samples = 2 },
+        };
         await collector.ApplyAsync([settings], token);
         await session.PublishAsync("plant/x", """{"x":1}"""u8.ToArray(), retain: true, token);
         await feed.Held.Task.WaitAsync(token);
@@ -50,11 +56,15 @@ public sealed class SlowReaderTests
         public TaskCompletionSource Released { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         public IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, CancellationToken cancellationToken) =>
-            inner.WatchAsync(filters, cancellationToken).Select(async (TopicMessage message, CancellationToken token) =>
-            {
-                Held.TrySetResult();
-                await Released.Task.WaitAsync(token);
-                return message;
-            });
+            inner
+                .WatchAsync(filters, cancellationToken)
+                .Select(
+                    async (TopicMessage message, CancellationToken token) =>
+                    {
+                        Held.TrySetResult();
+                        await Released.Task.WaitAsync(token);
+                        return message;
+                    }
+                );
     }
 }

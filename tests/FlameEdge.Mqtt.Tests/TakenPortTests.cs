@@ -11,16 +11,18 @@ public class TakenPortTests
     {
         using var other = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
 
-        await using var broker = await Mosquitto.StartAsync((home, port) =>
-        {
-            if (!other.IsBound)
+        await using var broker = await Mosquitto.StartAsync(
+            (home, port) =>
             {
-                other.Bind(new IPEndPoint(IPAddress.Loopback, port));
-                other.Listen();
-            }
+                if (!other.IsBound)
+                {
+                    other.Bind(new IPEndPoint(IPAddress.Loopback, port));
+                    other.Listen();
+                }
 
-            return new MosquittoSetup().Lines(home, port);
-        });
+                return new MosquittoSetup().Lines(home, port);
+            }
+        );
 
         var options = new MqttOptions { Broker = new($"mqtt://127.0.0.1:{broker.Port}") };
         await using var session = await MqttSession.ConnectAsync(options, new("press-1"));

@@ -44,13 +44,22 @@ public sealed class ThroughputTests(ITestOutputHelper output)
 
         await Task.WhenAll(trainers.Append(aggregator).Select(reader => reader.Channel.JoinAsync(new PeerCard(0), CancellationToken.None)));
         await Eventually.HoldsAsync(() =>
-            aggregator.Channel.Peers.Count >= Trainers && trainers.TrueForAll(trainer => trainer.Channel.Peers.Count > 0));
+            aggregator.Channel.Peers.Count >= Trainers && trainers.TrueForAll(trainer => trainer.Channel.Peers.Count > 0)
+        );
 
         var body = new byte[Megabytes * 1_000_000];
         new Random(1).NextBytes(body);
-        await ReportAsync($"{name}: send to one", 1, round => trainers[0].Channel.SendAsync(Fleet.Aggregator, MessageOf(body, round), CancellationToken.None));
-        await ReportAsync($"{name}: broadcast to 4", Trainers, round => aggregator.Channel.BroadcastAsync(MessageOf(body, round), Trainers, CancellationToken.None));
-        await ReportAsync($"{name}: upload from 4", Trainers, round => Task.WhenAll(trainers.Select(trainer => trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(body, round), CancellationToken.None))));
+        await ReportAsync($"{name}: send to one", 1, round =>
+            trainers[0].Channel.SendAsync(Fleet.Aggregator, MessageOf(body, round), CancellationToken.None)
+        );
+        await ReportAsync($"{name}: broadcast to 4", Trainers, round =>
+            aggregator.Channel.BroadcastAsync(MessageOf(body, round), Trainers, CancellationToken.None)
+        );
+        await ReportAsync($"{name}: upload from 4", Trainers, round =>
+            Task.WhenAll(
+                trainers.Select(trainer => trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(body, round), CancellationToken.None))
+            )
+        );
         foreach (var trainer in trainers)
         {
             await trainer.DisposeAsync();
@@ -62,7 +71,13 @@ public sealed class ThroughputTests(ITestOutputHelper output)
         }
     }
 
-    private static Message MessageOf(byte[] body, int round) => new() { Kind = MessageKind.Update, Round = round, Body = new ReadOnlySequence<byte>(body) };
+    private static Message MessageOf(byte[] body, int round) =>
+        new()
+        {
+            Kind = MessageKind.Update,
+            Round = round,
+            Body = new ReadOnlySequence<byte>(body),
+        };
 
     private async Task ReportAsync(string what, int copies, Func<int, Task> action)
     {
@@ -75,7 +90,8 @@ public sealed class ThroughputTests(ITestOutputHelper output)
             rates.Add(Megabytes / watch.Elapsed.TotalSeconds);
         }
 
-        var line = $"{what}: {Megabytes} MB at {rates.Max():0} MB/s best, {rates.Order().ElementAt(Repetitions / 2):0} median, {rates.Max() * copies:0} delivered";
+        var line =
+            $"{what}: {Megabytes} MB at {rates.Max():0} MB/s best, {rates.Order().ElementAt(Repetitions / 2):0} median, {rates.Max() * copies:0} delivered";
         output.WriteLine(line);
         Console.WriteLine(line);
     }

@@ -13,19 +13,28 @@ public sealed class TopicSchemeTests
     [Fact]
     public void Data_names_who_speaks_at_a_fixed_level()
     {
-        Assert.Equal("flameedge/data/digits/param-channel/default/device-0/trainer_0/aggregator_0", _topics.Data(_trainer, Fleet.Aggregator));
+        Assert.Equal(
+            "flameedge/data/digits/param-channel/default/device-0/trainer_0/aggregator_0",
+            _topics.Data(_trainer, Fleet.Aggregator)
+        );
         Assert.Equal("flameedge/data/digits/param-channel/default/device-0/trainer_0/aggregator", _topics.Data(_trainer, null));
         Assert.Equal(
-            ["flameedge/data/digits/param-channel/default/+/+/trainer", "flameedge/data/digits/param-channel/default/+/+/trainer_0"], _topics.DataFilters(_trainer));
+            ["flameedge/data/digits/param-channel/default/+/+/trainer", "flameedge/data/digits/param-channel/default/+/+/trainer_0"],
+            _topics.DataFilters(_trainer)
+        );
     }
 
     [Fact]
     public void What_is_written_is_read_back()
     {
         Assert.Equal(
-            new DataTopic(_trainer.Job, _trainer.Channel, _trainer.Group, _trainer.Agent, _trainer.Self, "aggregator"), _topics.Read(_topics.Data(_trainer, null)));
+            new DataTopic(_trainer.Job, _trainer.Channel, _trainer.Group, _trainer.Agent, _trainer.Self, "aggregator"),
+            _topics.Read(_topics.Data(_trainer, null))
+        );
         Assert.Equal(
-            new HereTopic(_trainer.Job, _trainer.Channel, _trainer.Group, _trainer.Agent, _trainer.Self), _topics.Read(_topics.Here(_trainer, _trainer.Agent, _trainer.Self)));
+            new HereTopic(_trainer.Job, _trainer.Channel, _trainer.Group, _trainer.Agent, _trainer.Self),
+            _topics.Read(_topics.Here(_trainer, _trainer.Agent, _trainer.Self))
+        );
         Assert.Equal(new AliveTopic(_trainer.Agent), _topics.Read(_topics.Alive(_trainer.Agent)));
     }
 

@@ -17,7 +17,7 @@ public sealed class TwoRunsTests
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
         var log = new TestLog();
         var alpha = new Fleet(2, "alpha");
-var beta = new Fleet(2, "beta");
+        var beta = new Fleet(2, "beta");
         await using var first = Connect(broker, prefix, "alpha", log);
         await using var aggregator = await Seat.TakeAsync(first, alpha.AggregatorEnd());
         await using var early = await Seat.TakeAsync(first, alpha.TrainerEnd(0));
@@ -40,7 +40,9 @@ var beta = new Fleet(2, "beta");
         // The other job took its leave under names that both use. Who was taken for lost by that has left once the grace is over.
         // Nothing must happen within the grace, so there is no event to wait for. A slow machine cannot fail this.
         await Task.Delay(s_grace * 1.25, TimeProvider.System, TestContext.Current.CancellationToken);
-        await early.Channel.SendAsync(Fleet.Aggregator, new Message { Kind = MessageKind.Update, Round = 1 }, CancellationToken.None).WaitAsync(Seat.Bound);
+        await early
+            .Channel.SendAsync(Fleet.Aggregator, new Message { Kind = MessageKind.Update, Round = 1 }, CancellationToken.None)
+            .WaitAsync(Seat.Bound);
         Assert.DoesNotContain(new PeerLeft(Fleet.Trainer(0)), aggregator.Events);
         Assert.DoesNotContain(new PeerLeft(Fleet.Aggregator), early.Events);
         Assert.Empty(log.Errors.Concat(log.Warnings));
@@ -48,7 +50,12 @@ var beta = new Fleet(2, "beta");
 
     private static MqttFleet Connect(EmbeddedBroker broker, string prefix, string job, TestLog log)
     {
-        var options = new MqttOptions { Broker = broker.Uri, Prefix = prefix, Job = job };
+        var options = new MqttOptions
+        {
+            Broker = broker.Uri,
+            Prefix = prefix,
+            Job = job,
+        };
         options.Presence.LostGrace = s_grace;
         return new MqttFleet(options, TimeProvider.System, log);
     }

@@ -33,7 +33,12 @@ public sealed class UnannouncedLimitTests
         const int Rounds = 6;
         for (var round = 1; round <= Rounds; round++)
         {
-            var message = new Message { Kind = MessageKind.Update, Round = round, Body = new ReadOnlySequence<byte>(body) };
+            var message = new Message
+            {
+                Kind = MessageKind.Update,
+                Round = round,
+                Body = new ReadOnlySequence<byte>(body),
+            };
             await hub.Channel.BroadcastAsync(message, quorum: 1, token).WaitAsync(Seat.Bound, token);
             await device.Channel.SendAsync(Fleet.Aggregator, message, token).WaitAsync(Seat.Bound, token);
         }

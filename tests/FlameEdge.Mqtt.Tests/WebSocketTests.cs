@@ -18,22 +18,40 @@ public sealed class WebSocketTests : IDisposable
     {
         var port = 0;
         string[] tls = [$"cafile {_identities.CaFile}", $"certfile {_identities.Broker.Certificate}", $"keyfile {_identities.Broker.Key}"];
-        await using var broker = await Mosquitto.StartAsync((_, plain) =>
-        {
-            do
+        await using var broker = await Mosquitto.StartAsync(
+            (_, plain) =>
             {
-                port = FreePort.Find();
-            }
-            while (port == plain);
+                do
+                {
+                    port = FreePort.Find();
+                } while (port == plain);
 
-            return [$"listener {plain} 127.0.0.1", "allow_anonymous true", $"listener {port} 127.0.0.1", "protocol websockets", .. scheme == "wss" ? tls : []];
-        });
-        var options = new MqttOptions { Broker = new($"{scheme}://localhost:{port}"), CaFile = scheme == "wss" ? _identities.CaFile : null };
-        await using var session = await MqttSession.ConnectAsync(options, new AgentId("press-1"), cancellationToken: TestContext.Current.CancellationToken);
+                return
+                [
+                    $"listener {plain} 127.0.0.1",
+                    "allow_anonymous true",
+                    $"listener {port} 127.0.0.1",
+                    "protocol websockets",
+                    .. scheme == "wss" ? tls : [],
+                ];
+            }
+        );
+        var options = new MqttOptions
+        {
+            Broker = new($"{scheme}://localhost:{port}"),
+            CaFile = scheme == "wss" ? _identities.CaFile : null,
+        };
+        await using var session = await MqttSession.ConnectAsync(
+            options,
+            new AgentId("press-1"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
         var model = new byte[40_000];
         new Random(1).NextBytes(model);
 
-        await using var messages = session.Feed.WatchAsync(["plant/+"], TestContext.Current.CancellationToken).GetAsyncEnumerator(TestContext.Current.CancellationToken);
+        await using var messages = session
+            .Feed.WatchAsync(["plant/+"], TestContext.Current.CancellationToken)
+            .GetAsyncEnumerator(TestContext.Current.CancellationToken);
         var next = messages.MoveNextAsync().AsTask();
         await session.PublishAsync("plant/model", model, retain: true, TestContext.Current.CancellationToken);
 

@@ -21,15 +21,25 @@ public sealed class WireAdapterTests
 
     private static CancellationToken Never => TestContext.Current.CancellationToken;
 
-    public static TheoryData<MqttProtocolVersion, int> Cuts => new MatrixTheoryData<MqttProtocolVersion, int>([MqttProtocolVersion.V311, MqttProtocolVersion.V500], [1, 3, 1000, 20_000, int.MaxValue]);
+    public static TheoryData<MqttProtocolVersion, int> Cuts =>
+        new MatrixTheoryData<MqttProtocolVersion, int>(
+            [MqttProtocolVersion.V311, MqttProtocolVersion.V500],
+            [1, 3, 1000, 20_000, int.MaxValue]
+        );
 
     [Theory]
     [MemberData(nameof(Cuts))]
     public async Task Messages_are_told_whole_and_in_order_and_acknowledged_however_the_bytes_are_cut(MqttProtocolVersion version, int cut)
     {
         var large = Enumerable.Range(0, LargeBytes).Select(i => (byte)(i * 7)).ToArray();
-        var channel = new Scripted(cut,
-            Publish(version, "a/small", 1, [1, 2, 3], retain: true), Publish(version, "a/large", 2, large), Publish(version, "a/empty", null, []), Publish(version, "b", 0x1234, [9]), [0xD0, 0]);
+        var channel = new Scripted(
+            cut,
+            Publish(version, "a/small", 1, [1, 2, 3], retain: true),
+            Publish(version, "a/large", 2, large),
+            Publish(version, "a/empty", null, []),
+            Publish(version, "b", 0x1234, [9]),
+            [0xD0, 0]
+        );
 
         using var adapter = AdapterOver(channel, version);
         var packet = await adapter.ReceivePacketAsync(Never);
@@ -37,7 +47,15 @@ public sealed class WireAdapterTests
         Assert.IsType<MqttPingRespPacket>(packet);
         Assert.Equal(["a/small", "a/large", "a/empty", "b"], _told.Select(message => message.Topic));
         Assert.Equal([true, false, false, false], _told.Select(message => message.Retain));
-        Assert.Equal<byte[]>([[1, 2, 3], large, [], [9]], _told.Select(message => message.Payload));
+        Assert.Equal<byte[]>(
+            [
+                [1, 2, 3],
+                large,
+                [],
+                [9],
+            ],
+            _told.Select(message => message.Payload)
+        );
 
         // The next read finds the end; before it waits, all that was told has been acknowledged.
         Assert.Null(await adapter.ReceivePacketAsync(Never));
@@ -49,7 +67,9 @@ public sealed class WireAdapterTests
     {
         var channel = new Scripted(int.MaxValue, [0x90, 0xFF, 0xFF, 0xFF, 0x7F]);
 
-        await Assert.ThrowsAsync<MqttProtocolViolationException>(() => AdapterOver(channel, MqttProtocolVersion.V500).ReceivePacketAsync(Never));
+        await Assert.ThrowsAsync<MqttProtocolViolationException>(() =>
+            AdapterOver(channel, MqttProtocolVersion.V500).ReceivePacketAsync(Never)
+        );
     }
 
     [Theory]
@@ -57,7 +77,12 @@ public sealed class WireAdapterTests
     [InlineData(int.MaxValue)]
     public async Task A_message_longer_than_any_of_ours_is_named_acknowledged_and_skipped(int cut)
     {
-        var channel = new Scripted(cut, Publish(MqttProtocolVersion.V311, "plant/camera", 7, new byte[21_000_000], retain: true), Publish(MqttProtocolVersion.V311, "plant/motor", 8, [1]), [0xD0, 0]);
+        var channel = new Scripted(
+            cut,
+            Publish(MqttProtocolVersion.V311, "plant/camera", 7, new byte[21_000_000], retain: true),
+            Publish(MqttProtocolVersion.V311, "plant/motor", 8, [1]),
+            [0xD0, 0]
+        );
 
         using var adapter = AdapterOver(channel, MqttProtocolVersion.V311);
         Assert.IsType<MqttPingRespPacket>(await adapter.ReceivePacketAsync(Never));
@@ -79,7 +104,9 @@ public sealed class WireAdapterTests
     {
         var channel = new Scripted(int.MaxValue, Convert.FromHexString(bytes.Replace("-", "", StringComparison.Ordinal)));
 
-        await Assert.ThrowsAsync<MqttProtocolViolationException>(() => AdapterOver(channel, MqttProtocolVersion.V500).ReceivePacketAsync(Never));
+        await Assert.ThrowsAsync<MqttProtocolViolationException>(() =>
+            AdapterOver(channel, MqttProtocolVersion.V500).ReceivePacketAsync(Never)
+        );
         Assert.Empty(_told);
     }
 
@@ -90,14 +117,29 @@ public sealed class WireAdapterTests
         var payload = new byte[LargeBytes];
         new Random(4).NextBytes(payload);
 
-        await AdapterOver(channel, MqttProtocolVersion.V311).SendPacketAsync(
-            new MqttPublishPacket { Topic = "t", PacketIdentifier = 5, QualityOfServiceLevel = MQTTnet.Protocol.MqttQualityOfServiceLevel.AtLeastOnce, Payload = InParts(payload, 96, 100_000) }, Never);
+        await AdapterOver(channel, MqttProtocolVersion.V311)
+            .SendPacketAsync(
+                new MqttPublishPacket
+                {
+                    Topic = "t",
+                    PacketIdentifier = 5,
+                    QualityOfServiceLevel = MQTTnet.Protocol.MqttQualityOfServiceLevel.AtLeastOnce,
+                    Payload = InParts(payload, 96, 100_000),
+                },
+                Never
+            );
 
         Assert.Equal(Publish(MqttProtocolVersion.V311, "t", 5, payload), channel.Written);
     }
 
-    private WireAdapter AdapterOver(Scripted channel, MqttProtocolVersion version) => new(channel, new MqttPacketFormatterAdapter(version, new MqttBufferWriter(4096, 65_535)),
-        message => _told.Add((message.Topic, message.Payload.ToArray(), message.Retain)), (topic, _) => _skipped.Add(topic), new ConnectionWatch(static () => { }, TimeProvider.System));
+    private WireAdapter AdapterOver(Scripted channel, MqttProtocolVersion version) =>
+        new(
+            channel,
+            new MqttPacketFormatterAdapter(version, new MqttBufferWriter(4096, 65_535)),
+            message => _told.Add((message.Topic, message.Payload.ToArray(), message.Retain)),
+            (topic, _) => _skipped.Add(topic),
+            new ConnectionWatch(static () => { }, TimeProvider.System)
+        );
 
     private static byte[] Publish(MqttProtocolVersion version, string topic, ushort? identifier, byte[] payload, bool retain = false)
     {
@@ -117,7 +159,7 @@ public sealed class WireAdapterTests
 
         body.AddRange(payload);
         var packet = new List<byte> { (byte)(0x30 | (identifier is null ? 0 : 2) | (retain ? 1 : 0)) };
-        for (var rest = body.Count; ;)
+        for (var rest = body.Count; ; )
         {
             packet.Add((byte)((rest & 0x7F) | (rest > 0x7F ? 0x80 : 0)));
             rest >>= 7;
@@ -132,7 +174,8 @@ public sealed class WireAdapterTests
 
     private static ReadOnlySequence<byte> InParts(byte[] bytes, params int[] cuts)
     {
-        Segment first = new(bytes.AsMemory(0, cuts[0]), 0), last = first;
+        Segment first = new(bytes.AsMemory(0, cuts[0]), 0),
+            last = first;
         for (var index = 0; index < cuts.Length; index++)
         {
             last = last.Then(bytes.AsMemory(cuts[index]..(index + 1 < cuts.Length ? cuts[index + 1] : bytes.Length)));
@@ -143,10 +186,11 @@ public sealed class WireAdapterTests
 
     private sealed class Segment : ReadOnlySequenceSegment<byte>
     {
-        public Segment(ReadOnlyMemory<byte> memory, long start) {
-Memory = memory;
-RunningIndex = start;
-}
+        public Segment(ReadOnlyMemory<byte> memory, long start)
+        {
+            Memory = memory;
+            RunningIndex = start;
+        }
 
         public Segment Then(ReadOnlyMemory<byte> memory)
         {

@@ -22,7 +22,10 @@ public class ExternalDataTests
         ["an absolute path"] = (tensor => Set(tensor, "location", "/etc/hostname"), "only files in the model's own folder are read"),
         ["the folder itself"] = (tensor => Set(tensor, "location", "."), "only files in the model's own folder are read"),
         ["no file"] = (tensor => tensor.ExternalData.Clear(), "only files in the model's own folder are read"),
-        ["a file that is not there"] = (tensor => Set(tensor, "location", "other.data"), "'other.data', which is not in the model's folder; copy both files together"),
+        ["a file that is not there"] = (
+            tensor => Set(tensor, "location", "other.data"),
+            "'other.data', which is not in the model's folder; copy both files together"
+        ),
         ["an offset behind the end"] = (tensor => Set(tensor, "offset", "9000000000000000000"), "too few for 'tensor'"),
         ["an offset before the start"] = (tensor => Set(tensor, "offset", "-4"), "its place in"),
         ["an offset that is no number"] = (tensor => Set(tensor, "offset", "0x10"), "its place in"),
@@ -38,7 +41,8 @@ public class ExternalDataTests
     [Fact]
     public void A_model_with_its_data_beside_it_learns_as_if_they_were_in_it()
     {
-        float[] inside = [], outside = [];
+        float[] inside = [],
+            outside = [];
         ModelBytes.WithFile(ModelBytes.Classifier(), path => inside = Learned(path));
         WithTwoFiles(_ => { }, path => outside = Learned(path));
 
@@ -46,66 +50,92 @@ public class ExternalDataTests
     }
 
     [Fact]
-    public void One_file_with_all_values_travels_alone() => WithTwoFiles(_ => { }, path =>
-    {
-        var whole = ModelInOneFile.Of(path);
-        var expected = Learned(path);
+    public void One_file_with_all_values_travels_alone() =>
+        WithTwoFiles(
+            _ => { },
+            path =>
+            {
+                var whole = ModelInOneFile.Of(path);
+                var expected = Learned(path);
 
-        ModelBytes.WithFile(whole, alone =>
-        {
-            Assert.Equal(expected, Learned(alone));
-            Assert.Equal(whole, ModelInOneFile.Of(alone));
-        });
-    });
+                ModelBytes.WithFile(whole, alone =>
+                {
+                    Assert.Equal(expected, Learned(alone));
+                    Assert.Equal(whole, ModelInOneFile.Of(alone));
+                });
+            }
+        );
 
     [Theory]
     [MemberData(nameof(Faults))]
     public void What_the_second_file_does_not_hold_is_refused_before_it_is_read(string fault)
     {
         var (change, words) = s_faults[fault];
-        WithTwoFiles(model => change(model.Graph.Initializer[0]), path =>
-        {
-            var before = GC.GetAllocatedBytesForCurrentThread();
+        WithTwoFiles(
+            model => change(model.Graph.Initializer[0]),
+            path =>
+            {
+                var before = GC.GetAllocatedBytesForCurrentThread();
 
-            var refusal = Assert.Throws<ModelMismatchException>(() => Learned(path));
+                var refusal = Assert.Throws<ModelMismatchException>(() => Learned(path));
 
-            Assert.Contains(words, refusal.Message, StringComparison.Ordinal);
-            Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1 << 20);
-        });
+                Assert.Contains(words, refusal.Message, StringComparison.Ordinal);
+                Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 1 << 20);
+            }
+        );
     }
 
     [Fact]
-    public void Tensors_that_share_their_place_cannot_claim_more_than_the_file_has() => WithTwoFiles(
-        model =>
-        {
-            for (var copy = 0; copy < 100; copy++)
+    public void Tensors_that_share_their_place_cannot_claim_more_than_the_file_has() =>
+        WithTwoFiles(
+            model =>
             {
-                var tensor = model.Graph.Initializer[0].Clone();
-                tensor.Name = $"copy{copy}";
-                model.Graph.Initializer.Add(tensor);
-            }
-        },
-        path => Assert.Contains("too few for", Assert.Throws<ModelMismatchException>(() => Learned(path)).Message, StringComparison.Ordinal));
+                for (var copy = 0; copy < 100; copy++)
+                {
+                    var tensor = model.Graph.Initializer[0].Clone();
+                    tensor.Name = $"copy{copy}";
+                    model.Graph.Initializer.Add(tensor);
+                }
+            },
+            path =>
+                Assert.Contains("too few for", Assert.Throws<ModelMismatchException>(() => Learned(path)).Message, StringComparison.Ordinal)
+        );
 
     [Theory]
     [InlineData("model.onnx")]
     [InlineData(Data)]
-    public void A_job_cannot_read_a_model_or_its_data_through_a_link_out_of_the_data_folder(string linked) => WithTwoFiles(_ => { }, path =>
-    {
-        using var home = new TemporaryFolder();
-        var folder = Path.GetDirectoryName(path)!; // As above.
-        Assert.Equal(Learned(path), Learned(path, new DataFolder(folder)));
+    public void A_job_cannot_read_a_model_or_its_data_through_a_link_out_of_the_data_folder(string linked) =>
+        WithTwoFiles(
+            _ => { },
+            path =>
+            {
+                using var home = new TemporaryFolder();
+                var folder = Path.GetDirectoryName(path)!; // As above.
+                Assert.Equal(Learned(path), Learned(path, new DataFolder(folder)));
 
-        File.Move(Path.Combine(folder, linked), home[linked]);
-        File.CreateSymbolicLink(Path.Combine(folder, linked), home[linked]);
+                File.Move(Path.Combine(folder, linked), home[linked]);
+                File.CreateSymbolicLink(Path.Combine(folder, linked), home[linked]);
 
-        Assert.NotEmpty(Learned(path));
-        Assert.Contains("a link leads out of it", Assert.Throws<ModelMismatchException>(() => Learned(path, new DataFolder(folder))).Message, StringComparison.Ordinal);
-    });
+                Assert.NotEmpty(Learned(path));
+                Assert.Contains(
+                    "a link leads out of it",
+                    Assert.Throws<ModelMismatchException>(() => Learned(path, new DataFolder(folder))).Message,
+                    StringComparison.Ordinal
+                );
+            }
+        );
 
     private static float[] Learned(string path, DataFolder? folder = null)
     {
-        using var trainer = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path, Folder = folder ?? DataFolder.Everywhere }, s_data);
+        using var trainer = Trainers.Open(
+            new ModelSpec
+            {
+                Kind = "onnx",
+                Path = path,
+                Folder = folder ?? DataFolder.Everywhere,
+            },
+            s_data
+        );
         trainer.Initialize(1);
         trainer.Train(s_data, 1, TestContext.Current.CancellationToken);
         return trainer.Parameters();

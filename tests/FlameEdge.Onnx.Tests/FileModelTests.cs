@@ -14,15 +14,15 @@ public class FileModelTests
 
     [Fact]
     public void The_learned_file_states_the_shape_of_its_logits() => ModelBytes.WithFile(ModelBytes.Classifier(), path =>
-    {
-        using var trainer = Trainers.Open(File(path), s_data);
-        trainer.Initialize(1);
-        trainer.Export(path);
+        {
+            using var trainer = Trainers.Open(File(path), s_data);
+            trainer.Initialize(1);
+            trainer.Export(path);
 
-        var logits = Assert.Single(ModelProto.Parser.ParseFrom(System.IO.File.ReadAllBytes(path)).Graph.Output).Type.TensorType;
-        Assert.Equal("N", logits.Shape.Dim[0].DimParam);
-        Assert.Equal(3, logits.Shape.Dim[1].DimValue);
-    });
+            var logits = Assert.Single(ModelProto.Parser.ParseFrom(System.IO.File.ReadAllBytes(path)).Graph.Output).Type.TensorType;
+            Assert.Equal("N", logits.Shape.Dim[0].DimParam);
+            Assert.Equal(3, logits.Shape.Dim[1].DimValue);
+        });
 
     [Fact]
     public void A_recurrent_cell_below_the_head_keeps_its_weights_and_is_named()
@@ -30,7 +30,11 @@ public class FileModelTests
         // Its direction, 4 gates of 5 units each, reads 4 steps of one value.
         var model = ModelBytes.Of(["N", 4], (writer, x) =>
         {
-            var cell = writer.Op("LSTM", [x.Transpose(1, 0).Reshape(4, -1, 1), ModelBytes.Weight(writer, 1, 20, 1), ModelBytes.Weight(writer, 1, 20, 5)], Attributes.Of("hidden_size", 5L));
+            var cell = writer.Op(
+                "LSTM",
+                [x.Transpose(1, 0).Reshape(4, -1, 1), ModelBytes.Weight(writer, 1, 20, 1), ModelBytes.Weight(writer, 1, 20, 5)],
+                Attributes.Of("hidden_size", 5L)
+            );
             var last = writer.Op("Gather", [cell, Constants.Indices(writer, [], 3)], Attributes.Of("axis", 0L)).Reshape(-1, 5);
             return writer.Op("Gemm", last, ModelBytes.Weight(writer, 5, 3), ModelBytes.Weight(writer, 3));
         });
@@ -39,7 +43,10 @@ public class FileModelTests
             using var trainer = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path }, s_data);
 
             Assert.Equal(18, trainer.Layout.Length);
-            Assert.Equal("model.onnx: LSTM 'LSTM' cannot be trained and keeps its stored weights; only the other layers learn", trainer.Notice);
+            Assert.Equal(
+                "model.onnx: LSTM 'LSTM' cannot be trained and keeps its stored weights; only the other layers learn",
+                trainer.Notice
+            );
         });
     }
 
@@ -67,8 +74,7 @@ public class FileModelTests
         });
 
     [Fact]
-    public void A_file_that_fixes_its_batch_is_opened_for_any_batch() =>
-        ModelBytes.WithFile(ModelBytes.Classifier(batch: 8), path =>
+    public void A_file_that_fixes_its_batch_is_opened_for_any_batch() => ModelBytes.WithFile(ModelBytes.Classifier(batch: 8), path =>
         {
             using var trainer = Trainers.Open(File(path), s_data);
             trainer.Initialize(1);
@@ -90,7 +96,13 @@ public class FileModelTests
         ModelBytes.WithFile(model, path =>
         {
             using var trainer = Trainers.Open(File(path), s_data);
-            Assert.Equal([[3, 4], [3]], trainer.Layout.Entries.Select(entry => entry.Shape.ToArray()));
+            Assert.Equal(
+                [
+                    [3, 4],
+                    [3],
+                ],
+                trainer.Layout.Entries.Select(entry => entry.Shape.ToArray())
+            );
         });
     }
 
@@ -98,7 +110,8 @@ public class FileModelTests
     public void A_flat_row_feeds_a_model_of_images_with_as_many_values()
     {
         var model = ModelBytes.Of(["N", 1, 2, 2], (writer, x) =>
-            writer.Op("Gemm", writer.Op("Flatten", x), ModelBytes.Weight(writer, 4, 3), ModelBytes.Weight(writer, 3)));
+            writer.Op("Gemm", writer.Op("Flatten", x), ModelBytes.Weight(writer, 4, 3), ModelBytes.Weight(writer, 3))
+        );
 
         ModelBytes.WithFile(model, path =>
         {
@@ -160,14 +173,19 @@ public class FileModelTests
     {
         using var session = new InferenceSession(path);
         using var options = new RunOptions();
-        using var samples = OrtValue.CreateTensorValueFromMemory(data.Features.ToArray(), [data.Count, .. data.SampleShape.Select(size => (long)size)]);
+        using var samples = OrtValue.CreateTensorValueFromMemory(
+            data.Features.ToArray(),
+            [data.Count, .. data.SampleShape.Select(size => (long)size)]
+        );
         using var results = session.Run(options, new Dictionary<string, OrtValue> { ["input"] = samples }, ["logits"]);
         var logits = results[0].GetTensorDataAsSpan<float>().ToArray();
-        return Enumerable.Range(0, data.Count).Average(row =>
-        {
-            var own = logits.Skip(row * data.ClassCount).Take(data.ClassCount).Select(value => (double)value).ToArray();
-            return Math.Log(own.Sum(Math.Exp)) - own[data.Labels.Span[row]];
-        });
+        return Enumerable
+            .Range(0, data.Count)
+            .Average(row =>
+            {
+                var own = logits.Skip(row * data.ClassCount).Take(data.ClassCount).Select(value => (double)value).ToArray();
+                return Math.Log(own.Sum(Math.Exp)) - own[data.Labels.Span[row]];
+            });
     }
 
     private static ModelSpec File(string path) => new() { Kind = "onnx", Path = path };

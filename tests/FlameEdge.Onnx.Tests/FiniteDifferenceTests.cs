@@ -14,8 +14,17 @@ public class FiniteDifferenceTests
     {
         var model = ModelBytes.Of(["N", 2, 8, 8], (writer, x) =>
         {
-            var convolved = writer.Op("Conv", [x, ModelBytes.Weight(writer, 4, 2, 3, 3), ModelBytes.Weight(writer, 4)], Attributes.Of("pads", [1L, 1, 1, 1]));
-            var pooled = writer.Op("AveragePool", [writer.Op("Tanh", convolved)], Attributes.Of("kernel_shape", [2L, 2]), Attributes.Of("strides", [2L, 2]));
+            var convolved = writer.Op(
+                "Conv",
+                [x, ModelBytes.Weight(writer, 4, 2, 3, 3), ModelBytes.Weight(writer, 4)],
+                Attributes.Of("pads", [1L, 1, 1, 1])
+            );
+            var pooled = writer.Op(
+                "AveragePool",
+                [writer.Op("Tanh", convolved)],
+                Attributes.Of("kernel_shape", [2L, 2]),
+                Attributes.Of("strides", [2L, 2])
+            );
             return writer.Op("Gemm", writer.Op("Flatten", pooled), ModelBytes.Weight(writer, 64, 3), ModelBytes.Weight(writer, 3));
         });
 
@@ -32,7 +41,17 @@ public class FiniteDifferenceTests
     // One step of size 1 without momentum is minus the gradient g; along g / |g| the loss must rise by |g| per unit.
     private static void AssertSlope(ModelSpec model, LossKind loss = LossKind.CrossEntropy)
     {
-        using var trainer = Trainers.Open(model, s_images, new TrainingSpec { LearningRate = 1, BatchSize = null, Loss = loss, HuberDelta = 0.7 });
+        using var trainer = Trainers.Open(
+            model,
+            s_images,
+            new TrainingSpec
+            {
+                LearningRate = 1,
+                BatchSize = null,
+                Loss = loss,
+                HuberDelta = 0.7,
+            }
+        );
         trainer.Initialize(3);
         var start = trainer.Parameters();
         var result = trainer.Train(s_images, 0, TestContext.Current.CancellationToken);

@@ -15,7 +15,14 @@ public class FreezingTests
 {
     private static readonly Dataset s_data = TestModels.Clusters(60, 3, seed: 3, shape: 4);
     private static readonly Dataset s_images = TestModels.Clusters(40, 3, seed: 3, shape: [1, 12, 12]);
-    private static readonly TrainingSpec s_training = new() { BatchSize = 16, Epochs = 3, Momentum = 0.9, WeightDecay = 0.1, LearningRate = 0.02 };
+    private static readonly TrainingSpec s_training = new()
+    {
+        BatchSize = 16,
+        Epochs = 3,
+        Momentum = 0.9,
+        WeightDecay = 0.1,
+        LearningRate = 0.02,
+    };
 
     [Fact]
     public void Only_the_last_layers_of_a_declared_model_are_learned_and_sent()
@@ -44,22 +51,35 @@ public class FreezingTests
     }
 
     [Fact]
-    public void A_frozen_part_of_a_file_keeps_its_values_and_the_score_is_that_of_the_file() => ModelBytes.WithFile(ModelBytes.Classifier(), path =>
-    {
-        using var trainer = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path, Freeze = ["tensor", "tensor_1"] }, s_data, s_training);
-        trainer.Initialize(0);
-        Assert.Equal(["tensor_2", "tensor_3"], trainer.Layout.Entries.Select(entry => entry.Name));
-        trainer.Train(s_data, 1, TestContext.Current.CancellationToken);
-        var score = trainer.Evaluate(s_data, TestContext.Current.CancellationToken);
+    public void A_frozen_part_of_a_file_keeps_its_values_and_the_score_is_that_of_the_file() =>
+        ModelBytes.WithFile(ModelBytes.Classifier(), path =>
+        {
+            using var trainer = Trainers.Open(
+                new ModelSpec
+                {
+                    Kind = "onnx",
+                    Path = path,
+                    Freeze = ["tensor", "tensor_1"],
+                },
+                s_data,
+                s_training
+            );
+            trainer.Initialize(0);
+            Assert.Equal(["tensor_2", "tensor_3"], trainer.Layout.Entries.Select(entry => entry.Name));
+            trainer.Train(s_data, 1, TestContext.Current.CancellationToken);
+            var score = trainer.Evaluate(s_data, TestContext.Current.CancellationToken);
 
-        trainer.Export(path + ".out");
+            trainer.Export(path + ".out");
 
-        using var again = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path + ".out" }, s_data);
-        again.Initialize(0);
-        Assert.Equal(score, again.Evaluate(s_data, TestContext.Current.CancellationToken));
-        var before = ModelFile.Read(path).Graph.Initializer.First(tensor => tensor.Name == "tensor");
-        Assert.Equal(Tensors.Floats(before), Tensors.Floats(ModelFile.Read(path + ".out").Graph.Initializer.First(tensor => tensor.Name == "tensor")));
-    });
+            using var again = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path + ".out" }, s_data);
+            again.Initialize(0);
+            Assert.Equal(score, again.Evaluate(s_data, TestContext.Current.CancellationToken));
+            var before = ModelFile.Read(path).Graph.Initializer.First(tensor => tensor.Name == "tensor");
+            Assert.Equal(
+                Tensors.Floats(before),
+                Tensors.Floats(ModelFile.Read(path + ".out").Graph.Initializer.First(tensor => tensor.Name == "tensor"))
+            );
+        });
 
     [Fact]
     public void Nothing_is_differentiated_below_the_lowest_trainable_node()
@@ -83,7 +103,11 @@ public class FreezingTests
         ModelBytes.WithFile(model, path =>
         {
             var spec = new ModelSpec { Kind = "onnx", Path = path };
-            Assert.Contains("Shrink", Assert.Throws<ModelMismatchException>(() => Trainers.Open(spec, s_data)).Message, StringComparison.Ordinal);
+            Assert.Contains(
+                "Shrink",
+                Assert.Throws<ModelMismatchException>(() => Trainers.Open(spec, s_data)).Message,
+                StringComparison.Ordinal
+            );
 
             using var trainer = Trainers.Open(spec with { TrainLast = 2 }, s_data, s_training);
             trainer.Initialize(0);

@@ -8,7 +8,13 @@ namespace FlameEdge.Onnx.Tests;
 public class GradientPassTests() : GradientContract(new OnnxEngine())
 {
     private static readonly Dataset s_data = TestModels.Clusters(24, 3, seed: 6, shape: 5);
-    private static readonly TrainingSpec s_momentum = new() { BatchSize = null, LearningRate = 0.3, Momentum = 0.9, Steps = 3 };
+    private static readonly TrainingSpec s_momentum = new()
+    {
+        BatchSize = null,
+        LearningRate = 0.3,
+        Momentum = 0.9,
+        Steps = 3,
+    };
 
     [Fact]
     public void Tap_points_are_named_with_the_shape_of_one_sample()
@@ -18,7 +24,8 @@ public class GradientPassTests() : GradientContract(new OnnxEngine())
 
         Assert.Equal(
             ["Conv", "Relu", "MaxPool", "Conv", "Relu", "MaxPool", "Flatten", "Gemm", "Relu", "Gemm", "Relu", "Gemm"],
-            trainer.TapPoints.Select(point => point.Kind));
+            trainer.TapPoints.Select(point => point.Kind)
+        );
         Assert.Equal([6, 12, 12], trainer.TapPoints[0].Shape);
         Assert.Equal([3], trainer.TapPoints[^1].Shape);
     }
@@ -35,7 +42,13 @@ public class GradientPassTests() : GradientContract(new OnnxEngine())
         {
             using var trainer = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path }, TestModels.Clusters(4, 3, seed: 1, shape: 4));
 
-            Assert.Equal([[4], [3]], trainer.TapPoints.Select(point => point.Shape));
+            Assert.Equal(
+                [
+                    [4],
+                    [3],
+                ],
+                trainer.TapPoints.Select(point => point.Shape)
+            );
         });
     }
 
@@ -50,7 +63,15 @@ public class GradientPassTests() : GradientContract(new OnnxEngine())
         });
         ModelBytes.WithFile(model, path =>
         {
-            using var trainer = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path, TrainLast = 2 }, s_data);
+            using var trainer = Trainers.Open(
+                new ModelSpec
+                {
+                    Kind = "onnx",
+                    Path = path,
+                    TrainLast = 2,
+                },
+                s_data
+            );
             trainer.Initialize(0);
             Assert.Equal(2, trainer.Layout.Entries.Count);
             using var pass = trainer.OpenPass(["Gemm", "Sigmoid"]);

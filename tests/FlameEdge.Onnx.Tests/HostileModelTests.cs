@@ -21,17 +21,28 @@ public class HostileModelTests
         ["a constant of a computed size"] = (w, x) =>
             x + w.Op("ReduceSum", [w.Zeros(w.Op("Mul", w.Integers(1 << 20), w.Integers(1 << 20)))], Attributes.Of("keepdims", 0)),
         ["a constant of a size nobody can tell"] = (w, x) =>
-            x + w.Op("ReduceSum", [w.Zeros(w.Op("CumSum", w.Integers(1 << 15, 1 << 15, 1 << 15), w.Integer(0)))], Attributes.Of("keepdims", 0)),
-        ["an expanded scalar"] = (w, x) => x + w.Op("ReduceSum", [w.Op("Expand", w.Scalar(1), w.Integers(1 << 20, 1 << 20))], Attributes.Of("keepdims", 0)),
+            x
+            + w.Op(
+                "ReduceSum",
+                [w.Zeros(w.Op("CumSum", w.Integers(1 << 15, 1 << 15, 1 << 15), w.Integer(0)))],
+                Attributes.Of("keepdims", 0)
+            ),
+        ["an expanded scalar"] = (w, x) =>
+            x + w.Op("ReduceSum", [w.Op("Expand", w.Scalar(1), w.Integers(1 << 20, 1 << 20))], Attributes.Of("keepdims", 0)),
         ["a tile"] = (w, x) => w.Op("ReduceMax", [w.Op("Tile", x, w.Integers(1, 1 << 30))], Attributes.Of("axes", [1L])) + x,
-        ["a range"] = (w, x) => x + w.Op("ReduceSum", [w.Op("Range", w.Integer(0), w.Integer(Much), w.Integer(1))], Attributes.Of("keepdims", 0)).ToFloat(),
+        ["a range"] = (w, x) =>
+            x + w.Op("ReduceSum", [w.Op("Range", w.Integer(0), w.Integer(Much), w.Integer(1))], Attributes.Of("keepdims", 0)).ToFloat(),
         ["padding"] = (w, x) => w.Op("ReduceMax", [w.Op("Pad", x, w.Integers(0, 0, 0, int.MaxValue - 8))], Attributes.Of("axes", [1L])) + x,
-        ["padding of a convolution"] = (w, x) => Shrunk(w, w.Op(
-            "Conv", [x.Reshape(-1, 1, 4), ModelBytes.Weight(w, 1, 1, 3)], Attributes.Of("pads", [1L << 29, 1L << 29]))),
-        ["many small constants"] = (w, x) => Enumerable.Range(0, 3).Aggregate(x, (sum, i) =>
-            sum + w.Op("ReduceSum", [w.Zeros(w.Integers((1 << 25) + i))], Attributes.Of("keepdims", 0))),
-        ["strides of zero"] = (w, x) => Shrunk(w, w.Op("Conv", [x.Reshape(-1, 1, 4), ModelBytes.Weight(w, 1, 1, 3)], Attributes.Of("strides", [0L]))),
-        ["a group of zero"] = (w, x) => Shrunk(w, w.Op("Conv", [x.Reshape(-1, 1, 4), ModelBytes.Weight(w, 1, 1, 3)], Attributes.Of("group", 0))),
+        ["padding of a convolution"] = (w, x) =>
+            Shrunk(w, w.Op("Conv", [x.Reshape(-1, 1, 4), ModelBytes.Weight(w, 1, 1, 3)], Attributes.Of("pads", [1L << 29, 1L << 29]))),
+        ["many small constants"] = (w, x) =>
+            Enumerable
+                .Range(0, 3)
+                .Aggregate(x, (sum, i) => sum + w.Op("ReduceSum", [w.Zeros(w.Integers((1 << 25) + i))], Attributes.Of("keepdims", 0))),
+        ["strides of zero"] = (w, x) =>
+            Shrunk(w, w.Op("Conv", [x.Reshape(-1, 1, 4), ModelBytes.Weight(w, 1, 1, 3)], Attributes.Of("strides", [0L]))),
+        ["a group of zero"] = (w, x) =>
+            Shrunk(w, w.Op("Conv", [x.Reshape(-1, 1, 4), ModelBytes.Weight(w, 1, 1, 3)], Attributes.Of("group", 0))),
         ["a negative window"] = (w, x) => Shrunk(w, w.Op("MaxPool", [x.Reshape(-1, 1, 4)], Attributes.Of("kernel_shape", [-3L]))),
         ["a window of a wrong rank"] = (w, x) => Shrunk(w, w.Op("MaxPool", [x.Reshape(-1, 1, 4)], Attributes.Of("kernel_shape", [2L, 2]))),
         ["no window"] = (w, x) => Shrunk(w, w.Op("MaxPool", x.Reshape(-1, 1, 4))),
@@ -54,7 +65,14 @@ public class HostileModelTests
         var graph = new GraphProto();
         for (var depth = 0; depth < 500; depth++)
         {
-            var node = new NodeProto { OpType = "If", Attribute = { new AttributeProto { Name = "then_branch", G = graph } } };
+            var node = new NodeProto
+            {
+                OpType = "If",
+                Attribute =
+                {
+                    new AttributeProto { Name = "then_branch", G = graph },
+                },
+            };
             graph = new GraphProto { Node = { node } };
         }
 
@@ -79,9 +97,13 @@ public class HostileModelTests
         var model = ModelBytes.Classifier();
         model.Graph.Output.Clear();
 
-        ModelBytes.WithFile(model, static path => Assert.Contains(
-            "has no output",
-            Assert.Throws<ModelMismatchException>(() => Inspection.ModelInspection.Of(path)).Message, StringComparison.Ordinal));
+        ModelBytes.WithFile(model, static path =>
+            Assert.Contains(
+                "has no output",
+                Assert.Throws<ModelMismatchException>(() => Inspection.ModelInspection.Of(path)).Message,
+                StringComparison.Ordinal
+            )
+        );
     }
 
     [Theory]
@@ -98,39 +120,45 @@ public class HostileModelTests
     [Fact]
     public void A_transposed_convolution_that_cannot_give_its_stated_shape_is_an_obstacle_to_training()
     {
-        var model = ModelBytes.Of(["N", 2, 3, 3], static (w, x) => w.Op(
-            "ConvTranspose",
-            [x + ModelBytes.Weight(w, 1), ModelBytes.Weight(w, 2, 2, 3, 3)],
-            Attributes.Of("strides", [2L, 2]),
-            Attributes.Of("output_shape", [6L, 7])));
+        var model = ModelBytes.Of(["N", 2, 3, 3], static (w, x) =>
+            w.Op(
+                "ConvTranspose",
+                [x + ModelBytes.Weight(w, 1), ModelBytes.Weight(w, 2, 2, 3, 3)],
+                Attributes.Of("strides", [2L, 2]),
+                Attributes.Of("output_shape", [6L, 7])
+            )
+        );
         model.Graph.Input[0].Type.TensorType.Shape.Dim[3].DimValue = 1000;
 
-        ModelBytes.WithFile(model, static path => Assert.Contains(
-            "do not have the same axes", Inspection.ModelInspection.Of(path).Obstacle, StringComparison.Ordinal));
+        ModelBytes.WithFile(model, static path =>
+            Assert.Contains("do not have the same axes", Inspection.ModelInspection.Of(path).Obstacle, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public void An_opened_long_chain_is_no_reason_to_refuse() => ModelBytes.WithFile(Chain(1500), path => Open(path).Dispose());
 
-    private static ModelProto Chain(int length) => ModelBytes.Of(["N", 4], (w, x) =>
-        Enumerable.Range(0, length).Aggregate(w.Op("Gemm", x, ModelBytes.Weight(w, 4, 3)), (value, _) => w.Op("Tanh", value)));
+    private static ModelProto Chain(int length) =>
+        ModelBytes.Of(["N", 4], (w, x) =>
+            Enumerable.Range(0, length).Aggregate(w.Op("Gemm", x, ModelBytes.Weight(w, 4, 3)), (value, _) => w.Op("Tanh", value))
+        );
 
     private static Value Shrunk(GraphWriter writer, Value value) => writer.Op("Flatten", writer.Op("GlobalAveragePool", value));
 
     private static void AssertRefused(byte[] bytes) => ModelBytes.WithFile(bytes, path =>
-    {
-        var before = GC.GetAllocatedBytesForCurrentThread();
-        var resident = Process.GetCurrentProcess().WorkingSet64;
-        var used = ProcessorTime.OfThisThread();
+        {
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            var resident = Process.GetCurrentProcess().WorkingSet64;
+            var used = ProcessorTime.OfThisThread();
 
-        var refusal = Assert.Throws<ModelMismatchException>(() => Open(path));
+            var refusal = Assert.Throws<ModelMismatchException>(() => Open(path));
 
-        Assert.DoesNotContain('\n', refusal.Message);
-        used = ProcessorTime.OfThisThread() - used;
-        Assert.True(used < TimeSpan.FromSeconds(2), $"took {used}");
-        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, FewBytes);
-        Assert.True(Process.GetCurrentProcess().WorkingSet64 - resident < 20 * FewBytes);
-    });
+            Assert.DoesNotContain('\n', refusal.Message);
+            used = ProcessorTime.OfThisThread() - used;
+            Assert.True(used < TimeSpan.FromSeconds(2), $"took {used}");
+            Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, FewBytes);
+            Assert.True(Process.GetCurrentProcess().WorkingSet64 - resident < 20 * FewBytes);
+        });
 
     private static OnnxTrainer Open(string path) =>
         (OnnxTrainer)new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = path }, [4], 3, new TrainingSpec());

@@ -1,4 +1,5 @@
 using FlameEdge.Testing.Models;
+
 namespace FlameEdge.Onnx.Tests;
 
 public class InitializationTests
@@ -60,8 +61,20 @@ public class InitializationTests
 
         Assert.Equal(["layer1.weight", "layer1.bias", "layer2.weight", "layer2.bias"], mlp.Layout.Entries.Select(entry => entry.Name));
         Assert.Equal(
-            ["conv1.weight", "conv1.bias", "conv2.weight", "conv2.bias", "fc1.weight", "fc1.bias", "fc2.weight", "fc2.bias", "fc3.weight", "fc3.bias"],
-            lenet.Layout.Entries.Select(entry => entry.Name));
+            [
+                "conv1.weight",
+                "conv1.bias",
+                "conv2.weight",
+                "conv2.bias",
+                "fc1.weight",
+                "fc1.bias",
+                "fc2.weight",
+                "fc2.bias",
+                "fc3.weight",
+                "fc3.bias",
+            ],
+            lenet.Layout.Entries.Select(entry => entry.Name)
+        );
         Assert.Equal([5, 390], mlp.Layout.Entries[0].Shape);
         Assert.Equal([16, 6, 5, 5], lenet.Layout.Entries[2].Shape);
     }

@@ -21,11 +21,16 @@ internal static class ModelBytes
     }
 
     /// <summary>A two-layer classifier of four features and three classes.</summary>
-    public static ModelProto Classifier(long opset = 17, object? batch = null) => Of([batch ?? "N", 4], (writer, x) =>
-    {
-        var hidden = writer.Op("Tanh", writer.Op("Gemm", x, Weight(writer, 4, 5), Weight(writer, 5)));
-        return writer.Op("Gemm", hidden, Weight(writer, 5, 3), Weight(writer, 3));
-    }, opset);
+    public static ModelProto Classifier(long opset = 17, object? batch = null) =>
+        Of(
+            [batch ?? "N", 4],
+            (writer, x) =>
+            {
+                var hidden = writer.Op("Tanh", writer.Op("Gemm", x, Weight(writer, 4, 5), Weight(writer, 5)));
+                return writer.Op("Gemm", hidden, Weight(writer, 5, 3), Weight(writer, 3));
+            },
+            opset
+        );
 
     /// <summary>A stored float tensor with values that repeat nowhere.</summary>
     public static Value Weight(GraphWriter writer, params long[] shape) => writer.Tensor(shape, Values(shape));

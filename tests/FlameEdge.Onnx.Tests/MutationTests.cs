@@ -50,20 +50,20 @@ public class MutationTests
     }
 
     private static void Survives(byte[] bytes, string which) => ModelBytes.WithFile(bytes, path =>
-    {
-        var before = GC.GetAllocatedBytesForCurrentThread();
-        var used = ProcessorTime.OfThisThread();
-        var failure = Record.Exception(() =>
         {
-            using var trainer = new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = path }, [2, 6, 6], 3, new TrainingSpec());
-        });
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            var used = ProcessorTime.OfThisThread();
+            var failure = Record.Exception(() =>
+            {
+                using var trainer = new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = path }, [2, 6, 6], 3, new TrainingSpec());
+            });
 
-        Assert.True(failure is null or ModelMismatchException, $"{which}: {failure}");
-        Assert.DoesNotContain('\n', failure?.Message ?? "");
-        used = ProcessorTime.OfThisThread() - used;
-        Assert.True(used < TimeSpan.FromSeconds(2), $"{which} took {used}");
-        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, FewBytes);
-    });
+            Assert.True(failure is null or ModelMismatchException, $"{which}: {failure}");
+            Assert.DoesNotContain('\n', failure?.Message ?? "");
+            used = ProcessorTime.OfThisThread() - used;
+            Assert.True(used < TimeSpan.FromSeconds(2), $"{which} took {used}");
+            Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, FewBytes);
+        });
 
     private static void Change(GraphProto graph, PortableRandom generator)
     {
@@ -118,27 +118,61 @@ public class MutationTests
 
     // A bit of everything that has attributes, axes or sizes.
     private static ModelProto Network() => ModelBytes.Of(["N", 2, 6, 6], (w, x) =>
-    {
-        var convolved = w.Op(
-            "Conv",
-            [x, ModelBytes.Weight(w, 4, 1, 3, 3), ModelBytes.Weight(w, 4)],
-            Attributes.Of("group", 2),
-            Attributes.Of("kernel_shape", [3L, 3]),
-            Attributes.Of("strides", [1L, 1]),
-            Attributes.Of("dilations", [1L, 1]),
-            Attributes.Of("pads", [1L, 1, 1, 1]));
-        var normalized = w.Op("BatchNormalization", 3, [convolved, .. Enumerable.Range(0, 4).Select(_ => ModelBytes.Weight(w, 4))], Attributes.Of("training_mode", 1))[0];
-        var pooled = w.Op("MaxPool", [w.Op("Relu", normalized)], Attributes.Of("kernel_shape", [2L, 2]), Attributes.Of("strides", [2L, 2]), Attributes.Of("ceil_mode", 1));
-        var raised = w.Op("ConvTranspose", [pooled, ModelBytes.Weight(w, 4, 2, 2, 2)], Attributes.Of("strides", [2L, 2]), Attributes.Of("output_padding", [0L, 0]));
-        var averaged = w.Op("AveragePool", [raised], Attributes.Of("kernel_shape", [3L, 3]), Attributes.Of("auto_pad", "SAME_UPPER"));
-        var turned = w.Op("Transpose", [w.Op("Pad", averaged, w.Integers(0, 0, 1, 0, 0, 0, 0, 1))], Attributes.Of("perm", [0L, 2, 3, 1]));
-        var parts = w.Op("Split", 2, [turned], Attributes.Of("axis", 3));
-        var joined = w.Op("Concat", [w.Op("Expand", parts[0], w.Integers(1, 7, 7, 1)), w.Op("Tile", parts[1], w.Integers(1, 1, 1, 2))], Attributes.Of("axis", -1));
-        var sliced = w.Op("Slice", joined, w.Integers(1), w.Integers(7), w.Integers(2));
-        var gathered = w.Op("Gather", [sliced, w.Integers(0, 2, 2)], Attributes.Of("axis", 1));
-        var reduced = w.Op("ReduceMean", [gathered], Attributes.Of("axes", [1L]), Attributes.Of("keepdims", 0));
-        var rows = w.Op("Reshape", reduced, w.Op("Concat", [reduced.Size(0), w.Integers(-1)], Attributes.Of("axis", 0)));
-        var soft = w.Op("Softmax", [w.Op("LayerNormalization", [rows, ModelBytes.Weight(w, 18)], Attributes.Of("axis", -1))], Attributes.Of("axis", 1));
-        return w.Op("Gemm", [soft, ModelBytes.Weight(w, 3, 18), ModelBytes.Weight(w, 3)], Attributes.Of("transB", 1), Attributes.Of("alpha", 0.5f));
-    });
+        {
+            var convolved = w.Op(
+                "Conv",
+                [x, ModelBytes.Weight(w, 4, 1, 3, 3), ModelBytes.Weight(w, 4)],
+                Attributes.Of("group", 2),
+                Attributes.Of("kernel_shape", [3L, 3]),
+                Attributes.Of("strides", [1L, 1]),
+                Attributes.Of("dilations", [1L, 1]),
+                Attributes.Of("pads", [1L, 1, 1, 1])
+            );
+            var normalized = w.Op(
+                "BatchNormalization",
+                3,
+                [convolved, .. Enumerable.Range(0, 4).Select(_ => ModelBytes.Weight(w, 4))],
+                Attributes.Of("training_mode", 1)
+            )[0];
+            var pooled = w.Op(
+                "MaxPool",
+                [w.Op("Relu", normalized)],
+                Attributes.Of("kernel_shape", [2L, 2]),
+                Attributes.Of("strides", [2L, 2]),
+                Attributes.Of("ceil_mode", 1)
+            );
+            var raised = w.Op(
+                "ConvTranspose",
+                [pooled, ModelBytes.Weight(w, 4, 2, 2, 2)],
+                Attributes.Of("strides", [2L, 2]),
+                Attributes.Of("output_padding", [0L, 0])
+            );
+            var averaged = w.Op("AveragePool", [raised], Attributes.Of("kernel_shape", [3L, 3]), Attributes.Of("auto_pad", "SAME_UPPER"));
+            var turned = w.Op(
+                "Transpose",
+                [w.Op("Pad", averaged, w.Integers(0, 0, 1, 0, 0, 0, 0, 1))],
+                Attributes.Of("perm", [0L, 2, 3, 1])
+            );
+            var parts = w.Op("Split", 2, [turned], Attributes.Of("axis", 3));
+            var joined = w.Op(
+                "Concat",
+                [w.Op("Expand", parts[0], w.Integers(1, 7, 7, 1)), w.Op("Tile", parts[1], w.Integers(1, 1, 1, 2))],
+                Attributes.Of("axis", -1)
+            );
+            var sliced = w.Op("Slice", joined, w.Integers(1), w.Integers(7), w.Integers(2));
+            var gathered = w.Op("Gather", [sliced, w.Integers(0, 2, 2)], Attributes.Of("axis", 1));
+            var reduced = w.Op("ReduceMean", [gathered], Attributes.Of("axes", [1L]), Attributes.Of("keepdims", 0));
+            var rows = w.Op("Reshape", reduced, w.Op("Concat", [reduced.Size(0), w.Integers(-1)], Attributes.Of("axis", 0)));
+            var soft = w.Op(
+                "Softmax",
+                [w.Op("LayerNormalization", [rows, ModelBytes.Weight(w, 18)], Attributes.Of("axis", -1))],
+                Attributes.Of("axis", 1)
+            );
+            return w.Op(
+                "Gemm",
+                [soft, ModelBytes.Weight(w, 3, 18), ModelBytes.Weight(w, 3)],
+                Attributes.Of("transB", 1),
+                Attributes.Of("alpha", 0.5f)
+            );
+        });
 }

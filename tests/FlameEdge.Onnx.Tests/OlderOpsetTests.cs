@@ -11,46 +11,80 @@ namespace FlameEdge.Onnx.Tests;
 
 public class OlderOpsetTests
 {
-    private static readonly Dictionary<string, (long Opset, Func<GraphWriter, Value, Value> Old, Func<GraphWriter, Value, Value> New)> s_cases = new(StringComparer.Ordinal)
+    private static readonly Dictionary<
+        string,
+        (long Opset, Func<GraphWriter, Value, Value> Old, Func<GraphWriter, Value, Value> New)
+    > s_cases = new(StringComparer.Ordinal)
     {
         ["Unsqueeze"] = (11, (w, z) => w.Op("Unsqueeze", [z], Ints("axes", 1, -1)), (w, z) => z.Unsqueeze(1, -1)),
-        ["Squeeze"] = (7, (w, z) => w.Op("Squeeze", [z.Reshape(2, 1, 12, 1)], Ints("axes", 1)), (w, z) => w.Op("Squeeze", z.Reshape(2, 1, 12, 1), w.Integers(1))),
+        ["Squeeze"] = (
+            7,
+            (w, z) => w.Op("Squeeze", [z.Reshape(2, 1, 12, 1)], Ints("axes", 1)),
+            (w, z) => w.Op("Squeeze", z.Reshape(2, 1, 12, 1), w.Integers(1))
+        ),
         ["Squeeze-all"] = (7, (w, z) => w.Op("Squeeze", z.Reshape(2, 1, 12, 1)), (_, z) => z.Reshape(2, 12)),
-        ["ReduceSum"] = (12, (w, z) => w.Op("ReduceSum", [z * z], Ints("axes", 1), Attributes.Of("keepdims", 0)), (_, z) => (z * z).Sum([1], keep: false)),
-        ["ReduceMean"] = (7, (w, z) => w.Op("ReduceMean", [z * z], Ints("axes", 2)), (w, z) => w.Op("ReduceMean", [z * z], Ints("axes", 2))),
+        ["ReduceSum"] = (
+            12,
+            (w, z) => w.Op("ReduceSum", [z * z], Ints("axes", 1), Attributes.Of("keepdims", 0)),
+            (_, z) => (z * z).Sum([1], keep: false)
+        ),
+        ["ReduceMean"] = (
+            7,
+            (w, z) => w.Op("ReduceMean", [z * z], Ints("axes", 2)),
+            (w, z) => w.Op("ReduceMean", [z * z], Ints("axes", 2))
+        ),
         ["Split"] = (
             8,
             (w, z) => Joined(w, w.Op("Split", 2, [z], Ints("split", 1, 3), Attributes.Of("axis", 2))),
-            (w, z) => Joined(w, w.Op("Split", 2, [z, w.Integers(1, 3)], Attributes.Of("axis", 2)))),
+            (w, z) => Joined(w, w.Op("Split", 2, [z, w.Integers(1, 3)], Attributes.Of("axis", 2)))
+        ),
         ["Softmax"] = (11, (w, z) => w.Op("Softmax", z), (w, z) => w.Op("Softmax", z.Reshape(2, 12)).Reshape(2, 3, 4)),
         ["Softmax-last"] = (11, (w, z) => w.Op("Softmax", [z], Attributes.Of("axis", -1)), (w, z) => w.Op("Softmax", z)),
-        ["LogSoftmax"] = (9, (w, z) => w.Op("LogSoftmax", [z], Attributes.Of("axis", 2)), (w, z) => w.Op("LogSoftmax", [z], Attributes.Of("axis", 2))),
+        ["LogSoftmax"] = (
+            9,
+            (w, z) => w.Op("LogSoftmax", [z], Attributes.Of("axis", 2)),
+            (w, z) => w.Op("LogSoftmax", [z], Attributes.Of("axis", 2))
+        ),
         ["Clip"] = (
             10,
             (w, z) => w.Op("Clip", [z], Attributes.Of("min", -0.5f), Attributes.Of("max", 0.7f)),
-            (w, z) => w.Op("Clip", z, w.Scalar(-0.5f), w.Scalar(0.7f))),
+            (w, z) => w.Op("Clip", z, w.Scalar(-0.5f), w.Scalar(0.7f))
+        ),
         ["Clip-above"] = (7, (w, z) => w.Op("Clip", [z], Attributes.Of("max", 0.7f)), (w, z) => w.Op("Clip", z, default, w.Scalar(0.7f))),
         ["Pad"] = (
             10,
             (w, z) => w.Op("Pad", [z], Ints("pads", 0, 1, 0, 0, 0, 2), Attributes.Of("value", 1.5f)),
-            (w, z) => w.Op("Pad", z, w.Integers(0, 1, 0, 0, 0, 2), w.Scalar(1.5f))),
+            (w, z) => w.Op("Pad", z, w.Integers(0, 1, 0, 0, 0, 2), w.Scalar(1.5f))
+        ),
         ["Slice"] = (
             9,
             (w, z) => w.Op("Slice", [z], Ints("starts", 1, 0), Ints("ends", 3, -1), Ints("axes", 1, 2)),
-            (w, z) => w.Op("Slice", z, w.Integers(1, 0), w.Integers(3, -1), w.Integers(1, 2))),
+            (w, z) => w.Op("Slice", z, w.Integers(1, 0), w.Integers(3, -1), w.Integers(1, 2))
+        ),
         ["Dropout"] = (10, (w, z) => w.Op("Dropout", [z], Attributes.Of("ratio", 0.5f)), (w, z) => w.Op("Identity", z)),
         ["Resize"] = (
             10,
             (w, z) => w.Op("Resize", [z.Reshape(2, 1, 3, 4), w.Floats(1, 1, 2, 2)], Attributes.Of("mode", "nearest")),
-            (w, z) => w.Op("Tile", z.Reshape(2, 1, 3, 1, 4, 1), w.Integers(1, 1, 1, 2, 1, 2)).Reshape(2, 1, 6, 8)),
+            (w, z) => w.Op("Tile", z.Reshape(2, 1, 3, 1, 4, 1), w.Integers(1, 1, 1, 2, 1, 2)).Reshape(2, 1, 6, 8)
+        ),
         ["Resize-smaller"] = (
             10,
             (w, z) => w.Op("Resize", [z.Reshape(2, 1, 3, 4), w.Floats(1, 1, 1, 0.75f)], Attributes.Of("mode", "nearest")),
-            (w, z) => w.Op("Gather", [z.Reshape(2, 1, 3, 4), Constants.Indices(w, [3], 0, 2, 3)], Attributes.Of("axis", 3))), // 0, 1.33 and 2.67 upwards
+            (w, z) => w.Op("Gather", [z.Reshape(2, 1, 3, 4), Constants.Indices(w, [3], 0, 2, 3)], Attributes.Of("axis", 3))
+        ), // 0, 1.33 and 2.67 upwards
         ["Resize-both"] = (
             10,
             (w, z) => w.Op("Resize", [z.Reshape(2, 1, 3, 4), w.Floats(1, 1, 2, 0.75f)], Attributes.Of("mode", "nearest")),
-            (w, z) => w.Op("Gather", [w.Op("Tile", z.Reshape(2, 1, 3, 1, 4), w.Integers(1, 1, 1, 2, 1)).Reshape(2, 1, 6, 4), Constants.Indices(w, [3], 0, 2, 3)], Attributes.Of("axis", 3))),
+            (w, z) =>
+                w.Op(
+                    "Gather",
+                    [
+                        w.Op("Tile", z.Reshape(2, 1, 3, 1, 4), w.Integers(1, 1, 1, 2, 1)).Reshape(2, 1, 6, 4),
+                        Constants.Indices(w, [3], 0, 2, 3),
+                    ],
+                    Attributes.Of("axis", 3)
+                )
+        ),
         ["BatchNormalization"] = (8, Normalized, Normalized),
     };
 
@@ -76,7 +110,10 @@ public class OlderOpsetTests
     [Fact]
     public void Batch_statistics_told_by_outputs_are_training_mode()
     {
-        var model = Model((w, z) => w.Op("BatchNormalization", 5, [z, .. Enumerable.Range(0, 4).Select(_ => ModelBytes.Weight(w, 3))])[0], 9);
+        var model = Model(
+            (w, z) => w.Op("BatchNormalization", 5, [z, .. Enumerable.Range(0, 4).Select(_ => ModelBytes.Weight(w, 3))])[0],
+            9
+        );
 
         var form = TrainingForm.Of(new ForwardGraph(ModelFile.Parse(model.ToByteArray(), "old"), "old"));
 
@@ -101,10 +138,14 @@ public class OlderOpsetTests
     private static Value Normalized(GraphWriter writer, Value z)
     {
         var variance = writer.Op("Abs", ModelBytes.Weight(writer, 3));
-        return writer.Op("BatchNormalization", [z, ModelBytes.Weight(writer, 3), ModelBytes.Weight(writer, 3), ModelBytes.Weight(writer, 3), variance]);
+        return writer.Op(
+            "BatchNormalization",
+            [z, ModelBytes.Weight(writer, 3), ModelBytes.Weight(writer, 3), ModelBytes.Weight(writer, 3), variance]
+        );
     }
 
-    private static Value Joined(GraphWriter writer, Value[] parts) => writer.Op("Concat", [parts[1] * parts[1], parts[0]], Attributes.Of("axis", 2));
+    private static Value Joined(GraphWriter writer, Value[] parts) =>
+        writer.Op("Concat", [parts[1] * parts[1], parts[0]], Attributes.Of("axis", 2));
 
     private static AttributeProto Ints(string name, params long[] values) => Attributes.Of(name, values);
 
@@ -130,9 +171,16 @@ public class OlderOpsetTests
     {
         var values = new Dictionary<string, long[]>(extra) { ["x"] = [2, 3, 4] }.ToDictionary(
             input => input.Key,
-            input => OrtValue.CreateTensorValueFromMemory(
-                [.. Enumerable.Range(0, (int)input.Value.Aggregate(1L, (product, size) => product * size)).Select(i => (float)Math.Sin(1 + (2 * i)))],
-                input.Value));
+            input =>
+                OrtValue.CreateTensorValueFromMemory(
+                    [
+                        .. Enumerable
+                            .Range(0, (int)input.Value.Aggregate(1L, (product, size) => product * size))
+                            .Select(i => (float)Math.Sin(1 + (2 * i))),
+                    ],
+                    input.Value
+                )
+        );
         using var options = new RunOptions();
         using var results = session.Run(options, values, [output]);
         foreach (var value in values.Values)

@@ -8,27 +8,63 @@ namespace FlameEdge.Onnx.Tests;
 public class OptimizerTests
 {
     private static readonly Dataset s_data = TestModels.Clusters(40, 3, seed: 5, shape: 4);
-    private static readonly TrainingSpec s_basis = new() { BatchSize = null, Epochs = 20, LearningRate = 0.2 };
-
-    public static TheoryData<string, TrainingSpec> Rules => new()
+    private static readonly TrainingSpec s_basis = new()
     {
-        { "plain", s_basis },
-        { "decay", s_basis with { WeightDecay = 0.1 } },
-        { "momentum", s_basis with { Momentum = 0.9 } },
-        { "momentum and decay", s_basis with { Momentum = 0.9, WeightDecay = 0.1 } },
-        { "nesterov", s_basis with { Momentum = 0.9, Nesterov = true } },
-        { "nesterov and decay", s_basis with { Momentum = 0.9, Nesterov = true, WeightDecay = 0.1 } },
-        { "adam", s_basis with { Optimizer = OptimizerKind.Adam, LearningRate = 0.05 } },
-        { "adam and decay", s_basis with { Optimizer = OptimizerKind.Adam, LearningRate = 0.05, WeightDecay = 0.1 } },
-        { "adam, other betas", s_basis with { Optimizer = OptimizerKind.Adam, LearningRate = 0.05, Beta1 = 0.5, Beta2 = 0.9, Epsilon = 1e-3 } },
-        { "adam without a mean", s_basis with { Optimizer = OptimizerKind.Adam, LearningRate = 0.05, Beta1 = 0, Beta2 = 0.5, Epsilon = 0.1 } },
-        { "adamw", s_basis with { Optimizer = OptimizerKind.AdamW, LearningRate = 0.05, WeightDecay = 0.1 } },
-        { "clipped", s_basis with { ClipNorm = 0.3 } },
-        { "clipped with everything", s_basis with { ClipNorm = 0.3, Momentum = 0.9, Nesterov = true, WeightDecay = 0.1, Proximal = 0.5 } },
-        { "clipped adam", s_basis with { Optimizer = OptimizerKind.Adam, LearningRate = 0.05, ClipNorm = 0.01 } },
-        { "proximal", s_basis with { Proximal = 2 } },
-        { "proximal with momentum", s_basis with { Proximal = 2, Momentum = 0.9 } },
+        BatchSize = null,
+        Epochs = 20,
+        LearningRate = 0.2,
     };
+
+    public static TheoryData<string, TrainingSpec> Rules =>
+        new()
+        {
+            { "plain", s_basis },
+            { "decay", s_basis with { WeightDecay = 0.1 } },
+            { "momentum", s_basis with { Momentum = 0.9 } },
+            { "momentum and decay", s_basis with { Momentum = 0.9, WeightDecay = 0.1 } },
+            { "nesterov", s_basis with { Momentum = 0.9, Nesterov = true } },
+            { "nesterov and decay", s_basis with { Momentum = 0.9, Nesterov = true, WeightDecay = 0.1 } },
+            { "adam", s_basis with { Optimizer = OptimizerKind.Adam, LearningRate = 0.05 } },
+            { "adam and decay", s_basis with { Optimizer = OptimizerKind.Adam, LearningRate = 0.05, WeightDecay = 0.1 } },
+            {
+                "adam, other betas",
+                s_basis with
+                {
+                    Optimizer = OptimizerKind.Adam,
+                    LearningRate = 0.05,
+                    Beta1 = 0.5,
+                    Beta2 = 0.9,
+                    Epsilon = 1e-3,
+                }
+            },
+            {
+                "adam without a mean",
+                s_basis with
+                {
+                    Optimizer = OptimizerKind.Adam,
+                    LearningRate = 0.05,
+                    Beta1 = 0,
+                    Beta2 = 0.5,
+                    Epsilon = 0.1,
+                }
+            },
+            { "adamw", s_basis with { Optimizer = OptimizerKind.AdamW, LearningRate = 0.05, WeightDecay = 0.1 } },
+            { "clipped", s_basis with { ClipNorm = 0.3 } },
+            {
+                "clipped with everything",
+                s_basis with
+                {
+                    ClipNorm = 0.3,
+                    Momentum = 0.9,
+                    Nesterov = true,
+                    WeightDecay = 0.1,
+                    Proximal = 0.5,
+                }
+            },
+            { "clipped adam", s_basis with { Optimizer = OptimizerKind.Adam, LearningRate = 0.05, ClipNorm = 0.01 } },
+            { "proximal", s_basis with { Proximal = 2 } },
+            { "proximal with momentum", s_basis with { Proximal = 2, Momentum = 0.9 } },
+        };
 
     [Theory]
     [MemberData(nameof(Rules))]
@@ -50,11 +86,13 @@ public class OptimizerTests
     [Fact]
     public void The_layout_knows_nothing_of_the_optimizer()
     {
-        var signatures = Rules.Select(row => row.Data.Item2).Select(training =>
-        {
-            using var trainer = Trainers.Open(TestModels.Mlp("relu", 5), s_data, training);
-            return trainer.Layout.Signature;
-        });
+        var signatures = Rules
+            .Select(row => row.Data.Item2)
+            .Select(training =>
+            {
+                using var trainer = Trainers.Open(TestModels.Mlp("relu", 5), s_data, training);
+                return trainer.Layout.Signature;
+            });
 
         Assert.Single(signatures.Distinct());
     }

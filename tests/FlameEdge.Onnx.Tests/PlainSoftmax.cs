@@ -17,11 +17,16 @@ internal static class PlainSoftmax
     public static (double[] Parameters, double MeanLoss) Train(Dataset data, TrainingSpec training, float[] correction) =>
         Train(data, training, Array.ConvertAll(Start(data.ClassCount * (data.FeatureCount + 1)), value => (double)value), correction);
 
-    private static (double[] Parameters, double MeanLoss) Train(Dataset data, TrainingSpec training, double[] parameters, float[] correction)
+    private static (double[] Parameters, double MeanLoss) Train(
+        Dataset data,
+        TrainingSpec training,
+        double[] parameters,
+        float[] correction
+    )
     {
         var anchor = (double[])parameters.Clone();
         var first = new double[parameters.Length];
-var second = new double[parameters.Length];
+        var second = new double[parameters.Length];
         var loss = 0.0;
         for (var step = 1; step <= training.Epochs; step++)
         {
@@ -35,9 +40,10 @@ var second = new double[parameters.Length];
             Clip(gradient, training.ClipNorm);
             for (var i = 0; i < parameters.Length; i++)
             {
-                parameters[i] = training.Optimizer == OptimizerKind.Sgd
-                    ? Sgd(training, parameters[i], gradient[i], ref first[i])
-                    : Adam(training, step, parameters[i], gradient[i], ref first[i], ref second[i]);
+                parameters[i] =
+                    training.Optimizer == OptimizerKind.Sgd
+                        ? Sgd(training, parameters[i], gradient[i], ref first[i])
+                        : Adam(training, step, parameters[i], gradient[i], ref first[i], ref second[i]);
             }
         }
 
@@ -75,14 +81,14 @@ var second = new double[parameters.Length];
         m = (training.Beta1 * m) + ((1 - training.Beta1) * g);
         u = (training.Beta2 * u) + ((1 - training.Beta2) * g * g);
         var mean = m / (1 - Math.Pow(training.Beta1, step));
-var square = u / (1 - Math.Pow(training.Beta2, step));
+        var square = u / (1 - Math.Pow(training.Beta2, step));
         return p - (training.LearningRate * mean / (Math.Sqrt(square) + training.Epsilon));
     }
 
     private static double Pass(Dataset data, double[] parameters, double[] gradient)
     {
         var classes = data.ClassCount;
-var features = data.FeatureCount;
+        var features = data.FeatureCount;
         var loss = 0.0;
         for (var row = 0; row < data.Count; row++)
         {

@@ -23,7 +23,15 @@ public class QuotedModelTests
         model => model.Graph.Node[0].Domain = Secret,
         model => model.Graph.Input.Add(new ValueInfoProto { Name = Secret }),
         model => model.Graph.Output[0].Name = Secret,
-        model => model.Graph.Initializer.Add(new TensorProto { Name = Secret, DataType = 1, Dims = { 3 } }),
+        model =>
+            model.Graph.Initializer.Add(
+                new TensorProto
+                {
+                    Name = Secret,
+                    DataType = 1,
+                    Dims = { 3 },
+                }
+            ),
         model => model.OpsetImport.Clear(),
         model => model.ProducerName = Secret,
     ];
@@ -35,8 +43,8 @@ public class QuotedModelTests
     public void No_reason_holds_what_the_file_holds(ulong seed)
     {
         var generator = new PortableRandom(seed, 1);
-var quoted = 0;
-var failed = 0;
+        var quoted = 0;
+        var failed = 0;
         for (var mutant = 0; mutant < 40; mutant++)
         {
             var model = ModelBytes.Classifier();
@@ -48,7 +56,12 @@ var failed = 0;
             var bytes = mutant % 4 == 0 ? Encoding.UTF8.GetBytes(Secret + model) : model.ToByteArray();
             ModelBytes.WithFile(mutant % 5 == 0 ? bytes[..generator.Below(bytes.Length)] : bytes, path =>
             {
-                if (Record.Exception(() => new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = path }, [4], 3, new TrainingSpec()).Dispose()) is not { } error)
+                if (
+                    Record.Exception(() =>
+                        new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = path }, [4], 3, new TrainingSpec()).Dispose()
+                    )
+                    is not { } error
+                )
                 {
                     return;
                 }
@@ -65,19 +78,34 @@ var failed = 0;
 
     [Fact]
     public void A_model_that_is_not_there_is_called_by_the_jobs_name_for_it() => ModelBytes.WithFile([], path =>
-    {
-        var absent = path + ".absent";
+        {
+            var absent = path + ".absent";
 
-        var error = Assert.Throws<ModelMismatchException>(() => new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = absent }, [4], 3, new TrainingSpec()));
+            var error = Assert.Throws<ModelMismatchException>(() =>
+                new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = absent }, [4], 3, new TrainingSpec())
+            );
 
-        Assert.Equal("the model file 'model.onnx.absent' does not exist; correct its path", Faults(absent).ReasonOf(error));
-    });
+            Assert.Equal("the model file 'model.onnx.absent' does not exist; correct its path", Faults(absent).ReasonOf(error));
+        });
 
     private static DataFaults Faults(string path) =>
         new(new DataAccess(Path.GetDirectoryName(path)!, () => s_facts, new Dictionary<string, string>()), path, NullLogger.Instance); // A file has a folder.
 
     private static readonly AgentFacts s_facts = new()
     {
-        Birth = new AgentBirth { Agent = "edge", Incarnation = 1, Version = "test", Hardware = new HardwareFacts { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 1 }, Limits = new AgentLimits() },
+        Birth = new AgentBirth
+        {
+            Agent = "edge",
+            Incarnation = 1,
+            Version = "test",
+            Hardware = new HardwareFacts
+            {
+                Architecture = "x64",
+                Cores = 1,
+                MemoryBytes = 1,
+                FreeStorageBytes = 1,
+            },
+            Limits = new AgentLimits(),
+        },
     };
 }

@@ -38,24 +38,36 @@ public class RefusalTests
         AssertRefused(ModelBytes.Classifier(), "must be [N, 9], one logit per class, but is [N, 3]", classCount: 9);
 
     [Fact]
-    public void Samples_of_integers_are_refused() => AssertRefused(
-        ModelBytes.Of(["N", 4], (writer, x) => writer.Op("Gemm", x.ToFloat(), ModelBytes.Weight(writer, 4, 3)), type: DataType.Int64),
-        "samples are float32, but the input 'x' is Int64");
+    public void Samples_of_integers_are_refused() =>
+        AssertRefused(
+            ModelBytes.Of(["N", 4], (writer, x) => writer.Op("Gemm", x.ToFloat(), ModelBytes.Weight(writer, 4, 3)), type: DataType.Int64),
+            "samples are float32, but the input 'x' is Int64"
+        );
 
     [Fact]
-    public void A_second_input_is_refused() => AssertRefused(
-        ModelBytes.Of(["N", 4], (writer, x) => writer.Op("Gemm", x + writer.Input("mask", DataType.Float, ["N", 4]), ModelBytes.Weight(writer, 4, 3))),
-        "must have one input, not 2: 'x', 'mask'");
+    public void A_second_input_is_refused() =>
+        AssertRefused(
+            ModelBytes.Of(["N", 4], (writer, x) =>
+                writer.Op("Gemm", x + writer.Input("mask", DataType.Float, ["N", 4]), ModelBytes.Weight(writer, 4, 3))
+            ),
+            "must have one input, not 2: 'x', 'mask'"
+        );
 
     [Fact]
-    public void Probabilities_over_another_axis_than_the_classes_are_refused() => AssertRefused(
-        ModelBytes.Of(["N", 4], (writer, x) => writer.Op("Softmax", [writer.Op("Gemm", x, ModelBytes.Weight(writer, 4, 3))], Attributes.Of("axis", 0L))),
-        "are probabilities");
+    public void Probabilities_over_another_axis_than_the_classes_are_refused() =>
+        AssertRefused(
+            ModelBytes.Of(["N", 4], (writer, x) =>
+                writer.Op("Softmax", [writer.Op("Gemm", x, ModelBytes.Weight(writer, 4, 3))], Attributes.Of("axis", 0L))
+            ),
+            "are probabilities"
+        );
 
     [Fact]
-    public void A_batch_size_inside_the_graph_is_refused() => AssertRefused(
-        ModelBytes.Of([2, 4], (writer, x) => writer.Op("Gemm", x.Reshape(2, 4), ModelBytes.Weight(writer, 4, 3))),
-        "only works for batches of 2 rows");
+    public void A_batch_size_inside_the_graph_is_refused() =>
+        AssertRefused(
+            ModelBytes.Of([2, 4], (writer, x) => writer.Op("Gemm", x.Reshape(2, 4), ModelBytes.Weight(writer, 4, 3))),
+            "only works for batches of 2 rows"
+        );
 
     [Fact]
     public void A_model_without_weights_is_refused() =>
@@ -70,9 +82,15 @@ public class RefusalTests
     [Fact]
     public void Values_of_a_node_in_another_file_are_refused()
     {
-        var constant = new TensorProto { Name = "hidden", DataType = (int)DataType.Float, DataLocation = TensorProto.Types.DataLocation.External };
+        var constant = new TensorProto
+        {
+            Name = "hidden",
+            DataType = (int)DataType.Float,
+            DataLocation = TensorProto.Types.DataLocation.External,
+        };
         var model = ModelBytes.Of(["N", 4], (writer, x) =>
-            writer.Op("Gemm", x, ModelBytes.Weight(writer, 4, 3), writer.Op("Constant", [], Attributes.Of("value", constant))));
+            writer.Op("Gemm", x, ModelBytes.Weight(writer, 4, 3), writer.Op("Constant", [], Attributes.Of("value", constant)))
+        );
 
         AssertRefused(model, "the values of 'hidden' lie in another file");
     }
@@ -81,7 +99,12 @@ public class RefusalTests
     public void A_graph_within_a_graph_is_refused()
     {
         var model = ModelBytes.Classifier();
-        var branch = new AttributeProto { Name = "then_branch", Type = AttributeProto.Types.AttributeType.Graph, G = new GraphProto() };
+        var branch = new AttributeProto
+        {
+            Name = "then_branch",
+            Type = AttributeProto.Types.AttributeType.Graph,
+            G = new GraphProto(),
+        };
         model.Graph.Node[0].Attribute.Add(branch);
 
         AssertRefused(model, "holds a graph");
@@ -113,7 +136,12 @@ public class RefusalTests
     [InlineData("onnx", "relu", 3, "needs the path")]
     public void A_declared_model_that_cannot_be_is_refused(string kind, string activation, int width, string message)
     {
-        var spec = new ModelSpec { Kind = kind, Activation = activation, Hidden = [width] };
+        var spec = new ModelSpec
+        {
+            Kind = kind,
+            Activation = activation,
+            Hidden = [width],
+        };
 
         var refusal = Assert.Throws<ModelMismatchException>(() => new OnnxEngine().Open(spec, [4], 3, new TrainingSpec()));
 
@@ -128,5 +156,6 @@ public class RefusalTests
         });
 
     private static OnnxTrainer Open(string path, int[]? sampleShape = null, int classCount = 3) =>
-        (OnnxTrainer)new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = path }, sampleShape ?? [4], classCount, new TrainingSpec());
+        (OnnxTrainer)
+            new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = path }, sampleShape ?? [4], classCount, new TrainingSpec());
 }

@@ -28,7 +28,14 @@ public class SoftmaxByHandTests
     {
         // Two steps along the constant direction of the decay alone: features of zero leave the weights without a gradient.
         var data = new Dataset("zeros", [1], 2, new float[2], new[] { 0, 1 });
-        var training = new TrainingSpec { LearningRate = 0.1, Momentum = 0.5, WeightDecay = 0.2, BatchSize = null, Steps = 2 };
+        var training = new TrainingSpec
+        {
+            LearningRate = 0.1,
+            Momentum = 0.5,
+            WeightDecay = 0.2,
+            BatchSize = null,
+            Steps = 2,
+        };
         using var trainer = Trainers.Open(TestModels.Softmax, data, training);
         trainer.Load([1, -2, 0, 0]);
 
@@ -53,7 +60,14 @@ public class SoftmaxByHandTests
     public void Follows_a_plain_implementation_in_double_on_full_batches()
     {
         var data = TestModels.Clusters(200, 4, seed: 5, shape: 15);
-        var training = new TrainingSpec { LearningRate = 0.3, Momentum = 0.9, WeightDecay = 0.01, BatchSize = null, Epochs = 20 };
+        var training = new TrainingSpec
+        {
+            LearningRate = 0.3,
+            Momentum = 0.9,
+            WeightDecay = 0.01,
+            BatchSize = null,
+            Epochs = 20,
+        };
         using var trainer = Trainers.Open(TestModels.Softmax, data, training);
         trainer.Initialize(0);
 

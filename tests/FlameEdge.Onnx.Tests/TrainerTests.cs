@@ -6,14 +6,21 @@ namespace FlameEdge.Onnx.Tests;
 
 public class TrainerTests() : TrainerContract(new OnnxEngine())
 {
-    private static readonly TrainingSpec s_sgd = new() { LearningRate = 0.05, Momentum = 0.9, BatchSize = 16, Epochs = 3 };
-
-    public static TheoryData<string, TrainingSpec> Steps => new()
+    private static readonly TrainingSpec s_sgd = new()
     {
-        { "full batch", s_sgd with { BatchSize = null } },
-        { "sgd", s_sgd with { BatchSize = 32 } },
-        { "adamw", s_sgd with { BatchSize = 32, Optimizer = OptimizerKind.AdamW, ClipNorm = 1, Proximal = 0.1 } },
+        LearningRate = 0.05,
+        Momentum = 0.9,
+        BatchSize = 16,
+        Epochs = 3,
     };
+
+    public static TheoryData<string, TrainingSpec> Steps =>
+        new()
+        {
+            { "full batch", s_sgd with { BatchSize = null } },
+            { "sgd", s_sgd with { BatchSize = 32 } },
+            { "adamw", s_sgd with { BatchSize = 32, Optimizer = OptimizerKind.AdamW, ClipNorm = 1, Proximal = 0.1 } },
+        };
 
     [Fact]
     public void Two_threads_give_the_same_bits_again_and_again() => GivesTheSameBits("lenet", threads: 2);

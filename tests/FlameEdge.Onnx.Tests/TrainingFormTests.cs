@@ -43,69 +43,80 @@ public class TrainingFormTests
     }
 
     [Fact]
-    public void Statistics_move_with_training_and_travel_with_the_parameters() => WithTrainer(trainer =>
-    {
-        var mean = trainer.Layout.Entries[^2];
-var variance = trainer.Layout.Entries[^1];
-        Assert.Equal([ParameterKind.Buffer, ParameterKind.Buffer], [mean.Kind, variance.Kind]);
-        var start = trainer.Parameters();
-        Assert.Equal([0, 0, 0, 0], start[mean.Offset..(mean.Offset + 4)]);
-
-        trainer.Train(s_data, 1, TestContext.Current.CancellationToken);
-
-        // 200 steps of momentum 0.9 forget the start: what is left are the statistics of the four features.
-        var features = s_data.Features.ToArray();
-        var after = trainer.Parameters();
-        for (var feature = 0; feature < 4; feature++)
+    public void Statistics_move_with_training_and_travel_with_the_parameters() =>
+        WithTrainer(trainer =>
         {
-            var column = features.Where((_, index) => index % 4 == feature).Select(value => (double)value).ToArray();
-            var average = column.Average();
-            Assert.Equal(average, after[mean.Offset + feature], 1e-4);
-            Assert.Equal(column.Average(value => (value - average) * (value - average)), after[variance.Offset + feature], 1e-4);
-        }
-    });
+            var mean = trainer.Layout.Entries[^2];
+            var variance = trainer.Layout.Entries[^1];
+            Assert.Equal([ParameterKind.Buffer, ParameterKind.Buffer], [mean.Kind, variance.Kind]);
+            var start = trainer.Parameters();
+            Assert.Equal([0, 0, 0, 0], start[mean.Offset..(mean.Offset + 4)]);
 
-    [Fact]
-    public void The_exported_model_is_a_plain_one_without_masks_and_gives_the_score() => WithTrainer(trainer =>
-    {
-        trainer.Train(s_data, 1, TestContext.Current.CancellationToken);
-        var score = trainer.Evaluate(s_data, TestContext.Current.CancellationToken);
-        Assert.True(score.Accuracy > 0.9, $"{score}");
+            trainer.Train(s_data, 1, TestContext.Current.CancellationToken);
 
-        ModelBytes.WithFile(Array.Empty<byte>(), path =>
-        {
-            trainer.Export(path);
-
-            using var session = new InferenceSession(path);
-            Assert.Equal(["x"], session.InputNames);
-            Assert.Single(session.OutputNames);
-            using var again = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path }, s_data);
-            again.Initialize(0);
-            Assert.Equal(score, again.Evaluate(s_data, TestContext.Current.CancellationToken));
+            // 200 steps of momentum 0.9 forget the start: what is left are the statistics of the four features.
+            var features = s_data.Features.ToArray();
+            var after = trainer.Parameters();
+            for (var feature = 0; feature < 4; feature++)
+            {
+                var column = features.Where((_, index) => index % 4 == feature).Select(value => (double)value).ToArray();
+                var average = column.Average();
+                Assert.Equal(average, after[mean.Offset + feature], 1e-4);
+                Assert.Equal(column.Average(value => (value - average) * (value - average)), after[variance.Offset + feature], 1e-4);
+            }
         });
-    });
 
     [Fact]
-    public void Masks_depend_on_the_seed_alone() => WithTrainer(trainer =>
-    {
-        var runs = new[] { 1UL, 1UL, 2UL }.Select(seed =>
+    public void The_exported_model_is_a_plain_one_without_masks_and_gives_the_score() =>
+        WithTrainer(trainer =>
         {
-            trainer.Initialize(0);
-            trainer.Train(s_data, seed, TestContext.Current.CancellationToken);
-            return trainer.Parameters();
-        }).ToList();
+            trainer.Train(s_data, 1, TestContext.Current.CancellationToken);
+            var score = trainer.Evaluate(s_data, TestContext.Current.CancellationToken);
+            Assert.True(score.Accuracy > 0.9, $"{score}");
 
-        Assert.Equal(runs[0], runs[1]);
-        Assert.NotEqual(runs[0], runs[2]);
-    });
+            ModelBytes.WithFile(Array.Empty<byte>(), path =>
+            {
+                trainer.Export(path);
+
+                using var session = new InferenceSession(path);
+                Assert.Equal(["x"], session.InputNames);
+                Assert.Single(session.OutputNames);
+                using var again = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path }, s_data);
+                again.Initialize(0);
+                Assert.Equal(score, again.Evaluate(s_data, TestContext.Current.CancellationToken));
+            });
+        });
+
+    [Fact]
+    public void Masks_depend_on_the_seed_alone() =>
+        WithTrainer(trainer =>
+        {
+            var runs = new[] { 1UL, 1UL, 2UL }
+                .Select(seed =>
+                {
+                    trainer.Initialize(0);
+                    trainer.Train(s_data, seed, TestContext.Current.CancellationToken);
+                    return trainer.Parameters();
+                })
+                .ToList();
+
+            Assert.Equal(runs[0], runs[1]);
+            Assert.NotEqual(runs[0], runs[2]);
+        });
 
     [Fact]
     public void A_mask_is_new_at_every_step_and_keeps_the_mean()
     {
         const int Rows = 10_000;
-        var model = ModelBytes.Of(["N", 4], (writer, x) => writer.Op("MatMul", writer.Op("Dropout", x, writer.Scalar(0.25f), True(writer)), ModelBytes.Weight(writer, 4, 1)));
+        var model = ModelBytes.Of(["N", 4], (writer, x) =>
+            writer.Op("MatMul", writer.Op("Dropout", x, writer.Scalar(0.25f), True(writer)), ModelBytes.Weight(writer, 4, 1))
+        );
         var graph = new TrainingGraph(
-            new ForwardGraph(model, "dropout"), ["tensor"], new ProjectionLoss([("MatMul", "weight")]), StepRule.Of(new TrainingSpec { LearningRate = 1e-9 }));
+            new ForwardGraph(model, "dropout"),
+            ["tensor"],
+            new ProjectionLoss([("MatMul", "weight")]),
+            StepRule.Of(new TrainingSpec { LearningRate = 1e-9 })
+        );
         using var state = new StateBuffers(graph.ToLayout(), graph.Rule);
         using var session = new StepSession(graph, state, "dropout", 1);
         state.Parameters.Fill(1);
@@ -142,26 +153,31 @@ var variance = trainer.Layout.Entries[^1];
 
     // x -> BatchNormalization -> Gemm -> Dropout -> Gemm, everything in training mode.
     private static ModelProto Regularized() => ModelBytes.Of(["N", 4], (writer, x) =>
-    {
-        var mean = writer.Tensor([4], [0, 0, 0, 0]);
-var variance = writer.Tensor([4], [1, 1, 1, 1]);
-        var centred = writer.Op(
-            "BatchNormalization",
-            3,
-            [x, ModelBytes.Weight(writer, 4), ModelBytes.Weight(writer, 4), mean, variance],
-            Attributes.Of("training_mode", 1L))[0];
-        var hidden = writer.Op("Tanh", writer.Op("Gemm", centred, ModelBytes.Weight(writer, 4, 5), ModelBytes.Weight(writer, 5)));
-        var dropped = writer.Op("Dropout", 2, [hidden, writer.Scalar(0.25f), True(writer)])[0];
-        return writer.Op("Gemm", dropped, ModelBytes.Weight(writer, 5, 3), ModelBytes.Weight(writer, 3));
-    });
+        {
+            var mean = writer.Tensor([4], [0, 0, 0, 0]);
+            var variance = writer.Tensor([4], [1, 1, 1, 1]);
+            var centred = writer.Op(
+                "BatchNormalization",
+                3,
+                [x, ModelBytes.Weight(writer, 4), ModelBytes.Weight(writer, 4), mean, variance],
+                Attributes.Of("training_mode", 1L)
+            )[0];
+            var hidden = writer.Op("Tanh", writer.Op("Gemm", centred, ModelBytes.Weight(writer, 4, 5), ModelBytes.Weight(writer, 5)));
+            var dropped = writer.Op("Dropout", 2, [hidden, writer.Scalar(0.25f), True(writer)])[0];
+            return writer.Op("Gemm", dropped, ModelBytes.Weight(writer, 5, 3), ModelBytes.Weight(writer, 3));
+        });
 
     private static Value True(GraphWriter writer) =>
         writer.Op("Constant", [], Attributes.Of("value", new TensorProto { DataType = (int)DataType.Bool, Int32Data = { 1 } }));
 
     private static void WithTrainer(Action<OnnxTrainer> use) => ModelBytes.WithFile(Regularized(), path =>
-    {
-        using var trainer = Trainers.Open(new ModelSpec { Kind = "onnx", Path = path }, s_data, new TrainingSpec { Epochs = 200, BatchSize = null });
-        trainer.Initialize(0);
-        use(trainer);
-    });
+        {
+            using var trainer = Trainers.Open(
+                new ModelSpec { Kind = "onnx", Path = path },
+                s_data,
+                new TrainingSpec { Epochs = 200, BatchSize = null }
+            );
+            trainer.Initialize(0);
+            use(trainer);
+        });
 }

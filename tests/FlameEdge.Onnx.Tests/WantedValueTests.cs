@@ -10,7 +10,9 @@ public class WantedValueTests
     public void A_value_below_everything_that_learns_has_a_gradient_where_it_is_wanted()
     {
         // x -> Tanh -> Gemm(frozen) -> Gemm(learned): no gradient goes below the learned one unless it is asked for.
-        var model = ModelBytes.Of(["N", 4], (w, x) => w.Op("Gemm", w.Op("Gemm", w.Op("Tanh", x), ModelBytes.Weight(w, 4, 5)), ModelBytes.Weight(w, 5, 3)));
+        var model = ModelBytes.Of(["N", 4], (w, x) =>
+            w.Op("Gemm", w.Op("Gemm", w.Op("Tanh", x), ModelBytes.Weight(w, 4, 5)), ModelBytes.Weight(w, 5, 3))
+        );
         var forward = new ForwardGraph(model, "frozen");
         var loss = new ProjectionLoss([("Gemm_1", "weight")]);
 
@@ -27,7 +29,12 @@ public class WantedValueTests
     {
         var model = ModelBytes.Of(["N", 4], (w, x) => w.Op("Gemm", w.Op("Bernoulli", x), ModelBytes.Weight(w, 4, 3)));
 
-        var graph = new BackwardGraph(new ForwardGraph(model, "random"), ["tensor"], new ProjectionLoss([("Gemm", "weight")]), ["Bernoulli"]);
+        var graph = new BackwardGraph(
+            new ForwardGraph(model, "random"),
+            ["tensor"],
+            new ProjectionLoss([("Gemm", "weight")]),
+            ["Bernoulli"]
+        );
 
         Assert.NotNull(graph.GradientOf("Bernoulli"));
     }

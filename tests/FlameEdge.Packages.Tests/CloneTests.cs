@@ -13,13 +13,25 @@ public sealed class CloneTests(PackedFolder packed) : IDisposable
     [Fact(Explicit = true)]
     public async Task A_project_outside_a_clone_builds_against_it()
     {
-        await UserFolder.RunAsync("git", "clone", "--quiet", "--depth", "1", new Uri(SharedData.RepositoryRoot).AbsoluteUri, _user["clone"]);
+        await UserFolder.RunAsync(
+            "git",
+            "clone",
+            "--quiet",
+            "--depth",
+            "1",
+            new Uri(SharedData.RepositoryRoot).AbsoluteUri,
+            _user["clone"]
+        );
         await _user.NewAsync("console", "program");
         var file = _user["program", "program.csproj"];
-        await File.WriteAllTextAsync(file, (await File.ReadAllTextAsync(file)).Replace(
-            "</Project>",
-            """<ItemGroup><ProjectReference Include="../clone/src/FlameEdge.Mqtt/FlameEdge.Mqtt.csproj" /></ItemGroup></Project>""",
-            StringComparison.Ordinal));
+        await File.WriteAllTextAsync(
+            file,
+            (await File.ReadAllTextAsync(file)).Replace(
+                "</Project>",
+                """<ItemGroup><ProjectReference Include="../clone/src/FlameEdge.Mqtt/FlameEdge.Mqtt.csproj" /></ItemGroup></Project>""",
+                StringComparison.Ordinal
+            )
+        );
         _user.Write("program/Program.cs", """Console.WriteLine(new FlameEdge.Mqtt.MqttOptions().Prefix);""");
 
         // The clone's analyzers have run in its own build.

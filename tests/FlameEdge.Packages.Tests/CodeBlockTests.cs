@@ -14,9 +14,14 @@ public sealed partial class CodeBlockTests(PackedFolder packed) : IDisposable
     [Fact]
     public async Task Each_program_in_a_page_builds_as_it_stands()
     {
-        var readmes = Directory.EnumerateDirectories(Path.Combine(SharedData.RepositoryRoot, "src")).Select(folder => Path.Combine(folder, "README.md")).Where(File.Exists);
+        var readmes = Directory
+            .EnumerateDirectories(Path.Combine(SharedData.RepositoryRoot, "src"))
+            .Select(folder => Path.Combine(folder, "README.md"))
+            .Where(File.Exists);
         string[] pages = [.. s_pages.Select(page => Path.Combine(SharedData.RepositoryRoot, page)), .. readmes];
-        var blocks = pages.SelectMany(page => CSharp().Matches(File.ReadAllText(page)).Select(block => block.Groups["code"].Value)).ToList();
+        var blocks = pages
+            .SelectMany(page => CSharp().Matches(File.ReadAllText(page)).Select(block => block.Groups["code"].Value))
+            .ToList();
         Assert.NotEmpty(blocks);
 
         await _user.NewAsync("console", "program");
@@ -31,6 +36,10 @@ public sealed partial class CodeBlockTests(PackedFolder packed) : IDisposable
         await _user.DotNetAsync("build", _user.Solution(blocks.Index().Select(block => $"block-{block.Index}")), "-nodeReuse:false");
     }
 
-    [GeneratedRegex("^```csharp\n(?<code>.*?)^```$", RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.ExplicitCapture, 10_000)]
+    [GeneratedRegex(
+        "^```csharp\n(?<code>.*?)^```$",
+        RegexOptions.Multiline | RegexOptions.Singleline | RegexOptions.ExplicitCapture,
+        10_000
+    )]
     private static partial Regex CSharp();
 }

@@ -14,30 +14,51 @@ public class ContentTests(PackedFolder packed)
     private static readonly Guid s_embeddedSource = new("0E8A571B-6926-466E-B4AD-8AB04611F5FE");
 
     [Fact]
-    public void There_is_a_package_for_each_purpose_and_for_each_former_name() => Assert.Equal(
-        [
-            "FlameEdge", "FlameEdge.Agent", "FlameEdge.Cli", "FlameEdge.Core", "FlameEdge.LiteDb", "FlameEdge.Mqtt", "FlameEdge.Onnx",
-            "FlameEdge.Templates", "FlameEdge.Tool", "FlameEdge.Tool.linux-arm64", "FlameEdge.Tool.linux-x64", "FlameEdge.Tool.osx-arm64", "FlameEdge.Tool.win-x64",
-            "FlameEdge.Torch", "flame-edge", "flame-edge-agent",
-        ],
-        packed.Ids);
+    public void There_is_a_package_for_each_purpose_and_for_each_former_name() =>
+        Assert.Equal(
+            [
+                "FlameEdge",
+                "FlameEdge.Agent",
+                "FlameEdge.Cli",
+                "FlameEdge.Core",
+                "FlameEdge.LiteDb",
+                "FlameEdge.Mqtt",
+                "FlameEdge.Onnx",
+                "FlameEdge.Templates",
+                "FlameEdge.Tool",
+                "FlameEdge.Tool.linux-arm64",
+                "FlameEdge.Tool.linux-x64",
+                "FlameEdge.Tool.osx-arm64",
+                "FlameEdge.Tool.win-x64",
+                "FlameEdge.Torch",
+                "flame-edge",
+                "flame-edge-agent",
+            ],
+            packed.Ids
+        );
 
     [Fact]
     public void Each_has_a_readme_an_icon_and_a_licence() => Assert.All(packed.Ids, id =>
-    {
-        var manifest = packed.Manifest(id);
-        using var package = packed.Open(id);
+        {
+            var manifest = packed.Manifest(id);
+            using var package = packed.Open(id);
 
-        Assert.Equal("Apache-2.0", manifest.Element("license")?.Value);
-        Assert.NotNull(package.GetEntry(manifest.Element("readme")?.Value ?? "no readme"));
-        Assert.NotNull(package.GetEntry(manifest.Element("icon")?.Value ?? "no icon"));
-    });
+            Assert.Equal("Apache-2.0", manifest.Element("license")?.Value);
+            Assert.NotNull(package.GetEntry(manifest.Element("readme")?.Value ?? "no readme"));
+            Assert.NotNull(package.GetEntry(manifest.Element("icon")?.Value ?? "no icon"));
+        });
 
     [Fact]
-    public void None_asks_for_more_than_the_first_release_of_NET_10() => Assert.All(packed.Libraries, id =>
-        Assert.All(
-            packed.Manifest(id).Descendants("dependency").Where(dependency => dependency.Attribute("id")!.Value.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)), // A dependency has an id.
-            dependency => Assert.Equal("10.0.0", dependency.Attribute("version")?.Value)));
+    public void None_asks_for_more_than_the_first_release_of_NET_10() =>
+        Assert.All(packed.Libraries, id =>
+            Assert.All(
+                packed
+                    .Manifest(id)
+                    .Descendants("dependency")
+                    .Where(dependency => dependency.Attribute("id")!.Value.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)), // A dependency has an id.
+                dependency => Assert.Equal("10.0.0", dependency.Attribute("version")?.Value)
+            )
+        );
 
     [Fact]
     public void A_former_name_brings_the_new_one()
@@ -58,7 +79,9 @@ public class ContentTests(PackedFolder packed)
             {
                 var symbols = Bytes(package.GetEntry(Path.ChangeExtension(assembly.FullName, ".pdb"))!); // Null fails the test.
                 Assert.DoesNotContain(places, place => Holds(Bytes(assembly), place) || Holds(symbols, place));
-                Assert.All(Sources(symbols), source => Assert.True(source.IsInside && source.Path.StartsWith("/_/", StringComparison.Ordinal), $"{assembly.Name}: {source}"));
+                Assert.All(Sources(symbols), source =>
+                    Assert.True(source.IsInside && source.Path.StartsWith("/_/", StringComparison.Ordinal), $"{assembly.Name}: {source}")
+                );
             }
         }
     }
@@ -104,7 +127,16 @@ public class ContentTests(PackedFolder packed)
         using var file = new MemoryStream(symbols);
         using var provider = MetadataReaderProvider.FromPortablePdbStream(file);
         var reader = provider.GetMetadataReader();
-        return [.. reader.Documents.Select(document =>
-            (reader.GetString(reader.GetDocument(document).Name), reader.GetCustomDebugInformation(document).Any(info => reader.GetGuid(reader.GetCustomDebugInformation(info).Kind) == s_embeddedSource)))];
+        return
+        [
+            .. reader.Documents.Select(document =>
+                (
+                    reader.GetString(reader.GetDocument(document).Name),
+                    reader
+                        .GetCustomDebugInformation(document)
+                        .Any(info => reader.GetGuid(reader.GetCustomDebugInformation(info).Kind) == s_embeddedSource)
+                )
+            ),
+        ];
     }
 }

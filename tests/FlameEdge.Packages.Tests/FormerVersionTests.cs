@@ -21,14 +21,25 @@ public sealed class FormerVersionTests(PackedFolder packed) : IDisposable
         await UserFolder.RunAsync("git", "-C", _released["clone"], "checkout", "--quiet", Commit);
         foreach (var project in (string[])["FlameEdge", "FlameEdge.Mqtt"])
         {
-            await UserFolder.RunAsync("dotnet", "pack", _released["clone", "src", project], "-o", _released["packages"], "-nodeReuse:false", "-p:RunAnalyzers=false");
+            await UserFolder.RunAsync(
+                "dotnet",
+                "pack",
+                _released["clone", "src", project],
+                "-o",
+                _released["packages"],
+                "-nodeReuse:false",
+                "-p:RunAnalyzers=false"
+            );
         }
 
         using var user = new UserFolder(packed.Path, _released["packages"]);
         await user.NewAsync("console", "others");
         user.Add("others", Released, "FlameEdge");
         user.Add("others", packed.Version, "FlameEdge.Mqtt");
-        user.Write("others/Program.cs", """Console.WriteLine(typeof(FlameEdge.Topology.JobPlan).Assembly.GetName().Version > new Version(0, 1, 0, 0));""");
+        user.Write(
+            "others/Program.cs",
+            """Console.WriteLine(typeof(FlameEdge.Topology.JobPlan).Assembly.GetName().Version > new Version(0, 1, 0, 0));"""
+        );
         await user.DotNetAsync("build", user["others"], "-nodeReuse:false");
         Assert.Equal("True\n", await user.DotNetAsync(user["others", "bin", "Debug", "net10.0", "others.dll"]));
 

@@ -10,7 +10,9 @@ namespace FlameEdge.Packages.Tests;
 public sealed class PackedFolder : IAsyncLifetime
 {
     private const string Core = "FlameEdge.Core.";
-    private static readonly string? s_written = Environment.GetEnvironmentVariable("FLAMEEDGE_PACKAGES") is { Length: > 0 } path ? path : null;
+    private static readonly string? s_written = Environment.GetEnvironmentVariable("FLAMEEDGE_PACKAGES") is { Length: > 0 } path
+        ? path
+        : null;
     private readonly TemporaryFolder _folder = new();
 
     public string Path => s_written ?? _folder.Path;
@@ -22,7 +24,8 @@ public sealed class PackedFolder : IAsyncLifetime
     public IReadOnlyList<string> Ids { get; private set; } = [];
 
     /// <summary>Those of them that a project can reference; the others are the tool and the template.</summary>
-    public IEnumerable<string> Libraries => Ids.Where(id => !id.StartsWith("FlameEdge.Tool", StringComparison.Ordinal) && id != "FlameEdge.Templates");
+    public IEnumerable<string> Libraries =>
+        Ids.Where(id => !id.StartsWith("FlameEdge.Tool", StringComparison.Ordinal) && id != "FlameEdge.Templates");
 
     public async ValueTask InitializeAsync()
     {

@@ -33,10 +33,13 @@ public sealed class TemplateTests(PackedFolder packed) : IDisposable
     {
         await _user.NewAsync("console", "learn");
         _user.Add("learn", packed.Version, "FlameEdge.Cli");
-        _user.Write("learn/Program.cs", """
+        _user.Write(
+            "learn/Program.cs",
+            """
             using FlameEdge.Cli;
             return await FlameEdgeHost.RunAsync(args);
-            """);
+            """
+        );
         await _user.DotNetAsync("build", _user["learn"], "-nodeReuse:false");
 
         // The program has the name of a verb.
@@ -48,7 +51,17 @@ public sealed class TemplateTests(PackedFolder packed) : IDisposable
     [Fact]
     public async Task The_tool_installs_and_runs_a_job()
     {
-        await _user.DotNetAsync("tool", "install", "FlameEdge.Tool", "--version", packed.Version, "--tool-path", _user["tools"], "--configfile", _user["nuget.config"]);
+        await _user.DotNetAsync(
+            "tool",
+            "install",
+            "FlameEdge.Tool",
+            "--version",
+            packed.Version,
+            "--tool-path",
+            _user["tools"],
+            "--configfile",
+            _user["nuget.config"]
+        );
 
         Assert.StartsWith("flame-edge ", await UserFolder.RunAsync(_user["tools", "flame-edge"], "--version"), StringComparison.Ordinal);
         await MainJob.RunAsync(_user, _user["tools", "flame-edge"]);
@@ -57,11 +70,21 @@ public sealed class TemplateTests(PackedFolder packed) : IDisposable
     [Fact]
     public async Task The_template_makes_an_agent_whose_test_passes()
     {
-        await _user.DotNetAsync("new", "install", Path.Combine(packed.Path, $"FlameEdge.Templates.{packed.Version}.nupkg"), "--debug:custom-hive", _user["hive"]);
+        await _user.DotNetAsync(
+            "new",
+            "install",
+            Path.Combine(packed.Path, $"FlameEdge.Templates.{packed.Version}.nupkg"),
+            "--debug:custom-hive",
+            _user["hive"]
+        );
         await _user.DotNetAsync("new", "flameedge-agent", "--output", _user["Oven"], "--debug:custom-hive", _user["hive"]);
         await _user.DotNetAsync("build", _user["Oven", "Oven.Tests"], "-nodeReuse:false");
 
-        Assert.Contains("Failed: 0", await UserFolder.RunAsync("dotnet", _user["Oven", "Oven.Tests", "bin", "Debug", "net10.0", "Oven.Tests.dll"], "-noColor"), StringComparison.Ordinal);
+        Assert.Contains(
+            "Failed: 0",
+            await UserFolder.RunAsync("dotnet", _user["Oven", "Oven.Tests", "bin", "Debug", "net10.0", "Oven.Tests.dll"], "-noColor"),
+            StringComparison.Ordinal
+        );
         Assert.True(File.Exists(_user["Oven", "Oven", "bin", "Debug", "net10.0", "appsettings.json"]));
     }
 
@@ -77,7 +100,10 @@ public sealed class TemplateTests(PackedFolder packed) : IDisposable
                 var project = $"{package.ToLowerInvariant()}-{template}";
                 foreach (var file in Directory.EnumerateFiles(_user[template]))
                 {
-                    _user.Write($"{project}/{Path.GetFileName(file).Replace(template, project, StringComparison.Ordinal)}", await File.ReadAllTextAsync(file));
+                    _user.Write(
+                        $"{project}/{Path.GetFileName(file).Replace(template, project, StringComparison.Ordinal)}",
+                        await File.ReadAllTextAsync(file)
+                    );
                 }
 
                 _user.Add(project, packed.Version, package);

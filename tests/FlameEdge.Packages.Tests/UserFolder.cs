@@ -8,29 +8,40 @@ internal sealed class UserFolder : IDisposable
 {
     // Builds share two cores with all other tests.
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(10);
-    private static readonly string s_cache = typeof(UserFolder).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "PackageCache").Value!; // The project file sets it.
+    private static readonly string s_cache = typeof(UserFolder)
+        .Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
+        .Single(data => data.Key == "PackageCache")
+        .Value!; // The project file sets it.
     private readonly TemporaryFolder _folder = new();
 
     /// <param name="sources">Folders of packages.</param>
     public UserFolder(params string[] sources)
     {
-        Write("nuget.config", $"""
+        Write(
+            "nuget.config",
+            $"""
             <configuration>
               <config><add key="globalPackagesFolder" value="{_folder["cache"]}" /></config>
-              <packageSources><clear />{string.Concat(sources.Index().Select(source => $"<add key=\"packages-{source.Index}\" value=\"{source.Item}\" />"))}</packageSources>
+              <packageSources><clear />{string.Concat(
+                sources.Index().Select(source => $"<add key=\"packages-{source.Index}\" value=\"{source.Item}\" />")
+            )}</packageSources>
               <fallbackPackageFolders><clear /><add key="machine" value="{s_cache}" /></fallbackPackageFolders>
             </configuration>
-            """);
+            """
+        );
 
         // All warnings are errors. So is NU1603, which reports that another version was taken than the one asked for.
-        Write("Directory.Build.props", """
+        Write(
+            "Directory.Build.props",
+            """
             <Project>
               <PropertyGroup>
                 <TreatWarningsAsErrors>true</TreatWarningsAsErrors>
                 <CreateSymbolicLinksForCopyLocalIfPossible>true</CreateSymbolicLinksForCopyLocalIfPossible>
               </PropertyGroup>
             </Project>
-            """);
+            """
+        );
     }
 
     public string this[params string[] parts] => _folder[parts];
@@ -51,13 +62,18 @@ internal sealed class UserFolder : IDisposable
     {
         var file = Directory.EnumerateFiles(_folder[project], "*.csproj").Single();
         var references = string.Concat(packages.Select(package => $"<PackageReference Include=\"{package}\" Version=\"{version}\" />"));
-        File.WriteAllText(file, File.ReadAllText(file).Replace("</Project>", $"<ItemGroup>{references}</ItemGroup></Project>", StringComparison.Ordinal));
+        File.WriteAllText(
+            file,
+            File.ReadAllText(file).Replace("</Project>", $"<ItemGroup>{references}</ItemGroup></Project>", StringComparison.Ordinal)
+        );
     }
 
     /// <summary>Makes one solution of all projects, so that one command restores or builds them.</summary>
     public string Solution(IEnumerable<string> projects)
     {
-        var files = projects.Select(project => $"<Project Path=\"{project}/{Path.GetFileName(Directory.EnumerateFiles(_folder[project], "*.csproj").Single())}\" />");
+        var files = projects.Select(project =>
+            $"<Project Path=\"{project}/{Path.GetFileName(Directory.EnumerateFiles(_folder[project], "*.csproj").Single())}\" />"
+        );
         Write("all.slnx", $"<Solution>{string.Concat(files)}</Solution>");
         return _folder["all.slnx"];
     }
@@ -84,7 +100,11 @@ internal sealed class UserFolder : IDisposable
     // What this test's own host was started with would change the build, and a cache named there would come before the folder's own.
     private static void Clean(IDictionary<string, string?> environment)
     {
-        foreach (var name in environment.Keys.Where(name => name.StartsWith("MSBUILD", StringComparison.OrdinalIgnoreCase) || name == "NUGET_PACKAGES").ToList())
+        foreach (
+            var name in environment
+                .Keys.Where(name => name.StartsWith("MSBUILD", StringComparison.OrdinalIgnoreCase) || name == "NUGET_PACKAGES")
+                .ToList()
+        )
         {
             environment.Remove(name);
         }

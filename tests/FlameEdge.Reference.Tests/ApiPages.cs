@@ -25,7 +25,16 @@ namespace FlameEdge.Reference.Tests;
 internal static class ApiPages
 {
     // What programs begin with; the other namespaces follow by name.
-    private static readonly string[] s_first = ["FlameEdge", "FlameEdge.Hosting", "FlameEdge.Tasklets", "FlameEdge.Topology", "FlameEdge.Models", "FlameEdge.Rounds", "FlameEdge.Parameters"];
+    private static readonly string[] s_first =
+    [
+        "FlameEdge",
+        "FlameEdge.Hosting",
+        "FlameEdge.Tasklets",
+        "FlameEdge.Topology",
+        "FlameEdge.Models",
+        "FlameEdge.Rounds",
+        "FlameEdge.Parameters",
+    ];
 
     // Of the core's hundreds of types those that programs are made of.
     private static readonly (string Task, Type[] Types)[] s_tasks =
@@ -33,24 +42,28 @@ internal static class ApiPages
         ("read a job", [typeof(JobReader), typeof(Expansion), typeof(JobPlan)]),
         ("run a job", [typeof(JobRunner), typeof(JobSetup), typeof(StandardRoles), typeof(IJobObserver)]),
         ("read its results", [typeof(JobResult), typeof(RoundResult), typeof(WorkerVerdict)]),
-        ("write a role of your own", [typeof(RoleCatalog), typeof(IRole), typeof(RoleContext), typeof(Step), typeof(Chain), typeof(SynchronousTrainer)]),
+        (
+            "write a role of your own",
+            [typeof(RoleCatalog), typeof(IRole), typeof(RoleContext), typeof(Step), typeof(Chain), typeof(SynchronousTrainer)]
+        ),
         ("bring rows of your own", [typeof(Dataset), typeof(IBatchSource)]),
         ("train with an engine of your own", [typeof(IEngine), typeof(ITrainer)]),
         ("read and post messages of a fleet", [typeof(IBulletin), typeof(BulletinTopic), typeof(JobStatus), typeof(AgentState)]),
     ];
 
     /// <summary>The packages in the order of their use, with an assembly each.</summary>
-    public static IReadOnlyDictionary<string, Assembly> Packages { get; } = new OrderedDictionary<string, Assembly>(StringComparer.Ordinal)
-    {
-        ["FlameEdge"] = typeof(JobSource).Assembly,
-        ["FlameEdge.Core"] = typeof(ParameterSet).Assembly,
-        ["FlameEdge.Mqtt"] = typeof(MqttSession).Assembly,
-        ["FlameEdge.Onnx"] = typeof(OnnxEngine).Assembly,
-        ["FlameEdge.Torch"] = typeof(TorchEngine).Assembly,
-        ["FlameEdge.LiteDb"] = typeof(LiteDbStateStore).Assembly,
-        ["FlameEdge.Agent"] = typeof(AgentHost).Assembly,
-        ["FlameEdge.Cli"] = typeof(FlameEdgeHost).Assembly,
-    };
+    public static IReadOnlyDictionary<string, Assembly> Packages { get; } =
+        new OrderedDictionary<string, Assembly>(StringComparer.Ordinal)
+        {
+            ["FlameEdge"] = typeof(JobSource).Assembly,
+            ["FlameEdge.Core"] = typeof(ParameterSet).Assembly,
+            ["FlameEdge.Mqtt"] = typeof(MqttSession).Assembly,
+            ["FlameEdge.Onnx"] = typeof(OnnxEngine).Assembly,
+            ["FlameEdge.Torch"] = typeof(TorchEngine).Assembly,
+            ["FlameEdge.LiteDb"] = typeof(LiteDbStateStore).Assembly,
+            ["FlameEdge.Agent"] = typeof(AgentHost).Assembly,
+            ["FlameEdge.Cli"] = typeof(FlameEdgeHost).Assembly,
+        };
 
     /// <summary>The parts of the core: its namespaces with all below them.</summary>
     public static IReadOnlyList<string> CoreParts { get; } = [.. Namespaces(Core).Select(static group => PartOf(group.Key)).Distinct()];
@@ -61,8 +74,13 @@ internal static class ApiPages
     public static string WriteIndex()
     {
         var page = new Markdown("Types and members for C#", "the XML comments in src");
-        page.Paragraph("[csharp.md](../../csharp.md) shows how to use FlameEdge in a program. These pages list all public types of each package. The package `FlameEdge` also brings `FlameEdge.Core`, `FlameEdge.Mqtt`, `FlameEdge.Onnx` and `FlameEdge.LiteDb`.");
-        page.Table(["package", "what it is for"], [.. Packages.Select(package => (string[])[$"[{package.Key}]({package.Key}.md)", Description(package.Value)])]);
+        page.Paragraph(
+            "[csharp.md](../../csharp.md) shows how to use FlameEdge in a program. These pages list all public types of each package. The package `FlameEdge` also brings `FlameEdge.Core`, `FlameEdge.Mqtt`, `FlameEdge.Onnx` and `FlameEdge.LiteDb`."
+        );
+        page.Table(
+            ["package", "what it is for"],
+            [.. Packages.Select(package => (string[])[$"[{package.Key}]({package.Key}.md)", Description(package.Value)])]
+        );
         return page.ToString();
     }
 
@@ -76,14 +94,39 @@ internal static class ApiPages
         if (isCore)
         {
             page.Paragraph("Most programs need only a few of these types:");
-            page.Table(["to", "use"], [.. s_tasks.Select(task => (string[])[task.Task, string.Join(", ", task.Types.Select(type => $"[{type.Name}]({PartOf(type.Namespace!)}.md{Markdown.Anchor(type.Name)})"))])]); // Ours have a namespace.
+            page.Table(
+                ["to", "use"],
+                [
+                    .. s_tasks.Select(task =>
+                        (string[])
+                            [
+                                task.Task,
+                                string.Join(
+                                    ", ",
+                                    task.Types.Select(type => $"[{type.Name}]({PartOf(type.Namespace!)}.md{Markdown.Anchor(type.Name)})")
+                                ),
+                            ]
+                    ),
+                ]
+            ); // Ours have a namespace.
         }
 
-        page.Table(["namespace", "types"], [.. Namespaces(assembly).Select(group => (string[])
-        [
-            $"[{group.Key}]({(isCore ? $"{PartOf(group.Key)}.md" : string.Empty)}{Markdown.Anchor(group.Key)})",
-            string.Join(", ", group.Select(static type => type.Name.Split('`')[0]).Distinct().Order(StringComparer.Ordinal)),
-        ])]);
+        page.Table(
+            ["namespace", "types"],
+            [
+                .. Namespaces(assembly)
+                    .Select(group =>
+                        (string[])
+                            [
+                                $"[{group.Key}]({(isCore ? $"{PartOf(group.Key)}.md" : string.Empty)}{Markdown.Anchor(group.Key)})",
+                                string.Join(
+                                    ", ",
+                                    group.Select(static type => type.Name.Split('`')[0]).Distinct().Order(StringComparer.Ordinal)
+                                ),
+                            ]
+                    ),
+            ]
+        );
         AddTypes(page, isCore ? [] : Namespaces(assembly));
         return page.ToString();
     }
@@ -98,10 +141,14 @@ internal static class ApiPages
     }
 
     private static IReadOnlyList<IGrouping<string, Type>> Namespaces(Assembly assembly) =>
-    [
-        .. assembly.GetExportedTypes().Where(type => !type.IsNested && type.Assembly == assembly).GroupBy(static type => type.Namespace!, StringComparer.Ordinal) // Ours have one.
-            .OrderBy(static group => Array.IndexOf(s_first, group.Key) is >= 0 and var at ? at : s_first.Length).ThenBy(static group => group.Key, StringComparer.Ordinal),
-    ];
+        [
+            .. assembly
+                .GetExportedTypes()
+                .Where(type => !type.IsNested && type.Assembly == assembly)
+                .GroupBy(static type => type.Namespace!, StringComparer.Ordinal) // Ours have one.
+                .OrderBy(static group => Array.IndexOf(s_first, group.Key) is >= 0 and var at ? at : s_first.Length)
+                .ThenBy(static group => group.Key, StringComparer.Ordinal),
+        ];
 
     // FlameEdge.Topology of FlameEdge.Topology.Reading.
     private static string PartOf(string name) => string.Join('.', name.Split('.').Take(2));
@@ -120,5 +167,6 @@ internal static class ApiPages
         }
     }
 
-    private static string Description(Assembly assembly) => assembly.GetCustomAttribute<AssemblyDescriptionAttribute>()?.Description ?? string.Empty;
+    private static string Description(Assembly assembly) =>
+        assembly.GetCustomAttribute<AssemblyDescriptionAttribute>()?.Description ?? string.Empty;
 }

@@ -9,10 +9,22 @@ namespace FlameEdge.Reference.Tests;
 /// <summary>A public type as C#, with the summaries of its members as comments.</summary>
 internal static class ApiType
 {
-    private const BindingFlags Declared = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
+    private const BindingFlags Declared =
+        BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
     // What the compiler adds to every record.
-    private static readonly string[] s_ofRecords = ["Equals", "GetHashCode", "ToString", "Deconstruct", "PrintMembers", "<Clone>$", "op_Equality", "op_Inequality", "EqualityContract"];
+    private static readonly string[] s_ofRecords =
+    [
+        "Equals",
+        "GetHashCode",
+        "ToString",
+        "Deconstruct",
+        "PrintMembers",
+        "<Clone>$",
+        "op_Equality",
+        "op_Inequality",
+        "EqualityContract",
+    ];
     private static readonly XmlDocs s_docs = new(static id => $"`{id[2..].Split('(')[0].Split('.')[^1].Split('`')[0]}`");
 
     /// <summary>What a type is.</summary>
@@ -45,23 +57,49 @@ internal static class ApiType
     }
 
     /// <summary>Settings as they are made; null for a type that is none.</summary>
-    private static object? UsualOf(Type type) => !type.IsAbstract && !type.ContainsGenericParameters && Array.Exists(type.GetProperties(), static property => property.SetMethod?.IsPublic == true) ? type.GetConstructor([])?.Invoke(null) : null;
+    private static object? UsualOf(Type type) =>
+        !type.IsAbstract
+        && !type.ContainsGenericParameters
+        && Array.Exists(type.GetProperties(), static property => property.SetMethod?.IsPublic == true)
+            ? type.GetConstructor([])?.Invoke(null)
+            : null;
 
-    private static IEnumerable<MemberInfo> MembersOf(Type type) => type.IsEnum
-        ? type.GetFields(BindingFlags.Public | BindingFlags.Static)
+    private static IEnumerable<MemberInfo> MembersOf(Type type) =>
+        type.IsEnum ? type.GetFields(BindingFlags.Public | BindingFlags.Static)
         : typeof(JsonSerializerContext).IsAssignableFrom(type) ? []
-        : type.GetMembers(Declared).Where(member => IsSeen(member) && !s_ofRecords.Contains(member.Name) && !member.IsDefined(typeof(ObsoleteAttribute)) && member.GetCustomAttribute<EditorBrowsableAttribute>()?.State != EditorBrowsableState.Never)
-            .OrderBy(member => member switch { FieldInfo => 0, ConstructorInfo => 1, PropertyInfo => 2, EventInfo => 3, _ => 4 }).ThenBy(member => member.MetadataToken);
+        : type.GetMembers(Declared)
+            .Where(member =>
+                IsSeen(member)
+                && !s_ofRecords.Contains(member.Name)
+                && !member.IsDefined(typeof(ObsoleteAttribute))
+                && member.GetCustomAttribute<EditorBrowsableAttribute>()?.State != EditorBrowsableState.Never
+            )
+            .OrderBy(member =>
+                member switch
+                {
+                    FieldInfo => 0,
+                    ConstructorInfo => 1,
+                    PropertyInfo => 2,
+                    EventInfo => 3,
+                    _ => 4,
+                }
+            )
+            .ThenBy(member => member.MetadataToken);
 
-    private static bool IsSeen(MemberInfo member) => member switch
-    {
-        FieldInfo field => field.IsPublic || field.IsFamily || field.IsFamilyOrAssembly,
-        PropertyInfo property => ApiSignature.IsSeen(property.GetMethod) || ApiSignature.IsSeen(property.SetMethod),
-        EventInfo happening => ApiSignature.IsSeen(happening.AddMethod),
-        ConstructorInfo constructor => !constructor.IsStatic && ApiSignature.IsSeen(constructor) && !(constructor.GetParameters() is [var only] && only.ParameterType == constructor.DeclaringType),
-        MethodInfo method => ApiSignature.IsSeen(method) && (!method.IsSpecialName || method.Name.StartsWith("op_", StringComparison.Ordinal)) && !method.IsDefined(typeof(CompilerGeneratedAttribute)),
-        _ => false,
-    };
+    private static bool IsSeen(MemberInfo member) =>
+        member switch
+        {
+            FieldInfo field => field.IsPublic || field.IsFamily || field.IsFamilyOrAssembly,
+            PropertyInfo property => ApiSignature.IsSeen(property.GetMethod) || ApiSignature.IsSeen(property.SetMethod),
+            EventInfo happening => ApiSignature.IsSeen(happening.AddMethod),
+            ConstructorInfo constructor => !constructor.IsStatic
+                && ApiSignature.IsSeen(constructor)
+                && !(constructor.GetParameters() is [var only] && only.ParameterType == constructor.DeclaringType),
+            MethodInfo method => ApiSignature.IsSeen(method)
+                && (!method.IsSpecialName || method.Name.StartsWith("op_", StringComparison.Ordinal))
+                && !method.IsDefined(typeof(CompilerGeneratedAttribute)),
+            _ => false,
+        };
 
     /// <summary>Its own summary, else that of the interface or class that it fulfils.</summary>
     private static string SummaryOf(MemberInfo member)
@@ -74,7 +112,11 @@ internal static class ApiType
         var type = member.DeclaringType!; // A member stands in a type.
         return (type.BaseType is { } parent ? type.GetInterfaces().Prepend(parent) : type.GetInterfaces())
             .Where(other => other.Assembly.GetName().Name!.Contains("lame", StringComparison.Ordinal)) // An assembly has a name; ours are called FlameEdge and flame-edge.
-            .SelectMany(other => other.GetMember(member.Name, member.MemberType, Declared)).Where(other => Count(other) == Count(member)).Select(s_docs.Summary).FirstOrDefault(summary => summary.Length > 0) ?? string.Empty;
+            .SelectMany(other => other.GetMember(member.Name, member.MemberType, Declared))
+            .Where(other => Count(other) == Count(member))
+            .Select(s_docs.Summary)
+            .FirstOrDefault(summary => summary.Length > 0)
+            ?? string.Empty;
 
         static int Count(MemberInfo member) => member is MethodBase method ? method.GetParameters().Length : 0;
     }

@@ -8,9 +8,24 @@ internal static class CSharpName
 {
     private static readonly Dictionary<Type, string> s_keywords = new()
     {
-        [typeof(void)] = "void", [typeof(object)] = "object", [typeof(string)] = "string", [typeof(bool)] = "bool", [typeof(char)] = "char",
-        [typeof(byte)] = "byte", [typeof(sbyte)] = "sbyte", [typeof(short)] = "short", [typeof(ushort)] = "ushort", [typeof(int)] = "int", [typeof(uint)] = "uint",
-        [typeof(long)] = "long", [typeof(ulong)] = "ulong", [typeof(float)] = "float", [typeof(double)] = "double", [typeof(decimal)] = "decimal", [typeof(nint)] = "nint", [typeof(nuint)] = "nuint",
+        [typeof(void)] = "void",
+        [typeof(object)] = "object",
+        [typeof(string)] = "string",
+        [typeof(bool)] = "bool",
+        [typeof(char)] = "char",
+        [typeof(byte)] = "byte",
+        [typeof(sbyte)] = "sbyte",
+        [typeof(short)] = "short",
+        [typeof(ushort)] = "ushort",
+        [typeof(int)] = "int",
+        [typeof(uint)] = "uint",
+        [typeof(long)] = "long",
+        [typeof(ulong)] = "ulong",
+        [typeof(float)] = "float",
+        [typeof(double)] = "double",
+        [typeof(decimal)] = "decimal",
+        [typeof(nint)] = "nint",
+        [typeof(nuint)] = "nuint",
     };
 
     /// <summary>The name.</summary>
@@ -18,7 +33,16 @@ internal static class CSharpName
     /// <param name="nullability">What of it may be null; null where that is of no matter.</param>
     /// <param name="place">Where it is used, for the names of a tuple's items.</param>
     public static string Of(Type type, NullabilityInfo? nullability = null, ICustomAttributeProvider? place = null) =>
-        Of(type, nullability, new Queue<string?>(place?.GetCustomAttributes(typeof(TupleElementNamesAttribute), inherit: false) is [TupleElementNamesAttribute { TransformNames: var names }] ? names : []));
+        Of(
+            type,
+            nullability,
+            new Queue<string?>(
+                place?.GetCustomAttributes(typeof(TupleElementNamesAttribute), inherit: false)
+                    is [TupleElementNamesAttribute { TransformNames: var names }]
+                    ? names
+                    : []
+            )
+        );
 
     private static string Of(Type type, NullabilityInfo? nullability, Queue<string?> names)
     {
@@ -51,9 +75,13 @@ internal static class CSharpName
         }
 
         var outer = type is { IsNested: true, IsGenericParameter: false } ? $"{type.DeclaringType!.Name.Split('`')[0]}." : string.Empty; // It stands in one.
-        var inner = arguments.Length > 0 ? $"<{string.Join(", ", arguments.Select((item, at) => Of(item, At(nullability, at), names)))}>" : string.Empty;
+        var inner =
+            arguments.Length > 0
+                ? $"<{string.Join(", ", arguments.Select((item, at) => Of(item, At(nullability, at), names)))}>"
+                : string.Empty;
         return $"{outer}{type.Name.Split('`')[0]}{inner}{mark}";
     }
 
-    private static NullabilityInfo? At(NullabilityInfo? nullability, int argument) => nullability?.GenericTypeArguments.ElementAtOrDefault(argument);
+    private static NullabilityInfo? At(NullabilityInfo? nullability, int argument) =>
+        nullability?.GenericTypeArguments.ElementAtOrDefault(argument);
 }

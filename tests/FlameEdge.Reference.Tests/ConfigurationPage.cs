@@ -15,11 +15,34 @@ internal static partial class ConfigurationPage
 {
     public static string Write()
     {
-        var page = new Markdown("Keys of an agent's configuration", "ConfigKeys.cs, TelemetrySettings.cs, MonitorSettings.cs, AgentPolicy.cs and docs/*.schema.json");
-        page.Paragraph("[configuration.md](../configuration.md) shows where these keys can stand, and which place counts before another. A dot separates the levels: `broker.url` is `{ \"broker\": { \"url\": … } }`.");
-        page.Paragraph("The column *remote* has the keys that operators can set through the broker. *Next start* means that the agent uses the new value after a restart.");
+        var page = new Markdown(
+            "Keys of an agent's configuration",
+            "ConfigKeys.cs, TelemetrySettings.cs, MonitorSettings.cs, AgentPolicy.cs and docs/*.schema.json"
+        );
+        page.Paragraph(
+            "[configuration.md](../configuration.md) shows where these keys can stand, and which place counts before another. A dot separates the levels: `broker.url` is `{ \"broker\": { \"url\": … } }`."
+        );
+        page.Paragraph(
+            "The column *remote* has the keys that operators can set through the broker. *Next start* means that the agent uses the new value after a restart."
+        );
         page.Heading(2, "Agent");
-        page.Table(["key", "value", "default", "remote", "meaning"], [.. ConfigKeys.All.Select(key => (string[])[$"`{key.Path}`", ValueOf(key), key.Default == "none" ? string.Empty : key.Default, !key.IsFromAfar ? string.Empty : key.NeedsRestart ? "next start" : "yes", MeaningOf(key)])]);
+        page.Table(
+            ["key", "value", "default", "remote", "meaning"],
+            [
+                .. ConfigKeys.All.Select(key =>
+                    (string[])
+                        [
+                            $"`{key.Path}`",
+                            ValueOf(key),
+                            key.Default == "none" ? string.Empty : key.Default,
+                            !key.IsFromAfar ? string.Empty
+                            : key.NeedsRestart ? "next start"
+                            : "yes",
+                            MeaningOf(key),
+                        ]
+                ),
+            ]
+        );
         var json = new JsonPage(page);
         json.Write(typeof(TelemetrySettings), "telemetry", 2, new TelemetrySettings());
         json.Write(typeof(MonitorSettings), "monitors", 2, new MonitorSettings());
@@ -31,7 +54,8 @@ internal static partial class ConfigurationPage
         return page.ToString();
     }
 
-    private static string MeaningOf(ConfigKey key) => $"{char.ToUpperInvariant(key.Meaning[0])}{key.Meaning[1..]}.{key.Path switch
+    private static string MeaningOf(ConfigKey key) =>
+        $"{char.ToUpperInvariant(key.Meaning[0])}{key.Meaning[1..]}.{key.Path switch
     {
         "datasets" => " [Its keys](job-file.md#datasets).",
         "telemetry" or "monitors" => $" [Its keys](#{key.Path}).",

@@ -11,7 +11,11 @@ namespace FlameEdge.Reference.Tests;
 /// <summary>Writes the JSON fields of types as tables, with the summaries that stand in their code. A type within another gets a section of its own, once.</summary>
 internal sealed class JsonPage(Markdown page)
 {
-    private static readonly JsonSerializerOptions s_options = new() { PropertyNamingPolicy = JsonNamingPolicy.CamelCase, TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
+    private static readonly JsonSerializerOptions s_options = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver(),
+    };
     private static readonly XmlDocs s_docs = new(NameOf);
     private readonly Dictionary<Type, string> _headings = [];
     private readonly HashSet<Type> _written = [];
@@ -43,18 +47,50 @@ internal sealed class JsonPage(Markdown page)
             return;
         }
 
-        page.Table(["field", "value", "default", "meaning"], [.. fields.Select(field => (string[])[$"`{field.Name}`", TypeOf(field.PropertyType), usual is null ? string.Empty : DefaultOf(field.Get!(usual)), MeaningOf(type, field)])]); // Settings can be read.
-        foreach (var within in fields.SelectMany(field => OwnIn(field.PropertyType)).Distinct().Where(within => _headings[within].StartsWith(Within(heading), StringComparison.Ordinal)))
+        page.Table(
+            ["field", "value", "default", "meaning"],
+            [
+                .. fields.Select(field =>
+                    (string[])
+                        [
+                            $"`{field.Name}`",
+                            TypeOf(field.PropertyType),
+                            usual is null ? string.Empty : DefaultOf(field.Get!(usual)),
+                            MeaningOf(type, field),
+                        ]
+                ),
+            ]
+        ); // Settings can be read.
+        foreach (
+            var within in fields
+                .SelectMany(field => OwnIn(field.PropertyType))
+                .Distinct()
+                .Where(within => _headings[within].StartsWith(Within(heading), StringComparison.Ordinal))
+        )
         {
-            Write(within, _headings[within], Math.Min(level + 1, 5), usual is null ? null : fields.Select(field => field.Get!(usual)).FirstOrDefault(held => held?.GetType() == within)); // Settings can be read.
+            Write(
+                within,
+                _headings[within],
+                Math.Min(level + 1, 5),
+                usual is null ? null : fields.Select(field => field.Get!(usual)).FirstOrDefault(held => held?.GetType() == within)
+            ); // Settings can be read.
         }
     }
 
     /// <summary>A type with all types of ours within it.</summary>
-    public static IEnumerable<Type> TypesIn(Type type) => FieldsOf(type).SelectMany(field => OwnIn(field.PropertyType)).SelectMany(TypesIn).Prepend(type);
+    public static IEnumerable<Type> TypesIn(Type type) =>
+        FieldsOf(type).SelectMany(field => OwnIn(field.PropertyType)).SelectMany(TypesIn).Prepend(type);
 
     /// <summary>What each word of an enumeration means.</summary>
-    public void WriteWords(Type words) => page.Table(["word", "meaning"], [.. words.GetFields(BindingFlags.Public | BindingFlags.Static).Select(field => (string[])[$"`{WordOf(field)}`", s_docs.Summary(field)])]);
+    public void WriteWords(Type words) =>
+        page.Table(
+            ["word", "meaning"],
+            [
+                .. words
+                    .GetFields(BindingFlags.Public | BindingFlags.Static)
+                    .Select(field => (string[])[$"`{WordOf(field)}`", s_docs.Summary(field)]),
+            ]
+        );
 
     // Its converter writes it in a form of its own.
     private void WriteMatrix(string heading, int level)
@@ -64,21 +100,29 @@ internal sealed class JsonPage(Markdown page)
             ["field", "value", "meaning"],
             [
                 ["`classes`", $"list of [object]({Markdown.Anchor(classes)})", "Scores of each class, in the model's order."],
-                ["`counts`", "list of lists", "A list for each class: how many of its rows the model took for the first class, the second and so on. Missing above 256 classes, or if it does not fit."],
-            ]);
+                [
+                    "`counts`",
+                    "list of lists",
+                    "A list for each class: how many of its rows the model took for the first class, the second and so on. Missing above 256 classes, or if it does not fit.",
+                ],
+            ]
+        );
         Write(typeof(ClassScore), classes, Math.Min(level + 1, 5));
     }
 
     // Keys of settings are written with dots.
     private static string Within(string heading) => char.IsAsciiLetterLower(heading[0]) ? $"{heading}." : $"{heading}: ";
 
-    private static List<JsonPropertyInfo> FieldsOf(Type type) => [.. s_options.GetTypeInfo(type).Properties.Where(field => !field.IsExtensionData && field.Get is not null)];
+    private static List<JsonPropertyInfo> FieldsOf(Type type) =>
+        [.. s_options.GetTypeInfo(type).Properties.Where(field => !field.IsExtensionData && field.Get is not null)];
 
-    private static string MeaningOf(Type type, JsonPropertyInfo field) => s_docs.Summary((MemberInfo)field.AttributeProvider!) is { Length: > 0 } meaning // It comes from a property.
-        ? meaning
-        : throw new InvalidOperationException($"{type.FullName}: {field.Name} has no summary; write one, docs/reference is made of it");
+    private static string MeaningOf(Type type, JsonPropertyInfo field) =>
+        s_docs.Summary((MemberInfo)field.AttributeProvider!) is { Length: > 0 } meaning // It comes from a property.
+            ? meaning
+            : throw new InvalidOperationException($"{type.FullName}: {field.Name} has no summary; write one, docs/reference is made of it");
 
-    private static string NameOf(string id) => id[0] == 'P' ? $"`{JsonNamingPolicy.CamelCase.ConvertName(id.Split('.')[^1])}`" : $"`{id.Split('.')[^1]}`";
+    private static string NameOf(string id) =>
+        id[0] == 'P' ? $"`{JsonNamingPolicy.CamelCase.ConvertName(id.Split('.')[^1])}`" : $"`{id.Split('.')[^1]}`";
 
     /// <summary>Types of ours in a value, which have fields of their own.</summary>
     private static IEnumerable<Type> OwnIn(Type type)
@@ -103,24 +147,32 @@ internal sealed class JsonPage(Markdown page)
         }
 
         return type.IsGenericType && type.GetGenericArguments() is [.., var item]
-            ? typeof(IDictionary).IsAssignableFrom(type) || type.Name.Contains("Dictionary", StringComparison.Ordinal) ? $"{TypeOf(item)} by name" : $"list of {TypeOf(item)}"
-            : type == typeof(string) ? "text"
-            : type == typeof(bool) ? "`true` or `false`"
-            : type == typeof(DateTimeOffset) ? "time"
-            : type == typeof(double) || type == typeof(float) ? "number"
-            : type.IsPrimitive ? "whole number"
-            : "JSON";
+            ? typeof(IDictionary).IsAssignableFrom(type) || type.Name.Contains("Dictionary", StringComparison.Ordinal)
+                ? $"{TypeOf(item)} by name"
+                : $"list of {TypeOf(item)}"
+            : type == typeof(string)
+                ? "text"
+                : type == typeof(bool)
+                    ? "`true` or `false`"
+                    : type == typeof(DateTimeOffset)
+                        ? "time"
+                        : type == typeof(double) || type == typeof(float)
+                            ? "number"
+                            : type.IsPrimitive
+                                ? "whole number"
+                                : "JSON";
     }
 
     private static string WordOf(FieldInfo field) => field.GetCustomAttribute<JsonStringEnumMemberNameAttribute>()?.Name ?? field.Name;
 
-    private static string DefaultOf(object? value) => value switch
-    {
-        null or "" => string.Empty,
-        string text => $"`{text}`",
-        bool flag => flag ? "`true`" : "`false`",
-        IFormattable number => string.Create(CultureInfo.InvariantCulture, $"`{number}`"),
-        IEnumerable items => Markdown.Words(items.Cast<object>().Select(item => item.ToString()!)), // Texts and numbers.
-        _ => string.Empty,
-    };
+    private static string DefaultOf(object? value) =>
+        value switch
+        {
+            null or "" => string.Empty,
+            string text => $"`{text}`",
+            bool flag => flag ? "`true`" : "`false`",
+            IFormattable number => string.Create(CultureInfo.InvariantCulture, $"`{number}`"),
+            IEnumerable items => Markdown.Words(items.Cast<object>().Select(item => item.ToString()!)), // Texts and numbers.
+            _ => string.Empty,
+        };
 }

@@ -10,7 +10,13 @@ internal sealed partial class Markdown
 
     /// <param name="title">The page's title.</param>
     /// <param name="source">What its texts are made of, for whoever wants to change them.</param>
-    public Markdown(string title, string source) => Lines($"# {title}", string.Empty, $"<!-- This page is generated. Change its texts in {source}; tests/FlameEdge.Reference.Tests writes it. -->", string.Empty);
+    public Markdown(string title, string source) =>
+        Lines(
+            $"# {title}",
+            string.Empty,
+            $"<!-- This page is generated. Change its texts in {source}; tests/FlameEdge.Reference.Tests writes it. -->",
+            string.Empty
+        );
 
     /// <summary>The place of a heading in its page.</summary>
     public static string Anchor(string heading) => $"#{NotInAnchor().Replace(heading.ToLowerInvariant(), string.Empty).Replace(' ', '-')}";
@@ -30,7 +36,12 @@ internal sealed partial class Markdown
         int[] used = [.. Enumerable.Range(0, head.Count).Where(column => rows.Any(row => row[column].Length > 0))];
         if (used.Length > 0)
         {
-            Lines([Row([.. used.Select(column => head[column])]), $"|{string.Concat(Enumerable.Repeat("---|", used.Length))}", .. rows.Select(row => Row([.. used.Select(column => row[column])])), string.Empty]);
+            Lines([
+                Row([.. used.Select(column => head[column])]),
+                $"|{string.Concat(Enumerable.Repeat("---|", used.Length))}",
+                .. rows.Select(row => Row([.. used.Select(column => row[column])])),
+                string.Empty,
+            ]);
         }
     }
 
@@ -40,7 +51,8 @@ internal sealed partial class Markdown
     /// <inheritdoc/>
     public override string ToString() => $"{_text.ToString().TrimEnd('\n')}\n";
 
-    private static string Row(IReadOnlyList<string> cells) => $"| {string.Join(" | ", cells.Select(cell => cell.Replace("|", "\\|", StringComparison.Ordinal)))} |";
+    private static string Row(IReadOnlyList<string> cells) =>
+        $"| {string.Join(" | ", cells.Select(cell => cell.Replace("|", "\\|", StringComparison.Ordinal)))} |";
 
     private void Lines(params IReadOnlyList<string> lines)
     {

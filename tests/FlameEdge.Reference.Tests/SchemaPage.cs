@@ -22,15 +22,30 @@ internal sealed class SchemaPage(JsonElement schema)
     /// <summary>Writes the keys of one object.</summary>
     public void WriteKeys(Markdown page, JsonElement element)
     {
-        var required = element.TryGetProperty("required", out var names) ? names.EnumerateArray().Select(name => name.GetString()).ToHashSet() : [];
+        var required = element.TryGetProperty("required", out var names)
+            ? names.EnumerateArray().Select(name => name.GetString()).ToHashSet()
+            : [];
         var keys = element.GetProperty("properties").EnumerateObject().ToList();
         page.Table(
             ["key", "value", "default", "meaning"],
-            [.. keys.Select(key => (string[])[$"`{key.Name}`", TypeOf(key.Value), required.Contains(key.Name) ? "required" : DefaultOf(key.Value), Paragraphs(key.Value)[0]])]);
+            [
+                .. keys.Select(key =>
+                    (string[])
+                        [
+                            $"`{key.Name}`",
+                            TypeOf(key.Value),
+                            required.Contains(key.Name) ? "required" : DefaultOf(key.Value),
+                            Paragraphs(key.Value)[0],
+                        ]
+                ),
+            ]
+        );
         foreach (var key in keys.Where(key => Paragraphs(key.Value).Length > 1))
         {
             var more = Paragraphs(key.Value)[1..];
-            page.Paragraph($"**`{key.Name}`**{(more[0].StartsWith("- ", StringComparison.Ordinal) ? ":\n\n" : ": ")}{string.Join("\n\n", more)}");
+            page.Paragraph(
+                $"**`{key.Name}`**{(more[0].StartsWith("- ", StringComparison.Ordinal) ? ":\n\n" : ": ")}{string.Join("\n\n", more)}"
+            );
         }
     }
 
@@ -49,9 +64,11 @@ internal sealed class SchemaPage(JsonElement schema)
         }
     }
 
-    private static string[] Paragraphs(JsonElement element) => element.TryGetProperty("description", out var description) ? description.GetString()!.Split("\n\n") : [string.Empty]; // It is a text.
+    private static string[] Paragraphs(JsonElement element) =>
+        element.TryGetProperty("description", out var description) ? description.GetString()!.Split("\n\n") : [string.Empty]; // It is a text.
 
-    private static string DefaultOf(JsonElement element) => element.TryGetProperty("default", out var value) ? $"`{Yaml.Flow(value)}`" : string.Empty;
+    private static string DefaultOf(JsonElement element) =>
+        element.TryGetProperty("default", out var value) ? $"`{Yaml.Flow(value)}`" : string.Empty;
 
     /// <summary>Every element gets its heading from the shortest way to it, such as <c>topology.roles.needs</c>.</summary>
     private void Name(string root, string heading)
@@ -117,7 +134,7 @@ internal sealed class SchemaPage(JsonElement schema)
         if (value.TryGetProperty("$ref", out var reference))
         {
             var name = NameOf(reference);
-var element = _elements.GetProperty(NameOf(reference));
+            var element = _elements.GetProperty(NameOf(reference));
             return name == "parameter" ? string.Empty
                 : _headings.TryGetValue(name, out var heading) ? $"[mapping]({Markdown.Anchor(heading)})"
                 : element.TryGetProperty("title", out var title) ? title.GetString()! // It is a text.
@@ -159,11 +176,26 @@ var element = _elements.GetProperty(NameOf(reference));
     {
         var least = Bound(value, "minimum", " from ") + Bound(value, "exclusiveMinimum", " above ");
         var isFrom = least.StartsWith(" from", StringComparison.Ordinal);
-        var most = Bound(value, "maximum", isFrom ? " to " : least.Length > 0 ? ", up to " : " up to ") + Bound(value, "exclusiveMaximum", isFrom ? " to below " : least.Length > 0 ? " and below " : " below ");
+        var most =
+            Bound(
+                value,
+                "maximum",
+                isFrom ? " to "
+                    : least.Length > 0 ? ", up to "
+                    : " up to "
+            )
+            + Bound(
+                value,
+                "exclusiveMaximum",
+                isFrom ? " to below "
+                    : least.Length > 0 ? " and below "
+                    : " below "
+            );
         return least + most;
     }
 
-    private static string Bound(JsonElement value, string key, string word) => value.TryGetProperty(key, out var bound) ? $"{word}{bound}" : string.Empty;
+    private static string Bound(JsonElement value, string key, string word) =>
+        value.TryGetProperty(key, out var bound) ? $"{word}{bound}" : string.Empty;
 
     private static string NameOf(JsonElement reference) => reference.GetString()!.Split('/')[^1]; // It is a text.
 }

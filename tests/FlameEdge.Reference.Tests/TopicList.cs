@@ -23,39 +23,86 @@ internal static class TopicList
     /// <summary>Topics of agents, controllers and operators.</summary>
     public static IReadOnlyList<TopicEntry> Fleet { get; } =
     [
-        OfFleet(s_agent, BulletinKind.Alive, "the agent; the broker, if the connection breaks", "all programs", ("Life sign", typeof(AliveNote))),
+        OfFleet(
+            s_agent,
+            BulletinKind.Alive,
+            "the agent; the broker, if the connection breaks",
+            "all programs",
+            ("Life sign", typeof(AliveNote))
+        ),
         OfFleet(s_agent, BulletinKind.Birth, "the agent", "controller, operators", ("Agent", typeof(AgentBirth))),
-        OfFleet(s_agent, BulletinKind.State, "the agent; the broker, if the connection breaks", "controller, operators", ("Agent state", typeof(AgentState))),
+        OfFleet(
+            s_agent,
+            BulletinKind.State,
+            "the agent; the broker, if the connection breaks",
+            "controller, operators",
+            ("Agent state", typeof(AgentState))
+        ),
         OfFleet(s_agent, BulletinKind.Metrics, "the agent", "controller, operators", ("Agent metrics", typeof(AgentMetrics))),
         OfFleet(s_agent, BulletinKind.Event, "the agent", "controller, operators", ("Agent event", typeof(AgentEvent))),
         OfFleet(s_agent, BulletinKind.Task, "the controller", "the agent", ("Task", typeof(AgentTask))),
-        OfFleet(s_agent, BulletinKind.Config, "operators", "the agent") with { Text = "[keys of its configuration](configuration.md#agent)" },
-        OfFleet(new("{controller}"), BulletinKind.Birth, "the controller", "agents, other controllers, operators", ("Controller", typeof(ControllerBirth))),
-        OfFleet(new("{controller}"), BulletinKind.Config, "operators", "the controller", ("Controller configuration", typeof(ControllerConfig))),
-        OfFleet(new("{controller}"), BulletinKind.Event, "the controller", "operators, the controller", ("Names", typeof(FleetListing))) with { Text = "also `echo` and `session`, with which the controller tests its own connection" },
+        OfFleet(s_agent, BulletinKind.Config, "operators", "the agent") with
+        {
+            Text = "[keys of its configuration](configuration.md#agent)",
+        },
+        OfFleet(
+            new("{controller}"),
+            BulletinKind.Birth,
+            "the controller",
+            "agents, other controllers, operators",
+            ("Controller", typeof(ControllerBirth))
+        ),
+        OfFleet(
+            new("{controller}"),
+            BulletinKind.Config,
+            "operators",
+            "the controller",
+            ("Controller configuration", typeof(ControllerConfig))
+        ),
+        OfFleet(
+            new("{controller}"),
+            BulletinKind.Event,
+            "the controller",
+            "operators, the controller",
+            ("Names", typeof(FleetListing))
+        ) with
+        {
+            Text = "also `echo` and `session`, with which the controller tests its own connection",
+        },
         OfFleet(new("{operator}"), BulletinKind.Event, "an operator", "controllers", ("Question to controllers", typeof(FleetQuestion))),
         new(
             new CertificateTopics("flameedge").Of("{member}", "{member}"),
             IsRetained: true,
             "an agent or a controller",
             "controller, operators",
-            ("Certificate", typeof(CertificateNote))),
+            ("Certificate", typeof(CertificateNote))
+        ),
         new(
             new CertificateTopics("flameedge").Of("{sender}", "{member}"),
             IsRetained: true,
             "an operator or a controller that has the authority",
             "the member",
-            ("Renewed certificate", typeof(CertificateAnswer))),
+            ("Renewed certificate", typeof(CertificateAnswer))
+        ),
     ];
 
     /// <summary>Topics of jobs, for people and tools.</summary>
     public static IReadOnlyList<TopicEntry> Jobs { get; } =
     [
-        OfJob(new("{operator}"), BulletinKind.Desired, "an operator", "the controller", ("Request for a job", typeof(DesiredJob))) with { Text = "a job file as JSON, or a request" },
+        OfJob(new("{operator}"), BulletinKind.Desired, "an operator", "the controller", ("Request for a job", typeof(DesiredJob))) with
+        {
+            Text = "a job file as JSON, or a request",
+        },
         OfJob(new("{controller}"), BulletinKind.Spec, "the controller", "operators", ("Job", typeof(JobSummary))),
         OfJob(new("{controller}"), BulletinKind.State, "the controller", "operators", ("Job state", typeof(JobStatus))),
         OfJob(new("{controller}"), BulletinKind.Event, "the controller", "operators", ("Job event", typeof(JobEvent))),
-        OfJob(s_agent, BulletinKind.Spec, "the top aggregator of a job without a controller", "operators", ("Job of a run", typeof(SpecNotice))),
+        OfJob(
+            s_agent,
+            BulletinKind.Spec,
+            "the top aggregator of a job without a controller",
+            "operators",
+            ("Job of a run", typeof(SpecNotice))
+        ),
         OfJob(s_agent, BulletinKind.State, "the top aggregator", "controller, operators", ("State of a run", typeof(StateNotice))),
         OfJob(s_agent, BulletinKind.Round, "the top aggregator", "controller, operators", ("Round", typeof(RoundNotice))),
         OfJob(
@@ -67,7 +114,8 @@ internal static class TopicList
             ("Verdicts", typeof(VerdictsEvent)),
             ("Data event", typeof(DataEvent)),
             ("Assignment", typeof(AssignmentEvent)),
-            ("Canoe event", typeof(CanoeEvent))),
+            ("Canoe event", typeof(CanoeEvent))
+        ),
     ];
 
     /// <summary>Topics of monitored sensors.</summary>
@@ -76,46 +124,102 @@ internal static class TopicList
         OfLive(LiveKind.State, "the agent", "people, dashboards", ("Device state", typeof(LiveState))),
         OfLive(LiveKind.Alarm, "the agent", "people, dashboards", ("Alarm", typeof(LiveAlarm))),
         OfLive(LiveKind.Question, "the agent", "people, dashboards", ("Question", typeof(LiveQuestion))),
-        OfLive(LiveKind.Answer, "people, dashboards", "the agent", ("Answer", typeof(AnswerText))) with { Text = "a word such as `usual`, or JSON" },
-        OfLive(LiveKind.Command, "people, dashboards", "the agent") with { Text = "a text: [commands](../live.md#commands)" },
+        OfLive(LiveKind.Answer, "people, dashboards", "the agent", ("Answer", typeof(AnswerText))) with
+        {
+            Text = "a word such as `usual`, or JSON",
+        },
+        OfLive(LiveKind.Command, "people, dashboards", "the agent") with
+        {
+            Text = "a text: [commands](../live.md#commands)",
+        },
         OfLive(LiveKind.Refusal, "the agent", "people, dashboards", ("Refusal", typeof(LiveRefusal))),
-        OfLive(LiveKind.History, "the agent", "the program that asked") with { Text = "[fields](#history)" },
-        OfLive(LiveKind.Pong, "the agent", "the program that asked") with { Text = "the mark of the command `ping`" },
+        OfLive(LiveKind.History, "the agent", "the program that asked") with
+        {
+            Text = "[fields](#history)",
+        },
+        OfLive(LiveKind.Pong, "the agent", "the program that asked") with
+        {
+            Text = "the mark of the command `ping`",
+        },
         OfLive(LiveKind.Model, "the agent", "people, dashboards", ("Model in use", typeof(LiveModel))),
         OfLive(LiveKind.Devices, "the agent", "people, dashboards", ("List of devices", typeof(LiveDeviceList))),
-        OfLive(LiveKind.Discovery, "the agent", "Home Assistant") with { Text = "its [device discovery](https://www.home-assistant.io/integrations/mqtt/#device-discovery-payload)" },
-        OfLive(LiveKind.HomeAssistant, "Home Assistant", "agents") with { Text = "`online` or `offline`" },
+        OfLive(LiveKind.Discovery, "the agent", "Home Assistant") with
+        {
+            Text = "its [device discovery](https://www.home-assistant.io/integrations/mqtt/#device-discovery-payload)",
+        },
+        OfLive(LiveKind.HomeAssistant, "Home Assistant", "agents") with
+        {
+            Text = "`online` or `offline`",
+        },
     ];
 
     /// <summary>Topics between the workers of a job.</summary>
     public static IReadOnlyList<TopicEntry> Channels { get; } =
     [
-        new(s_scheme.Here(Endpoint("{channel}"), s_agent, new("{worker}")), IsRetained: true, "the agent of a worker", "workers on the channel", ("Presence", typeof(HereNote))),
-        new(s_scheme.Data(Endpoint("{channel}"), to: null), IsRetained: false, "the agent of a worker", "a worker, or all workers of a role") { Text = "binary: [protocol.md](../protocol.md)" },
-        new(s_scheme.Data(Endpoint("spec"), to: null), IsRetained: false, "controller, agents, operators", "the others", ("Job document", typeof(JobDocument)), ("Checkpoint", typeof(CheckpointNote))) { Text = "files, in the same form" },
+        new(
+            s_scheme.Here(Endpoint("{channel}"), s_agent, new("{worker}")),
+            IsRetained: true,
+            "the agent of a worker",
+            "workers on the channel",
+            ("Presence", typeof(HereNote))
+        ),
+        new(
+            s_scheme.Data(Endpoint("{channel}"), to: null),
+            IsRetained: false,
+            "the agent of a worker",
+            "a worker, or all workers of a role"
+        )
+        {
+            Text = "binary: [protocol.md](../protocol.md)",
+        },
+        new(
+            s_scheme.Data(Endpoint("spec"), to: null),
+            IsRetained: false,
+            "controller, agents, operators",
+            "the others",
+            ("Job document", typeof(JobDocument)),
+            ("Checkpoint", typeof(CheckpointNote))
+        )
+        {
+            Text = "files, in the same form",
+        },
     ];
 
     /// <summary>All of them.</summary>
     public static IEnumerable<TopicEntry> All => [.. Fleet, .. Jobs, .. Live, .. Channels];
 
-    private static ChannelEndpoint Endpoint(string channel) => new()
-    {
-        Job = new("{job}"),
-        Channel = new(channel),
-        Group = new("{group}"),
-        Self = new("{worker}"),
-        Agent = s_agent,
-        Role = new("{role}"),
-        OtherRole = new("{to}"),
-        Placement = new Dictionary<WorkerId, AgentId>(),
-        Incarnation = 1,
-    };
+    private static ChannelEndpoint Endpoint(string channel) =>
+        new()
+        {
+            Job = new("{job}"),
+            Channel = new(channel),
+            Group = new("{group}"),
+            Self = new("{worker}"),
+            Agent = s_agent,
+            Role = new("{role}"),
+            OtherRole = new("{to}"),
+            Placement = new Dictionary<WorkerId, AgentId>(),
+            Incarnation = 1,
+        };
 
-    private static TopicEntry OfFleet(AgentId agent, BulletinKind kind, string from, string to, params (string Heading, Type Type)[] payloads) => Of(BulletinTopic.OfFleet(agent, kind), from, to, payloads);
+    private static TopicEntry OfFleet(
+        AgentId agent,
+        BulletinKind kind,
+        string from,
+        string to,
+        params (string Heading, Type Type)[] payloads
+    ) => Of(BulletinTopic.OfFleet(agent, kind), from, to, payloads);
 
-    private static TopicEntry OfJob(AgentId agent, BulletinKind kind, string from, string to, params (string Heading, Type Type)[] payloads) => Of(BulletinTopic.OfJob(new("{job}"), agent, kind), from, to, payloads);
+    private static TopicEntry OfJob(
+        AgentId agent,
+        BulletinKind kind,
+        string from,
+        string to,
+        params (string Heading, Type Type)[] payloads
+    ) => Of(BulletinTopic.OfJob(new("{job}"), agent, kind), from, to, payloads);
 
-    private static TopicEntry Of(BulletinTopic topic, string from, string to, (string Heading, Type Type)[] payloads) => new(s_scheme.Notice(topic), topic.IsRetained, from, to, payloads);
+    private static TopicEntry Of(BulletinTopic topic, string from, string to, (string Heading, Type Type)[] payloads) =>
+        new(s_scheme.Notice(topic), topic.IsRetained, from, to, payloads);
 
     private static TopicEntry OfLive(LiveKind kind, string from, string to, params (string Heading, Type Type)[] payloads)
     {

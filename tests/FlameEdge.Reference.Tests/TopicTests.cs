@@ -19,10 +19,24 @@ public class TopicTests
     [Fact]
     public void Every_topic_is_listed()
     {
-        var notices = Enum.GetValues<BulletinKind>().SelectMany(kind => new[] { Of(() => BulletinTopic.OfFleet(s_agent, kind)), Of(() => BulletinTopic.OfJob(new("{job}"), s_agent, kind)) }).OfType<string>();
+        var notices = Enum.GetValues<BulletinKind>()
+            .SelectMany(kind =>
+                new[] { Of(() => BulletinTopic.OfFleet(s_agent, kind)), Of(() => BulletinTopic.OfJob(new("{job}"), s_agent, kind)) }
+            )
+            .OfType<string>();
         var live = Enum.GetValues<LiveKind>().Select(kind => s_scheme.Live(new(s_agent, "{dataset}", "{device}", kind)));
 
-        Assert.Empty(notices.Concat(live).Except(TopicList.All.Select(entry => entry.Topic.Replace("{controller}", "{agent}", StringComparison.Ordinal).Replace("{operator}", "{agent}", StringComparison.Ordinal))));
+        Assert.Empty(
+            notices
+                .Concat(live)
+                .Except(
+                    TopicList.All.Select(entry =>
+                        entry
+                            .Topic.Replace("{controller}", "{agent}", StringComparison.Ordinal)
+                            .Replace("{operator}", "{agent}", StringComparison.Ordinal)
+                    )
+                )
+        );
     }
 
     [Theory]
@@ -32,11 +46,15 @@ public class TopicTests
     [InlineData(typeof(PresenceJson))]
     public void Every_message_is_listed(Type json)
     {
-        var messages = json.GetCustomAttributesData().Where(attribute => attribute.AttributeType == typeof(JsonSerializableAttribute)).Select(attribute => (Type)attribute.ConstructorArguments[0].Value!) // Each names a type.
+        var messages = json.GetCustomAttributesData()
+            .Where(attribute => attribute.AttributeType == typeof(JsonSerializableAttribute))
+            .Select(attribute => (Type)attribute.ConstructorArguments[0].Value!) // Each names a type.
             .Where(type => type.Assembly == json.Assembly && type != typeof(LiveEarlierState))
             .Where(type => type != typeof(LiveLabel)); // Both are parts of a history, which the page describes by itself.
 
-        Assert.Empty(messages.Except(TopicList.All.SelectMany(entry => entry.Payloads).SelectMany(payload => JsonPage.TypesIn(payload.Type))));
+        Assert.Empty(
+            messages.Except(TopicList.All.SelectMany(entry => entry.Payloads).SelectMany(payload => JsonPage.TypesIn(payload.Type)))
+        );
     }
 
     // Not every kind is one of a job's and of the fleet's.

@@ -24,13 +24,20 @@ internal static class TopicsPage
     // The words of the field `event`; CanoeEvent has one class for all.
     private static readonly (string Event, string Meaning, string Fields)[] s_canoeEvents =
     [
-        ("drift", "The site has noticed a change in its data. Alarms less than 20 batches apart stand only in `events.jsonl`.", string.Empty),
+        (
+            "drift",
+            "The site has noticed a change in its data. Alarms less than 20 batches apart stand only in `events.jsonl`.",
+            string.Empty
+        ),
         ("request", "The site asks for help.", "`request`, `classes`, `wholeModel`, `relative`, `reason`"),
         ("ranking", "A directory, or the site itself, names sites that can help.", "`request`, `peer`, `helpers`"),
         ("sent", "A site has answered a request.", "`request`, `peer`, `bytes`, `content`, `relative`"),
         ("received", "The answer has arrived.", "`request`, `peer`, `bytes`, `content`, `relative`"),
-        ("verdict", "The site uses a borrowed part, or stops using it. At a live site `Untested` means that the part waits for rows.",
-            "`peer`, `classes`, `content`, `source`, `accepted`, `reason`, `gain`, `relative`"),
+        (
+            "verdict",
+            "The site uses a borrowed part, or stops using it. At a live site `Untested` means that the part waits for rows.",
+            "`peer`, `classes`, `content`, `source`, `accepted`, `reason`, `gain`, `relative`"
+        ),
         ("waiting", "A live site lacks something else than before.", "`reason`"),
         ("known", "A live site has other rows or specialists than before. Its agent's `state` has the same.", "`known`"),
         ("added", "A live site has received classes that people have added at another site.", "`peer`, `classes`"),
@@ -41,22 +48,30 @@ internal static class TopicsPage
         ("restored", "The site has started again.", "`classes`"),
         ("outOfStep", "The site has waited in vain for an answer in `lockstep`.", "`reason`"),
         ("warm", "The warm-up is over. Only in `events.jsonl`.", string.Empty),
-        ("score", "A score on the evaluation rows. The broker gets the one after a `request`, and the one 20 batches after help was accepted. `events.jsonl` has all.", "`accuracy` or `error`"),
+        (
+            "score",
+            "A score on the evaluation rows. The broker gets the one after a `request`, and the one 20 batches after help was accepted. `events.jsonl` has all.",
+            "`accuracy` or `error`"
+        ),
         ("done", "The site has come to the end of its data.", string.Empty),
     ];
 
     public static string Write()
     {
         var page = new Markdown("Topics and messages", "the summaries of the message types in src, and TopicList.cs");
-        page.Paragraph("FlameEdge uses MQTT. Messages for people and tools are JSON, and this page lists them. [protocol.md](../protocol.md) has the binary messages in which models travel.");
-        page.Paragraph("""
+        page.Paragraph(
+            "FlameEdge uses MQTT. Messages for people and tools are JSON, and this page lists them. [protocol.md](../protocol.md) has the binary messages in which models travel."
+        );
+        page.Paragraph(
+            """
             - `flameedge` is the prefix; `--prefix` and the key `prefix` change it. Words in braces stand for names.
             - *Retained* messages stay at the broker, so that a new reader gets the last one. They have at most 4 KiB, a configuration 64 KiB.
             - A field without a value is left out. Readers ignore fields that they do not know.
             - A message has no effect if a field stands in it twice, if a list contains `null`, or if it names another sender than its topic.
             - Numbers are whole and from 0 to 2^53 − 1, unless the table says *number*. Times are in UTC, such as `2026-03-01T12:00:05Z`.
             - FlameEdge's programs add two fields: `time`, when the message was sent, and `signed`, its [signature](../protocol.md#signatures), in a fleet that signs.
-            """);
+            """
+        );
         var json = new JsonPage(page);
         WriteGroup(page, json, "Agents and controllers", TopicList.Fleet);
         WriteGroup(page, json, "Jobs", TopicList.Jobs);
@@ -75,7 +90,12 @@ internal static class TopicsPage
         page.Heading(2, heading);
         page.Table(
             ["topic", "sent by", "read by", "retained", "message"],
-            [.. topics.Select(topic => (string[])[$"`{topic.Topic}`", topic.From, topic.To, topic.IsRetained ? "yes" : string.Empty, MessageOf(topic)])]);
+            [
+                .. topics.Select(topic =>
+                    (string[])[$"`{topic.Topic}`", topic.From, topic.To, topic.IsRetained ? "yes" : string.Empty, MessageOf(topic)]
+                ),
+            ]
+        );
         foreach (var (name, type) in topics.SelectMany(topic => topic.Payloads).Distinct())
         {
             json.Write(type, name, 3);
@@ -83,7 +103,17 @@ internal static class TopicsPage
     }
 
     private static string MessageOf(TopicEntry topic) =>
-        string.Join("; ", new[] { string.Join(", ", topic.Payloads.Select(payload => $"[{payload.Heading.ToLowerInvariant()}]({Markdown.Anchor(payload.Heading)})")), topic.Text }.Where(part => part.Length > 0));
+        string.Join(
+            "; ",
+            new[]
+            {
+                string.Join(
+                    ", ",
+                    topic.Payloads.Select(payload => $"[{payload.Heading.ToLowerInvariant()}]({Markdown.Anchor(payload.Heading)})")
+                ),
+                topic.Text,
+            }.Where(part => part.Length > 0)
+        );
 
     /// <summary>The fields of a real answer.</summary>
     private static void WriteHistory(Markdown page, JsonPage json)
@@ -92,7 +122,14 @@ internal static class TopicsPage
         page.Paragraph("An answer to the command `history`: at most 500 rows, in as many messages as they need.");
         var time = DateTimeOffset.UnixEpoch;
         var answer = HistoryParts.Of(
-            "a1", ["vibration std"], [], [new(time, [0.41f], false)], [new() { Time = time }], ["bearing"], [new(time, time, "ok", 1)]);
+            "a1",
+            ["vibration std"],
+            [],
+            [new(time, [0.41f], false)],
+            [new() { Time = time }],
+            ["bearing"],
+            [new(time, time, "ok", 1)]
+        );
         var fields = answer.SelectMany(static part => JsonNode.Parse(part)!.AsObject().Select(static field => field.Key)).Distinct(); // Each is an object.
         page.Table(["field", "meaning"], [.. fields.Select(static field => (string[])[$"`{field}`", s_historyFields[field]])]);
         json.Write(typeof(LiveEarlierState), "History: states", 4);

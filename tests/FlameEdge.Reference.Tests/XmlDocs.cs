@@ -19,14 +19,21 @@ internal sealed partial class XmlDocs(Func<string, string> nameOf)
     public string Summary(MemberInfo member)
     {
         var type = member.DeclaringType!; // A member stands in a type.
-        return Text(Find(type.Assembly, XmlIds.Of(member))?.Element("summary")
-            ?? Find(type.Assembly, $"T:{XmlIds.Of(type)}")?.Elements("param").FirstOrDefault(parameter => parameter.Attribute("name")?.Value == member.Name));
+        return Text(
+            Find(type.Assembly, XmlIds.Of(member))?.Element("summary")
+                ?? Find(type.Assembly, $"T:{XmlIds.Of(type)}")
+                    ?.Elements("param")
+                    .FirstOrDefault(parameter => parameter.Attribute("name")?.Value == member.Name)
+        );
     }
 
     private static XElement? Find(Assembly assembly, string id) => s_files.GetOrAdd(assembly, Read).GetValueOrDefault(id);
 
-    private static Dictionary<string, XElement> Read(Assembly assembly) => XDocument.Load(Path.ChangeExtension(assembly.Location, ".xml"), LoadOptions.PreserveWhitespace).Descendants("member")
-        .ToDictionary(member => member.Attribute("name")!.Value, StringComparer.Ordinal); // The compiler names each.
+    private static Dictionary<string, XElement> Read(Assembly assembly) =>
+        XDocument
+            .Load(Path.ChangeExtension(assembly.Location, ".xml"), LoadOptions.PreserveWhitespace)
+            .Descendants("member")
+            .ToDictionary(member => member.Attribute("name")!.Value, StringComparer.Ordinal); // The compiler names each.
 
     private string Text(XElement? element)
     {
@@ -38,15 +45,18 @@ internal sealed partial class XmlDocs(Func<string, string> nameOf)
         var text = new StringBuilder();
         foreach (var node in element.Nodes())
         {
-            text.Append(node switch
-            {
-                XText plain => plain.Value,
-                XElement { Name.LocalName: "c" or "code" } code => $"`{code.Value}`",
-                XElement { Name.LocalName: "see" } link when link.Attribute("cref") is { } cref => nameOf(cref.Value),
-                XElement { Name.LocalName: "see" or "paramref" or "typeparamref" } word => $"`{(word.Attribute("langword") ?? word.Attribute("name") ?? word.Attribute("href"))?.Value}`",
-                XElement other => Text(other),
-                _ => string.Empty,
-            });
+            text.Append(
+                node switch
+                {
+                    XText plain => plain.Value,
+                    XElement { Name.LocalName: "c" or "code" } code => $"`{code.Value}`",
+                    XElement { Name.LocalName: "see" } link when link.Attribute("cref") is { } cref => nameOf(cref.Value),
+                    XElement { Name.LocalName: "see" or "paramref" or "typeparamref" } word =>
+                        $"`{(word.Attribute("langword") ?? word.Attribute("name") ?? word.Attribute("href"))?.Value}`",
+                    XElement other => Text(other),
+                    _ => string.Empty,
+                }
+            );
         }
 
         return Blanks().Replace(text.ToString(), " ").Trim();

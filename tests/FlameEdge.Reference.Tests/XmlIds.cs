@@ -18,18 +18,25 @@ internal static class XmlIds
             EventInfo => $"E:{owner}.{member.Name}",
             FieldInfo => $"F:{owner}.{member.Name}",
             ConstructorInfo constructor => $"M:{owner}.#ctor{Parameters(constructor.GetParameters())}",
-            MethodInfo method => $"M:{owner}.{method.Name}{(method.IsGenericMethod ? $"``{method.GetGenericArguments().Length}" : string.Empty)}{Parameters(method.GetParameters())}{(method.Name is "op_Implicit" or "op_Explicit" ? $"~{Reference(method.ReturnType)}" : string.Empty)}",
+            MethodInfo method =>
+                $"M:{owner}.{method.Name}{(method.IsGenericMethod ? $"``{method.GetGenericArguments().Length}" : string.Empty)}{Parameters(method.GetParameters())}{(method.Name is "op_Implicit" or "op_Explicit" ? $"~{Reference(method.ReturnType)}" : string.Empty)}",
             _ => throw new ArgumentException($"{member} has no documentation", nameof(member)),
         };
     }
 
-    private static string Parameters(ParameterInfo[] parameters) => parameters.Length == 0 ? string.Empty : $"({string.Join(',', parameters.Select(parameter => Reference(parameter.ParameterType)))})";
+    private static string Parameters(ParameterInfo[] parameters) =>
+        parameters.Length == 0 ? string.Empty : $"({string.Join(',', parameters.Select(parameter => Reference(parameter.ParameterType)))})";
 
     private static string Reference(Type type)
     {
         if (type.IsByRef || type.IsArray || type.IsPointer)
         {
-            return Reference(type.GetElementType()!) + (type.IsByRef ? "@" : type.IsPointer ? "*" : "[]"); // All three have one.
+            return Reference(type.GetElementType()!)
+                + (
+                    type.IsByRef ? "@"
+                    : type.IsPointer ? "*"
+                    : "[]"
+                ); // All three have one.
         }
 
         if (type.IsGenericParameter)

@@ -11,7 +11,8 @@ public sealed class EchoEngine : IEngine
 
     public string Version => "1";
 
-    public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training) => new Trainer(model.Input![0]); // Every RoundJob names it.
+    public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training) =>
+        new Trainer(model.Input![0]); // Every RoundJob names it.
 
     private sealed class Trainer(int length) : ITrainer
     {

@@ -19,7 +19,10 @@ public sealed record RoundJob(long Bytes, int Trainers, int Groups, int Rounds, 
 
     /// <summary>Bytes that one round moves over the loopback: the model to the broker, from it to everybody below, the updates up to it and on; a tier more where there are groups.
     /// Straight from agent to agent each model and each update moves once.</summary>
-    public long NeededBytes => Backend == "tcp" ? Bytes * 2 * (Trainers + Groups) : Bytes * (Groups == 0 ? 1 + (3L * Trainers) : 1 + (3L * Groups) + Groups + (3L * Trainers));
+    public long NeededBytes =>
+        Backend == "tcp"
+            ? Bytes * 2 * (Trainers + Groups)
+            : Bytes * (Groups == 0 ? 1 + (3L * Trainers) : 1 + (3L * Groups) + Groups + (3L * Trainers));
 
     /// <summary>The aggregator above all others.</summary>
     public static WorkerId TopWorker => WorkerId.Of(s_top, 0);
@@ -36,18 +39,42 @@ public sealed record RoundJob(long Bytes, int Trainers, int Groups, int Rounds, 
         var trunk = Groups == 0 ? s_leaves : s_trunk;
         List<RoleSpec> roles = [Role(s_top, "aggregator", false), Role(s_trainer, "trainer", true)];
         List<ChannelSpec> channels = [Channel(s_leaves, s_trainer, Groups == 0 ? s_top : s_middle)];
-        List<WorkerPlan> workers = [new() { Id = TopWorker, Role = s_top, Groups = In((trunk, 0)) }];
+        List<WorkerPlan> workers =
+        [
+            new()
+            {
+                Id = TopWorker,
+                Role = s_top,
+                Groups = In((trunk, 0)),
+            },
+        ];
         if (Groups > 0)
         {
             roles.Add(Role(s_middle, "middle-aggregator", false));
             channels.Add(Channel(s_trunk, s_middle, s_top));
-            workers.AddRange(Enumerable.Range(0, Groups).Select(group => new WorkerPlan { Id = MiddleWorker(group), Role = s_middle, Groups = In((s_leaves, group), (s_trunk, 0)) }));
+            workers.AddRange(
+                Enumerable
+                    .Range(0, Groups)
+                    .Select(group => new WorkerPlan
+                    {
+                        Id = MiddleWorker(group),
+                        Role = s_middle,
+                        Groups = In((s_leaves, group), (s_trunk, 0)),
+                    })
+            );
         }
 
-        workers.AddRange(Enumerable.Range(0, Trainers).Select(index => new WorkerPlan
-        {
-            Id = TrainerWorker(index), Role = s_trainer, Dataset = Data(index), Groups = In((s_leaves, Groups == 0 ? 0 : index % Groups)),
-        }));
+        workers.AddRange(
+            Enumerable
+                .Range(0, Trainers)
+                .Select(index => new WorkerPlan
+                {
+                    Id = TrainerWorker(index),
+                    Role = s_trainer,
+                    Dataset = Data(index),
+                    Groups = In((s_leaves, Groups == 0 ? 0 : index % Groups)),
+                })
+        );
         return new JobPlan(Spec(roles, channels), workers);
     }
 
@@ -56,44 +83,64 @@ public sealed record RoundJob(long Bytes, int Trainers, int Groups, int Rounds, 
     private static Dictionary<ChannelName, GroupName> In(params (ChannelName Channel, int Group)[] groups) =>
         groups.ToDictionary(pair => pair.Channel, pair => new GroupName($"g{pair.Group}"));
 
-    private static RoleSpec Role(RoleName name, string program, bool hasData) => new() { Name = name, Program = program, IsDataConsumer = hasData, GroupAssociation = [] };
+    private static RoleSpec Role(RoleName name, string program, bool hasData) =>
+        new()
+        {
+            Name = name,
+            Program = program,
+            IsDataConsumer = hasData,
+            GroupAssociation = [],
+        };
 
-    private CodecSpec Up => Codec switch
-    {
-        "float32" => new(),
-        "float16" => new() { Values = ValueKind.Float16 },
-        "bfloat16" => new() { Values = ValueKind.BFloat16 },
-        "int8" => new() { Values = ValueKind.Quantized },
-        "sign" => new() { Values = ValueKind.Sign },
-        "top-k" => new() { TopShare = 0.01 },
-        _ => throw new InvalidOperationException($"no codec '{Codec}': float32, float16, bfloat16, int8, sign or top-k"),
-    };
+    private CodecSpec Up =>
+        Codec switch
+        {
+            "float32" => new(),
+            "float16" => new() { Values = ValueKind.Float16 },
+            "bfloat16" => new() { Values = ValueKind.BFloat16 },
+            "int8" => new() { Values = ValueKind.Quantized },
+            "sign" => new() { Values = ValueKind.Sign },
+            "top-k" => new() { TopShare = 0.01 },
+            _ => throw new InvalidOperationException($"no codec '{Codec}': float32, float16, bfloat16, int8, sign or top-k"),
+        };
 
     private CodecSpec Down => Codec is "float32" or "float16" or "bfloat16" ? Up : new() { IsDelta = true, Values = ValueKind.Quantized };
 
-    private ChannelSpec Channel(ChannelName name, RoleName lower, RoleName upper) => new()
-    {
-        Name = name,
-        Pair = (lower, upper),
-        Groups = [GroupName.Default],
-        UpCodec = Up,
-        DownCodec = Down,
-        FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>>
+    private ChannelSpec Channel(ChannelName name, RoleName lower, RoleName upper) =>
+        new()
         {
-            [lower] = [FunctionTags.Fetch, FunctionTags.Upload],
-            [upper] = [FunctionTags.Distribute, FunctionTags.Aggregate],
-        },
-    };
+            Name = name,
+            Pair = (lower, upper),
+            Groups = [GroupName.Default],
+            UpCodec = Up,
+            DownCodec = Down,
+            FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>>
+            {
+                [lower] = [FunctionTags.Fetch, FunctionTags.Upload],
+                [upper] = [FunctionTags.Distribute, FunctionTags.Aggregate],
+            },
+        };
 
-    private JobSpec Spec(List<RoleSpec> roles, List<ChannelSpec> channels) => new()
-    {
-        Name = new("rounds"),
-        Title = "rounds without training",
-        Backend = Backend,
-        Graph = new TopologyGraph { Roles = roles, Channels = channels },
-        Datasets = Enumerable.Range(0, Trainers).Select(Data).ToDictionary(id => id, id => new DatasetSpec { Id = id }),
-        Model = new ModelSpec { Kind = "none", Input = [checked((int)(Bytes / sizeof(float)))], Classes = 1 },
-        Rounds = new RoundSpec { Count = Rounds, Deadline = TimeSpan.FromMinutes(10), Patience = TimeSpan.FromMinutes(10) },
-        Seed = 5,
-    };
+    private JobSpec Spec(List<RoleSpec> roles, List<ChannelSpec> channels) =>
+        new()
+        {
+            Name = new("rounds"),
+            Title = "rounds without training",
+            Backend = Backend,
+            Graph = new TopologyGraph { Roles = roles, Channels = channels },
+            Datasets = Enumerable.Range(0, Trainers).Select(Data).ToDictionary(id => id, id => new DatasetSpec { Id = id }),
+            Model = new ModelSpec
+            {
+                Kind = "none",
+                Input = [checked((int)(Bytes / sizeof(float)))],
+                Classes = 1,
+            },
+            Rounds = new RoundSpec
+            {
+                Count = Rounds,
+                Deadline = TimeSpan.FromMinutes(10),
+                Patience = TimeSpan.FromMinutes(10),
+            },
+            Seed = 5,
+        };
 }

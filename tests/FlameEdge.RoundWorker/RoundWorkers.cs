@@ -21,17 +21,23 @@ public static class RoundWorkers
         options.Transfer.AssemblyFolder = Path.Combine(folder, "incoming");
         await using var fleet = new MqttFleet(options, TimeProvider.System, NullLoggerFactory.Instance);
         await using var state = LiteDbStateStore.Open(folder, NullLogger.Instance);
-        await new JobRunner(new JobSetup
-        {
-            Plan = job.Plan(),
-            Workers = workers,
-            Roles = StandardRoles.Catalog(),
-            Engines = [new EchoEngine()],
-            LoadAsync = (spec, _) => Task.FromResult(new Dataset(spec.Id.Value, [1], 1, new float[1], new int[1])),
-            State = state,
-            Backends = new Dictionary<string, FlameEdge.Channels.IChannelBackend> { [fleet.Name] = fleet, [fleet.Direct.Name] = fleet.Direct },
-            Observer = new Teller(),
-        }).RunAsync(CancellationToken.None);
+        await new JobRunner(
+            new JobSetup
+            {
+                Plan = job.Plan(),
+                Workers = workers,
+                Roles = StandardRoles.Catalog(),
+                Engines = [new EchoEngine()],
+                LoadAsync = (spec, _) => Task.FromResult(new Dataset(spec.Id.Value, [1], 1, new float[1], new int[1])),
+                State = state,
+                Backends = new Dictionary<string, FlameEdge.Channels.IChannelBackend>
+                {
+                    [fleet.Name] = fleet,
+                    [fleet.Direct.Name] = fleet.Direct,
+                },
+                Observer = new Teller(),
+            }
+        ).RunAsync(CancellationToken.None);
         Tell($"peak {ProcessUse.PeakBytesOf(Environment.ProcessId)}");
     }
 
@@ -46,7 +52,12 @@ public static class RoundWorkers
         public void Say(WorkerId worker, string line) => Console.Error.WriteLine(line);
 
         public void RoundEnded(WorkerId worker, RoundResult round) =>
-            Tell(string.Create(CultureInfo.InvariantCulture, $"round {round.Round} {Stopwatch.GetTimestamp()} {round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted)} {round.BytesUp} {round.BytesDown} {round.Model}"));
+            Tell(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"round {round.Round} {Stopwatch.GetTimestamp()} {round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted)} {round.BytesUp} {round.BytesDown} {round.Model}"
+                )
+            );
 
         public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
         {

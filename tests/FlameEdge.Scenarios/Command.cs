@@ -35,10 +35,18 @@ internal static class Command
         using var error = new StringWriter();
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         bound.CancelAfter(s_longest);
-        var code = await FlameEdgeHost.RunAsync(arguments, roles: null, engines: null, TextWriter.Synchronized(output), TextWriter.Synchronized(error), bound.Token);
+        var code = await FlameEdgeHost.RunAsync(
+            arguments,
+            roles: null,
+            engines: null,
+            TextWriter.Synchronized(output),
+            TextWriter.Synchronized(error),
+            bound.Token
+        );
         return (code, output.ToString(), error.ToString());
     }
 
     /// <summary>The arguments of <c>--set</c>, one per assignment.</summary>
-    public static string[] Set(params IEnumerable<string> assignments) => [.. assignments.SelectMany(assignment => new[] { "--set", assignment })];
+    public static string[] Set(params IEnumerable<string> assignments) =>
+        [.. assignments.SelectMany(assignment => new[] { "--set", assignment })];
 }

@@ -12,5 +12,11 @@ public sealed class KillsLast : ITestCollectionOrderer
 
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(IReadOnlyCollection<TTestCollection> testCollections)
         where TTestCollection : ITestCollection =>
-        [.. testCollections.OrderBy(collection => s_first.Any(part => collection.TestCollectionDisplayName.Contains(part, StringComparison.Ordinal)) ? 0 : 1).ThenBy(collection => collection.TestCollectionDisplayName, StringComparer.Ordinal)];
+        [
+            .. testCollections
+                .OrderBy(collection =>
+                    s_first.Any(part => collection.TestCollectionDisplayName.Contains(part, StringComparison.Ordinal)) ? 0 : 1
+                )
+                .ThenBy(collection => collection.TestCollectionDisplayName, StringComparer.Ordinal),
+        ];
 }

@@ -9,7 +9,8 @@ namespace FlameEdge.Sdk.Tests;
 /// <summary>What a program can follow of all jobs, and of one.</summary>
 public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFleet>
 {
-    private const string Rows = "state,a,b\nidle,0,0.1\nbusy,1,0.9\nidle,0.2,0\nbusy,0.9,1.1\nidle,0.1,0.2\nbusy,1.1,1\nidle,0,0\nbusy,1,1\nidle,0.1,0\nbusy,1,1.2\n";
+    private const string Rows =
+        "state,a,b\nidle,0,0.1\nbusy,1,0.9\nidle,0.2,0\nbusy,0.9,1.1\nidle,0.1,0.2\nbusy,1.1,1\nidle,0,0\nbusy,1,1\nidle,0.1,0\nbusy,1,1.2\n";
 
     [Fact]
     public async Task All_jobs_are_followed_from_their_submission_to_their_end_and_deletion()
@@ -48,10 +49,13 @@ public sealed class ClientJobStreamTests(TestFleet fleet) : IClassFixture<TestFl
         }
 
         var plan = client.ReadJobAsync("described", Token);
-var rounds = client.ReadRoundsAsync("described", Token);
+        var rounds = client.ReadRoundsAsync("described", Token);
 
         Assert.Equal(["trainer", "aggregator"], (await plan).Job.Graph.Roles.Select(static role => role.Name.Value));
-        Assert.Equal([("aggregator_0", "edge-1"), ("trainer_0", "edge-1")], (await plan).Workers.Select(static worker => (worker.Id.Value, worker.RunsOn.Value)).Order());
+        Assert.Equal(
+            [("aggregator_0", "edge-1"), ("trainer_0", "edge-1")],
+            (await plan).Workers.Select(static worker => (worker.Id.Value, worker.RunsOn.Value)).Order()
+        );
         Assert.Equal([1, 2, 3], (await rounds).Select(static round => round.Round));
         Assert.All(await rounds, static round => Assert.Equal(Verdict.Counted, Assert.Single(round.Verdicts).Verdict));
         await Assert.ThrowsAsync<DatasetException>(() => client.ReadJobAsync("none", Token));
@@ -64,7 +68,7 @@ var rounds = client.ReadRoundsAsync("described", Token);
         await client.SubmitTextAsync(Job("told", rounds: 100_000), "told.yaml", Token);
 
         var round = false;
-var verdicts = false;
+        var verdicts = false;
         await foreach (var news in client.WatchNewsAsync("told", Token))
         {
             Assert.Equal("told", news.Job);
@@ -76,7 +80,10 @@ var verdicts = false;
             }
         }
 
-        await using var all = client.WatchNewsAsync(cancellationToken: Token).Where(static news => news is { Job: "told", Change.State: JobPhase.Stopped }).GetAsyncEnumerator(Token);
+        await using var all = client
+            .WatchNewsAsync(cancellationToken: Token)
+            .Where(static news => news is { Job: "told", Change.State: JobPhase.Stopped })
+            .GetAsyncEnumerator(Token);
         var stopped = all.MoveNextAsync();
         await client.ControlAsync("told", JobCommand.Stop, Token);
         Assert.True(await stopped);
@@ -93,7 +100,11 @@ var verdicts = false;
         await foreach (var worker in client.WatchWorkersAsync("followed", Token))
         {
             seen[worker.Name] = worker;
-            if (seen.Count == 2 && seen["aggregator_0"].Round > 0 && seen.Values.All(static worker => worker is { Agent: "edge-1", Condition: "running" }))
+            if (
+                seen.Count == 2
+                && seen["aggregator_0"].Round > 0
+                && seen.Values.All(static worker => worker is { Agent: "edge-1", Condition: "running" })
+            )
             {
                 break;
             }
@@ -117,7 +128,9 @@ var verdicts = false;
         await client.ControlAsync("deleted", JobCommand.Delete, Token);
 
         // A second one would delete a job that is submitted again under this name.
-        Assert.Null(await client.Bulletin.ReadAsync(BulletinTopic.AnyOfJob(new("deleted"), BulletinKind.Desired), TimeSpan.FromSeconds(3), Token));
+        Assert.Null(
+            await client.Bulletin.ReadAsync(BulletinTopic.AnyOfJob(new("deleted"), BulletinKind.Desired), TimeSpan.FromSeconds(3), Token)
+        );
     }
 
     [Fact]
@@ -125,8 +138,16 @@ var verdicts = false;
     {
         await using var client = new FlameEdgeClient(fleet.Url);
 
-        var wrong = await Assert.ThrowsAsync<TopologyException>(() => client.SubmitTextAsync("job: x\nrounds: { cuont: 3 }\n", "mine.yaml", Token));
-        var withModel = await Assert.ThrowsAsync<TopologyException>(() => client.SubmitTextAsync(Job("onnx", rounds: 1).Replace("kind: softmax", "kind: onnx, path: /etc/hostname", StringComparison.Ordinal), "mine.yaml", Token));
+        var wrong = await Assert.ThrowsAsync<TopologyException>(() =>
+            client.SubmitTextAsync("job: x\nrounds: { cuont: 3 }\n", "mine.yaml", Token)
+        );
+        var withModel = await Assert.ThrowsAsync<TopologyException>(() =>
+            client.SubmitTextAsync(
+                Job("onnx", rounds: 1).Replace("kind: softmax", "kind: onnx, path: /etc/hostname", StringComparison.Ordinal),
+                "mine.yaml",
+                Token
+            )
+        );
 
         Assert.Contains("mine.yaml:2:", wrong.Message, StringComparison.Ordinal);
         Assert.Contains("'hostname'", withModel.Message, StringComparison.Ordinal);

@@ -45,14 +45,33 @@ public sealed class ClientJobTests(TestFleet fleet) : IClassFixture<TestFleet>
         await using var client = new FlameEdgeClient(fleet.Url);
         await client.SubmitAsync(JobFile("short", rounds: 1), withData: true);
 
-        Assert.Contains("did you mean 'short'?", (await Assert.ThrowsAsync<TopologyException>(async () => await client.WatchJobAsync("shart").GetAsyncEnumerator().MoveNextAsync())).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "did you mean 'short'?",
+            (
+                await Assert.ThrowsAsync<TopologyException>(async () =>
+                    await client.WatchJobAsync("shart").GetAsyncEnumerator().MoveNextAsync()
+                )
+            ).Message,
+            StringComparison.Ordinal
+        );
         await Assert.ThrowsAsync<ArgumentException>("job", () => client.FetchModelAsync("No Name"));
         await Assert.ThrowsAsync<DatasetException>(() => client.FetchModelAsync("none"));
         await Assert.ThrowsAsync<TopologyException>(() => client.SubmitAsync(fleet.PathOf("none.yaml")));
         Assert.Throws<ArgumentException>("broker", () => new FlameEdgeClient("localhost"));
 
-        await using var other = new FlameEdgeClient(new FlameEdgeClientOptions { Mqtt = { Broker = new(fleet.Url) }, Controller = "nobody", Timeout = TimeSpan.FromSeconds(1) });
-        Assert.Contains("FlameEdgeClientOptions.Controller", (await Assert.ThrowsAsync<JobFailedException>(() => other.ControlAsync("short", JobCommand.Stop))).Message, StringComparison.Ordinal);
+        await using var other = new FlameEdgeClient(
+            new FlameEdgeClientOptions
+            {
+                Mqtt = { Broker = new(fleet.Url) },
+                Controller = "nobody",
+                Timeout = TimeSpan.FromSeconds(1),
+            }
+        );
+        Assert.Contains(
+            "FlameEdgeClientOptions.Controller",
+            (await Assert.ThrowsAsync<JobFailedException>(() => other.ControlAsync("short", JobCommand.Stop))).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -72,13 +91,16 @@ public sealed class ClientJobTests(TestFleet fleet) : IClassFixture<TestFleet>
     {
         File.Copy(Presses.Files[0], fleet.PathOf("press.csv"), overwrite: true);
         var path = fleet.PathOf($"{name}.yaml");
-        File.WriteAllText(path, $$"""
+        File.WriteAllText(
+            path,
+            $$"""
             job: {{name}}
             topology: { roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }], channels: [{ name: param, pair: [trainer, aggregator] }] }
             datasets: [{ name: {{name}}-rows, path: press.csv, label: state, standardize: pooled, holdOut: 20% }]
             model: { kind: softmax }
             rounds: { count: {{rounds}} }
-            """);
+            """
+        );
         return path;
     }
 }

@@ -15,19 +15,41 @@ public sealed class FromCsvTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void Without_a_model_the_job_is_that_of_the_released_versions() => AssertSame(
-        FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state"),
-        Network + "model: { kind: softmax }\ntraining: { learningRate: 0.5, epochs: 2 }");
+    public void Without_a_model_the_job_is_that_of_the_released_versions() =>
+        AssertSame(
+            FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state"),
+            Network + "model: { kind: softmax }\ntraining: { learningRate: 0.5, epochs: 2 }"
+        );
 
     [Fact]
-    public void A_network_keeps_its_settings() => AssertSame(
-        FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state", new ModelSpec { Kind = "mlp", Hidden = [8, 4], Activation = "tanh" }),
-        Network + "model: { kind: mlp, hidden: [8, 4], activation: tanh }\ntraining: { learningRate: 0.1, epochs: 2 }");
+    public void A_network_keeps_its_settings() =>
+        AssertSame(
+            FlameEdgeJob.FromCsv(
+                Files("a.csv", "b.csv"),
+                "state",
+                new ModelSpec
+                {
+                    Kind = "mlp",
+                    Hidden = [8, 4],
+                    Activation = "tanh",
+                }
+            ),
+            Network + "model: { kind: mlp, hidden: [8, 4], activation: tanh }\ntraining: { learningRate: 0.1, epochs: 2 }"
+        );
 
     [Fact]
     public void Trees_get_no_training_and_no_rounds()
     {
-        var job = FlameEdgeJob.FromCsv(Files("a.csv", "b.csv"), "state", new ModelSpec { Kind = "trees", Trees = 10, Depth = 3 });
+        var job = FlameEdgeJob.FromCsv(
+            Files("a.csv", "b.csv"),
+            "state",
+            new ModelSpec
+            {
+                Kind = "trees",
+                Trees = 10,
+                Depth = 3,
+            }
+        );
 
         AssertSame(job, "}]\nmodel: { kind: trees, trees: 10, depth: 3 }");
         Assert.Equal(13, job.Rounds.Count);
@@ -62,22 +84,30 @@ public sealed class FromCsvTests : IDisposable
         Assert.All(job.Datasets.Values, dataset => Assert.Equal("a ${b} ${c", dataset.Source!.Label));
     }
 
-    private string[] Files(params string[] names) => [.. names.Select(name =>
-    {
-        Directory.CreateDirectory(Path.GetDirectoryName(_folder[name])!);
-        File.WriteAllText(_folder[name], "x,state\n1,a\n");
-        return Path.GetFullPath(_folder[name]);
-    })];
+    private string[] Files(params string[] names) =>
+        [
+            .. names.Select(name =>
+            {
+                Directory.CreateDirectory(Path.GetDirectoryName(_folder[name])!);
+                File.WriteAllText(_folder[name], "x,state\n1,a\n");
+                return Path.GetFullPath(_folder[name]);
+            }),
+        ];
 
     private void AssertSame(JobSpec made, string end)
     {
-        File.WriteAllText(_folder["job.yaml"], """
+        File.WriteAllText(
+            _folder["job.yaml"],
+            """
             job: learn state
             topology:
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
               channels: [{ name: param, pair: [trainer, aggregator] }]
             datasets: [{ name: files, devices: [a, b], path: "{device}.csv", label: state, holdOut: 20%,
-            """ + " " + end);
+            """
+                + " "
+                + end
+        );
         var written = Cli.Reading.JobFile.Read(_folder["job.yaml"], [], programs: null).Plan!;
 
         Assert.Equal(JobFingerprint.Of(written), JobFingerprint.Of(Expansion.Expand(made)));

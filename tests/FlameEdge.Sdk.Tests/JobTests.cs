@@ -32,14 +32,18 @@ public sealed class JobTests : IDisposable
         var token = TestContext.Current.CancellationToken;
         var rows = Enumerable.Range(0, 100).Select(static row => $"{row % 7},{row % 2},{(row % 2 == 0 ? "worn" : "ok")}");
         await File.WriteAllLinesAsync(_folder["press.csv"], rows.Prepend("level,repair,state"), token);
-        await File.WriteAllTextAsync(_folder["job.yaml"], """
+        await File.WriteAllTextAsync(
+            _folder["job.yaml"],
+            """
             job: press
             topology:
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
               channels: [{ name: param, pair: [trainer, aggregator] }]
             datasets: [{ name: press, path: press.csv, label: state, holdOut: 20% }]
             model: { kind: trees, trees: 5, depth: 2 }
-            """, token);
+            """,
+            token
+        );
 
         using var result = await FlameEdgeJob.RunAsync(_folder["job.yaml"], cancellationToken: token);
 
@@ -55,16 +59,27 @@ public sealed class JobTests : IDisposable
         var options = Short();
         options.Folder = _folder.Path;
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => FlameEdgeJob.RunAsync(Presses.Folder, options, new Each(round =>
-        {
-            seen.Add(round.Round);
-            if (round.Round == 2)
-            {
-                stop.Cancel();
-            }
-        }), stop.Token));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
+            FlameEdgeJob.RunAsync(
+                Presses.Folder,
+                options,
+                new Each(round =>
+                {
+                    seen.Add(round.Round);
+                    if (round.Round == 2)
+                    {
+                        stop.Cancel();
+                    }
+                }),
+                stop.Token
+            )
+        );
         Assert.Equal([1, 2], seen);
-        Assert.Contains("FlameEdgeJobOptions.Resume", (await Assert.ThrowsAsync<TopologyException>(() => FlameEdgeJob.RunAsync(Presses.Folder, options))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "FlameEdgeJobOptions.Resume",
+            (await Assert.ThrowsAsync<TopologyException>(() => FlameEdgeJob.RunAsync(Presses.Folder, options))).Message,
+            StringComparison.Ordinal
+        );
 
         options.Resume = true;
         using var result = await FlameEdgeJob.RunAsync(Presses.Folder, options, new Each(round => seen.Add(round.Round)));
@@ -89,7 +104,14 @@ public sealed class JobTests : IDisposable
 
     [Fact]
     public async Task What_progress_throws_ends_the_run_and_reaches_the_caller() =>
-        Assert.Equal("full", (await Assert.ThrowsAsync<IOException>(() => FlameEdgeJob.RunAsync(Presses.Folder, Short(), new Each(static _ => throw new IOException("full"))))).Message);
+        Assert.Equal(
+            "full",
+            (
+                await Assert.ThrowsAsync<IOException>(() =>
+                    FlameEdgeJob.RunAsync(Presses.Folder, Short(), new Each(static _ => throw new IOException("full")))
+                )
+            ).Message
+        );
 
     [Fact]
     public void A_program_may_wait_on_its_only_thread()
@@ -115,14 +137,33 @@ public sealed class JobTests : IDisposable
     {
         await Assert.ThrowsAsync<ArgumentException>("path", () => FlameEdgeJob.RunAsync(""));
         Assert.Throws<ArgumentException>("files", () => FlameEdgeJob.FromCsv([], "state"));
-        Assert.Contains("none.csv", Assert.Throws<ArgumentException>("files", () => FlameEdgeJob.FromCsv([_folder["none.csv"]], "state")).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "none.csv",
+            Assert.Throws<ArgumentException>("files", () => FlameEdgeJob.FromCsv([_folder["none.csv"]], "state")).Message,
+            StringComparison.Ordinal
+        );
         Assert.Throws<ArgumentOutOfRangeException>("rounds", () => FlameEdgeJob.FromCsv(Presses.Files, "state", 0));
-        Assert.Contains("trainer_0", (await Assert.ThrowsAsync<ArgumentException>("options", () => FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Workers = { "trainer-0" } }))).Message, StringComparison.Ordinal);
-        await Assert.ThrowsAsync<ArgumentException>("options", () => FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Workers = { "trainer_0" } }));
-        await Assert.ThrowsAsync<ArgumentException>("options", () => FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Resume = true }));
-        await Assert.ThrowsAsync<ArgumentException>(
-            "options", () => FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Simulate = true, Mqtt = new() }));
-        await Assert.ThrowsAsync<ArgumentException>("options", () => FlameEdgeJob.RunAsync(FlameEdgeJob.FromCsv(Presses.Files, "state"), Short()));
+        Assert.Contains(
+            "trainer_0",
+            (
+                await Assert.ThrowsAsync<ArgumentException>("options", () =>
+                    FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Workers = { "trainer-0" } })
+                )
+            ).Message,
+            StringComparison.Ordinal
+        );
+        await Assert.ThrowsAsync<ArgumentException>("options", () =>
+            FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Workers = { "trainer_0" } })
+        );
+        await Assert.ThrowsAsync<ArgumentException>("options", () =>
+            FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Resume = true })
+        );
+        await Assert.ThrowsAsync<ArgumentException>("options", () =>
+            FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Simulate = true, Mqtt = new() })
+        );
+        await Assert.ThrowsAsync<ArgumentException>("options", () =>
+            FlameEdgeJob.RunAsync(FlameEdgeJob.FromCsv(Presses.Files, "state"), Short())
+        );
     }
 
     [Fact]

@@ -6,7 +6,13 @@ namespace FlameEdge.Sdk.Tests;
 /// <summary>Predicting with a learned model.</summary>
 public sealed class ModelTests(LearnedPresses learned) : IClassFixture<LearnedPresses>
 {
-    private static readonly Dictionary<string, object?> s_row = new(StringComparer.Ordinal) { ["temperature"] = 78.2, ["vibration"] = 2.3f, ["pressure"] = 146, ["current"] = "36" };
+    private static readonly Dictionary<string, object?> s_row = new(StringComparer.Ordinal)
+    {
+        ["temperature"] = 78.2,
+        ["vibration"] = 2.3f,
+        ["pressure"] = 146,
+        ["current"] = "36",
+    };
 
     private FlameEdgeModel Model => learned.Result.Model;
 
@@ -54,16 +60,31 @@ public sealed class ModelTests(LearnedPresses learned) : IClassFixture<LearnedPr
     [Fact]
     public void A_row_is_refused_by_the_name_of_its_column()
     {
-        Assert.Contains("'current'", Assert.Throws<ArgumentException>("row", () => Model.Predict(Without("current"))).Message, StringComparison.Ordinal);
-        Assert.Contains("'pressure'", Assert.Throws<ArgumentException>(() => Model.Predict(With("pressure", "high"))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "'current'",
+            Assert.Throws<ArgumentException>("row", () => Model.Predict(Without("current"))).Message,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "'pressure'",
+            Assert.Throws<ArgumentException>(() => Model.Predict(With("pressure", "high"))).Message,
+            StringComparison.Ordinal
+        );
         Assert.NotNull(Model.Predict(With("pressure", null)).Class); // The mean stands in for it.
-        Assert.Equal(Model.Predict(s_row).Class, Model.Predict(s_row.ToDictionary(static value => value.Key.ToUpperInvariant(), static value => value.Value)).Class);
+        Assert.Equal(
+            Model.Predict(s_row).Class,
+            Model.Predict(s_row.ToDictionary(static value => value.Key.ToUpperInvariant(), static value => value.Value)).Class
+        );
     }
 
     [Fact]
     public void Other_files_are_no_models()
     {
-        Assert.Contains("does not exist", Assert.Throws<ModelMismatchException>(() => FlameEdgeModel.Open("none.onnx")).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "does not exist",
+            Assert.Throws<ModelMismatchException>(() => FlameEdgeModel.Open("none.onnx")).Message,
+            StringComparison.Ordinal
+        );
         Assert.Throws<ModelMismatchException>(() => FlameEdgeModel.Open(Presses.Files[0]));
     }
 
@@ -81,14 +102,23 @@ public sealed class ModelTests(LearnedPresses learned) : IClassFixture<LearnedPr
         }
 
         // An hour later stands two lines further down.
-        var measured = Presses.Rows(Path.Combine(samples, "latest.csv"), firstRow: 1).Select(static row => Convert.ToDouble(row["power"], null)).ToList();
-        var errors = measured.Skip(2).Zip(values).Where(static pair => double.IsFinite(pair.Second)).Select(static pair => Math.Abs(pair.First - pair.Second)).ToList();
+        var measured = Presses
+            .Rows(Path.Combine(samples, "latest.csv"), firstRow: 1)
+            .Select(static row => Convert.ToDouble(row["power"], null))
+            .ToList();
+        var errors = measured
+            .Skip(2)
+            .Zip(values)
+            .Where(static pair => double.IsFinite(pair.Second))
+            .Select(static pair => Math.Abs(pair.First - pair.Second))
+            .ToList();
         Assert.True(double.IsNaN(values[0])); // Its older values are not in the file.
         Assert.True(errors.Count > 50, $"{errors.Count}");
         Assert.InRange(errors.Average(), 0, measured.Average() / 5);
     }
 
-    private static Dictionary<string, object?> With(string column, object? value) => new(s_row, StringComparer.Ordinal) { [column] = value };
+    private static Dictionary<string, object?> With(string column, object? value) =>
+        new(s_row, StringComparer.Ordinal) { [column] = value };
 
     private static Dictionary<string, object?> Without(string column)
     {

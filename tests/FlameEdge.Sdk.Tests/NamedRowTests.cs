@@ -13,7 +13,16 @@ public sealed class NamedRowTests
         var description = new DataDescription
         {
             Classes = ["good", "worn"],
-            Features = [new() { Column = ofModel }, new() { Column = "fluid", Kind = "category", Values = ["water", ofModel] }],
+            Features =
+            [
+                new() { Column = ofModel },
+                new()
+                {
+                    Column = "fluid",
+                    Kind = "category",
+                    Values = ["water", ofModel],
+                },
+            ],
         };
 
         var row = NamedRow.Of(description, new Dictionary<string, object?>(StringComparer.Ordinal) { [ofRow] = 7, ["fluid"] = ofRow });

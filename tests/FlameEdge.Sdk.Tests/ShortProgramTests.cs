@@ -28,13 +28,23 @@ public class ShortProgramTests
 
         var today = Presses.Rows(Path.Combine(Presses.Folder, "today.csv")).Select(static row => row["state"]).ToList();
         Assert.Equal(today.Count, predicted.Count);
-        Assert.InRange(today.Zip(predicted).Count(static pair => pair.First?.ToString() == pair.Second), today.Count * 19 / 20, today.Count);
+        Assert.InRange(
+            today.Zip(predicted).Count(static pair => pair.First?.ToString() == pair.Second),
+            today.Count * 19 / 20,
+            today.Count
+        );
     }
 
     [Fact]
     public async Task A_rule_of_ones_own_decides_what_is_learned()
     {
-        using var own = await FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Overrides = { ["robust"] = "{ kind: first }", ["rounds.count"] = "2" } }.AddRobustRule("first", settings => new First()));
+        using var own = await FlameEdgeJob.RunAsync(
+            Presses.Folder,
+            new FlameEdgeJobOptions { Overrides = { ["robust"] = "{ kind: first }", ["rounds.count"] = "2" } }.AddRobustRule(
+                "first",
+                settings => new First()
+            )
+        );
         using var alone = await FlameEdgeJob.RunAsync(Presses.Folder, new FlameEdgeJobOptions { Overrides = { ["rounds.count"] = "2" } });
 
         Assert.Equal(2, own.Record.Rounds.Count);

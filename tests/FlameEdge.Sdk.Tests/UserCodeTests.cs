@@ -15,7 +15,14 @@ public class UserCodeTests
     [InlineData("1", "trian", "'trian'")]
     public async Task A_role_that_fails_is_named(string maxNorm, string step, string fault)
     {
-        var options = new FlameEdgeJobOptions { Overrides = { ["topology.roles.trainer.program"] = "cautious", ["topology.roles.trainer.settings"] = $"{{ maxNorm: {maxNorm} }}" } };
+        var options = new FlameEdgeJobOptions
+        {
+            Overrides =
+            {
+                ["topology.roles.trainer.program"] = "cautious",
+                ["topology.roles.trainer.settings"] = $"{{ maxNorm: {maxNorm} }}",
+            },
+        };
         options.Roles.Add("cautious", context => new Cautious(context, step));
 
         var error = await Assert.ThrowsAsync<UserCodeException>(() => FlameEdgeJob.RunAsync(Presses.Folder, options));
@@ -28,7 +35,10 @@ public class UserCodeTests
     [Fact]
     public async Task A_selector_that_fails_is_named()
     {
-        var options = new FlameEdgeJobOptions { Overrides = { ["topology.channels.param.selector"] = "none" } }.AddSelector("none", (_, _) => new Nobody());
+        var options = new FlameEdgeJobOptions { Overrides = { ["topology.channels.param.selector"] = "none" } }.AddSelector(
+            "none",
+            (_, _) => new Nobody()
+        );
 
         var error = await Assert.ThrowsAsync<UserCodeException>(() => FlameEdgeJob.RunAsync(Presses.Folder, options));
 
@@ -39,7 +49,10 @@ public class UserCodeTests
     [Fact]
     public async Task An_engine_that_fails_is_named()
     {
-        var options = new FlameEdgeJobOptions { Engines = { new SoftmaxEngine { OnTrain = static (_, _) => throw new InvalidOperationException("no graphics card") } } };
+        var options = new FlameEdgeJobOptions
+        {
+            Engines = { new SoftmaxEngine { OnTrain = static (_, _) => throw new InvalidOperationException("no graphics card") } },
+        };
 
         var error = await Assert.ThrowsAsync<UserCodeException>(() => FlameEdgeJob.RunAsync(Presses.Folder, options));
 

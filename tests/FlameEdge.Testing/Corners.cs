@@ -22,11 +22,19 @@ public static class Corners
     public static string Csv(string name, int[] before, int after)
     {
         var data = Stream(name, before, after);
-        var lines = Enumerable.Range(0, data.Count).Select(row => string.Create(CultureInfo.InvariantCulture, $"{data.Features.Span[2 * row]},{data.Features.Span[(2 * row) + 1]},{data.Labels.Span[row]}"));
+        var lines = Enumerable
+            .Range(0, data.Count)
+            .Select(row =>
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{data.Features.Span[2 * row]},{data.Features.Span[(2 * row) + 1]},{data.Labels.Span[row]}"
+                )
+            );
         return "x,y,label\n" + string.Join('\n', lines) + "\n";
     }
 
-    private static IEnumerable<int> Cycle(int[] classes, int batches) => Enumerable.Range(0, 16 * batches).Select(i => classes[i % classes.Length]);
+    private static IEnumerable<int> Cycle(int[] classes, int batches) =>
+        Enumerable.Range(0, 16 * batches).Select(i => classes[i % classes.Length]);
 
     private static float[] Row(int label, PortableRandom random) =>
         [(float)((label % 2 == 0 ? -1 : 1) + (0.3 * random.Normal())), (float)((label < 2 ? -1 : 1) + (0.3 * random.Normal()))];

@@ -17,17 +17,24 @@ public static class Eventually
     /// <param name="log">What a failure shows beside the condition.</param>
     /// <param name="what">The condition's text.</param>
     public static Task HoldsAsync(
-        Func<bool> condition, Func<string>? log = null, [CallerArgumentExpression(nameof(condition))] string what = "") =>
-        HoldsAsync(() => Task.FromResult(condition()), log, what);
+        Func<bool> condition,
+        Func<string>? log = null,
+        [CallerArgumentExpression(nameof(condition))] string what = ""
+    ) => HoldsAsync(() => Task.FromResult(condition()), log, what);
 
     /// <inheritdoc cref="HoldsAsync(Func{bool}, Func{string}?, string)"/>
     public static Task HoldsAsync(
-        Func<Task<bool>> condition, Func<string>? log = null, [CallerArgumentExpression(nameof(condition))] string what = "") =>
-        WaitAsync(condition, log, what, Limit);
+        Func<Task<bool>> condition,
+        Func<string>? log = null,
+        [CallerArgumentExpression(nameof(condition))] string what = ""
+    ) => WaitAsync(condition, log, what, Limit);
 
     /// <summary>Reads a value until it fits, and returns it. A failure shows the last one.</summary>
     public static async Task<T> ValueAsync<T>(
-        Func<Task<T>> read, Func<T, bool> fits, [CallerArgumentExpression(nameof(fits))] string what = "")
+        Func<Task<T>> read,
+        Func<T, bool> fits,
+        [CallerArgumentExpression(nameof(fits))] string what = ""
+    )
     {
         var value = await read();
         if (!fits(value))
@@ -57,7 +64,12 @@ public static class Eventually
 
     /// <summary>Checks a condition after each pause, and at once when the task of <paramref name="nextChange"/> completes.</summary>
     internal static async Task WaitAsync(
-        Func<Task<bool>> condition, Func<string>? log, string what, TimeSpan limit, Func<Task>? nextChange = null)
+        Func<Task<bool>> condition,
+        Func<string>? log,
+        string what,
+        TimeSpan limit,
+        Func<Task>? nextChange = null
+    )
     {
         var began = TimeProvider.System.GetTimestamp();
         for (var change = nextChange?.Invoke(); !await condition(); change = nextChange?.Invoke())

@@ -7,7 +7,9 @@ public static class NativeAgent
 {
     // Two minutes of a processor, which many tests share.
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(25);
-    private static readonly string? s_folder = Environment.GetEnvironmentVariable("FLAMEEDGE_NATIVE_AGENT") is { Length: > 0 } folder ? folder : null;
+    private static readonly string? s_folder = Environment.GetEnvironmentVariable("FLAMEEDGE_NATIVE_AGENT") is { Length: > 0 } folder
+        ? folder
+        : null;
     private static readonly Lazy<string?> s_executable = new(Find);
 
     /// <summary>The executable, waited for where it is still being published; null where nobody publishes it.</summary>

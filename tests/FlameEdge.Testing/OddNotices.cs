@@ -6,7 +6,24 @@ namespace FlameEdge.Testing;
 /// <summary>A notice with each of its values replaced, one at a time, by what no program of ours writes.</summary>
 public static partial class OddNotices
 {
-    private static readonly string[] s_values = ["null", "[null]", """{"a":null}""", "[]", "{}", "-1", "9223372036854775807", "-9223372036854775808", "2147483647", "1e999", "0.5", "true", "\"\"", "\"../a\"", "[[[[]]]]"];
+    private static readonly string[] s_values =
+    [
+        "null",
+        "[null]",
+        """{"a":null}""",
+        "[]",
+        "{}",
+        "-1",
+        "9223372036854775807",
+        "-9223372036854775808",
+        "2147483647",
+        "1e999",
+        "0.5",
+        "true",
+        "\"\"",
+        "\"../a\"",
+        "[[[[]]]]",
+    ];
 
     /// <summary>All of them, and the notice without each of its keys, or with one twice.</summary>
     public static IEnumerable<string> Of(string json)
@@ -27,12 +44,13 @@ public static partial class OddNotices
         }
     }
 
-    private static IEnumerable<object[]> PlacesOf(JsonNode node, object[] path) => node switch
-    {
-        JsonObject map => map.SelectMany(pair => PlacesOf(pair.Key, pair.Value, path)),
-        JsonArray list => list.SelectMany((item, index) => PlacesOf(index, item, path)),
-        _ => [],
-    };
+    private static IEnumerable<object[]> PlacesOf(JsonNode node, object[] path) =>
+        node switch
+        {
+            JsonObject map => map.SelectMany(pair => PlacesOf(pair.Key, pair.Value, path)),
+            JsonArray list => list.SelectMany((item, index) => PlacesOf(index, item, path)),
+            _ => [],
+        };
 
     private static IEnumerable<object[]> PlacesOf(object key, JsonNode? node, object[] path)
     {

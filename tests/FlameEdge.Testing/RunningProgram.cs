@@ -12,7 +12,8 @@ public sealed class RunningProgram : IAsyncDisposable
     public const int Killed = 128 + 9;
 
     private static readonly TimeSpan s_patience = TimeSpan.FromMinutes(2);
-    private static readonly string s_dotNet = Environment.ProcessPath is { } host && Path.GetFileNameWithoutExtension(host) == "dotnet" ? host : "dotnet";
+    private static readonly string s_dotNet =
+        Environment.ProcessPath is { } host && Path.GetFileNameWithoutExtension(host) == "dotnet" ? host : "dotnet";
     private readonly Process _process;
     private readonly Action<string>? _said;
     private readonly StringBuilder _output = new();
@@ -44,10 +45,20 @@ public sealed class RunningProgram : IAsyncDisposable
     /// <param name="arguments">Its command line.</param>
     /// <param name="environment">Changes the environment it inherits.</param>
     /// <param name="said">Told every line of either stream.</param>
-    public static RunningProgram Start(string program, IEnumerable<string> arguments, Action<IDictionary<string, string?>>? environment = null, Action<string>? said = null)
+    public static RunningProgram Start(
+        string program,
+        IEnumerable<string> arguments,
+        Action<IDictionary<string, string?>>? environment = null,
+        Action<string>? said = null
+    )
     {
         string[] command = program.EndsWith(".dll", StringComparison.Ordinal) ? [s_dotNet, program] : [program];
-        var start = new ProcessStartInfo(command[0], [.. command[1..], .. arguments]) { UseShellExecute = false, RedirectStandardOutput = true, RedirectStandardError = true };
+        var start = new ProcessStartInfo(command[0], [.. command[1..], .. arguments])
+        {
+            UseShellExecute = false,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         environment?.Invoke(start.Environment);
         return new(Process.Start(start)!, said); // Started, or it has thrown.
     }

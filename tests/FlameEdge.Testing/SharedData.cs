@@ -7,8 +7,8 @@ public static class SharedData
     public const string Absent = "the reference data folder is absent (set FLAMEEDGE_DATA)";
 
     /// <summary>The repository's root: the folder that holds FlameEdge.sln.</summary>
-    public static string RepositoryRoot { get; } = FindUp("FlameEdge.sln")
-        ?? throw new InvalidOperationException("FlameEdge.sln is not above the test's folder");
+    public static string RepositoryRoot { get; } =
+        FindUp("FlameEdge.sln") ?? throw new InvalidOperationException("FlameEdge.sln is not above the test's folder");
 
     /// <summary>The folder's path, or null where it is absent.</summary>
     public static string? Root { get; } = Find();

@@ -17,7 +17,11 @@ public sealed class SmallDisk : IDisposable
     public static SmallDisk Mount(int kilobytes)
     {
         var path = Directory.CreateTempSubdirectory("flameedge-disk-").FullName;
-        if (!OperatingSystem.IsLinux() || Environment.UserName != "root" || Run("mount", "-t", "tmpfs", "-o", $"size={kilobytes}k", "tmpfs", path) != 0)
+        if (
+            !OperatingSystem.IsLinux()
+            || Environment.UserName != "root"
+            || Run("mount", "-t", "tmpfs", "-o", $"size={kilobytes}k", "tmpfs", path) != 0
+        )
         {
             Directory.Delete(path);
             Assert.Skip("a small filesystem can only be mounted by root on Linux, with the right to mount");
@@ -69,7 +73,14 @@ public sealed class SmallDisk : IDisposable
     {
         try
         {
-            using var process = Process.Start(new ProcessStartInfo(program, arguments) { UseShellExecute = false, RedirectStandardError = true, RedirectStandardOutput = true })!; // Started, or it has thrown.
+            using var process = Process.Start(
+                new ProcessStartInfo(program, arguments)
+                {
+                    UseShellExecute = false,
+                    RedirectStandardError = true,
+                    RedirectStandardOutput = true,
+                }
+            )!; // Started, or it has thrown.
             process.WaitForExit();
             return process.ExitCode;
         }

@@ -35,7 +35,9 @@ public sealed class SoftmaxEngine : IEngine
 
     /// <inheritdoc/>
     public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training) =>
-        model.Kind == "softmax" ? new Trainer(this, sampleShape.Aggregate(1, (a, b) => a * b), classCount, training) : throw new ModelMismatchException("the test engine knows softmax only");
+        model.Kind == "softmax"
+            ? new Trainer(this, sampleShape.Aggregate(1, (a, b) => a * b), classCount, training)
+            : throw new ModelMismatchException("the test engine knows softmax only");
 
     private sealed class Trainer(SoftmaxEngine engine, int features, int classes, TrainingSpec training) : ITrainer, IGradientCorrection
     {
@@ -43,7 +45,8 @@ public sealed class SoftmaxEngine : IEngine
         private float[] _loaded = new float[(features + 1) * classes];
         private float[] _correction = [];
 
-        public ParameterLayout Layout { get; } = ParameterLayout.Of([("weight", [features, classes], ParameterKind.Trainable), ("bias", [classes], ParameterKind.Trainable)]);
+        public ParameterLayout Layout { get; } =
+            ParameterLayout.Of([("weight", [features, classes], ParameterKind.Trainable), ("bias", [classes], ParameterKind.Trainable)]);
 
         public void Initialize(ulong seed) => _values = new float[_values.Length];
 
@@ -141,7 +144,15 @@ public sealed class SoftmaxEngine : IEngine
                 for (var k = 0; k < classes; k++)
                 {
                     var error = outputs[k] - data.Targets.Span[(row * classes) + k];
-                    AddTo(gradient, data, row, k, (training.Loss == LossKind.MeanSquared ? 2 * error : Math.Clamp(error, -training.HuberDelta, training.HuberDelta)) / classes / data.Count);
+                    AddTo(
+                        gradient,
+                        data,
+                        row,
+                        k,
+                        (training.Loss == LossKind.MeanSquared ? 2 * error : Math.Clamp(error, -training.HuberDelta, training.HuberDelta))
+                            / classes
+                            / data.Count
+                    );
                 }
             }
 

@@ -49,7 +49,8 @@ public class TestClock(DateTimeOffset? start = null) : FakeTimeProvider(start ??
                 return false;
             },
             () => $"The clock has advanced by {Elapsed}.",
-            what);
+            what
+        );
 
     /// <summary>The same until a task has ended.</summary>
     public async Task<T> SkipPausesAsync<T>(TimeSpan longest, Task<T> work)

@@ -25,7 +25,9 @@ public sealed class TestFeed : ITopicFeed
 
     /// <inheritdoc/>
     public async IAsyncEnumerable<TopicMessage> WatchAsync(
-        IReadOnlyList<string> filters, [EnumeratorCancellation] CancellationToken cancellationToken)
+        IReadOnlyList<string> filters,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         foreach (var message in Recorded.Where(message => filters.Any(filter => TopicFilter.Matches(filter, message.Topic))))
         {
@@ -43,7 +45,6 @@ public sealed class TestFeed : ITopicFeed
             {
                 yield return message;
             }
-        }
-        while (await _messages.Reader.WaitToReadAsync(cancellationToken));
+        } while (await _messages.Reader.WaitToReadAsync(cancellationToken));
     }
 }

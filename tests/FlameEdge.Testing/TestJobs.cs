@@ -28,11 +28,29 @@ public static class TestJobs
             Roles = [Role(s_aggregator, "aggregator", false), Role(s_trainer, "trainer", true)],
             Channels = [Channel(s_param, s_trainer, s_aggregator)],
         };
-        return Plan(graph, trainers, rounds, training,
-        [
-            new() { Id = WorkerId.Of(s_aggregator, 0), Role = s_aggregator, Groups = groups },
-            .. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(s_trainer, i), Role = s_trainer, Dataset = Data(i), Groups = groups }),
-        ]);
+        return Plan(
+            graph,
+            trainers,
+            rounds,
+            training,
+            [
+                new()
+                {
+                    Id = WorkerId.Of(s_aggregator, 0),
+                    Role = s_aggregator,
+                    Groups = groups,
+                },
+                .. Enumerable
+                    .Range(0, trainers)
+                    .Select(i => new WorkerPlan
+                    {
+                        Id = WorkerId.Of(s_trainer, i),
+                        Role = s_trainer,
+                        Dataset = Data(i),
+                        Groups = groups,
+                    }),
+            ]
+        );
     }
 
     /// <summary>Trainers in groups, a middle aggregator over each, one aggregator over those; trainer i belongs to group i mod groups.</summary>
@@ -43,12 +61,37 @@ public static class TestJobs
             Roles = [Role(s_aggregator, "aggregator", false), Role(s_middle, "middle-aggregator", false), Role(s_trainer, "trainer", true)],
             Channels = [Channel(s_param, s_trainer, s_middle), Channel(s_global, s_middle, s_aggregator)],
         };
-        return Plan(graph, trainers, rounds, training,
-        [
-            new() { Id = WorkerId.Of(s_aggregator, 0), Role = s_aggregator, Groups = Groups((s_global, "default")) },
-            .. Enumerable.Range(0, groups).Select(g => new WorkerPlan { Id = WorkerId.Of(s_middle, g), Role = s_middle, Groups = Groups((s_param, $"g{g}"), (s_global, "default")) }),
-            .. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(s_trainer, i), Role = s_trainer, Dataset = Data(i), Groups = Groups((s_param, $"g{i % groups}")) }),
-        ]);
+        return Plan(
+            graph,
+            trainers,
+            rounds,
+            training,
+            [
+                new()
+                {
+                    Id = WorkerId.Of(s_aggregator, 0),
+                    Role = s_aggregator,
+                    Groups = Groups((s_global, "default")),
+                },
+                .. Enumerable
+                    .Range(0, groups)
+                    .Select(g => new WorkerPlan
+                    {
+                        Id = WorkerId.Of(s_middle, g),
+                        Role = s_middle,
+                        Groups = Groups((s_param, $"g{g}"), (s_global, "default")),
+                    }),
+                .. Enumerable
+                    .Range(0, trainers)
+                    .Select(i => new WorkerPlan
+                    {
+                        Id = WorkerId.Of(s_trainer, i),
+                        Role = s_trainer,
+                        Dataset = Data(i),
+                        Groups = Groups((s_param, $"g{i % groups}")),
+                    }),
+            ]
+        );
     }
 
     /// <summary>Trainers that sum among themselves, without an aggregator.</summary>
@@ -58,10 +101,31 @@ public static class TestJobs
         var graph = new TopologyGraph
         {
             Roles = [Role(s_trainer, Programs.RingTrainer, true)],
-            Channels = [Channel(s_param, s_trainer, s_trainer) with { FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>> { [s_trainer] = [FunctionTags.RingAllReduce] } }],
+            Channels =
+            [
+                Channel(s_param, s_trainer, s_trainer) with
+                {
+                    FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>> { [s_trainer] = [FunctionTags.RingAllReduce] },
+                },
+            ],
         };
-        return Plan(graph, trainers, rounds, training,
-            [.. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(s_trainer, i), Role = s_trainer, Dataset = Data(i), Groups = groups })]);
+        return Plan(
+            graph,
+            trainers,
+            rounds,
+            training,
+            [
+                .. Enumerable
+                    .Range(0, trainers)
+                    .Select(i => new WorkerPlan
+                    {
+                        Id = WorkerId.Of(s_trainer, i),
+                        Role = s_trainer,
+                        Dataset = Data(i),
+                        Groups = groups,
+                    }),
+            ]
+        );
     }
 
     /// <summary>Trainers in groups that sum among themselves, one aggregator over all; trainer i belongs to group i mod groups.</summary>
@@ -72,15 +136,36 @@ public static class TestJobs
             Roles = [Role(s_aggregator, "aggregator", false), Role(s_trainer, Programs.HybridTrainer, true)],
             Channels =
             [
-                Channel(s_circle, s_trainer, s_trainer) with { FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>> { [s_trainer] = [FunctionTags.RingAllReduce] } },
+                Channel(s_circle, s_trainer, s_trainer) with
+                {
+                    FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>> { [s_trainer] = [FunctionTags.RingAllReduce] },
+                },
                 Channel(s_global, s_trainer, s_aggregator),
             ],
         };
-        return Plan(graph, trainers, rounds, training,
-        [
-            new() { Id = WorkerId.Of(s_aggregator, 0), Role = s_aggregator, Groups = Groups((s_global, "default")) },
-            .. Enumerable.Range(0, trainers).Select(i => new WorkerPlan { Id = WorkerId.Of(s_trainer, i), Role = s_trainer, Dataset = Data(i), Groups = Groups((s_circle, $"g{i % groups}"), (s_global, "default")) }),
-        ]);
+        return Plan(
+            graph,
+            trainers,
+            rounds,
+            training,
+            [
+                new()
+                {
+                    Id = WorkerId.Of(s_aggregator, 0),
+                    Role = s_aggregator,
+                    Groups = Groups((s_global, "default")),
+                },
+                .. Enumerable
+                    .Range(0, trainers)
+                    .Select(i => new WorkerPlan
+                    {
+                        Id = WorkerId.Of(s_trainer, i),
+                        Role = s_trainer,
+                        Dataset = Data(i),
+                        Groups = Groups((s_circle, $"g{i % groups}"), (s_global, "default")),
+                    }),
+            ]
+        );
     }
 
     /// <summary>Two features, two classes, linearly separable with some overlap; every trainer's rows differ.</summary>
@@ -105,36 +190,56 @@ public static class TestJobs
         }
     }
 
-    private static JobPlan Plan(TopologyGraph graph, int trainers, RoundSpec rounds, TrainingSpec training, IReadOnlyList<WorkerPlan> workers) => new(
-        new JobSpec
-        {
-            Name = new("test-job"),
-            Title = "test job",
-            Graph = graph,
-            Datasets = Enumerable.Range(0, trainers).Select(Data).Append(Test).ToDictionary(id => id, id => new DatasetSpec { Id = id }),
-            Evaluation = Test,
-            Model = new ModelSpec { Kind = "softmax" },
-            Training = training,
-            Rounds = rounds,
-            Backend = "memory",
-            Seed = 5,
-        },
-        workers);
+    private static JobPlan Plan(
+        TopologyGraph graph,
+        int trainers,
+        RoundSpec rounds,
+        TrainingSpec training,
+        IReadOnlyList<WorkerPlan> workers
+    ) =>
+        new(
+            new JobSpec
+            {
+                Name = new("test-job"),
+                Title = "test job",
+                Graph = graph,
+                Datasets = Enumerable
+                    .Range(0, trainers)
+                    .Select(Data)
+                    .Append(Test)
+                    .ToDictionary(id => id, id => new DatasetSpec { Id = id }),
+                Evaluation = Test,
+                Model = new ModelSpec { Kind = "softmax" },
+                Training = training,
+                Rounds = rounds,
+                Backend = "memory",
+                Seed = 5,
+            },
+            workers
+        );
 
     private static Dictionary<ChannelName, GroupName> Groups(params (ChannelName Channel, string Group)[] groups) =>
         groups.ToDictionary(pair => pair.Channel, pair => new GroupName(pair.Group));
 
-    private static RoleSpec Role(RoleName name, string program, bool isDataConsumer) => new() { Name = name, Program = program, IsDataConsumer = isDataConsumer, GroupAssociation = [] };
-
-    private static ChannelSpec Channel(ChannelName name, RoleName lower, RoleName upper) => new()
-    {
-        Name = name,
-        Pair = (lower, upper),
-        Groups = [GroupName.Default],
-        FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>>
+    private static RoleSpec Role(RoleName name, string program, bool isDataConsumer) =>
+        new()
         {
-            [lower] = [FunctionTags.Fetch, FunctionTags.Upload],
-            [upper] = [FunctionTags.Distribute, FunctionTags.Aggregate],
-        },
-    };
+            Name = name,
+            Program = program,
+            IsDataConsumer = isDataConsumer,
+            GroupAssociation = [],
+        };
+
+    private static ChannelSpec Channel(ChannelName name, RoleName lower, RoleName upper) =>
+        new()
+        {
+            Name = name,
+            Pair = (lower, upper),
+            Groups = [GroupName.Default],
+            FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>>
+            {
+                [lower] = [FunctionTags.Fetch, FunctionTags.Upload],
+                [upper] = [FunctionTags.Distribute, FunctionTags.Aggregate],
+            },
+        };
 }

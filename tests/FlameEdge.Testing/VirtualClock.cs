@@ -82,9 +82,10 @@ public sealed class VirtualClock(DateTimeOffset? start = null) : TestClock(start
     {
         Assert.True(
             TestContext.Current.TestCollection?.TestCollectionDisplayName == Alone,
-            "Other tests would keep this clock from advancing. Add [Collection(VirtualClock.Alone)] to the test's class.");
+            "Other tests would keep this clock from advancing. Add [Collection(VirtualClock.Alone)] to the test's class."
+        );
         var began = Stopwatch.GetTimestamp();
-        for (var calm = 0; calm < CalmLooks;)
+        for (var calm = 0; calm < CalmLooks; )
         {
             var completed = ThreadPool.CompletedWorkItemCount;
             if (IsPoolIdle() && isDone() && IsPoolIdle() && completed == ThreadPool.CompletedWorkItemCount)

@@ -34,9 +34,11 @@ public sealed class WebhookServer : IAsyncDisposable
     public Func<WebhookRequest, string?> Respond { get; set; } = static _ => Response(200);
 
     /// <summary>The text of a response. Each header ends with CR LF.</summary>
-    public static string Response(int status, string body = "", string headers = "") => string.Create(
-        CultureInfo.InvariantCulture,
-        $"HTTP/1.1 {status} Any\r\nConnection: close\r\nContent-Length: {Encoding.UTF8.GetByteCount(body)}\r\n{headers}\r\n{body}");
+    public static string Response(int status, string body = "", string headers = "") =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"HTTP/1.1 {status} Any\r\nConnection: close\r\nContent-Length: {Encoding.UTF8.GetByteCount(body)}\r\n{headers}\r\n{body}"
+        );
 
     public async ValueTask DisposeAsync()
     {

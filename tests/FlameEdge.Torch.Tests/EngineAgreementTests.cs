@@ -15,8 +15,13 @@ public class EngineAgreementTests
 
     // An epsilon well above rounding: with 1e-8 Adam makes full steps out of gradients that are nothing but rounding.
     // It multiplies the rounding of a small gradient by the learning rate over epsilon, and that rounding depends on the processor.
-    private static readonly TrainingSpec s_adam =
-        new() { Optimizer = OptimizerKind.Adam, LearningRate = 0.005, Epsilon = 1e-3, BatchSize = 16 };
+    private static readonly TrainingSpec s_adam = new()
+    {
+        Optimizer = OptimizerKind.Adam,
+        LearningRate = 0.005,
+        Epsilon = 1e-3,
+        BatchSize = 16,
+    };
 
     private static readonly Dictionary<string, TrainingSpec> s_settings = new(StringComparer.Ordinal)
     {
@@ -50,7 +55,12 @@ public class EngineAgreementTests
 
     public static TheoryData<string> Models => [.. s_models.Keys];
 
-    public static TheoryData<string, string> Rounds => [.. s_models.Keys.Where(model => model is "softmax" or "mlp relu" or "lenet").SelectMany(model => s_settings.Keys.Select(setting => (model, setting)))];
+    public static TheoryData<string, string> Rounds =>
+        [
+            .. s_models
+                .Keys.Where(model => model is "softmax" or "mlp relu" or "lenet")
+                .SelectMany(model => s_settings.Keys.Select(setting => (model, setting))),
+        ];
 
     [Theory]
     [MemberData(nameof(Models))]
@@ -64,13 +74,17 @@ public class EngineAgreementTests
         onnx.Initialize(12);
 
         Assert.Equal(onnx.Layout.Signature, torch.Layout.Signature);
-        Assert.Equal(onnx.Layout.Entries.Select(entry => (entry.Name, entry.Offset)), torch.Layout.Entries.Select(entry => (entry.Name, entry.Offset)));
+        Assert.Equal(
+            onnx.Layout.Entries.Select(entry => (entry.Name, entry.Offset)),
+            torch.Layout.Entries.Select(entry => (entry.Name, entry.Offset))
+        );
         Assert.Equal(onnx.Parameters(), torch.Parameters());
     }
 
     [Theory]
     [MemberData(nameof(Rounds))]
-    public void A_round_moves_the_parameters_alike(string model, string setting) => Agree(s_models[model], s_settings[setting], correction: false);
+    public void A_round_moves_the_parameters_alike(string model, string setting) =>
+        Agree(s_models[model], s_settings[setting], correction: false);
 
     [Theory]
     [MemberData(nameof(Models))]
@@ -114,7 +128,7 @@ public class EngineAgreementTests
         onnx.Initialize(3);
 
         var expected = onnx.Evaluate(data, TestContext.Current.CancellationToken);
-var got = torch.Evaluate(data, TestContext.Current.CancellationToken);
+        var got = torch.Evaluate(data, TestContext.Current.CancellationToken);
 
         Assert.Equal(expected.Loss, got.Loss, 1e-5);
         Assert.Equal(expected.Accuracy, got.Accuracy, 0.002); // a row of equal chances may fall either way

@@ -13,8 +13,18 @@ public class GradientPassTests() : GradientContract(new TorchEngine())
         using var trainer = Trainers.Open(TestModels.LeNet, s_data);
 
         Assert.Equal(
-            ["conv1 Conv2d 6,12,12", "relu1 ReLU 6,12,12", "pool1 MaxPool2d 6,6,6", "conv2 Conv2d 16,2,2", "relu2 ReLU 16,2,2", "pool2 MaxPool2d 16,1,1", "flatten1 Flatten 16", "fc1 Linear 120"],
-            trainer.TapPoints.Take(8).Select(point => $"{point.Name} {point.Kind} {string.Join(',', point.Shape)}"));
+            [
+                "conv1 Conv2d 6,12,12",
+                "relu1 ReLU 6,12,12",
+                "pool1 MaxPool2d 6,6,6",
+                "conv2 Conv2d 16,2,2",
+                "relu2 ReLU 16,2,2",
+                "pool2 MaxPool2d 16,1,1",
+                "flatten1 Flatten 16",
+                "fc1 Linear 120",
+            ],
+            trainer.TapPoints.Take(8).Select(point => $"{point.Name} {point.Kind} {string.Join(',', point.Shape)}")
+        );
     }
 
     [Fact]

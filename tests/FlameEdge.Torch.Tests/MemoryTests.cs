@@ -18,7 +18,16 @@ public class MemoryTests(ITestOutputHelper output)
     public void Thousands_of_steps_leave_no_tensor_behind(string kind, OptimizerKind optimizer)
     {
         var data = TestModels.Clusters(64, 3, seed: 1, shape: [1, 12, 12]);
-        var training = new TrainingSpec { Optimizer = optimizer, LearningRate = 0.001, Momentum = 0.5, BatchSize = 24, Steps = 500, ClipNorm = 1, Proximal = 0.1 };
+        var training = new TrainingSpec
+        {
+            Optimizer = optimizer,
+            LearningRate = 0.001,
+            Momentum = 0.5,
+            BatchSize = 24,
+            Steps = 500,
+            ClipNorm = 1,
+            Proximal = 0.1,
+        };
         using var trainer = Trainers.Open(new ModelSpec { Kind = kind, Hidden = [16] }, data, training);
         trainer.Initialize(1);
         Round(trainer, data);
@@ -44,7 +53,16 @@ public class MemoryTests(ITestOutputHelper output)
     public void A_step_allocates_little_on_the_managed_heap()
     {
         var data = TestModels.Clusters(320, 3, seed: 1, shape: 800);
-        using var trainer = Trainers.Open(TestModels.Mlp("relu", 16), data, new TrainingSpec { Momentum = 0.9, BatchSize = 16, Steps = 200 });
+        using var trainer = Trainers.Open(
+            TestModels.Mlp("relu", 16),
+            data,
+            new TrainingSpec
+            {
+                Momentum = 0.9,
+                BatchSize = 16,
+                Steps = 200,
+            }
+        );
         trainer.Initialize(1);
         Round(trainer, data);
         var before = GC.GetAllocatedBytesForCurrentThread();

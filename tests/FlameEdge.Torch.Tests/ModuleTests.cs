@@ -11,8 +11,16 @@ namespace FlameEdge.Torch.Tests;
 [Collection("Torch has one generator per process")]
 public class ModuleTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.05, BatchSize = 16, Epochs = 3, Momentum = 0.9 };
-    private static readonly TorchEngine s_engine = new TorchEngine().AddModule("my-net", MyNet).AddModule("stubborn", (_, _) => nn.Linear(3, 2));
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.05,
+        BatchSize = 16,
+        Epochs = 3,
+        Momentum = 0.9,
+    };
+    private static readonly TorchEngine s_engine = new TorchEngine()
+        .AddModule("my-net", MyNet)
+        .AddModule("stubborn", (_, _) => nn.Linear(3, 2));
 
     [Fact]
     public void Parameters_come_first_and_running_statistics_are_buffers()
@@ -21,10 +29,12 @@ public class ModuleTests
 
         Assert.Equal(
             ["conv.weight", "conv.bias", "norm.weight", "norm.bias", "last.weight", "last.bias", "norm.running_mean", "norm.running_var"],
-            trainer.Layout.Entries.Select(entry => entry.Name));
+            trainer.Layout.Entries.Select(entry => entry.Name)
+        );
         Assert.Equal(
             [ParameterKind.Trainable, ParameterKind.Buffer, ParameterKind.Buffer],
-            trainer.Layout.Entries.TakeLast(3).Select(entry => entry.Kind));
+            trainer.Layout.Entries.TakeLast(3).Select(entry => entry.Kind)
+        );
     }
 
     [Fact]
@@ -58,7 +68,10 @@ public class ModuleTests
         var trained = trainer.Parameters();
         var score = trainer.Evaluate(data, TestContext.Current.CancellationToken);
 
-        Assert.NotEqual(start[statistics.Offset..(statistics.Offset + statistics.Length)], trained[statistics.Offset..(statistics.Offset + statistics.Length)]);
+        Assert.NotEqual(
+            start[statistics.Offset..(statistics.Offset + statistics.Length)],
+            trained[statistics.Offset..(statistics.Offset + statistics.Length)]
+        );
         Assert.Equal(trained, trainer.Parameters());
         Assert.Equal(score, trainer.Evaluate(data, TestContext.Current.CancellationToken));
     }
@@ -72,7 +85,10 @@ public class ModuleTests
 
         trainer.Train(data, 5, TestContext.Current.CancellationToken);
 
-        Assert.True(trainer.Evaluate(data, TestContext.Current.CancellationToken) is { Accuracy: > 0.95 } score, "the clusters lie far apart");
+        Assert.True(
+            trainer.Evaluate(data, TestContext.Current.CancellationToken) is { Accuracy: > 0.95 } score,
+            "the clusters lie far apart"
+        );
     }
 
     [Theory]
@@ -82,7 +98,9 @@ public class ModuleTests
     [InlineData("stubborn", "does not take samples [1, 8, 8]")]
     public void What_cannot_be_opened_is_refused_in_one_line(string? module, string advice)
     {
-        var refusal = Assert.Throws<ModelMismatchException>(() => s_engine.Open(new ModelSpec { Kind = "torch", Module = module }, [1, 8, 8], 3, s_training));
+        var refusal = Assert.Throws<ModelMismatchException>(() =>
+            s_engine.Open(new ModelSpec { Kind = "torch", Module = module }, [1, 8, 8], 3, s_training)
+        );
 
         Assert.Contains(advice, refusal.Message, StringComparison.Ordinal);
         Assert.DoesNotContain('\n', refusal.Message);
@@ -93,7 +111,9 @@ public class ModuleTests
     {
         var engine = new TorchEngine().AddModule("narrow", (_, _) => nn.Sequential(nn.Flatten(), nn.Linear(64, 2)));
 
-        var refusal = Assert.Throws<ModelMismatchException>(() => engine.Open(new ModelSpec { Kind = "torch", Module = "narrow" }, [1, 8, 8], 3, s_training));
+        var refusal = Assert.Throws<ModelMismatchException>(() =>
+            engine.Open(new ModelSpec { Kind = "torch", Module = "narrow" }, [1, 8, 8], 3, s_training)
+        );
 
         Assert.Contains("must give [1, 3]", refusal.Message, StringComparison.Ordinal);
     }
@@ -102,7 +122,17 @@ public class ModuleTests
     public void A_part_can_be_frozen_by_name()
     {
         var data = Data(60);
-        using var trainer = Trainers.Open(new ModelSpec { Kind = "torch", Module = "my-net", Freeze = ["conv.*"] }, data, s_training, s_engine);
+        using var trainer = Trainers.Open(
+            new ModelSpec
+            {
+                Kind = "torch",
+                Module = "my-net",
+                Freeze = ["conv.*"],
+            },
+            data,
+            s_training,
+            s_engine
+        );
         trainer.Initialize(1);
         using var pass = trainer.OpenPass(["conv"]);
         var logits = new float[data.Count * 3];
@@ -116,13 +146,15 @@ public class ModuleTests
         Assert.Equal(before, pass.Activation(0).ToArray());
     }
 
-    private static nn.Module<Tensor, Tensor> MyNet(IReadOnlyList<int> sampleShape, int classCount) => nn.Sequential(
-        ("conv", nn.Conv2d(sampleShape[0], 4, 3, padding: 1)),
-        ("norm", nn.BatchNorm2d(4)),
-        ("relu", nn.ReLU(inplace: true)),
-        ("drop", nn.Dropout(0.3)),
-        ("flat", nn.Flatten()),
-        ("last", nn.Linear(4 * sampleShape[1] * sampleShape[2], classCount)));
+    private static nn.Module<Tensor, Tensor> MyNet(IReadOnlyList<int> sampleShape, int classCount) =>
+        nn.Sequential(
+            ("conv", nn.Conv2d(sampleShape[0], 4, 3, padding: 1)),
+            ("norm", nn.BatchNorm2d(4)),
+            ("relu", nn.ReLU(inplace: true)),
+            ("drop", nn.Dropout(0.3)),
+            ("flat", nn.Flatten()),
+            ("last", nn.Linear(4 * sampleShape[1] * sampleShape[2], classCount))
+        );
 
     private static TorchTrainer Open(TrainingSpec? training = null) =>
         Trainers.Open(new ModelSpec { Kind = "torch", Module = "my-net" }, Data(2), training ?? s_training, s_engine);

@@ -9,7 +9,14 @@ namespace FlameEdge.Torch.Tests;
 public class NumberTests
 {
     private const double Tolerance = 1e-4;
-    private static readonly TrainingSpec s_huber = new() { PredictsNumbers = true, Loss = LossKind.Huber, HuberDelta = 0.1, LearningRate = 1, BatchSize = null };
+    private static readonly TrainingSpec s_huber = new()
+    {
+        PredictsNumbers = true,
+        Loss = LossKind.Huber,
+        HuberDelta = 0.1,
+        LearningRate = 1,
+        BatchSize = null,
+    };
 
     public static TheoryData<IEngine> Engines => [new OnnxEngine(), new TorchEngine()];
 
@@ -30,7 +37,7 @@ public class NumberTests
     {
         var training = s_huber with { Loss = loss, LearningRate = 0.05, Epochs = 3, BatchSize = batch };
         var model = kind == "mlp" ? TestModels.Mlp("relu", 12) : TestModels.Softmax;
-var data = Rows(120);
+        var data = Rows(120);
         using var torch = new TorchEngine().Open(model, data, training);
         using var onnx = new OnnxEngine().Open(model, data, training);
         torch.Initialize(3);
@@ -41,7 +48,7 @@ var data = Rows(120);
         Assert.Equal(losses.Item1, losses.Item2, Tolerance);
         Assert.Equal(torch.Parameters(), onnx.Parameters(), TestModels.Close(Tolerance));
         var first = torch.Evaluate(data, default);
-var second = onnx.Evaluate(data, default);
+        var second = onnx.Evaluate(data, default);
         Assert.Equal(first.Loss, second.Loss, Tolerance);
         Assert.Equal(["power", "temperature"], first.Numbers!.Select(number => number.Label));
         Assert.All(first.Numbers!.Zip(second.Numbers!), pair => Assert.Equal(1, pair.First.Mae / pair.Second.Mae, 1e-3));
@@ -66,13 +73,18 @@ var second = onnx.Evaluate(data, default);
         var data = Rows(4);
         using var trainer = engine.Open(TestModels.Softmax, data, s_huber);
 
-        Assert.Throws<Diagnostics.DatasetException>(() => trainer.Train(new Dataset("classes", [3], 2, new float[12], new int[4]), 1, default));
+        Assert.Throws<Diagnostics.DatasetException>(() =>
+            trainer.Train(new Dataset("classes", [3], 2, new float[12], new int[4]), 1, default)
+        );
     }
 
     // One row of zeros: the outputs are the biases, and one step of length 1 takes the gradient from them.
     private static void Check(IEngine engine, TrainingSpec training, double loss, float[] gradient)
     {
-        var data = new Dataset("row", [1], 2, new float[1], new int[1]) { Measured = new(new double[] { 0.2, 0 }, []) { Labels = [new("a", null, 0, 1), new("b", null, 0, 1)] } };
+        var data = new Dataset("row", [1], 2, new float[1], new int[1])
+        {
+            Measured = new(new double[] { 0.2, 0 }, []) { Labels = [new("a", null, 0, 1), new("b", null, 0, 1)] },
+        };
         using var trainer = engine.Open(TestModels.Softmax, data, training);
         var parameters = new float[trainer.Layout.Length];
         var bias = trainer.Layout.Entries.Single(entry => entry.Shape.Count == 1).Offset;
@@ -91,7 +103,21 @@ var second = onnx.Evaluate(data, default);
     {
         var generator = new PortableRandom(11);
         float[] features = [.. Enumerable.Range(0, count * 3).Select(_ => (float)generator.Normal())];
-        double[] values = [.. Enumerable.Range(0, count).SelectMany(row => new[] { 300 + (100 * features[row * 3]) + (10 * generator.Normal()), 20 + (3 * features[(row * 3) + 1] * features[(row * 3) + 2]) })];
-        return new("rows", [3], 2, features, new int[count]) { Measured = new(values, []) { Labels = [new("power", "W", 300, 100), new("temperature", "°C", 20, 3)] } };
+        double[] values =
+        [
+            .. Enumerable
+                .Range(0, count)
+                .SelectMany(row =>
+                    new[]
+                    {
+                        300 + (100 * features[row * 3]) + (10 * generator.Normal()),
+                        20 + (3 * features[(row * 3) + 1] * features[(row * 3) + 2]),
+                    }
+                ),
+        ];
+        return new("rows", [3], 2, features, new int[count])
+        {
+            Measured = new(values, []) { Labels = [new("power", "W", 300, 100), new("temperature", "°C", 20, 3)] },
+        };
     }
 }

@@ -10,15 +10,27 @@ namespace FlameEdge.Torch.Tests;
 [Collection("Torch has one generator per process")]
 public class OptimizerTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.05, BatchSize = null, Steps = 7 };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.05,
+        BatchSize = null,
+        Steps = 7,
+    };
 
-    private static readonly Dictionary<string, (TrainingSpec Training, Func<IEnumerable<TorchSharp.Modules.Parameter>, optim.Optimizer> Own)> s_cases = new(StringComparer.Ordinal)
+    private static readonly Dictionary<
+        string,
+        (TrainingSpec Training, Func<IEnumerable<TorchSharp.Modules.Parameter>, optim.Optimizer> Own)
+    > s_cases = new(StringComparer.Ordinal)
     {
         ["sgd"] = (s_training, p => optim.SGD(p, 0.05)),
         ["momentum"] = (s_training with { Momentum = 0.9, WeightDecay = 0.02 }, p => optim.SGD(p, 0.05, momentum: 0.9, weight_decay: 0.02)),
-        ["nesterov"] = (s_training with { Momentum = 0.9, WeightDecay = 0.02, Nesterov = true }, p => optim.SGD(p, 0.05, momentum: 0.9, weight_decay: 0.02, nesterov: true)),
+        ["nesterov"] = (s_training with { Momentum = 0.9, WeightDecay = 0.02, Nesterov = true }, p =>
+            optim.SGD(p, 0.05, momentum: 0.9, weight_decay: 0.02, nesterov: true)
+        ),
         ["adam"] = (s_training with { Optimizer = OptimizerKind.Adam, WeightDecay = 0.1 }, p => optim.Adam(p, 0.05, weight_decay: 0.1)),
-        ["adamw"] = (s_training with { Optimizer = OptimizerKind.AdamW, WeightDecay = 0.1, Beta1 = 0.7, Beta2 = 0.9 }, p => optim.AdamW(p, 0.05, 0.7, 0.9, weight_decay: 0.1)),
+        ["adamw"] = (s_training with { Optimizer = OptimizerKind.AdamW, WeightDecay = 0.1, Beta1 = 0.7, Beta2 = 0.9 }, p =>
+            optim.AdamW(p, 0.05, 0.7, 0.9, weight_decay: 0.1)
+        ),
         ["clipped"] = (s_training with { ClipNorm = 0.05, Momentum = 0.5 }, p => optim.SGD(p, 0.05, momentum: 0.5)),
     };
 
@@ -43,7 +55,13 @@ public class OptimizerTests
         Assert.InRange(distance / movement, 0, 1e-5);
     }
 
-    private static float[] Expected(Dataset data, TorchTrainer trainer, float[] start, TrainingSpec training, Func<IEnumerable<TorchSharp.Modules.Parameter>, optim.Optimizer> own)
+    private static float[] Expected(
+        Dataset data,
+        TorchTrainer trainer,
+        float[] start,
+        TrainingSpec training,
+        Func<IEnumerable<TorchSharp.Modules.Parameter>, optim.Optimizer> own
+    )
     {
         using var scope = NewDisposeScope();
         using var module = nn.Sequential(nn.Linear(6, 5), nn.Tanh(), nn.Linear(5, 3));

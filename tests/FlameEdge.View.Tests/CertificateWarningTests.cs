@@ -24,13 +24,14 @@ public sealed class CertificateWarningTests
         await using var members = await MqttSession.ConnectAsync(options, new("members"), cancellationToken: token);
         await PostAsync("press-1", """{"from":"2020-01-01T00:00:00Z","until":"2020-01-31T00:00:00Z"}"""u8.ToArray());
         await PostAsync("press-2", """{"from":"2020-01-01T00:00:00Z","until":"2999-01-01T00:00:00Z"}"""u8.ToArray());
-        var settings = new ConfigurationBuilder().AddInMemoryCollection(
-        [
-            new("FlameEdge:Mqtt:Broker", address),
-            new("FlameEdge:Mqtt:CaFile", tls.Authority),
-            new("FlameEdge:Mqtt:CertificateFile", desk.CertificateFile),
-            new("FlameEdge:Mqtt:KeyFile", desk.KeyFile),
-        ]).Build();
+        var settings = new ConfigurationBuilder()
+            .AddInMemoryCollection([
+                new("FlameEdge:Mqtt:Broker", address),
+                new("FlameEdge:Mqtt:CaFile", tls.Authority),
+                new("FlameEdge:Mqtt:CertificateFile", desk.CertificateFile),
+                new("FlameEdge:Mqtt:KeyFile", desk.KeyFile),
+            ])
+            .Build();
 
         await using var page = await ViewServer.StartAsync(settings, TextWriter.Null, TimeProvider.System);
         using var browser = new HttpClient();

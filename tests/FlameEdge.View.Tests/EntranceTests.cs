@@ -28,7 +28,9 @@ public sealed class EntranceTests : IDisposable
     [InlineData("127.0.0.1", "short", false, "needs at least 10")]
     public async Task An_entrance_that_is_too_wide_is_refused(string address, string? password, bool isEncrypted, string why)
     {
-        var error = await Assert.ThrowsAsync<TopologyException>(() => ViewServer.StartAsync(SettingsOf(address, password, isEncrypted), TextWriter.Null, TimeProvider.System));
+        var error = await Assert.ThrowsAsync<TopologyException>(() =>
+            ViewServer.StartAsync(SettingsOf(address, password, isEncrypted), TextWriter.Null, TimeProvider.System)
+        );
 
         Assert.Contains(why, error.Message, StringComparison.Ordinal);
     }
@@ -36,7 +38,11 @@ public sealed class EntranceTests : IDisposable
     [Fact]
     public async Task A_browser_needs_the_password_once()
     {
-        await using var server = await ViewServer.StartAsync(SettingsOf("127.0.0.1", Password, isEncrypted: true), TextWriter.Null, TimeProvider.System);
+        await using var server = await ViewServer.StartAsync(
+            SettingsOf("127.0.0.1", Password, isEncrypted: true),
+            TextWriter.Null,
+            TimeProvider.System
+        );
         Assert.Equal(("https", string.Empty), (server.Address.Scheme, server.Address.Query));
         using var browser = BrowserOf(server);
 
@@ -95,7 +101,10 @@ public sealed class EntranceTests : IDisposable
         Certify(name);
 
         await using var server = await ViewServer.StartAsync(
-            SettingsOf("127.0.0.1", Password, isEncrypted: true), TextWriter.Null, TimeProvider.System);
+            SettingsOf("127.0.0.1", Password, isEncrypted: true),
+            TextWriter.Null,
+            TimeProvider.System
+        );
 
         Assert.Equal(host, server.Address.Host);
     }
@@ -105,7 +114,17 @@ public sealed class EntranceTests : IDisposable
     {
         var trust = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
         trust.CustomTrustStore.ImportFromPemFile(_folder["page.pem"]);
-        return new(new SocketsHttpHandler { CookieContainer = new CookieContainer(), SslOptions = { CertificateChainPolicy = trust, TargetHost = "127.0.0.1" } }) { BaseAddress = server.Address, Timeout = TimeSpan.FromSeconds(30) };
+        return new(
+            new SocketsHttpHandler
+            {
+                CookieContainer = new CookieContainer(),
+                SslOptions = { CertificateChainPolicy = trust, TargetHost = "127.0.0.1" },
+            }
+        )
+        {
+            BaseAddress = server.Address,
+            Timeout = TimeSpan.FromSeconds(30),
+        };
     }
 
     private static async Task<HttpStatusCode> OpenAsync(HttpClient browser, ViewServer server, string? password)
@@ -123,14 +142,15 @@ public sealed class EntranceTests : IDisposable
     private IConfiguration SettingsOf(string address, string? password, bool isEncrypted)
     {
         File.WriteAllText(_folder["password"], $"{password}\n");
-        return new ConfigurationBuilder().AddInMemoryCollection(
-        [
-            new("FlameEdge:Mqtt:Broker", "mqtt://127.0.0.1:1"), // Nothing listens there.
-            new("View:Address", address),
-            new("View:PasswordFile", password is null ? null : _folder["password"]),
-            new("View:CertificateFile", isEncrypted ? _folder["page.pem"] : null),
-            new("View:KeyFile", isEncrypted ? _folder["page.key"] : null),
-        ]).Build();
+        return new ConfigurationBuilder()
+            .AddInMemoryCollection([
+                new("FlameEdge:Mqtt:Broker", "mqtt://127.0.0.1:1"), // Nothing listens there.
+                new("View:Address", address),
+                new("View:PasswordFile", password is null ? null : _folder["password"]),
+                new("View:CertificateFile", isEncrypted ? _folder["page.pem"] : null),
+                new("View:KeyFile", isEncrypted ? _folder["page.key"] : null),
+            ])
+            .Build();
     }
 
     private void Certify(string? name = null)

@@ -17,7 +17,8 @@ internal sealed class EventReader : IAsyncDisposable
         _events = SseParser.Create(stream).EnumerateAsync(_bound.Token).GetAsyncEnumerator(_bound.Token);
     }
 
-    public static async Task<EventReader> OpenAsync(HttpClient browser, string path = "/api/devices") => new(await browser.GetStreamAsync(new Uri(path, UriKind.Relative), TestContext.Current.CancellationToken));
+    public static async Task<EventReader> OpenAsync(HttpClient browser, string path = "/api/devices") =>
+        new(await browser.GetStreamAsync(new Uri(path, UriKind.Relative), TestContext.Current.CancellationToken));
 
     /// <summary>The next event of any kind.</summary>
     public async Task<(string Kind, JsonElement Data)> NextAsync()

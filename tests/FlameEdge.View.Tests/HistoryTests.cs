@@ -22,17 +22,27 @@ public class HistoryTests
         var reading = page.Browser.GetStringAsync(Of(Press1, "8"), TestContext.Current.CancellationToken);
         var words = (await asked).Split(' ');
         Assert.Equal(("history", "28800s"), (words[0], words[1]));
-        foreach (var part in (string[])[
-            $$"""{"id":"{{words[2]}}","part":1,"parts":2,"values":["heat mean","flow mean"],"usual":[[18,25],null],"rows":[["2026-03-01T12:00:00Z",20.5,1],["2026-03-01T12:01:00Z",null,2]]}""",
-            $$"""{"id":"{{words[2]}}","part":2,"parts":2,"rows":[],"states":[{"time":"2026-03-01T12:00:00Z","kind":"class","text":"<b>worn</b>"}],"classes":["fine","worn"]}"""])
+        foreach (
+            var part in (string[])
+                [
+                    $$"""{"id":"{{words[2]}}","part":1,"parts":2,"values":["heat mean","flow mean"],"usual":[[18,25],null],"rows":[["2026-03-01T12:00:00Z",20.5,1],["2026-03-01T12:01:00Z",null,2]]}""",
+                    $$"""{"id":"{{words[2]}}","part":2,"parts":2,"rows":[],"states":[{"time":"2026-03-01T12:00:00Z","kind":"class","text":"<b>worn</b>"}],"classes":["fine","worn"]}""",
+                ]
+        )
         {
             await page.PostAsync("press-1", LiveKind.History, Encoding.UTF8.GetBytes(part));
         }
 
         var reply = JsonElement.Parse(await reading);
         Assert.Equal("""["2026-03-01T12:00:00Z","2026-03-01T12:01:00Z"]""", reply.GetProperty("times").GetRawText());
-        Assert.Equal("""[{"name":"heat mean","usual":[18,25],"values":[20.5,null]},{"name":"flow mean","usual":null,"values":[1,2]}]""", reply.GetProperty("signals").GetRawText());
-        Assert.Equal(("class", "<b>worn</b>"), (reply.GetProperty("states")[0].GetProperty("kind").GetString(), reply.GetProperty("states")[0].GetProperty("text").GetString()));
+        Assert.Equal(
+            """[{"name":"heat mean","usual":[18,25],"values":[20.5,null]},{"name":"flow mean","usual":null,"values":[1,2]}]""",
+            reply.GetProperty("signals").GetRawText()
+        );
+        Assert.Equal(
+            ("class", "<b>worn</b>"),
+            (reply.GetProperty("states")[0].GetProperty("kind").GetString(), reply.GetProperty("states")[0].GetProperty("text").GetString())
+        );
         Assert.Equal(["fine", "worn"], reply.GetProperty("classes").EnumerateArray().Select(static name => name.GetString()));
         Assert.Equal(TimeSpan.FromHours(8), reply.GetProperty("to").GetDateTimeOffset() - reply.GetProperty("from").GetDateTimeOffset());
     }
@@ -66,7 +76,14 @@ public class HistoryTests
     [Fact]
     public async Task An_agent_that_sends_no_values_is_not_asked_for_a_curve()
     {
-        await using var page = await OpenAsync(new LiveState { Device = "Press 1", Heard = Noon, Since = Noon });
+        await using var page = await OpenAsync(
+            new LiveState
+            {
+                Device = "Press 1",
+                Heard = Noon,
+                Since = Noon,
+            }
+        );
         await KnownAsync(page);
 
         await RefusedAsync(page, new($"/api/curve?id={Press1}", UriKind.Relative), HttpStatusCode.NotFound, "There are no values");
@@ -98,6 +115,13 @@ public class HistoryTests
     {
         using var refused = await page.Browser.GetAsync(address, TestContext.Current.CancellationToken);
         Assert.Equal(code, refused.StatusCode);
-        Assert.Contains(words, JsonElement.Parse(await refused.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)).GetProperty("error").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            words,
+            JsonElement
+                .Parse(await refused.Content.ReadAsStringAsync(TestContext.Current.CancellationToken))
+                .GetProperty("error")
+                .GetString(),
+            StringComparison.Ordinal
+        );
     }
 }

@@ -24,7 +24,10 @@ public class JobBookTests
 
         Assert.InRange(kept.Count, RoundBook.Most / 4, RoundBook.Most);
         Assert.Equal((1, 20_000), (kept[0].Round, kept[^1].Round));
-        Assert.Equal(Enumerable.Range(20_000 - RoundBook.Detailed + 2, RoundBook.Detailed - 1), kept.TakeLast(RoundBook.Detailed - 1).Select(static round => round.Round));
+        Assert.Equal(
+            Enumerable.Range(20_000 - RoundBook.Detailed + 2, RoundBook.Detailed - 1),
+            kept.TakeLast(RoundBook.Detailed - 1).Select(static round => round.Round)
+        );
         Assert.True(kept.Zip(kept.Skip(1)).Max(static pair => pair.Second.Round - pair.First.Round) < 200);
     }
 
@@ -46,7 +49,22 @@ public class JobBookTests
     public void Verdicts_name_the_workers_that_the_brief_report_leaves_out()
     {
         var book = new RoundBook();
-        book.Take(new VerdictsEvent("verdicts", 1, [new() { Worker = "a", Verdict = Verdict.Counted }, new() { Worker = "b", Verdict = Verdict.Refused, Reason = "too large" }]), 1);
+        book.Take(
+            new VerdictsEvent(
+                "verdicts",
+                1,
+                [
+                    new() { Worker = "a", Verdict = Verdict.Counted },
+                    new()
+                    {
+                        Worker = "b",
+                        Verdict = Verdict.Refused,
+                        Reason = "too large",
+                    },
+                ]
+            ),
+            1
+        );
         book.Take(Round(1), s_noon, 2);
 
         var round = Assert.Single(book.Since(0));
@@ -62,9 +80,24 @@ public class JobBookTests
         for (var number = 1u; number <= 15; number++)
         {
             var site = number % 2 == 0 ? "site_0" : "site_1";
-            var asked = new CanoeEvent { Event = "request", Site = site, Batch = 0, Request = number, Peer = "site_2", WholeModel = true };
-            var sent =
-                new CanoeEvent { Event = "sent", Site = "site_2", Batch = 0, Request = number, Peer = site, Bytes = number == 9 ? 700 : 0 };
+            var asked = new CanoeEvent
+            {
+                Event = "request",
+                Site = site,
+                Batch = 0,
+                Request = number,
+                Peer = "site_2",
+                WholeModel = true,
+            };
+            var sent = new CanoeEvent
+            {
+                Event = "sent",
+                Site = "site_2",
+                Batch = 0,
+                Request = number,
+                Peer = site,
+                Bytes = number == 9 ? 700 : 0,
+            };
             book.Take(asked, default, ++version);
             book.Take(sent, default, ++version);
         }
@@ -75,7 +108,14 @@ public class JobBookTests
     [Fact]
     public void A_lent_model_and_its_verdict_leave_the_row_of_a_packet_as_it_is()
     {
-        CanoeEvent step = new() { Event = "received", Site = "site_0", Batch = 0, Peer = "site_1", Request = 1 };
+        CanoeEvent step = new()
+        {
+            Event = "received",
+            Site = "site_0",
+            Batch = 0,
+            Peer = "site_1",
+            Request = 1,
+        };
         var book = new HelpBook();
         book.Take(step with { Bytes = 300, Content = "aa" }, s_noon, 1);
         book.Take(step with { Event = "verdict", Content = "aa", Classes = ["leak"], Accepted = true }, s_noon, 2);
@@ -89,8 +129,31 @@ public class JobBookTests
     public void An_answer_that_is_reported_before_its_request_is_one_row_with_it()
     {
         var book = new HelpBook();
-        book.Take(new() { Event = "sent", Site = "site_2", Batch = 0, Peer = "site_0", Request = 7, Bytes = 500 }, s_noon, 1);
-        book.Take(new() { Event = "request", Site = "site_0", Batch = 0, Request = 7, Classes = ["leak"] }, s_noon, 2);
+        book.Take(
+            new()
+            {
+                Event = "sent",
+                Site = "site_2",
+                Batch = 0,
+                Peer = "site_0",
+                Request = 7,
+                Bytes = 500,
+            },
+            s_noon,
+            1
+        );
+        book.Take(
+            new()
+            {
+                Event = "request",
+                Site = "site_0",
+                Batch = 0,
+                Request = 7,
+                Classes = ["leak"],
+            },
+            s_noon,
+            2
+        );
 
         var help = Assert.Single(book.Since(0));
 
@@ -101,15 +164,64 @@ public class JobBookTests
     public void A_request_for_help_is_followed_to_what_it_changed()
     {
         var book = new HelpBook();
-        foreach (var (version, step) in new CanoeEvent[]
-        {
-            new() { Event = "request", Site = "site_0", Batch = 5, Request = 1, Classes = ["worn bearing"] },
-            new() { Event = "score", Site = "site_0", Batch = 5, Accuracy = 0.5 },
-            new() { Event = "sent", Site = "site_2", Batch = 5, Peer = "site_0", Request = 1, Bytes = 500, Content = "aa" },
-            new() { Event = "received", Site = "site_0", Batch = 6, Peer = "site_2", Request = 1, Bytes = 500, Content = "aa" },
-            new() { Event = "verdict", Site = "site_0", Batch = 6, Peer = "site_2", Content = "aa", Classes = ["worn bearing"], Accepted = true, Gain = 0.4 },
-            new() { Event = "score", Site = "site_0", Batch = 26, Accuracy = 0.9 },
-        }.Index())
+        foreach (
+            var (version, step) in new CanoeEvent[]
+            {
+                new()
+                {
+                    Event = "request",
+                    Site = "site_0",
+                    Batch = 5,
+                    Request = 1,
+                    Classes = ["worn bearing"],
+                },
+                new()
+                {
+                    Event = "score",
+                    Site = "site_0",
+                    Batch = 5,
+                    Accuracy = 0.5,
+                },
+                new()
+                {
+                    Event = "sent",
+                    Site = "site_2",
+                    Batch = 5,
+                    Peer = "site_0",
+                    Request = 1,
+                    Bytes = 500,
+                    Content = "aa",
+                },
+                new()
+                {
+                    Event = "received",
+                    Site = "site_0",
+                    Batch = 6,
+                    Peer = "site_2",
+                    Request = 1,
+                    Bytes = 500,
+                    Content = "aa",
+                },
+                new()
+                {
+                    Event = "verdict",
+                    Site = "site_0",
+                    Batch = 6,
+                    Peer = "site_2",
+                    Content = "aa",
+                    Classes = ["worn bearing"],
+                    Accepted = true,
+                    Gain = 0.4,
+                },
+                new()
+                {
+                    Event = "score",
+                    Site = "site_0",
+                    Batch = 26,
+                    Accuracy = 0.9,
+                },
+            }.Index()
+        )
         {
             book.Take(step, s_noon, version + 1);
         }
@@ -126,13 +238,39 @@ public class JobBookTests
         var book = new EventBook();
         for (var worker = 0; worker < 200; worker++)
         {
-            book.Take(new("first", "controller", s_noon) { Change = new() { Event = "place", Worker = $"trainer_{worker}", To = "press-1" } }, worker + 1);
+            book.Take(
+                new("first", "controller", s_noon)
+                {
+                    Change = new()
+                    {
+                        Event = "place",
+                        Worker = $"trainer_{worker}",
+                        To = "press-1",
+                    },
+                },
+                worker + 1
+            );
         }
 
-        book.Take(new("first", "controller", s_noon) { Change = new() { Event = "phase", State = JobPhase.Failed, Why = "no data" } }, 201);
+        book.Take(
+            new("first", "controller", s_noon)
+            {
+                Change = new()
+                {
+                    Event = "phase",
+                    State = JobPhase.Failed,
+                    Why = "no data",
+                },
+            },
+            201
+        );
 
-        Assert.Equal([("200 workers were given to agents.", false), ("The job has failed: no data.", true)], book.Since(0).Select(static row => (row.Text, row.IsProblem)));
+        Assert.Equal(
+            [("200 workers were given to agents.", false), ("The job has failed: no data.", true)],
+            book.Since(0).Select(static row => (row.Text, row.IsProblem))
+        );
     }
 
-    private static RoundNotice Round(int number) => new(number, 20_000, RoundOutcome.Completed, 0.5, 1, 1, 1, 1, 1, 2, [new("b", Verdict.Refused)]);
+    private static RoundNotice Round(int number) =>
+        new(number, 20_000, RoundOutcome.Completed, 0.5, 1, 1, 1, 1, 1, 2, [new("b", Verdict.Refused)]);
 }

@@ -20,9 +20,17 @@ public class JobTests
         await PostAsync(controller, Job("second", JobPhase.Failed) with { Reason = "no agent has its data" });
 
         await using var events = await EventReader.OpenAsync(page.Browser, "/api/jobs");
-        Assert.Equal("no agent has its data", (await events.RowAsync(static row => NameOf(row) == "second")).GetProperty("reason").GetString());
+        Assert.Equal(
+            "no agent has its data",
+            (await events.RowAsync(static row => NameOf(row) == "second")).GetProperty("reason").GetString()
+        );
         await PostAsync(controller, Job("first", JobPhase.Running) with { Round = 7, Accuracy = 0.5 });
-        Assert.Equal(0.5, (await events.RowAsync(static row => NameOf(row) == "first" && row.GetProperty("round").GetInt32() == 7)).GetProperty("accuracy").GetDouble());
+        Assert.Equal(
+            0.5,
+            (await events.RowAsync(static row => NameOf(row) == "first" && row.GetProperty("round").GetInt32() == 7))
+                .GetProperty("accuracy")
+                .GetDouble()
+        );
         await controller.Bulletin.ClearAsync(BulletinTopic.OfJob(new("first"), new("controller"), BulletinKind.State), Token);
         Assert.Equal("first", NameOf(await events.RowAsync(static row => row.GetProperty("state").GetString() == "gone")));
     }
@@ -36,7 +44,8 @@ public class JobTests
         await page.Line.Bulletin.PostAsync(
             BulletinTopic.OfJob(new("first"), page.Line.Agent, BulletinKind.Round),
             """{"round":3,"rounds":9,"outcome":"completed","accuracy":0.75,"seconds":2,"bytesUp":10,"bytesDown":10,"counted":1,"workers":2,"notCounted":[{"worker":"trainer_1","verdict":"late"}]}"""u8.ToArray(),
-            Token);
+            Token
+        );
 
         await using var events = await EventReader.OpenAsync(page.Browser, "/api/job?name=first");
         var (kind, data) = await events.NextAsync();
@@ -46,7 +55,14 @@ public class JobTests
         }
 
         var round = Assert.Single(data.GetProperty("rounds").EnumerateArray());
-        Assert.Equal((3, 0.75, "late"), (round.GetProperty("round").GetInt32(), round.GetProperty("accuracy").GetDouble(), round.GetProperty("others")[0].GetProperty("verdict").GetString()));
+        Assert.Equal(
+            (3, 0.75, "late"),
+            (
+                round.GetProperty("round").GetInt32(),
+                round.GetProperty("accuracy").GetDouble(),
+                round.GetProperty("others")[0].GetProperty("verdict").GetString()
+            )
+        );
     }
 
     [Theory]
@@ -69,7 +85,11 @@ public class JobTests
         using var reply = await page.Browser.SendAsync(request, Token);
 
         Assert.Equal(HttpStatusCode.BadRequest, reply.StatusCode);
-        Assert.Contains(words, (await reply.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("error").GetString(), StringComparison.Ordinal);
+        Assert.Contains(
+            words,
+            (await reply.Content.ReadFromJsonAsync<JsonElement>(Token)).GetProperty("error").GetString(),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -89,10 +109,23 @@ public class JobTests
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    private static JobStatus Job(string name, JobPhase phase) => new() { Job = name, Generation = "0123456789ab", State = phase, Rounds = 9, Controller = "controller", Epoch = 1 };
+    private static JobStatus Job(string name, JobPhase phase) =>
+        new()
+        {
+            Job = name,
+            Generation = "0123456789ab",
+            State = phase,
+            Rounds = 9,
+            Controller = "controller",
+            Epoch = 1,
+        };
 
     private static Task PostAsync(Mqtt.MqttSession controller, JobStatus job) =>
-        controller.Bulletin.PostAsync(BulletinTopic.OfJob(new(job.Job), new("controller"), BulletinKind.State), FleetJson.Write(job, FleetJson.Default.JobStatus), Token);
+        controller.Bulletin.PostAsync(
+            BulletinTopic.OfJob(new(job.Job), new("controller"), BulletinKind.State),
+            FleetJson.Write(job, FleetJson.Default.JobStatus),
+            Token
+        );
 
     private static string? NameOf(JsonElement row) => row.GetProperty("name").GetString();
 }

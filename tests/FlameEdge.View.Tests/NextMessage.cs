@@ -15,7 +15,9 @@ internal static class NextMessage
         var next = NextAsync();
         var topic = new LiveTopic(agent.Agent, "presses", device, kind);
         await Eventually.RepeatAsync(
-            () => agent.Live.PostAsync(topic, "listening"u8.ToArray(), TestContext.Current.CancellationToken), until: listening.Task);
+            () => agent.Live.PostAsync(topic, "listening"u8.ToArray(), TestContext.Current.CancellationToken),
+            until: listening.Task
+        );
         return next;
 
         async Task<string> NextAsync()

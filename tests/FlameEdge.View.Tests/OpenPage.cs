@@ -17,8 +17,8 @@ internal sealed class OpenPage : IAsyncDisposable
     private OpenPage(EmbeddedBroker broker, MqttSession line, ViewServer server)
     {
         Broker = broker;
-Line = line;
-_server = server;
+        Line = line;
+        _server = server;
         Browser = NewBrowser();
     }
 
@@ -53,13 +53,19 @@ _server = server;
     }
 
     /// <summary>A browser that nobody has given the key.</summary>
-    public HttpClient NewBrowser() => new(new SocketsHttpHandler { CookieContainer = new CookieContainer() }) { BaseAddress = new(Origin), Timeout = TimeSpan.FromSeconds(30) };
+    public HttpClient NewBrowser() =>
+        new(new SocketsHttpHandler { CookieContainer = new CookieContainer() })
+        {
+            BaseAddress = new(Origin),
+            Timeout = TimeSpan.FromSeconds(30),
+        };
 
     /// <summary>Posts what a device shows.</summary>
     public Task PostAsync(string id, LiveState device) => PostAsync(Line, id, device);
 
     /// <summary>Posts a message of any content.</summary>
-    public Task PostAsync(string id, LiveKind kind, ReadOnlyMemory<byte> text) => Line.Live.PostAsync(new(new("line-1"), "presses", id, kind), text, TestContext.Current.CancellationToken);
+    public Task PostAsync(string id, LiveKind kind, ReadOnlyMemory<byte> text) =>
+        Line.Live.PostAsync(new(new("line-1"), "presses", id, kind), text, TestContext.Current.CancellationToken);
 
     /// <summary>Sends what a click on the page sends.</summary>
     public static HttpRequestMessage Press(string origin, string path, object body)
@@ -79,5 +85,9 @@ _server = server;
     }
 
     private static Task PostAsync(MqttSession line, string id, LiveState device) =>
-        line.Live.PostAsync(new(new("line-1"), "presses", id, LiveKind.State), JsonSerializer.SerializeToUtf8Bytes(device, LiveJson.Default.LiveState), TestContext.Current.CancellationToken);
+        line.Live.PostAsync(
+            new(new("line-1"), "presses", id, LiveKind.State),
+            JsonSerializer.SerializeToUtf8Bytes(device, LiveJson.Default.LiveState),
+            TestContext.Current.CancellationToken
+        );
 }

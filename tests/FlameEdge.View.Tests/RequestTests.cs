@@ -19,7 +19,12 @@ public class RequestTests
     {
         await using var page = await AskingAsync();
         using var stranger = page.NewBrowser();
-        var answer = new { id = Press1, answer = "bearing", question = "w81" };
+        var answer = new
+        {
+            id = Press1,
+            answer = "bearing",
+            question = "w81",
+        };
         var posted = await NextMessage.ListenAsync(page.Line, "press-1", LiveKind.Answer);
 
         await RefusedAsync(stranger, HttpStatusCode.Unauthorized);
@@ -28,10 +33,26 @@ public class RequestTests
         await RefusedAsync(page.Browser, HttpStatusCode.Forbidden, static request => From(request, "http://127.0.0.1:1"));
         await RefusedAsync(page.Browser, HttpStatusCode.Forbidden, static request => From(request, "null"));
         await RefusedAsync(page.Browser, HttpStatusCode.NotFound, static request => request.Headers.Host = "page.example");
-        await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request => request.Content!.Headers.ContentType = new("text/plain")); // It has a body.
-        await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request => request.Content = new StringContent($$"""{"id":"{{Press1}}","answer":"bearing","more":"{{new string('x', ViewServer.LongestBody)}}"}""", Encoding.UTF8, "application/json"));
-        await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request => request.Content = new StringContent($$"""{"id":"{{Press1}}"}""", Encoding.UTF8, "application/json"));
-        await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request => request.Content = new StringContent($$"""{"id":"{{Press1}}","answer":"broken","question":"w81"}""", Encoding.UTF8, "application/json"));
+        await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request =>
+            request.Content!.Headers.ContentType = new("text/plain")
+        ); // It has a body.
+        await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request =>
+            request.Content = new StringContent(
+                $$"""{"id":"{{Press1}}","answer":"bearing","more":"{{new string('x', ViewServer.LongestBody)}}"}""",
+                Encoding.UTF8,
+                "application/json"
+            )
+        );
+        await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request =>
+            request.Content = new StringContent($$"""{"id":"{{Press1}}"}""", Encoding.UTF8, "application/json")
+        );
+        await RefusedAsync(page.Browser, HttpStatusCode.BadRequest, static request =>
+            request.Content = new StringContent(
+                $$"""{"id":"{{Press1}}","answer":"broken","question":"w81"}""",
+                Encoding.UTF8,
+                "application/json"
+            )
+        );
         using var request = Press(page.Origin, "/api/answer", answer with { answer = "healthy" });
         using var done = await page.Browser.SendAsync(request, TestContext.Current.CancellationToken);
 
@@ -46,7 +67,12 @@ public class RequestTests
             Assert.Equal(code, refused.StatusCode);
             if (code is HttpStatusCode.Forbidden or HttpStatusCode.BadRequest)
             {
-                Assert.NotEmpty(JsonElement.Parse(await refused.Content.ReadAsStringAsync(TestContext.Current.CancellationToken)).GetProperty("error").GetString()!); // Null fails too.
+                Assert.NotEmpty(
+                    JsonElement
+                        .Parse(await refused.Content.ReadAsStringAsync(TestContext.Current.CancellationToken))
+                        .GetProperty("error")
+                        .GetString()!
+                ); // Null fails too.
             }
         }
     }
@@ -57,13 +83,26 @@ public class RequestTests
         await using var page = await AskingAsync();
         var posted = await NextMessage.ListenAsync(page.Line, "press-1", LiveKind.Answer);
 
-        using var late = Press(page.Origin, "/api/answer", new { id = Press1, answer = "bearing", question = "w80" });
+        using var late = Press(
+            page.Origin,
+            "/api/answer",
+            new
+            {
+                id = Press1,
+                answer = "bearing",
+                question = "w80",
+            }
+        );
         using var refused = await page.Browser.SendAsync(late, TestContext.Current.CancellationToken);
         using var ofAlarm = Press(page.Origin, "/api/answer", new { id = Press1, answer = "usual" });
         using var done = await page.Browser.SendAsync(ofAlarm, TestContext.Current.CancellationToken);
 
         Assert.Equal((HttpStatusCode.BadRequest, HttpStatusCode.NoContent), (refused.StatusCode, done.StatusCode));
-        Assert.Contains("This question is closed", await refused.Content.ReadAsStringAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.Contains(
+            "This question is closed",
+            await refused.Content.ReadAsStringAsync(TestContext.Current.CancellationToken),
+            StringComparison.Ordinal
+        );
         Assert.Equal("usual", await posted); // The first one that came, and not an answer to the open question.
     }
 
@@ -73,10 +112,43 @@ public class RequestTests
         await using var page = await AskingAsync();
         var posted = await NextMessage.ListenAsync(page.Line, "press-1", LiveKind.Answer);
 
-        await RefusedAsync(new { id = Press1, from = "2026-03-01T11:30:00Z", label = "bearing" });
-        await RefusedAsync(new { id = Press1, from = "2026-03-01T11:30:00Z", to = "2026-03-01T11:00:00Z", label = "bearing" });
-        await RefusedAsync(new { id = Press1, from = "yesterday", to = "2026-03-01T11:00:00Z", label = "bearing" });
-        using var request = Press(page.Origin, "/api/label", new { id = Press1, from = "2026-03-01T12:00:00+01:00", to = "2026-03-01T11:30:00Z", label = "bearing" });
+        await RefusedAsync(
+            new
+            {
+                id = Press1,
+                from = "2026-03-01T11:30:00Z",
+                label = "bearing",
+            }
+        );
+        await RefusedAsync(
+            new
+            {
+                id = Press1,
+                from = "2026-03-01T11:30:00Z",
+                to = "2026-03-01T11:00:00Z",
+                label = "bearing",
+            }
+        );
+        await RefusedAsync(
+            new
+            {
+                id = Press1,
+                from = "yesterday",
+                to = "2026-03-01T11:00:00Z",
+                label = "bearing",
+            }
+        );
+        using var request = Press(
+            page.Origin,
+            "/api/label",
+            new
+            {
+                id = Press1,
+                from = "2026-03-01T12:00:00+01:00",
+                to = "2026-03-01T11:30:00Z",
+                label = "bearing",
+            }
+        );
         using var done = await page.Browser.SendAsync(request, TestContext.Current.CancellationToken);
 
         Assert.Equal(HttpStatusCode.NoContent, done.StatusCode);
@@ -116,8 +188,16 @@ public class RequestTests
         using var refused = await stranger.GetAsync(new Uri(path, UriKind.Relative), TestContext.Current.CancellationToken);
 
         Assert.Equal(code, refused.StatusCode);
-        Assert.StartsWith("default-src 'none'; script-src 'self'", Assert.Single(refused.Headers.GetValues("Content-Security-Policy")), StringComparison.Ordinal);
-        Assert.Contains("flame-edge view", await refused.Content.ReadAsStringAsync(TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.StartsWith(
+            "default-src 'none'; script-src 'self'",
+            Assert.Single(refused.Headers.GetValues("Content-Security-Policy")),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "flame-edge view",
+            await refused.Content.ReadAsStringAsync(TestContext.Current.CancellationToken),
+            StringComparison.Ordinal
+        );
     }
 
     private static void From(HttpRequestMessage request, string origin)
@@ -130,7 +210,14 @@ public class RequestTests
     private static async Task<OpenPage> AskingAsync()
     {
         var page = await OpenAsync(new LiveState { Device = "Press 1", Since = Noon });
-        await page.PostAsync("press-1", LiveKind.Question, JsonSerializer.SerializeToUtf8Bytes(new LiveQuestion("w81", Noon, "bearing", 0.5, ["healthy", "bearing"], []), LiveJson.Default.LiveQuestion));
+        await page.PostAsync(
+            "press-1",
+            LiveKind.Question,
+            JsonSerializer.SerializeToUtf8Bytes(
+                new LiveQuestion("w81", Noon, "bearing", 0.5, ["healthy", "bearing"], []),
+                LiveJson.Default.LiveQuestion
+            )
+        );
         await using var events = await EventReader.OpenAsync(page.Browser);
         await events.RowAsync(static row => row.GetProperty("question").ValueKind == JsonValueKind.Object);
         return page;

@@ -22,10 +22,16 @@ public class StreamTests
 
         await using var events = await EventReader.OpenAsync(page.Browser);
         var (kind, status) = await events.NextAsync();
-        Assert.Equal(("status", true, page.Broker.Uri.OriginalString), (kind, status.GetProperty("connected").GetBoolean(), status.GetProperty("broker").GetString()));
+        Assert.Equal(
+            ("status", true, page.Broker.Uri.OriginalString),
+            (kind, status.GetProperty("connected").GetBoolean(), status.GetProperty("broker").GetString())
+        );
         (kind, var rows) = await events.NextAsync();
         Assert.Equal("devices", kind);
-        Assert.Equal(["line-1/presses/press-1", "line-1/presses/press-2", "line-1/presses/press-3"], rows.EnumerateArray().Select(IdOf).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["line-1/presses/press-1", "line-1/presses/press-2", "line-1/presses/press-3"],
+            rows.EnumerateArray().Select(IdOf).Order(StringComparer.Ordinal)
+        );
 
         await page.PostAsync("press-2", Showing("Press 2", "worn"));
         (kind, rows) = await events.NextAsync();
@@ -35,7 +41,10 @@ public class StreamTests
         }
 
         var changed = Assert.Single(rows.EnumerateArray());
-        Assert.Equal(("line-1/presses/press-2", "worn", "ok", "2026-03-01T12:00:00Z"), (IdOf(changed), changed.GetProperty("class").GetString(), ConditionOf(changed), changed.GetProperty("since").GetString()));
+        Assert.Equal(
+            ("line-1/presses/press-2", "worn", "ok", "2026-03-01T12:00:00Z"),
+            (IdOf(changed), changed.GetProperty("class").GetString(), ConditionOf(changed), changed.GetProperty("since").GetString())
+        );
     }
 
     [Fact]
@@ -55,7 +64,13 @@ public class StreamTests
     {
         const string Name = "<img src=x onerror=alert(1)>";
         await using var page = await OpenAsync();
-        await page.PostAsync("press-1", LiveKind.State, Encoding.UTF8.GetBytes($$"""{"device":"{{Name}}","class":"</script>\n\ndata: {}","unusual":1e999,"since":"2026-03-01T12:00:00Z"}"""));
+        await page.PostAsync(
+            "press-1",
+            LiveKind.State,
+            Encoding.UTF8.GetBytes(
+                $$"""{"device":"{{Name}}","class":"</script>\n\ndata: {}","unusual":1e999,"since":"2026-03-01T12:00:00Z"}"""
+            )
+        );
         await using var events = await EventReader.OpenAsync(page.Browser);
 
         var row = await events.RowAsync(static row => IdOf(row) == "line-1/presses/press-1");
@@ -101,7 +116,14 @@ public class StreamTests
         }
     }
 
-    private static LiveState Showing(string name, string @class) => new() { Device = name, Class = @class, Since = Noon, Time = Noon };
+    private static LiveState Showing(string name, string @class) =>
+        new()
+        {
+            Device = name,
+            Class = @class,
+            Since = Noon,
+            Time = Noon,
+        };
 
     private static string? IdOf(JsonElement row) => row.GetProperty("id").GetString();
 

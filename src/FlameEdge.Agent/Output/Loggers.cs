@@ -31,13 +31,21 @@ internal sealed class Loggers(TextWriter error) : ILoggerFactory
 
         public bool IsEnabled(LogLevel logLevel) => logLevel >= factory.Least && logLevel != LogLevel.None;
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        )
         {
             if (IsEnabled(logLevel))
             {
                 lock (error)
                 {
-                    error.WriteLine($"{logLevel.ToString().ToLowerInvariant()}: {Passwords.Hide(formatter(state, exception).ReplaceLineEndings(" "))}");
+                    error.WriteLine(
+                        $"{logLevel.ToString().ToLowerInvariant()}: {Passwords.Hide(formatter(state, exception).ReplaceLineEndings(" "))}"
+                    );
                     error.Flush();
                 }
             }

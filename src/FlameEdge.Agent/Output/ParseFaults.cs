@@ -22,11 +22,15 @@ internal static class ParseFaults
         var verbs = VerbsOf(command);
         if (verbs.Count > 0 && command.Action is null)
         {
-            var fault = parsed.UnmatchedTokens is [var mistyped, ..] ? Unknown("verb", mistyped, Nearest(mistyped, verbs) ?? Deeper(mistyped, command)) : "a verb is missing";
+            var fault = parsed.UnmatchedTokens is [var mistyped, ..]
+                ? Unknown("verb", mistyped, Nearest(mistyped, verbs) ?? Deeper(mistyped, command))
+                : "a verb is missing";
             return [$"{fault}; use {string.Join(", ", verbs)}"];
         }
 
-        return parsed.Errors.Select(fault => (fault.SymbolResult is OptionResult option ? WrongValue(option) : null) ?? fault.Message.TrimEnd('.'));
+        return parsed.Errors.Select(fault =>
+            (fault.SymbolResult is OptionResult option ? WrongValue(option) : null) ?? fault.Message.TrimEnd('.')
+        );
     }
 
     /// <summary>How to get help on the verb that was written.</summary>
@@ -43,10 +47,15 @@ internal static class ParseFaults
 
     /// <summary>A mistyped option may stand where the parser takes it for an argument.</summary>
     private static List<string> UnknownOptions(ParseResult parsed) =>
-    [
-        .. parsed.CommandResult.Children.OfType<ArgumentResult>().SelectMany(argument => argument.Tokens).Select(token => token.Value).Where(text => text.StartsWith("--", StringComparison.Ordinal))
-            .Concat(parsed.UnmatchedTokens.Where(text => text.StartsWith('-'))).Select(text => text.Split('=')[0]),
-    ];
+        [
+            .. parsed
+                .CommandResult.Children.OfType<ArgumentResult>()
+                .SelectMany(argument => argument.Tokens)
+                .Select(token => token.Value)
+                .Where(text => text.StartsWith("--", StringComparison.Ordinal))
+                .Concat(parsed.UnmatchedTokens.Where(text => text.StartsWith('-')))
+                .Select(text => text.Split('=')[0]),
+        ];
 
     /// <summary>Names the option whose value is no whole number, or none of its words; null where something else is wrong with it.</summary>
     private static string? WrongValue(OptionResult result)
@@ -60,7 +69,11 @@ internal static class ParseFaults
                 return $"{option.Name} is '{text}', but must be one of {string.Join(", ", words)}{(Nearest(text, words) is { } nearest ? $" (did you mean '{nearest}'?)" : string.Empty)}";
             }
 
-            if ((Nullable.GetUnderlyingType(option.ValueType) ?? option.ValueType) is var type && (type == typeof(int) || type == typeof(ulong)) && !decimal.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _))
+            if (
+                (Nullable.GetUnderlyingType(option.ValueType) ?? option.ValueType) is var type
+                && (type == typeof(int) || type == typeof(ulong))
+                && !decimal.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out _)
+            )
             {
                 return $"{option.Name} is '{text}', but must be a whole number";
             }
@@ -69,11 +82,13 @@ internal static class ParseFaults
         return null;
     }
 
-    private static string Unknown(string kind, string word, string? nearest) => $"there is no {kind} '{word}'{(nearest is null ? string.Empty : $" (did you mean '{nearest}'?)")}";
+    private static string Unknown(string kind, string word, string? nearest) =>
+        $"there is no {kind} '{word}'{(nearest is null ? string.Empty : $" (did you mean '{nearest}'?)")}";
 
     /// <summary>The word that was begun, else the one with the fewest wrong letters.</summary>
     private static string? Nearest(string word, List<string> known) =>
-        (word.TrimStart('-').Length > 1 ? known.Find(name => name.StartsWith(word, StringComparison.OrdinalIgnoreCase)) : null) ?? NearestName.Of(word, known);
+        (word.TrimStart('-').Length > 1 ? known.Find(name => name.StartsWith(word, StringComparison.OrdinalIgnoreCase)) : null)
+        ?? NearestName.Of(word, known);
 
     /// <summary>A verb that belongs to another: <c>validate</c> is <c>job validate</c>.</summary>
     private static string? Deeper(string word, Command command) =>

@@ -6,13 +6,14 @@ namespace FlameEdge.Agent.Running;
 /// <summary>Figures as people read them.</summary>
 internal static class Figures
 {
-    public static string Bytes(long bytes) => bytes switch
-    {
-        >= 1_000_000_000 => Invariant($"{bytes / 1e9:0.00} GB"),
-        >= 1_000_000 => Invariant($"{bytes / 1e6:0.00} MB"),
-        >= 1_000 => Invariant($"{bytes / 1e3:0.0} kB"),
-        _ => Invariant($"{bytes} B"),
-    };
+    public static string Bytes(long bytes) =>
+        bytes switch
+        {
+            >= 1_000_000_000 => Invariant($"{bytes / 1e9:0.00} GB"),
+            >= 1_000_000 => Invariant($"{bytes / 1e6:0.00} MB"),
+            >= 1_000 => Invariant($"{bytes / 1e3:0.0} kB"),
+            _ => Invariant($"{bytes} B"),
+        };
 
     public static string Seconds(double seconds) => Invariant($"{seconds:0.00} s");
 
@@ -22,11 +23,14 @@ internal static class Figures
     public static string Score(double? score) => score is { } value ? Invariant($"{value:0.0000}") : "-";
 
     /// <summary>A score with the rows it was measured on, where that is known.</summary>
-    public static string Score(double? score, long? rows) => score is not null && rows is not null ? Invariant($"{Score(score)} on {rows} rows") : Score(score);
+    public static string Score(double? score, long? rows) =>
+        score is not null && rows is not null ? Invariant($"{Score(score)} on {rows} rows") : Score(score);
 
     /// <summary>How good a model is: its accuracy, or its error in each measured value.</summary>
     public static string Score(double? accuracy, IReadOnlyList<NumberScore>? numbers, long? rows) =>
-        numbers is { Count: > 0 } ? $"{string.Join(", ", numbers)}{(rows is null ? string.Empty : Invariant($" on {rows} rows"))}" : $"accuracy {Score(accuracy, rows)}";
+        numbers is { Count: > 0 }
+            ? $"{string.Join(", ", numbers)}{(rows is null ? string.Empty : Invariant($" on {rows} rows"))}"
+            : $"accuracy {Score(accuracy, rows)}";
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

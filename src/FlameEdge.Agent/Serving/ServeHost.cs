@@ -16,7 +16,12 @@ internal static class ServeHost
 
     /// <summary>Serves until cancelled or told to stop by a signal.</summary>
     /// <exception cref="TopologyException">The configuration cannot work; the message has a line for each problem.</exception>
-    public static async Task RunAsync(HostParts parts, AgentConfiguration configuration, TextWriter error, CancellationToken cancellationToken)
+    public static async Task RunAsync(
+        HostParts parts,
+        AgentConfiguration configuration,
+        TextWriter error,
+        CancellationToken cancellationToken
+    )
     {
         if (configuration.Faults is { Count: > 0 } faults)
         {

@@ -10,8 +10,18 @@ internal sealed record ClientSetting(string Option, string Key)
     [
         new("--broker", "broker"),
         new("--ca-file", "caFile") { IsFile = true, NeedsTls = true },
-        new("--cert-file", "certificateFile") { IsFile = true, NeedsTls = true, Partner = "--key-file" },
-        new("--key-file", "keyFile") { IsFile = true, NeedsTls = true, Partner = "--cert-file" },
+        new("--cert-file", "certificateFile")
+        {
+            IsFile = true,
+            NeedsTls = true,
+            Partner = "--key-file",
+        },
+        new("--key-file", "keyFile")
+        {
+            IsFile = true,
+            NeedsTls = true,
+            Partner = "--cert-file",
+        },
         new("--user", "user") { Partner = "--password-file" },
         new("--password-file", "passwordFile") { IsFile = true, Partner = "--user" },
         new("--name", "name"),

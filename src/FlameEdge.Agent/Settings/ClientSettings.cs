@@ -26,7 +26,11 @@ internal static class ClientSettings
         List<(string Option, SettingValue Value)> missing = [];
         foreach (var option in command.Options.Select(option => option.Name).Where(option => !IsGiven(parsed, option)))
         {
-            if (SettingOf(command, option) is { } setting && (setting.Partner is null || !IsGiven(parsed, setting.Partner)) && ValueOf(setting, file) is { } value)
+            if (
+                SettingOf(command, option) is { } setting
+                && (setting.Partner is null || !IsGiven(parsed, setting.Partner))
+                && ValueOf(setting, file) is { } value
+            )
             {
                 missing.Add((option, value));
             }
@@ -37,33 +41,39 @@ internal static class ClientSettings
 
     /// <summary>Where the broker's address may stand, for who left it out; nothing for any other fault.</summary>
     public static string HintFor(ParseResult parsed, string problem) =>
-        problem.Contains("'--broker' is required", StringComparison.Ordinal) && parsed.CommandResult.Command.Options.OfType<SettingsOption>().Any()
+        problem.Contains("'--broker' is required", StringComparison.Ordinal)
+        && parsed.CommandResult.Command.Options.OfType<SettingsOption>().Any()
             ? $"{SettingsFile.DefaultName} or FLAMEEDGE_BROKER can name it for every command; "
             : string.Empty;
 
     /// <summary>A controller's own name is the one by which operators ask it. The agent of <c>watch</c> takes no person's name.</summary>
-    private static ClientSetting? SettingOf(Command command, string option) => (command.Name, option) switch
-    {
-        ("watch", "--name") => null,
-        ("controller", "--name") => SettingOf(command, "--controller"),
-        _ => ClientSetting.All.FirstOrDefault(setting => setting.Option == option),
-    };
+    private static ClientSetting? SettingOf(Command command, string option) =>
+        (command.Name, option) switch
+        {
+            ("watch", "--name") => null,
+            ("controller", "--name") => SettingOf(command, "--controller"),
+            _ => ClientSetting.All.FirstOrDefault(setting => setting.Option == option),
+        };
 
     private static SettingValue? ValueOf(ClientSetting setting, IReadOnlyDictionary<ClientSetting, SettingValue> file) =>
         Variable(setting.Variable) is { } text ? new SettingValue(text, setting.Variable)
-            : file.TryGetValue(setting, out var value) ? value
-            : null;
+        : file.TryGetValue(setting, out var value) ? value
+        : null;
 
     /// <summary>An empty variable is none, as in most programs.</summary>
     private static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } text ? text : null;
 
     private static bool IsGiven(ParseResult parsed, string option) =>
-        parsed.CommandResult.Command.Options.FirstOrDefault(known => known.Name == option) is { } known && parsed.GetResult(known) is { Implicit: false };
+        parsed.CommandResult.Command.Options.FirstOrDefault(known => known.Name == option) is { } known
+        && parsed.GetResult(known) is { Implicit: false };
 
     /// <summary>Whether the broker that is met speaks TLS, wherever its address stands.</summary>
     private static bool IsTls(ParseResult parsed, List<(string Option, SettingValue Value)> missing)
     {
-        var address = missing.Find(item => item.Option == "--broker").Value.Text ?? parsed.Tokens.Select(token => token.Value).FirstOrDefault(text => text.Contains("://", StringComparison.Ordinal));
-        return address?.StartsWith("mqtts://", StringComparison.OrdinalIgnoreCase) == true || address?.StartsWith("wss://", StringComparison.OrdinalIgnoreCase) == true || address?.StartsWith("https://", StringComparison.OrdinalIgnoreCase) == true;
+        var address = missing.Find(item => item.Option == "--broker").Value.Text
+            ?? parsed.Tokens.Select(token => token.Value).FirstOrDefault(text => text.Contains("://", StringComparison.Ordinal));
+        return address?.StartsWith("mqtts://", StringComparison.OrdinalIgnoreCase) == true
+            || address?.StartsWith("wss://", StringComparison.OrdinalIgnoreCase) == true
+            || address?.StartsWith("https://", StringComparison.OrdinalIgnoreCase) == true;
     }
 }

@@ -34,12 +34,17 @@ internal static class SettingsFile
         try
         {
             var root = JsonSpecReader.Read(JsonFile.ReadUtf8(path), path, found);
-            return !found.IsEmpty ? throw new TopologyException(found.All[0].ToString())
-                : root as SpecMapping ?? throw new TopologyException($"{path}: settings are a mapping; write {{ \"broker\": \"mqtts://host:8883\" }}");
+            return !found.IsEmpty
+                ? throw new TopologyException(found.All[0].ToString())
+                : root as SpecMapping
+                    ?? throw new TopologyException($"{path}: settings are a mapping; write {{ \"broker\": \"mqtts://host:8883\" }}");
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new TopologyException($"the settings file {path} cannot be read: {exception.Message.TrimEnd('.')}; check its path (--config, FLAMEEDGE_CONFIG) and its rights", exception);
+            throw new TopologyException(
+                $"the settings file {path} cannot be read: {exception.Message.TrimEnd('.')}; check its path (--config, FLAMEEDGE_CONFIG) and its rights",
+                exception
+            );
         }
     }
 
@@ -49,7 +54,9 @@ internal static class SettingsFile
         if (Find(key) is not { } setting)
         {
             var nearest = NearestName.Of(key, ClientSetting.All.Select(known => known.Key));
-            throw new TopologyException($"{entry.Key.Position}: there is no setting '{key}'{(nearest is null ? string.Empty : $" (did you mean '{nearest}'?)")}; use {string.Join(", ", ClientSetting.All.Select(known => known.Key))}");
+            throw new TopologyException(
+                $"{entry.Key.Position}: there is no setting '{key}'{(nearest is null ? string.Empty : $" (did you mean '{nearest}'?)")}; use {string.Join(", ", ClientSetting.All.Select(known => known.Key))}"
+            );
         }
 
         if (entry.Value is not SpecScalar { IsNull: false, Text.Length: > 0 } value)
@@ -58,7 +65,10 @@ internal static class SettingsFile
         }
 
         var text = HomeFolder.Resolve(value.Text);
-        return new(setting, new(setting.IsFile ? Path.GetFullPath(text, Path.GetDirectoryName(Path.GetFullPath(path))!) : text, value.Position.ToString())); // A file has a folder.
+        return new(
+            setting,
+            new(setting.IsFile ? Path.GetFullPath(text, Path.GetDirectoryName(Path.GetFullPath(path))!) : text, value.Position.ToString())
+        ); // A file has a folder.
     }
 
     private static ClientSetting? Find(string key) => ClientSetting.All.FirstOrDefault(setting => setting.Key == key);

@@ -8,7 +8,8 @@ internal sealed class SettingsOption : Option<string?>
     public SettingsOption()
         : base("--config")
     {
-        Description = $"JSON file with values for the broker options; by default {SettingsFile.DefaultName} in the current folder, if it exists";
+        Description =
+            $"JSON file with values for the broker options; by default {SettingsFile.DefaultName} in the current folder, if it exists";
         HelpName = "FILE";
     }
 }

@@ -12,14 +12,48 @@ internal sealed class BrokerArguments
 
     private readonly Option<BrokerList?> _broker;
     private readonly Option<bool> _cluster = new("--cluster") { Description = ClusterHelp };
-    private readonly Option<string> _prefix = new("--prefix") { Description = "first level of every topic of FlameEdge", DefaultValueFactory = _ => "flameedge", HelpName = "NAME" };
-    private readonly Option<string?> _user = new("--user") { Description = "user name at the broker; by default this program's own name, if there is a password", HelpName = "NAME" };
-    private readonly Option<string?> _passwordFile = new("--password-file") { Description = "file whose first line is the password", HelpName = "FILE" };
-    private readonly Option<string?> _caFile = new("--ca-file") { Description = "PEM file with the authorities that may have issued the broker's certificate; by default those of the system", HelpName = "FILE" };
-    private readonly Option<string?> _certificateFile = new("--cert-file") { Description = "PEM file with this program's own certificate, for brokers that ask for one", HelpName = "FILE" };
-    private readonly Option<string?> _keyFile = new("--key-file") { Description = "PEM file with the private key of that certificate", HelpName = "FILE" };
-    private readonly Option<string> _protocol = new("--protocol") { Description = "version of MQTT; auto takes 5, or 3.1.1 if the broker does not know 5", DefaultValueFactory = _ => "auto" };
-    private readonly Option<string?> _profile = new("--broker-profile") { Description = "file that describes what the broker can do, written by 'flame-edge broker probe'; by default it follows the MQTT standard", HelpName = "FILE" };
+    private readonly Option<string> _prefix = new("--prefix")
+    {
+        Description = "first level of every topic of FlameEdge",
+        DefaultValueFactory = _ => "flameedge",
+        HelpName = "NAME",
+    };
+    private readonly Option<string?> _user = new("--user")
+    {
+        Description = "user name at the broker; by default this program's own name, if there is a password",
+        HelpName = "NAME",
+    };
+    private readonly Option<string?> _passwordFile = new("--password-file")
+    {
+        Description = "file whose first line is the password",
+        HelpName = "FILE",
+    };
+    private readonly Option<string?> _caFile = new("--ca-file")
+    {
+        Description = "PEM file with the authorities that may have issued the broker's certificate; by default those of the system",
+        HelpName = "FILE",
+    };
+    private readonly Option<string?> _certificateFile = new("--cert-file")
+    {
+        Description = "PEM file with this program's own certificate, for brokers that ask for one",
+        HelpName = "FILE",
+    };
+    private readonly Option<string?> _keyFile = new("--key-file")
+    {
+        Description = "PEM file with the private key of that certificate",
+        HelpName = "FILE",
+    };
+    private readonly Option<string> _protocol = new("--protocol")
+    {
+        Description = "version of MQTT; auto takes 5, or 3.1.1 if the broker does not know 5",
+        DefaultValueFactory = _ => "auto",
+    };
+    private readonly Option<string?> _profile = new("--broker-profile")
+    {
+        Description =
+            "file that describes what the broker can do, written by 'flame-edge broker probe'; by default it follows the MQTT standard",
+        HelpName = "FILE",
+    };
 
     /// <param name="verb">The verb that gets the options.</param>
     /// <param name="isRequired">Whether it can do nothing without a broker.</param>
@@ -48,7 +82,9 @@ internal sealed class BrokerArguments
             verb.Add(new SettingsOption());
         }
 
-        foreach (var option in new Option[] { _prefix, _user, _passwordFile, _caFile, _certificateFile, _keyFile, _protocol, _profile, _cluster })
+        foreach (
+            var option in new Option[] { _prefix, _user, _passwordFile, _caFile, _certificateFile, _keyFile, _protocol, _profile, _cluster }
+        )
         {
             verb.Add(option);
         }

@@ -24,34 +24,46 @@ internal static class ConfigExplainVerb
         var arguments = new ServeArguments(verb);
         var format = new Option<string>("--format") { Description = "format of the output", DefaultValueFactory = _ => "table" };
         format.AcceptOnlyFromAmong("table", "json");
-        var asks = new Option<bool>("--broker-config") { Description = "ask the broker for the configuration that was posted for the agent; by default the last one that the agent received is read from its state folder" };
+        var asks = new Option<bool>("--broker-config")
+        {
+            Description =
+                "ask the broker for the configuration that was posted for the agent; by default the last one that the agent received is read from its state folder",
+        };
         verb.Add(format);
         verb.Add(asks);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            var local = arguments.Read(parsed, parts.Roles.Kinds);
-            var settings = local.Settings;
-            var policy = settings.Policy is { } path ? AgentPolicy.Read(path) : new AgentPolicy();
-            var json = parsed.GetValue(asks) ? await AskAsync(settings, cancellationToken) : RemoteConfiguration.Kept(settings);
-            var (whole, report) = TopicConfiguration.Of(local, local, policy, json, RemoteConfiguration.Kept(settings));
-            var refused = report.Refused.Select(key => $"config topic: {key.Key} is refused: {key.Why}");
-            foreach (var problem in local.Faults.Concat(refused))
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                await parsed.InvocationConfiguration.Error.WriteLineAsync(problem);
-            }
+                var local = arguments.Read(parsed, parts.Roles.Kinds);
+                var settings = local.Settings;
+                var policy = settings.Policy is { } path ? AgentPolicy.Read(path) : new AgentPolicy();
+                var json = parsed.GetValue(asks) ? await AskAsync(settings, cancellationToken) : RemoteConfiguration.Kept(settings);
+                var (whole, report) = TopicConfiguration.Of(local, local, policy, json, RemoteConfiguration.Kept(settings));
+                var refused = report.Refused.Select(key => $"config topic: {key.Key} is refused: {key.Why}");
+                foreach (var problem in local.Faults.Concat(refused))
+                {
+                    await parsed.InvocationConfiguration.Error.WriteLineAsync(problem);
+                }
 
-            Write(parsed.InvocationConfiguration.Output, Explain(whole), parsed.GetValue(format) == "json");
-            return local.Faults.Count == 0 ? ExitCode.Ok : ExitCode.BadJob;
-        });
+                Write(parsed.InvocationConfiguration.Output, Explain(whole), parsed.GetValue(format) == "json");
+                return local.Faults.Count == 0 ? ExitCode.Ok : ExitCode.BadJob;
+            }
+        );
         return new Command("config", "Look at the configuration of an agent.") { verb };
     }
 
     private static List<ExplainedKey> Explain(AgentConfiguration configuration) =>
-    [
-        .. ConfigKeys.All.SelectMany(key => configuration.Values.Where(value => key.Is(value.Key)).OrderBy(value => value.Key, StringComparer.Ordinal)
-            .Select(value => new ExplainedKey(value.Key, TextOf(configuration, value.Key), value.Value.Layer, value.Value.Place))
-            .DefaultIfEmpty(new ExplainedKey(key.Path, key.Path == "name" ? configuration.Settings.Name : key.Default, "default", null))),
-    ];
+        [
+            .. ConfigKeys.All.SelectMany(key =>
+                configuration
+                    .Values.Where(value => key.Is(value.Key))
+                    .OrderBy(value => value.Key, StringComparer.Ordinal)
+                    .Select(value => new ExplainedKey(value.Key, TextOf(configuration, value.Key), value.Value.Layer, value.Value.Place))
+                    .DefaultIfEmpty(
+                        new ExplainedKey(key.Path, key.Path == "name" ? configuration.Settings.Name : key.Default, "default", null)
+                    )
+            ),
+        ];
 
     // A faulty list of webhooks may have an address in the place of its file.
     private static string TextOf(AgentConfiguration configuration, string key) =>
@@ -68,10 +80,12 @@ internal static class ConfigExplainVerb
         }
 
         var key = keys.Max(line => line.Key.Length);
-var value = Math.Min(48, keys.Max(line => line.Value.Length));
+        var value = Math.Min(48, keys.Max(line => line.Value.Length));
         foreach (var line in keys)
         {
-            output.WriteLine($"{line.Key.PadRight(key)}  {line.Value.PadRight(value)}  {line.Layer}{(line.Place is null ? string.Empty : $" {line.Place}")}");
+            output.WriteLine(
+                $"{line.Key.PadRight(key)}  {line.Value.PadRight(value)}  {line.Layer}{(line.Place is null ? string.Empty : $" {line.Place}")}"
+            );
         }
     }
 
@@ -83,8 +97,18 @@ var value = Math.Min(48, keys.Max(line => line.Value.Length));
         var options = parts.MqttOf(settings);
         options.User ??= options.PasswordFile is null ? null : settings.Name;
         var asking = new AgentId($"{settings.Name[..Math.Min(settings.Name.Length, 27)]}-explain");
-        await using var session = await MqttSession.ConnectAsync(options, asking, TimeProvider.System, NullLoggerFactory.Instance, cancellationToken);
-        var notice = await session.Bulletin.ReadAsync(BulletinTopic.OfFleet(new AgentId(settings.Name), BulletinKind.Config), s_readBound, cancellationToken);
+        await using var session = await MqttSession.ConnectAsync(
+            options,
+            asking,
+            TimeProvider.System,
+            NullLoggerFactory.Instance,
+            cancellationToken
+        );
+        var notice = await session.Bulletin.ReadAsync(
+            BulletinTopic.OfFleet(new AgentId(settings.Name), BulletinKind.Config),
+            s_readBound,
+            cancellationToken
+        );
         return notice?.Json ?? ReadOnlyMemory<byte>.Empty;
     }
 }
@@ -97,6 +121,11 @@ var value = Math.Min(48, keys.Max(line => line.Value.Length));
 internal sealed record ExplainedKey(string Key, string Value, string Layer, string? Place);
 
 /// <summary>JSON of explained keys, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, WriteIndented = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    WriteIndented = true
+)]
 [JsonSerializable(typeof(List<ExplainedKey>))]
 internal sealed partial class ExplainJson : JsonSerializerContext;

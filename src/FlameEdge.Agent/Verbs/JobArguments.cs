@@ -9,7 +9,11 @@ namespace FlameEdge.Agent.Verbs;
 internal sealed class JobArguments
 {
     private readonly Argument<string> _path = new("PATH");
-    private readonly Option<string[]> _sets = new("--set") { Description = "set a parameter of the job, or a key by its path, such as rounds.count=3; can be given several times", HelpName = "name=value" };
+    private readonly Option<string[]> _sets = new("--set")
+    {
+        Description = "set a parameter of the job, or a key by its path, such as rounds.count=3; can be given several times",
+        HelpName = "name=value",
+    };
     private readonly Option<string> _format = new("--format") { Description = "format of the output" };
 
     private readonly Command _verb;
@@ -33,16 +37,17 @@ internal sealed class JobArguments
     }
 
     /// <summary>Makes the verb one that reads a job and shows it as a table or as JSON.</summary>
-    public void Show(IReadOnlySet<string>? programs, Action<TextWriter, JobPlan> table, Action<TextWriter, JobPlan> json) => _verb.SetAction(parsed =>
-    {
-        if (Read(parsed, programs) is not { } plan)
+    public void Show(IReadOnlySet<string>? programs, Action<TextWriter, JobPlan> table, Action<TextWriter, JobPlan> json) =>
+        _verb.SetAction(parsed =>
         {
-            return ExitCode.BadJob;
-        }
+            if (Read(parsed, programs) is not { } plan)
+            {
+                return ExitCode.BadJob;
+            }
 
-        (Format(parsed) == "json" ? json : table)(parsed.InvocationConfiguration.Output, plan);
-        return ExitCode.Ok;
-    });
+            (Format(parsed) == "json" ? json : table)(parsed.InvocationConfiguration.Output, plan);
+            return ExitCode.Ok;
+        });
 
     public string Path(ParseResult parsed) => parsed.GetValue(_path)!;
 
@@ -54,7 +59,8 @@ internal sealed class JobArguments
     public string Format(ParseResult parsed) => parsed.GetValue(_format)!;
 
     /// <summary>Reads the job and reports on standard error; null where it was refused.</summary>
-    public JobPlan? Read(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null) => ReadWhole(parsed, programs, rolesHere).Plan;
+    public JobPlan? Read(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null) =>
+        ReadWhole(parsed, programs, rolesHere).Plan;
 
     /// <summary>The same with all that the reading brought.</summary>
     public JobReading ReadWhole(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null)

@@ -36,16 +36,25 @@ internal static class RunOptionChecks
     }
 
     /// <summary>Reads a number as job files have it. A comma is neither a decimal point nor a separator of thousands: <c>1,5</c> would be 15.</summary>
-    public static Func<ArgumentResult, double> Number(double least, double most) => argument =>
-    {
-        var text = argument.Tokens[0].Value;
-        if (!double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) || !(number >= least && number <= most))
+    public static Func<ArgumentResult, double> Number(double least, double most) =>
+        argument =>
         {
-            argument.AddError(string.Create(CultureInfo.InvariantCulture, $"{(argument.Parent as OptionResult)?.Option.Name} is '{text}', but must be a number from {least} to {most}, with a decimal point"));
-        }
+            var text = argument.Tokens[0].Value;
+            if (
+                !double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+                || !(number >= least && number <= most)
+            )
+            {
+                argument.AddError(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{(argument.Parent as OptionResult)?.Option.Name} is '{text}', but must be a number from {least} to {most}, with a decimal point"
+                    )
+                );
+            }
 
-        return number;
-    };
+            return number;
+        };
 
     /// <summary>Refuses a password in the place of its file, without showing it.</summary>
     public static void PasswordFile(OptionResult option)
@@ -66,7 +75,13 @@ internal static class RunOptionChecks
 
     public static void Prefix(OptionResult option)
     {
-        if (Text(option) is { } text && (text.Length is 0 or > LongestPrefix || !text.All(character => char.IsAsciiLetterLower(character) || char.IsAsciiDigit(character) || character == '-')))
+        if (
+            Text(option) is { } text
+            && (
+                text.Length is 0 or > LongestPrefix
+                || !text.All(character => char.IsAsciiLetterLower(character) || char.IsAsciiDigit(character) || character == '-')
+            )
+        )
         {
             option.AddError($"--prefix '{text}' is not one level of a topic: write 1 to {LongestPrefix} of a-z, 0-9 and dashes");
         }
@@ -76,7 +91,9 @@ internal static class RunOptionChecks
     {
         if (Text(option) is { } text && engines.All(engine => engine.Name != text))
         {
-            option.AddError($"--runtime {text} is not on board: this program has {string.Join(", ", engines.Select(engine => engine.Name))}");
+            option.AddError(
+                $"--runtime {text} is not on board: this program has {string.Join(", ", engines.Select(engine => engine.Name))}"
+            );
         }
     }
 

@@ -17,20 +17,50 @@ internal static class RunVerb
     public static Command Create(HostParts parts, IJobMaker? maker = null)
     {
         var isTool = parts.Tool is not null;
-        var verb = new Command("run", isTool
-            ? "Learn from CSV files, or run a job on this machine: all its workers, or only those that --worker names."
-            : "Run one or more workers of a job. A broker connects them with the others.");
+        var verb = new Command(
+            "run",
+            isTool
+                ? "Learn from CSV files, or run a job on this machine: all its workers, or only those that --worker names."
+                : "Run one or more workers of a job. A broker connects them with the others."
+        );
         var arguments = new JobArguments(verb, new JobSource(parts.Tool?.ReadYaml, parts.Roles.Kinds), isTool ? "table" : "text", "json");
         maker?.AddTo(verb, arguments);
         var otherwise = isTool ? "; without it, this command starts one for a job file" : "";
         var broker = new BrokerArguments(verb, isRequired: !isTool, otherwise: otherwise, hasSettings: false);
-        var port = new Option<int>("--port") { Description = "port of the broker that this command starts; 0 takes a free one", HelpName = "N", DefaultValueFactory = static _ => 0 };
-        var worker = new Option<string[]>("--worker") { Description = "run only this worker, such as trainer_0; can be given several times", Required = !isTool, HelpName = "ID" };
-        var folder = new Option<string?>("--out") { Description = "folder for the results and the state; by default out/ and the job's name", HelpName = "DIR" };
+        var port = new Option<int>("--port")
+        {
+            Description = "port of the broker that this command starts; 0 takes a free one",
+            HelpName = "N",
+            DefaultValueFactory = static _ => 0,
+        };
+        var worker = new Option<string[]>("--worker")
+        {
+            Description = "run only this worker, such as trainer_0; can be given several times",
+            Required = !isTool,
+            HelpName = "ID",
+        };
+        var folder = new Option<string?>("--out")
+        {
+            Description = "folder for the results and the state; by default out/ and the job's name",
+            HelpName = "DIR",
+        };
         var resume = new Option<bool>("--resume") { Description = "continue the run that was interrupted in this folder" };
-        var replay = new Option<string?>("--replay") { Description = "repeat the run of this result.json: count the same workers in the same rounds", HelpName = "RESULT" };
-        var runtime = new Option<string?>("--runtime") { Description = $"engine that trains if the job names none: {EnginesOf(parts)}", HelpName = "NAME" };
-        var telemetry = new Option<string?>("--telemetry") { Description = "JSON file with a list of telemetry datasets, or an agent's configuration with that list; this command collects their messages from the broker", HelpName = "FILE" };
+        var replay = new Option<string?>("--replay")
+        {
+            Description = "repeat the run of this result.json: count the same workers in the same rounds",
+            HelpName = "RESULT",
+        };
+        var runtime = new Option<string?>("--runtime")
+        {
+            Description = $"engine that trains if the job names none: {EnginesOf(parts)}",
+            HelpName = "NAME",
+        };
+        var telemetry = new Option<string?>("--telemetry")
+        {
+            Description =
+                "JSON file with a list of telemetry datasets, or an agent's configuration with that list; this command collects their messages from the broker",
+            HelpName = "FILE",
+        };
         var simulate = new Option<bool>("--simulate") { Description = "for many workers: use no broker, and store no updates" };
         runtime.Validators.Add(option => RunOptionChecks.Runtime(option, parts.Engines));
         port.Validators.Add(RunOptionChecks.Port);
@@ -46,50 +76,56 @@ internal static class RunVerb
             verb.Add(simulate);
         }
 
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            var workers = parsed.GetValue(worker) ?? [];
-            var programs = parts.Roles.Names;
-var roles = ChosenWorkers.RolesOf(workers);
-var streams = parsed.InvocationConfiguration;
-            var made = maker?.Make(parsed, arguments, parsed.GetValue(folder), cancellationToken);
-            if ((made is null ? arguments.Read(parsed, programs, roles) : made.Read(programs, roles, streams.Error)) is not { } plan)
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                return ExitCode.BadJob;
+                var workers = parsed.GetValue(worker) ?? [];
+                var programs = parts.Roles.Names;
+                var roles = ChosenWorkers.RolesOf(workers);
+                var streams = parsed.InvocationConfiguration;
+                var made = maker?.Make(parsed, arguments, parsed.GetValue(folder), cancellationToken);
+                if ((made is null ? arguments.Read(parsed, programs, roles) : made.Read(programs, roles, streams.Error)) is not { } plan)
+                {
+                    return ExitCode.BadJob;
+                }
+
+                if (ChosenWorkers.Fault(workers, plan) is { } fault)
+                {
+                    throw new TopologyException($"--worker {fault}");
+                }
+
+                ChosenWorkers.RequireData(plan);
+                var request = new RunRequest
+                {
+                    Mqtt = broker.Read(parsed),
+                    HasBroker = broker.IsGiven(parsed),
+                    Port = isTool ? parsed.GetValue(port) : 0,
+                    Workers = workers,
+                    Out = made?.Folder ?? parsed.GetValue(folder) ?? Path.Combine("out", plan.Job.Name.Value),
+                    IsResume = parsed.GetValue(resume),
+                    IsSimulated = isTool && parsed.GetValue(simulate),
+                    Replay = parsed.GetValue(replay),
+                    Telemetry = parsed.GetValue(telemetry),
+                    IsJson = arguments.Format(parsed) == "json",
+                };
+
+                var isAlone = IsAlone(request, hasFiles: made is not null, hasPort: parsed.GetResult(port) is { Implicit: false });
+                var engines = Preferring(parsed.GetValue(runtime), parts);
+                return await RunAsync(request with { IsInProcess = isAlone }, plan, made, engines, streams, cancellationToken);
             }
-
-            if (ChosenWorkers.Fault(workers, plan) is { } fault)
-            {
-                throw new TopologyException($"--worker {fault}");
-            }
-
-            ChosenWorkers.RequireData(plan);
-            var request = new RunRequest
-            {
-                Mqtt = broker.Read(parsed),
-                HasBroker = broker.IsGiven(parsed),
-                Port = isTool ? parsed.GetValue(port) : 0,
-                Workers = workers,
-                Out = made?.Folder ?? parsed.GetValue(folder) ?? Path.Combine("out", plan.Job.Name.Value),
-                IsResume = parsed.GetValue(resume),
-                IsSimulated = isTool && parsed.GetValue(simulate),
-                Replay = parsed.GetValue(replay),
-                Telemetry = parsed.GetValue(telemetry),
-                IsJson = arguments.Format(parsed) == "json",
-            };
-
-            var isAlone = IsAlone(request, hasFiles: made is not null, hasPort: parsed.GetResult(port) is { Implicit: false });
-            var engines = Preferring(parsed.GetValue(runtime), parts);
-            return await RunAsync(request with { IsInProcess = isAlone }, plan, made, engines, streams, cancellationToken);
-        });
+        );
         return verb;
     }
 
     // Files are learned from without a broker, unless an option asks for one.
     private static bool IsAlone(RunRequest request, bool hasFiles, bool hasPort)
     {
-        var other = request.HasBroker ? "--broker" : request.Workers.Count > 0 ? "--worker"
-            : request.Telemetry is not null ? "--telemetry" : hasPort ? "--port" : null;
+        var other =
+            request.HasBroker ? "--broker"
+            : request.Workers.Count > 0 ? "--worker"
+            : request.Telemetry is not null ? "--telemetry"
+            : hasPort ? "--port"
+            : null;
         return request.IsSimulated && other is not null
             ? throw new TopologyException($"--simulate runs all workers without a broker, but {other} needs one: leave one of them out")
             : other is null && (hasFiles || request.IsSimulated);
@@ -97,7 +133,11 @@ var streams = parsed.InvocationConfiguration;
 
     private static string EnginesOf(HostParts parts) => string.Join(", ", parts.Engines.Select(engine => engine.Name));
 
-    private static HostParts Preferring(string? runtime, HostParts parts) => parts with { Engines = [.. parts.Engines.OrderBy(engine => engine.Name != runtime)] };
+    private static HostParts Preferring(string? runtime, HostParts parts) =>
+        parts with
+        {
+            Engines = [.. parts.Engines.OrderBy(engine => engine.Name != runtime)],
+        };
 
     private static async Task<int> RunAsync(
         RunRequest request,
@@ -105,7 +145,8 @@ var streams = parsed.InvocationConfiguration;
         IMadeJob? made,
         HostParts parts,
         InvocationConfiguration streams,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
         var talk = request.IsJson ? streams.Error : streams.Output;
         using var loggers = Loggers.ToError(streams.Error);
@@ -118,7 +159,9 @@ var streams = parsed.InvocationConfiguration;
         }
         else if (results.HasEvents && !request.IsJson)
         {
-            streams.Output.WriteLine($"{plan.Job.Title}: over; what the workers reported is in {Path.GetFullPath(Path.Combine(request.Out, RunResults.EventsFile))}");
+            streams.Output.WriteLine(
+                $"{plan.Job.Title}: over; what the workers reported is in {Path.GetFullPath(Path.Combine(request.Out, RunResults.EventsFile))}"
+            );
         }
 
         return ExitCode.Ok;
@@ -136,7 +179,11 @@ var streams = parsed.InvocationConfiguration;
         IReadOnlyList<JobResult> all = [.. results.Results.OrderBy(result => result.Server, StringComparer.Ordinal)];
         if (request.IsJson)
         {
-            output.WriteLine(all is [var one] ? JsonSerializer.Serialize(one, RoundsJson.Default.JobResult) : JsonSerializer.Serialize(all, RoundsJson.Default.IReadOnlyListJobResult));
+            output.WriteLine(
+                all is [var one]
+                    ? JsonSerializer.Serialize(one, RoundsJson.Default.JobResult)
+                    : JsonSerializer.Serialize(all, RoundsJson.Default.IReadOnlyListJobResult)
+            );
             return;
         }
 
@@ -153,6 +200,8 @@ var streams = parsed.InvocationConfiguration;
     {
         parts.Tool?.ShowRounds(output, result);
         var last = result.Rounds.Count > 0 ? result.Rounds[^1] : null;
-        output.WriteLine($"{result.Title}{(result.Server is { } server ? $", {server}" : string.Empty)}: {result.State} after {result.Rounds.Count} rounds, {Figures.Score(last?.Accuracy, last?.Numbers, last?.EvaluationRows)}");
+        output.WriteLine(
+            $"{result.Title}{(result.Server is { } server ? $", {server}" : string.Empty)}: {result.State} after {result.Rounds.Count} rounds, {Figures.Score(last?.Accuracy, last?.Numbers, last?.EvaluationRows)}"
+        );
     }
 }

@@ -9,8 +9,16 @@ namespace FlameEdge.Agent.Verbs;
 /// <summary>The options that make an agent's configuration: the same for the agent and for whoever asks what it is configured to.</summary>
 internal sealed class ServeArguments
 {
-    private readonly Option<string?> _file = new("--config") { Description = $"configuration file; by default {ConfigSources.DefaultFile}, if it exists", HelpName = "FILE" };
-    private readonly Option<string[]> _sets = new("--set") { Description = "set a key of the configuration, such as limits.workers=2; can be given several times", HelpName = "key=value" };
+    private readonly Option<string?> _file = new("--config")
+    {
+        Description = $"configuration file; by default {ConfigSources.DefaultFile}, if it exists",
+        HelpName = "FILE",
+    };
+    private readonly Option<string[]> _sets = new("--set")
+    {
+        Description = "set a key of the configuration, such as limits.workers=2; can be given several times",
+        HelpName = "key=value",
+    };
     private readonly Option<bool> _cluster = new("--cluster") { Description = BrokerArguments.ClusterHelp };
     private readonly (Option<string?> Option, string Key)[] _named =
     [
@@ -43,16 +51,28 @@ internal sealed class ServeArguments
     }
 
     /// <summary>The local configuration: file, drop-ins, environment, command line.</summary>
-    public AgentConfiguration Read(ParseResult parsed, KindCatalog kinds) => new ConfigSources
-    {
-        Kinds = kinds,
-        File = parsed.GetValue(_file),
-        Environment = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Select(entry => KeyValuePair.Create((string)entry.Key, (string?)entry.Value ?? string.Empty)),
-        CommandLine =
-        [
-            .. _named.Where(pair => parsed.GetValue(pair.Option) is not null).Select(pair => (pair.Key, parsed.GetValue(pair.Option)!, pair.Option.Name)), // not null: looked at before
-            .. parsed.GetValue(_cluster) ? [("broker.cluster", "true", _cluster.Name)] : Array.Empty<(string, string, string)>(),
-            .. (parsed.GetValue(_sets) ?? []).Select(set => (set[..set.IndexOf('=', StringComparison.Ordinal)], set[(set.IndexOf('=', StringComparison.Ordinal) + 1)..], $"--set {set.Split('=')[0]}")),
-        ],
-    }.Read();
+    public AgentConfiguration Read(ParseResult parsed, KindCatalog kinds) =>
+        new ConfigSources
+        {
+            Kinds = kinds,
+            File = parsed.GetValue(_file),
+            Environment = Environment
+                .GetEnvironmentVariables()
+                .Cast<DictionaryEntry>()
+                .Select(entry => KeyValuePair.Create((string)entry.Key, (string?)entry.Value ?? string.Empty)),
+            CommandLine =
+            [
+                .. _named
+                    .Where(pair => parsed.GetValue(pair.Option) is not null)
+                    .Select(pair => (pair.Key, parsed.GetValue(pair.Option)!, pair.Option.Name)), // not null: looked at before
+                .. parsed.GetValue(_cluster) ? [("broker.cluster", "true", _cluster.Name)] : Array.Empty<(string, string, string)>(),
+                .. (parsed.GetValue(_sets) ?? []).Select(set =>
+                    (
+                        set[..set.IndexOf('=', StringComparison.Ordinal)],
+                        set[(set.IndexOf('=', StringComparison.Ordinal) + 1)..],
+                        $"--set {set.Split('=')[0]}"
+                    )
+                ),
+            ],
+        }.Read();
 }

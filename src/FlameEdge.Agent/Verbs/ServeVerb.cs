@@ -11,11 +11,18 @@ internal static class ServeVerb
     {
         var verb = new Command("serve", "Join the fleet at a broker and do the work that its controller gives to this device.");
         var arguments = new ServeArguments(verb);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            await ServeHost.RunAsync(parts, arguments.Read(parsed, parts.Roles.Kinds), parsed.InvocationConfiguration.Error, cancellationToken);
-            return ExitCode.Ok;
-        });
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                await ServeHost.RunAsync(
+                    parts,
+                    arguments.Read(parsed, parts.Roles.Kinds),
+                    parsed.InvocationConfiguration.Error,
+                    cancellationToken
+                );
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 }

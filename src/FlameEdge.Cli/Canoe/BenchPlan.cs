@@ -52,12 +52,17 @@ internal sealed record BenchPlan
     public IReadOnlyList<string> ChosenDatasets(IReadOnlyList<string> known)
     {
         IReadOnlyList<string> there = Streams is null ? known : new StreamBench(Existing("--streams", Streams), "").Datasets;
-        var chosen = Datasets.Count > 0 ? Datasets : Data is null && Streams is null ? ["sensors"] : there;
+        var chosen =
+            Datasets.Count > 0 ? Datasets
+            : Data is null && Streams is null ? ["sensors"]
+            : there;
         foreach (var name in chosen)
         {
             if (!there.Contains(name))
             {
-                throw new TopologyException($"there is no dataset '{name}'{(Streams is null ? "" : $" in {Streams}")}: known are {string.Join(", ", there)}");
+                throw new TopologyException(
+                    $"there is no dataset '{name}'{(Streams is null ? "" : $" in {Streams}")}: known are {string.Join(", ", there)}"
+                );
             }
 
             if (name != "sensors")
@@ -73,14 +78,15 @@ internal sealed record BenchPlan
     public IEnumerable<string> ChosenWorkloads(IReadOnlyList<string> there) => there.Where(name => Workload == "all" || name == Workload);
 
     /// <summary>The methods of a workload.</summary>
-    public IReadOnlyList<string> MethodsFor(string workload) => workload switch
-    {
-        "W7" => Chosen(StreamBench.BadShares) is { Length: > 0 } shares ? shares : StreamBench.BadShares,
-        _ when Chosen(StreamBench.Methods) is { Length: > 0 } methods => methods,
-        "W1" => StreamBench.Methods,
-        "W1b" or "W5" => ["canoe", "full_replace", "fedavg_E10"],
-        _ => ["canoe"],
-    };
+    public IReadOnlyList<string> MethodsFor(string workload) =>
+        workload switch
+        {
+            "W7" => Chosen(StreamBench.BadShares) is { Length: > 0 } shares ? shares : StreamBench.BadShares,
+            _ when Chosen(StreamBench.Methods) is { Length: > 0 } methods => methods,
+            "W1" => StreamBench.Methods,
+            "W1b" or "W5" => ["canoe", "full_replace", "fedavg_E10"],
+            _ => ["canoe"],
+        };
 
     /// <summary>True where a workload is played over a broker too: of all of them the introduction and the calm, which tell what a change costs.</summary>
     public bool IsPlayed(string workload) => Workload == "all" ? workload is "W1" or "W6" : workload == Workload;
@@ -93,11 +99,13 @@ internal sealed record BenchPlan
     }
 
     /// <summary>What was run, in a sentence.</summary>
-    public string Head() => Streams is null
-        ? $"Fresh streams, seeds {FirstSeed} to {FirstSeed + Seeds - 1}; the isolated learner's rate is chosen on seeds 2000 to 2004. `flame-edge canoe bench {Workload} --seeds {Seeds} --first-seed {FirstSeed}`."
-        : $"Stored streams; the isolated learner's rate is chosen on fresh seeds 2000 to 2004. `flame-edge canoe bench {Workload} --streams`.";
+    public string Head() =>
+        Streams is null
+            ? $"Fresh streams, seeds {FirstSeed} to {FirstSeed + Seeds - 1}; the isolated learner's rate is chosen on seeds 2000 to 2004. `flame-edge canoe bench {Workload} --seeds {Seeds} --first-seed {FirstSeed}`."
+            : $"Stored streams; the isolated learner's rate is chosen on fresh seeds 2000 to 2004. `flame-edge canoe bench {Workload} --streams`.";
 
     private string[] Chosen(IReadOnlyList<string> known) => [.. Methods.Where(known.Contains)];
 
-    private static string Existing(string option, string folder) => Directory.Exists(folder) ? folder : throw new TopologyException($"{option}: there is no folder {folder}");
+    private static string Existing(string option, string folder) =>
+        Directory.Exists(folder) ? folder : throw new TopologyException($"{option}: there is no folder {folder}");
 }

@@ -7,15 +7,16 @@ namespace FlameEdge.Cli.Canoe;
 /// <remarks>The bars were set before the figures were measured (docs/canoe-method.md has them); a figure below its bar is said to be below it.</remarks>
 internal static class CanoeClaims
 {
-    private static readonly Dictionary<string, ((double Median, double Means) Must, (double Median, double Means) Aim)> s_introduction = new(StringComparer.Ordinal)
-    {
-        ["digits"] = ((8, 5), (18, 11)),
-        ["sensors"] = ((8, 4), (12, 8)),
-        ["mnist"] = ((5, 4), (10, 8)),
-        ["wisdm-har"] = ((2.5, 2), (5, 3.5)),
-        ["beijing-air-bands"] = ((3, 2.5), (6, 4.5)),
-        ["beijing-air"] = ((1.5, 1.4), (3, 2.5)),
-    };
+    private static readonly Dictionary<string, ((double Median, double Means) Must, (double Median, double Means) Aim)> s_introduction =
+        new(StringComparer.Ordinal)
+        {
+            ["digits"] = ((8, 5), (18, 11)),
+            ["sensors"] = ((8, 4), (12, 8)),
+            ["mnist"] = ((5, 4), (10, 8)),
+            ["wisdm-har"] = ((2.5, 2), (5, 3.5)),
+            ["beijing-air-bands"] = ((3, 2.5), (6, 4.5)),
+            ["beijing-air"] = ((1.5, 1.4), (3, 2.5)),
+        };
 
     private static readonly Dictionary<string, (double Must, double Aim)> s_rare = new(StringComparer.Ordinal)
     {
@@ -26,7 +27,8 @@ internal static class CanoeClaims
     };
 
     /// <summary>All claims that these figures can speak to.</summary>
-    public static IEnumerable<ClaimResult> Of(IReadOnlyList<StreamFigures> figures) => figures.GroupBy(of => of.Dataset).SelectMany(dataset => OfDataset(dataset.Key, [.. dataset]));
+    public static IEnumerable<ClaimResult> Of(IReadOnlyList<StreamFigures> figures) =>
+        figures.GroupBy(of => of.Dataset).SelectMany(dataset => OfDataset(dataset.Key, [.. dataset]));
 
     private static IEnumerable<ClaimResult> OfDataset(string dataset, StreamFigures[] figures)
     {
@@ -44,8 +46,18 @@ internal static class CanoeClaims
 
         if (canoe is not null && Find("W1", "fedavg_E10") is { } federated && Find("W1", "fedavg_E10_top1_int8") is { } compressed)
         {
-            yield return AtLeast("W1, payload of FedAvg E = 10 over 100 batches ÷ Canoe", federated.PayloadBytes / canoe.PayloadBytes, 100, 400);
-            yield return AtLeast("W1, payload of FedAvg E = 10, top 1 % and int8 ÷ Canoe", compressed.PayloadBytes / canoe.PayloadBytes, 2, 5);
+            yield return AtLeast(
+                "W1, payload of FedAvg E = 10 over 100 batches ÷ Canoe",
+                federated.PayloadBytes / canoe.PayloadBytes,
+                100,
+                400
+            );
+            yield return AtLeast(
+                "W1, payload of FedAvg E = 10, top 1 % and int8 ÷ Canoe",
+                compressed.PayloadBytes / canoe.PayloadBytes,
+                2,
+                5
+            );
         }
 
         foreach (var harm in figures.Where(of => of.Method == "canoe" && of.Workload is not ("W5" or "W7")))
@@ -65,7 +77,12 @@ internal static class CanoeClaims
 
         if (canoe is not null && Find("W1", "canoe_other_architecture") is { } other)
         {
-            yield return AtLeast("W1, helpers of another architecture, median ÷ that of the same", other.MedianRatio / canoe.MedianRatio, 0.7, 0.9);
+            yield return AtLeast(
+                "W1, helpers of another architecture, median ÷ that of the same",
+                other.MedianRatio / canoe.MedianRatio,
+                0.7,
+                0.9
+            );
         }
 
         if (Find("W6", "canoe") is { } quiet)
@@ -75,7 +92,8 @@ internal static class CanoeClaims
 
         StreamFigures? Find(string workload, string method) => figures.FirstOrDefault(of => of.Workload == workload && of.Method == method);
 
-        ClaimResult AtLeast(string claim, double value, double must, double aim, string format = "0.0#") => ClaimResult.AtLeast(dataset, claim, value, must, aim, format);
+        ClaimResult AtLeast(string claim, double value, double must, double aim, string format = "0.0#") =>
+            ClaimResult.AtLeast(dataset, claim, value, must, aim, format);
     }
 }
 
@@ -91,7 +109,10 @@ internal sealed record ClaimResult(string Dataset, string Claim, string Measured
         new(dataset, claim, Say(value, "0.0#"), $"< {Say(must, "0.##")}", $"≤ {Say(aim, "0.##")}", value < must, value <= aim);
 
     /// <summary>In a word.</summary>
-    public string Verdict => IsAimed ? "aim reached" : IsMet ? "met" : "**missed**";
+    public string Verdict =>
+        IsAimed ? "aim reached"
+        : IsMet ? "met"
+        : "**missed**";
 
     private static string Say(double value, string format) => value.ToString(format, CultureInfo.InvariantCulture);
 }

@@ -10,7 +10,12 @@ namespace FlameEdge.Cli.Canoe;
 internal static class CanoeJson
 {
     /// <summary>Writes one object.</summary>
-    public static void Write(TextWriter output, IReadOnlyDictionary<string, float> rates, IReadOnlyList<StreamFigures> figures, BrokerReport? broker)
+    public static void Write(
+        TextWriter output,
+        IReadOnlyDictionary<string, float> rates,
+        IReadOnlyList<StreamFigures> figures,
+        BrokerReport? broker
+    )
     {
         using var text = new JsonText(output);
         var json = text.Json;

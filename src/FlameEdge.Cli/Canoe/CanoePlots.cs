@@ -22,7 +22,12 @@ internal static class CanoePlots
 
         var change = plot.Add.VerticalLine(0.5, 1.5f, Colors.Black.WithAlpha(.6), LinePattern.Dashed);
         change.Text = "change";
-        PlotLook.Label(plot, $"{methods[0].Dataset}, {methods[0].Workload}: accuracy, mean of {methods[0].Seeds.Count} seeds and its 95 % interval", "batch after the change", "macro accuracy");
+        PlotLook.Label(
+            plot,
+            $"{methods[0].Dataset}, {methods[0].Workload}: accuracy, mean of {methods[0].Seeds.Count} seeds and its 95 % interval",
+            "batch after the change",
+            "macro accuracy"
+        );
         PlotLook.EndAtOne(plot);
         PlotLook.ShowLegend(plot, isShown: true);
         PlotLook.Save(plot, path);
@@ -35,7 +40,14 @@ internal static class CanoePlots
         foreach (var (index, (_, bytes)) in methods.Index())
         {
             var height = Math.Log10(Math.Max(1, bytes));
-            plot.Add.Bar(new Bar { Position = index, Value = height, FillColor = Palette.Default.GetColor(0) });
+            plot.Add.Bar(
+                new Bar
+                {
+                    Position = index,
+                    Value = height,
+                    FillColor = Palette.Default.GetColor(0),
+                }
+            );
             var text = plot.Add.Text(Short(bytes), index, height);
             text.LabelAlignment = Alignment.LowerCenter;
             text.LabelFontSize = 14;
@@ -43,14 +55,20 @@ internal static class CanoePlots
         }
 
         PlotLook.Label(plot, title, "", "bytes");
-        plot.Axes.Bottom.TickGenerator = new ScottPlot.TickGenerators.NumericManual([.. methods.Select((_, i) => (double)i)], [.. methods.Select(method => method.Method)]);
+        plot.Axes.Bottom.TickGenerator = new ScottPlot.TickGenerators.NumericManual(
+            [.. methods.Select((_, i) => (double)i)],
+            [.. methods.Select(method => method.Method)]
+        );
         plot.Axes.Bottom.TickLabelStyle.Rotation = 35;
         plot.Axes.Bottom.TickLabelStyle.Alignment = Alignment.MiddleLeft;
         plot.Axes.Bottom.MinimumSize = 170;
         plot.Axes.Right.MinimumSize = 90;
         var top = Math.Ceiling(methods.Max(method => Math.Log10(Math.Max(1, method.Bytes)))) + 1;
         double[] powers = [.. Enumerable.Range(0, (int)top + 1).Select(power => (double)power)];
-        plot.Axes.Left.TickGenerator = new ScottPlot.TickGenerators.NumericManual(powers, [.. powers.Select(power => Short(Math.Pow(10, power)))]);
+        plot.Axes.Left.TickGenerator = new ScottPlot.TickGenerators.NumericManual(
+            powers,
+            [.. powers.Select(power => Short(Math.Pow(10, power)))]
+        );
         plot.Axes.SetLimits(-0.7, methods.Count - 0.3, 0, top);
         PlotLook.ShowLegend(plot, isShown: false);
         PlotLook.Save(plot, path);
@@ -63,16 +81,16 @@ internal static class CanoePlots
         foreach (var (lane, kind) in s_lanes.Index())
         {
             var last = double.NegativeInfinity;
-var stacked = 0;
+            var stacked = 0;
             foreach (var line in seed.Story.Where(line => line.Kind == kind))
             {
                 plot.Add.Marker(line.Batch, lane, MarkerShape.FilledCircle, 11, Palette.Default.GetColor(lane));
                 // Neighbours would write over each other: up to three stand one below the other, the rest are dots.
                 stacked = line.Batch - last < 25 ? stacked + 1 : 0;
                 if (stacked == 0)
-{
-last = line.Batch;
-}
+                {
+                    last = line.Batch;
+                }
 
                 if (stacked > 2)
                 {
@@ -85,30 +103,53 @@ last = line.Batch;
             }
         }
 
-        PlotLook.Label(plot, $"{figures.Dataset}, {figures.Workload}, {figures.Method}: what happened, seed {seed.Seed}", "batch after the change", "");
+        PlotLook.Label(
+            plot,
+            $"{figures.Dataset}, {figures.Workload}, {figures.Method}: what happened, seed {seed.Seed}",
+            "batch after the change",
+            ""
+        );
         plot.Axes.Left.TickGenerator = new ScottPlot.TickGenerators.NumericManual([.. s_lanes.Select((_, lane) => (double)lane)], s_lanes);
-        plot.Axes.SetLimits(0, Math.Max(20, seed.Story.Count == 0 ? 0 : seed.Story.Where(line => line.Kind != "drift").Select(line => line.Batch).DefaultIfEmpty(0).Max() + 15), -0.6, s_lanes.Length - 0.4);
+        plot.Axes.SetLimits(
+            0,
+            Math.Max(
+                20,
+                seed.Story.Count == 0
+                    ? 0
+                    : seed.Story.Where(line => line.Kind != "drift").Select(line => line.Batch).DefaultIfEmpty(0).Max() + 15
+            ),
+            -0.6,
+            s_lanes.Length - 0.4
+        );
         PlotLook.ShowLegend(plot, isShown: false);
         PlotLook.Save(plot, path);
     }
 
-    private static void Curve(Plot plot, int colour, string name, IReadOnlyList<(IReadOnlyList<double> Before, IReadOnlyList<double> After)> seeds)
+    private static void Curve(
+        Plot plot,
+        int colour,
+        string name,
+        IReadOnlyList<(IReadOnlyList<double> Before, IReadOnlyList<double> After)> seeds
+    )
     {
         var before = seeds.Min(seed => seed.Before.Count);
         var count = before + seeds.Min(seed => seed.After.Count);
         var xs = new double[count];
-var means = new double[count];
-var lows = new double[count];
-var highs = new double[count];
+        var means = new double[count];
+        var lows = new double[count];
+        var highs = new double[count];
         for (var i = 0; i < count; i++)
         {
             double[] values = [.. seeds.Select(seed => i < before ? seed.Before[seed.Before.Count - before + i] : seed.After[i - before])];
             var mean = values.Average();
-            var error = values.Length < 2 ? 0 : 1.96 * Math.Sqrt(values.Sum(value => (value - mean) * (value - mean)) / (values.Length - 1) / values.Length);
+            var error =
+                values.Length < 2
+                    ? 0
+                    : 1.96 * Math.Sqrt(values.Sum(value => (value - mean) * (value - mean)) / (values.Length - 1) / values.Length);
             xs[i] = i - before + 1;
-means[i] = mean;
-lows[i] = mean - error;
-highs[i] = mean + error;
+            means[i] = mean;
+            lows[i] = mean - error;
+            highs[i] = mean + error;
         }
 
         var shade = plot.Add.FillY(xs, lows, highs);
@@ -121,10 +162,11 @@ highs[i] = mean + error;
         line.MarkerSize = 0;
     }
 
-    private static string Short(double bytes) => bytes switch
-    {
-        >= 1e6 => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e6:0.#} MB"),
-        >= 1e3 => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e3:0.#} kB"),
-        _ => string.Create(CultureInfo.InvariantCulture, $"{bytes:0} B"),
-    };
+    private static string Short(double bytes) =>
+        bytes switch
+        {
+            >= 1e6 => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e6:0.#} MB"),
+            >= 1e3 => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e3:0.#} kB"),
+            _ => string.Create(CultureInfo.InvariantCulture, $"{bytes:0} B"),
+        };
 }

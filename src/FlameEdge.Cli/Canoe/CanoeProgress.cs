@@ -19,19 +19,32 @@ internal sealed class CanoeProgress(TextWriter error, int total)
     /// <summary>Runs <paramref name="work"/> with the bar where there is a terminal.</summary>
     public async Task AroundAsync(Func<Task> work)
     {
-        if (PlainWriter.Unwrapped(error) != Console.Error || Console.IsOutputRedirected || Console.IsErrorRedirected
-            || !AnsiConsole.Profile.Capabilities.Interactive)
+        if (
+            PlainWriter.Unwrapped(error) != Console.Error
+            || Console.IsOutputRedirected
+            || Console.IsErrorRedirected
+            || !AnsiConsole.Profile.Capabilities.Interactive
+        )
         {
             await work();
             Flush();
             return;
         }
 
-        await AnsiConsole.Progress().AutoClear(true).Columns(new TaskDescriptionColumn { Alignment = Justify.Left }, new ProgressBarColumn(), new PercentageColumn(), new RemainingTimeColumn()).StartAsync(async context =>
-        {
-            _bar = context.AddTask("streams are read", maxValue: total);
-            await work();
-        });
+        await AnsiConsole
+            .Progress()
+            .AutoClear(true)
+            .Columns(
+                new TaskDescriptionColumn { Alignment = Justify.Left },
+                new ProgressBarColumn(),
+                new PercentageColumn(),
+                new RemainingTimeColumn()
+            )
+            .StartAsync(async context =>
+            {
+                _bar = context.AddTask("streams are read", maxValue: total);
+                await work();
+            });
     }
 
     /// <summary>A run has ended.</summary>
@@ -52,7 +65,7 @@ internal sealed class CanoeProgress(TextWriter error, int total)
             {
                 Flush();
                 _open = now;
-_seeds = 0;
+                _seeds = 0;
             }
 
             _seeds++;
@@ -63,10 +76,15 @@ _seeds = 0;
     {
         if (_seeds > 0)
         {
-            error.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{_open.Dataset} {_open.Workload} {_open.Method}: {_seeds} seeds in {TimeProvider.System.GetElapsedTime(_since).TotalSeconds:0.0} s"));
+            error.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{_open.Dataset} {_open.Workload} {_open.Method}: {_seeds} seeds in {TimeProvider.System.GetElapsedTime(_since).TotalSeconds:0.0} s"
+                )
+            );
         }
 
         _since = TimeProvider.System.GetTimestamp();
-_seeds = 0;
+        _seeds = 0;
     }
 }

@@ -20,16 +20,27 @@ internal sealed class CanoeReport(string folder)
     /// <param name="rates">The isolated learner's tuned rate by dataset.</param>
     /// <param name="figures">All figures.</param>
     /// <param name="broker">What was counted at a broker; null where none was used.</param>
-    public void Write(string head, IReadOnlyDictionary<string, float> rates, IReadOnlyList<StreamFigures> figures, BrokerReport? broker = null)
+    public void Write(
+        string head,
+        IReadOnlyDictionary<string, float> rates,
+        IReadOnlyList<StreamFigures> figures,
+        BrokerReport? broker = null
+    )
     {
         _text.Clear();
         Line($"# Canoe bench");
         Line($"");
         Line($"{head}");
         Line($"");
-        Line($"Batches: the first from which three in a row reach 95 % of what the isolated learner of the same seed converges to; one more than the horizon if never. × is isolated ÷ method, as median over seeds");
-        Line($"and as ratio of means, with 95 % bootstrap intervals over seeds. Smoothed: the same for the mean of five accuracies and 95 or 90 %. Worst seed: least mean difference to isolated in batches 1–60.");
-        Line($"Bytes are payload: packets, deltas, 48 per request; of FedAvg 100 batches, five sites, both ways. The isolated learner has the same replay buffer and its own rate, tuned on other seeds.");
+        Line(
+            $"Batches: the first from which three in a row reach 95 % of what the isolated learner of the same seed converges to; one more than the horizon if never. × is isolated ÷ method, as median over seeds"
+        );
+        Line(
+            $"and as ratio of means, with 95 % bootstrap intervals over seeds. Smoothed: the same for the mean of five accuracies and 95 or 90 %. Worst seed: least mean difference to isolated in batches 1–60."
+        );
+        Line(
+            $"Bytes are payload: packets, deltas, 48 per request; of FedAvg 100 batches, five sites, both ways. The isolated learner has the same replay buffer and its own rate, tuned on other seeds."
+        );
         WriteClaims([.. CanoeClaims.Of(figures), .. broker?.Claims() ?? []]);
         broker?.Write(Line);
         foreach (var dataset in figures.GroupBy(of => of.Dataset))
@@ -77,19 +88,27 @@ internal sealed class CanoeReport(string folder)
         Line($"");
         Line($"### {dataset}, {workload}");
         Line($"");
-        Line($"Isolated, batches per seed: {string.Join(' ', methods[0].IsolatedBatches)}. Its area (batches 1–30) {methods[0].Area.Isolated:0.000}, mean accuracy {methods[0].Mean.Isolated:0.000}.");
+        Line(
+            $"Isolated, batches per seed: {string.Join(' ', methods[0].IsolatedBatches)}. Its area (batches 1–30) {methods[0].Area.Isolated:0.000}, mean accuracy {methods[0].Mean.Isolated:0.000}."
+        );
         Line($"");
-        Line($"| method | batches per seed | median × [95 %] | means × [95 %] | smoothed 95 %, 90 % | area 1–30 | mean | final | worst seed | bytes | refused | alarms/100 |");
+        Line(
+            $"| method | batches per seed | median × [95 %] | means × [95 %] | smoothed 95 %, 90 % | area 1–30 | mean | final | worst seed | bytes | refused | alarms/100 |"
+        );
         Line($"|---|---|---|---|---|---|---|---|---|---|---|---|");
         foreach (var of in methods)
         {
-            Line($"| {of.Method} | {string.Join(' ', of.Batches)} | {of.MedianRatio:0.0} {Text(of.Intervals.Median)} | {of.RatioOfMeans:0.0} {Text(of.Intervals.Means)} | {of.Smooth.At95:0.0}, {of.Smooth.At90:0.0} | {of.Area.Method:0.000} | {of.Mean.Method:0.000} | {of.Final:0.000} | {of.WorstSeed:+0.000;-0.000;0.000} | {of.PayloadBytes:0} | {of.Refused} | {of.AlarmsPer100:0.0} |");
+            Line(
+                $"| {of.Method} | {string.Join(' ', of.Batches)} | {of.MedianRatio:0.0} {Text(of.Intervals.Median)} | {of.RatioOfMeans:0.0} {Text(of.Intervals.Means)} | {of.Smooth.At95:0.0}, {of.Smooth.At90:0.0} | {of.Area.Method:0.000} | {of.Mean.Method:0.000} | {of.Final:0.000} | {of.WorstSeed:+0.000;-0.000;0.000} | {of.PayloadBytes:0} | {of.Refused} | {of.AlarmsPer100:0.0} |"
+            );
         }
 
         if (workload == "W4")
         {
             Line($"");
-            Line($"Mean accuracy by hop: {string.Join("; ", methods.Select(of => $"{of.Method} {string.Join(", ", of.Hops.Select(hop => hop.ToString("0.000", CultureInfo.InvariantCulture)))}"))}.");
+            Line(
+                $"Mean accuracy by hop: {string.Join("; ", methods.Select(of => $"{of.Method} {string.Join(", ", of.Hops.Select(hop => hop.ToString("0.000", CultureInfo.InvariantCulture)))}"))}."
+            );
         }
 
         Draw(dataset, workload, methods);
@@ -104,15 +123,22 @@ internal sealed class CanoeReport(string folder)
             Picture($"{dataset}-{workload}-accuracy", "accuracy over batches", path => CanoePlots.Accuracy(path, shown));
         }
 
-        (string, double)[] bytes = [.. methods.Where(of => of.PayloadBytes > 0).Select(of => (of.Method, of.PayloadBytes)).OrderBy(of => of.PayloadBytes)];
+        (string, double)[] bytes =
+        [
+            .. methods.Where(of => of.PayloadBytes > 0).Select(of => (of.Method, of.PayloadBytes)).OrderBy(of => of.PayloadBytes),
+        ];
         if (bytes.Length > 2)
         {
-            Picture($"{dataset}-{workload}-bytes", "payload bytes by method", path => CanoePlots.Bytes(path, $"{dataset}, {workload}: payload bytes", bytes));
+            Picture($"{dataset}-{workload}-bytes", "payload bytes by method", path =>
+                CanoePlots.Bytes(path, $"{dataset}, {workload}: payload bytes", bytes)
+            );
         }
 
         if (workload == "W1" && methods.FirstOrDefault(of => of.Method == "canoe") is { } canoe)
         {
-            Picture($"{dataset}-{workload}-timeline", "drift, request, packet, verdict of one seed", path => CanoePlots.Timeline(path, canoe, canoe.Seeds[0]));
+            Picture($"{dataset}-{workload}-timeline", "drift, request, packet, verdict of one seed", path =>
+                CanoePlots.Timeline(path, canoe, canoe.Seeds[0])
+            );
         }
     }
 
@@ -127,7 +153,8 @@ internal sealed class CanoeReport(string folder)
         Line($"![{what}](canoe/{name}.png)");
     }
 
-    private static string Text(Interval interval) => string.Create(CultureInfo.InvariantCulture, $"[{interval.Low:0.0}, {interval.High:0.0}]");
+    private static string Text(Interval interval) =>
+        string.Create(CultureInfo.InvariantCulture, $"[{interval.Low:0.0}, {interval.High:0.0}]");
 
     private void Line(FormattableString line) => _text.Append(line.ToString(CultureInfo.InvariantCulture)).Append('\n');
 }

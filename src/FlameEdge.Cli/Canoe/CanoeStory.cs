@@ -16,7 +16,8 @@ internal sealed class CanoeStory
     private CanoeStory(IReadOnlyList<CanoeEvent> events) => _events = events;
 
     /// <summary>The site that asked first; the first that was scored where nobody asked.</summary>
-    public string? Target => _events.FirstOrDefault(line => line.Event == "request")?.Site ?? _events.FirstOrDefault(line => line.Event == "score")?.Site;
+    public string? Target =>
+        _events.FirstOrDefault(line => line.Event == "request")?.Site ?? _events.FirstOrDefault(line => line.Event == "score")?.Site;
 
     /// <summary>Bytes of all packets that arrived.</summary>
     public long PacketBytes => _events.Where(line => line.Event == "received").Sum(line => (long)(line.Bytes ?? 0));
@@ -31,7 +32,9 @@ internal sealed class CanoeStory
         var path = Path.Combine(folder, FileName);
         if (!File.Exists(path) || new FileInfo(path).Length > LargestFileBytes)
         {
-            throw new DatasetException($"{path} does not exist, or is too large: name the --out folder of a finished 'flame-edge run' of a Canoe job");
+            throw new DatasetException(
+                $"{path} does not exist, or is too large: name the --out folder of a finished 'flame-edge run' of a Canoe job"
+            );
         }
 
         List<CanoeEvent> events = [];
@@ -40,7 +43,10 @@ internal sealed class CanoeStory
             // The same file holds what the workers found in their data.
             if (!line.StartsWith(DataEvent, StringComparison.Ordinal))
             {
-                events.Add(CanoeEvent.Read(Encoding.UTF8.GetBytes(line)) ?? throw new DatasetException($"{path}:{number + 1} is not an event; run the job again"));
+                events.Add(
+                    CanoeEvent.Read(Encoding.UTF8.GetBytes(line))
+                        ?? throw new DatasetException($"{path}:{number + 1} is not an event; run the job again")
+                );
             }
         }
 
@@ -50,12 +56,16 @@ internal sealed class CanoeStory
     /// <summary>Batches, from 1, and a site's accuracy after each.</summary>
     public (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) Curve(string site)
     {
-        CanoeEvent[] scores = [.. _events.Where(line => line.Event == "score" && line.Site == site && line.Accuracy is not null).OrderBy(line => line.Batch)];
+        CanoeEvent[] scores =
+        [
+            .. _events.Where(line => line.Event == "score" && line.Site == site && line.Accuracy is not null).OrderBy(line => line.Batch),
+        ];
         return ([.. scores.Select(line => line.Batch + 1.0)], [.. scores.Select(line => line.Accuracy!.Value)]); // Filtered above.
     }
 
     /// <summary>What happened, a sentence each: when, and what.</summary>
-    public IEnumerable<(long Batch, string Text)> Sentences() => _events.Select(line => (line.Batch + 1, Sentence(line))).Where(line => line.Item2 is not null)!;
+    public IEnumerable<(long Batch, string Text)> Sentences() =>
+        _events.Select(line => (line.Batch + 1, Sentence(line))).Where(line => line.Item2 is not null)!;
 
     private static string? Sentence(CanoeEvent line)
     {
@@ -63,8 +73,12 @@ internal sealed class CanoeStory
         return line.Event switch
         {
             "drift" => $"{line.Site} makes more errors than before",
-            "request" => line.WholeModel == true ? $"{line.Site} makes more errors on all classes and asks for a whole model" : $"{line.Site} gets rows of {classes}, which it hardly knows, and asks for help",
-            "ranking" => line.Helpers is { Count: > 0 } helpers ? $"{line.Site} ranks {string.Join(", ", helpers.Select(helper => string.Create(CultureInfo.InvariantCulture, $"{helper.Site} ({helper.Score:0.00})")))}" : $"{line.Site} finds no site that can help",
+            "request" => line.WholeModel == true
+                ? $"{line.Site} makes more errors on all classes and asks for a whole model"
+                : $"{line.Site} gets rows of {classes}, which it hardly knows, and asks for help",
+            "ranking" => line.Helpers is { Count: > 0 } helpers
+                ? $"{line.Site} ranks {string.Join(", ", helpers.Select(helper => string.Create(CultureInfo.InvariantCulture, $"{helper.Site} ({helper.Score:0.00})")))}"
+                : $"{line.Site} finds no site that can help",
             "sent" => $"{line.Site} sends {line.Peer} the parameters for them in a packet of {line.Bytes} bytes",
             "verdict" when line.Accepted == true => $"{line.Site} tests them on its own rows and uses {classes} from {line.Peer}",
             "verdict" => $"{line.Site} refuses {classes} from {line.Peer}: {line.Reason}",

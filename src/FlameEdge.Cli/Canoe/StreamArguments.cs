@@ -8,11 +8,33 @@ namespace FlameEdge.Cli.Canoe;
 internal sealed class StreamArguments
 {
     private const int MostSeeds = 1000;
-    private readonly Argument<string> _workload = new("WORKLOAD") { Description = $"what changes in the data: {string.Join(", ", Workloads)}, or all" };
-    private readonly Option<string?> _data = new("--data") { Description = "folder with the files of the datasets; the generated dataset 'sensors' needs none", HelpName = "FOLDER" };
-    private readonly Option<string[]> _dataset = new("--dataset") { Description = $"one or more of {string.Join(", ", Datasets)}; by default all", HelpName = "NAME", AllowMultipleArgumentsPerToken = true };
-    private readonly Option<int> _seeds = new("--seeds") { Description = "number of streams, each with a seed of its own; use ten or more for a comparison that counts", HelpName = "N", DefaultValueFactory = _ => 10 };
-    private readonly Option<int> _first = new("--first-seed") { Description = "the first seed", HelpName = "N", DefaultValueFactory = _ => 0 };
+    private readonly Argument<string> _workload = new("WORKLOAD")
+    {
+        Description = $"what changes in the data: {string.Join(", ", Workloads)}, or all",
+    };
+    private readonly Option<string?> _data = new("--data")
+    {
+        Description = "folder with the files of the datasets; the generated dataset 'sensors' needs none",
+        HelpName = "FOLDER",
+    };
+    private readonly Option<string[]> _dataset = new("--dataset")
+    {
+        Description = $"one or more of {string.Join(", ", Datasets)}; by default all",
+        HelpName = "NAME",
+        AllowMultipleArgumentsPerToken = true,
+    };
+    private readonly Option<int> _seeds = new("--seeds")
+    {
+        Description = "number of streams, each with a seed of its own; use ten or more for a comparison that counts",
+        HelpName = "N",
+        DefaultValueFactory = _ => 10,
+    };
+    private readonly Option<int> _first = new("--first-seed")
+    {
+        Description = "the first seed",
+        HelpName = "N",
+        DefaultValueFactory = _ => 0,
+    };
     private Option<string> _target = null!; // Given with the verb.
 
     /// <summary>Datasets of which streams can be made.</summary>
@@ -24,7 +46,12 @@ internal sealed class StreamArguments
     /// <summary>Adds the arguments to a verb.</summary>
     public void AddTo(Command verb, string folder, string what)
     {
-        _target = new Option<string>("--out") { Description = what, HelpName = "FOLDER", DefaultValueFactory = _ => folder };
+        _target = new Option<string>("--out")
+        {
+            Description = what,
+            HelpName = "FOLDER",
+            DefaultValueFactory = _ => folder,
+        };
         verb.Add(_workload);
         foreach (var option in new Option[] { _data, _dataset, _seeds, _first, _target })
         {
@@ -34,15 +61,16 @@ internal sealed class StreamArguments
 
     /// <summary>What was asked for.</summary>
     /// <exception cref="TopologyException">A number is out of its bounds.</exception>
-    public BenchPlan Read(ParseResult parsed) => new()
-    {
-        Workload = OneOf("workload", parsed.GetValue(_workload)!, [.. Workloads, "all"]), // An argument that must be given.
-        Data = parsed.GetValue(_data),
-        Datasets = parsed.GetValue(_dataset)!, // Defaults stand in, here and below.
-        Seeds = Within("--seeds", parsed.GetValue(_seeds), 1, MostSeeds),
-        FirstSeed = Within("--first-seed", parsed.GetValue(_first), 0, 1_000_000),
-        Out = parsed.GetValue(_target)!,
-    };
+    public BenchPlan Read(ParseResult parsed) =>
+        new()
+        {
+            Workload = OneOf("workload", parsed.GetValue(_workload)!, [.. Workloads, "all"]), // An argument that must be given.
+            Data = parsed.GetValue(_data),
+            Datasets = parsed.GetValue(_dataset)!, // Defaults stand in, here and below.
+            Seeds = Within("--seeds", parsed.GetValue(_seeds), 1, MostSeeds),
+            FirstSeed = Within("--first-seed", parsed.GetValue(_first), 0, 1_000_000),
+            Out = parsed.GetValue(_target)!,
+        };
 
     /// <summary>A name that is known.</summary>
     /// <exception cref="TopologyException">It is not.</exception>

@@ -29,7 +29,13 @@ internal sealed class DataCheck
     public static DataCheck Of(JobPlan plan, CancellationToken cancellationToken)
     {
         var check = new DataCheck();
-        var used = plan.Workers.Select(worker => worker.Dataset).Prepend(plan.Job.Evaluation).OfType<DatasetId>().Distinct().Select(id => plan.Job.Datasets[id]).ToList();
+        var used = plan
+            .Workers.Select(worker => worker.Dataset)
+            .Prepend(plan.Job.Evaluation)
+            .OfType<DatasetId>()
+            .Distinct()
+            .Select(id => plan.Job.Datasets[id])
+            .ToList();
         var hasDeviceFiles = used.Any(dataset => dataset.Agent is not null && FilesOf(dataset).Any(File.Exists));
         foreach (var dataset in used)
         {
@@ -56,7 +62,10 @@ internal sealed class DataCheck
             return $"dataset '{dataset.Id}'";
         }
 
-        return FilesOf(dataset).FirstOrDefault(file => !File.Exists(file) && ((dataset.Agent is not null && !hasDeviceFiles) || !Directory.Exists(Path.GetDirectoryName(file))));
+        return FilesOf(dataset)
+            .FirstOrDefault(file =>
+                !File.Exists(file) && ((dataset.Agent is not null && !hasDeviceFiles) || !Directory.Exists(Path.GetDirectoryName(file)))
+            );
     }
 
     private static IEnumerable<string> FilesOf(DatasetSpec dataset) =>

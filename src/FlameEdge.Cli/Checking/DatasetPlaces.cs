@@ -9,7 +9,10 @@ namespace FlameEdge.Cli.Checking;
 /// <param name="path">The job, for faults without a place.</param>
 internal sealed partial class DatasetPlaces(SpecNode? text, string path)
 {
-    private readonly IReadOnlyList<SpecMapping> _entries = [.. ((text as SpecMapping)?["datasets"] as SpecSequence)?.Items.OfType<SpecMapping>() ?? []];
+    private readonly IReadOnlyList<SpecMapping> _entries =
+    [
+        .. ((text as SpecMapping)?["datasets"] as SpecSequence)?.Items.OfType<SpecMapping>() ?? [],
+    ];
 
     /// <summary>Where the model is described, else the job.</summary>
     public SpecPosition Model => (text as SpecMapping)?["model"]?.Position ?? text?.Position ?? new SpecPosition(path);
@@ -31,7 +34,9 @@ internal sealed partial class DatasetPlaces(SpecNode? text, string path)
     {
         var id = dataset.Id.Value;
         return _entries.FirstOrDefault(entry => NameOf(entry) == id || DevicesOf(entry).Any(device => SafeName.From(device.Text) == id))
-            ?? _entries.FirstOrDefault(entry => entry["partition"] is not null && id.StartsWith($"{NameOf(entry)}-", StringComparison.Ordinal));
+            ?? _entries.FirstOrDefault(entry =>
+                entry["partition"] is not null && id.StartsWith($"{NameOf(entry)}-", StringComparison.Ordinal)
+            );
     }
 
     private static IEnumerable<SpecScalar> DevicesOf(SpecMapping entry) =>
@@ -39,13 +44,14 @@ internal sealed partial class DatasetPlaces(SpecNode? text, string path)
 
     private static string? NameOf(SpecMapping entry) => (entry["name"] as SpecScalar)?.Text;
 
-    private static IEnumerable<SpecScalar> Scalars(SpecNode? node) => node switch
-    {
-        SpecScalar scalar => [scalar],
-        SpecSequence list => list.Items.SelectMany(Scalars),
-        SpecMapping mapping => mapping.Entries.SelectMany(entry => Scalars(entry.Value)),
-        _ => [],
-    };
+    private static IEnumerable<SpecScalar> Scalars(SpecNode? node) =>
+        node switch
+        {
+            SpecScalar scalar => [scalar],
+            SpecSequence list => list.Items.SelectMany(Scalars),
+            SpecMapping mapping => mapping.Entries.SelectMany(entry => Scalars(entry.Value)),
+            _ => [],
+        };
 
     [GeneratedRegex("'(?<text>[^']+)'", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Quoted();

@@ -30,7 +30,9 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
 
         if (data.Elsewhere is [var first, ..] elsewhere)
         {
-            Found.Note($"not checked: {first}{(elsewhere.Count > 1 ? $" and {elsewhere.Count - 1} more" : string.Empty)}; the devices that learn from it need it");
+            Found.Note(
+                $"not checked: {first}{(elsewhere.Count > 1 ? $" and {elsewhere.Count - 1} more" : string.Empty)}; the devices that learn from it need it"
+            );
         }
 
         var fault = ModelFault(plan.Job, data);
@@ -39,12 +41,14 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
             Found.Add(_places.Model, fault.Message);
         }
 
-        return data.Faults.Count > 0 ? ExitCode.BadData : fault switch
-        {
-            null => ExitCode.Ok,
-            TopologyException => ExitCode.BadJob,
-            _ => ExitCode.BadData,
-        };
+        return data.Faults.Count > 0
+            ? ExitCode.BadData
+            : fault switch
+            {
+                null => ExitCode.Ok,
+                TopologyException => ExitCode.BadJob,
+                _ => ExitCode.BadData,
+            };
     }
 
     private FlameEdgeException? ModelFault(JobSpec job, DataCheck data)

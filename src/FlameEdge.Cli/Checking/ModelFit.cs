@@ -23,14 +23,19 @@ internal static class ModelFit
     {
         foreach (var role in job.Graph.Roles.Where(role => s_learners.Contains(role.Program)))
         {
-            var model = job.Model ?? throw new TopologyException($"job '{job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}");
+            var model = job.Model
+                ?? throw new TopologyException(
+                    $"job '{job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}"
+                );
             var training = job.TrainingOf(role.Name);
             var engine = training.Runtime is not { } runtime
                 ? engines[0]
                 : engines.FirstOrDefault(engine => engine.Name == runtime)
-                    ?? throw new TopologyException($"role '{role.Name}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", engines.Select(engine => engine.Name))}. Use a program that has it, or change training.runtime");
+                    ?? throw new TopologyException(
+                        $"role '{role.Name}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", engines.Select(engine => engine.Name))}. Use a program that has it, or change training.runtime"
+                    );
             var shape = model.Input ?? sampleShape;
-var outputs = model.Classes ?? classCount;
+            var outputs = model.Classes ?? classCount;
             using var trainer = Features.OpenWithoutEngine(model, shape, outputs, training)
                 ?? engine.OpenFor(role, model, shape, outputs, training);
         }

@@ -10,7 +10,19 @@ internal static class ColumnList
     private const int MostShown = 40;
 
     private static readonly string[] s_labelWords =
-        ["label", "class", "target", "state", "status", "fault", "failure", "anomaly", "condition", "zustand", "fehler"];
+    [
+        "label",
+        "class",
+        "target",
+        "state",
+        "status",
+        "fault",
+        "failure",
+        "anomaly",
+        "condition",
+        "zustand",
+        "fehler",
+    ];
 
     /// <summary>Writes a line for each column, and returns what to do.</summary>
     public static string Write(TextWriter output, FileSurvey survey)
@@ -39,17 +51,20 @@ internal static class ColumnList
         return $"--label is missing: name the column that the model shall predict, such as --label {ShellWord.Of(likely[0].Name)}";
     }
 
-    private static (bool IsPossible, int Files, bool HasLabelName, bool HasClasses) Rank(ColumnValues column) => (
-        LabelChoice.HoldsClasses(column) || (column.IsMeasured && column.WhyNoFeature is null),
-        column.Files,
-        s_labelWords.Any(word => column.Name.Contains(word, StringComparison.OrdinalIgnoreCase)),
-        LabelChoice.HoldsClasses(column));
+    private static (bool IsPossible, int Files, bool HasLabelName, bool HasClasses) Rank(ColumnValues column) =>
+        (
+            LabelChoice.HoldsClasses(column) || (column.IsMeasured && column.WhyNoFeature is null),
+            column.Files,
+            s_labelWords.Any(word => column.Name.Contains(word, StringComparison.OrdinalIgnoreCase)),
+            LabelChoice.HoldsClasses(column)
+        );
 
-    private static string Content(ColumnValues column) => column switch
-    {
-        { WhyNoFeature: ColumnUse.TimeStamp or ColumnUse.RowNumber or ColumnUse.Empty } => column.WhyNoFeature,
-        { IsMeasured: true } => $"numbers {LabelChoice.Range(column)}",
-        { Texts.Count: 1 } => $"always {FaultText.Short(column.Texts.First())}",
-        _ => LabelChoice.HoldsClasses(column) ? LabelChoice.ClassList(column) : "many different texts",
-    };
+    private static string Content(ColumnValues column) =>
+        column switch
+        {
+            { WhyNoFeature: ColumnUse.TimeStamp or ColumnUse.RowNumber or ColumnUse.Empty } => column.WhyNoFeature,
+            { IsMeasured: true } => $"numbers {LabelChoice.Range(column)}",
+            { Texts.Count: 1 } => $"always {FaultText.Short(column.Texts.First())}",
+            _ => LabelChoice.HoldsClasses(column) ? LabelChoice.ClassList(column) : "many different texts",
+        };
 }

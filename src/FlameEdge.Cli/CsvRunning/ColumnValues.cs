@@ -70,8 +70,8 @@ internal sealed partial class ColumnValues(string name)
         var reason = ColumnUse.WhyNot(column);
         WhyNoFeature = Rows == 0 || WhyNoFeature == ColumnUse.Empty ? reason : WhyNoFeature ?? (reason == ColumnUse.Empty ? null : reason);
         Rows = Rows + column.Values.Count;
-_numbers = _numbers + column.Numbers;
-_others = _others + column.Odd.Count;
+        _numbers = _numbers + column.Numbers;
+        _others = _others + column.Odd.Count;
         Files++;
         var seen = new HashSet<double>();
         for (var row = 0; row < column.Values.Count; row++)
@@ -79,7 +79,7 @@ _others = _others + column.Odd.Count;
             if (column.Values[row] is var value && !double.IsNaN(value))
             {
                 Least = Math.Min(Least, value);
-Most = Math.Max(Most, value);
+                Most = Math.Max(Most, value);
                 HasFractions |= !double.IsInteger(value);
                 _differsInEachRow = _differsInEachRow && !HasFractions && (seen.Count >= MostTexts || seen.Add(value));
                 if (_codes.Count <= MostCodes)
@@ -109,6 +109,7 @@ Most = Math.Max(Most, value);
     [GeneratedRegex(
         @"(?i:(^|[ _.-])(id|uid|udi|nr|index|serial|number)\.?$)|\p{Ll}I[dD]$",
         RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
-        matchTimeoutMilliseconds: 1000)]
+        matchTimeoutMilliseconds: 1000
+    )]
     private static partial Regex IdentifierName();
 }

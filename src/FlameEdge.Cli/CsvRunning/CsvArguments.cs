@@ -81,7 +81,8 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
         if (Array.Find<Option>([_ignore, _window, _predict], option => parsed.GetResult(option) is { Implicit: false }) is { } given)
         {
             throw new TopologyException(
-                $"{given.Name} needs CSV files and --label. For a job file, write the key '{given.Name.TrimStart('-')}' in that file");
+                $"{given.Name} needs CSV files and --label. For a job file, write the key '{given.Name.TrimStart('-')}' in that file"
+            );
         }
 
         if (paths is [var job, var surplus, ..])

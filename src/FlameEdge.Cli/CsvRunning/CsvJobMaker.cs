@@ -82,14 +82,20 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
 
     private static string[] Merged(CsvJob job, SpecMapping tree) =>
         job.IsMerged && GivenSettings.EntryOf(tree)?["merge"] is SpecScalar { Text: "true" }
-            ? [$"The {job.Paths.Count} files are one dataset, which is much faster. "
-                + $"For a device each, add --set datasets.{CsvJob.Dataset}.merge=false"]
+            ?
+            [
+                $"The {job.Paths.Count} files are one dataset, which is much faster. "
+                    + $"For a device each, add --set datasets.{CsvJob.Dataset}.merge=false",
+            ]
             : [];
 
     // Row numbers and time stamps need no line here: the job leaves them out and reports it.
-    private static IEnumerable<string> Identifiers(FileSurvey survey, CsvJob job) => survey.Columns
-        .Where(column => column.LooksLikeIdentifier && column.WhyNoFeature is null or ColumnUse.Empty)
-        .Except(job.Ignore.Append(job.Label).Select(survey.Column).OfType<ColumnValues>())
-        .Select(column => $"'{column.Name}' looks like an identifier or a counter, and the model learns from it. "
-            + $"If it measures nothing, add --ignore {ShellWord.Of(column.Name)}");
+    private static IEnumerable<string> Identifiers(FileSurvey survey, CsvJob job) =>
+        survey
+            .Columns.Where(column => column.LooksLikeIdentifier && column.WhyNoFeature is null or ColumnUse.Empty)
+            .Except(job.Ignore.Append(job.Label).Select(survey.Column).OfType<ColumnValues>())
+            .Select(column =>
+                $"'{column.Name}' looks like an identifier or a counter, and the model learns from it. "
+                + $"If it measures nothing, add --ignore {ShellWord.Of(column.Name)}"
+            );
 }

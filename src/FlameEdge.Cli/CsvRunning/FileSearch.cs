@@ -54,10 +54,12 @@ internal static partial class FileSearch
     private static FlameEdgeException NoData(string path) =>
         Has(path, s_jobs) || s_jobNames.Any(name => File.Exists(Path.Combine(path, name)))
             ? new TopologyException($"{path} is a job, which names its label itself. Leave out --label, or give CSV files in its place")
-            : new DatasetException(Directory.Exists(path)
-                ? $"{path}: this folder contains no {string.Join(", ", s_data)} or such .gz file. "
-                    + $"Name the files, or a pattern such as {Path.Combine(path, "*", "*.csv")}"
-                : $"{path}: this is no CSV file. Name the files with your rows");
+            : new DatasetException(
+                Directory.Exists(path)
+                    ? $"{path}: this folder contains no {string.Join(", ", s_data)} or such .gz file. "
+                        + $"Name the files, or a pattern such as {Path.Combine(path, "*", "*.csv")}"
+                    : $"{path}: this is no CSV file. Name the files with your rows"
+            );
 
     private static string[] Expand(string word, bool isFirst)
     {
@@ -73,9 +75,10 @@ internal static partial class FileSearch
                 : throw new DatasetException($"{word}: no file matches this pattern; check the folder and the names");
         }
 
-        var advice = isFirst || Path.HasExtension(word)
-            ? "check the path"
-            : "if it is part of a column's name, put that name in quotes; each column needs its own --ignore";
+        var advice =
+            isFirst || Path.HasExtension(word)
+                ? "check the path"
+                : "if it is part of a column's name, put that name in quotes; each column needs its own --ignore";
         throw new DatasetException($"{word}: the file does not exist; {advice}");
     }
 
@@ -97,11 +100,13 @@ internal static partial class FileSearch
     private static IEnumerable<string> DataIn(string folder) => EntriesOf(folder).Where(path => IsData(path) && File.Exists(path));
 
     // Without hidden files, and without the lock files of office programs.
-    private static IEnumerable<string> EntriesOf(string folder) => Directory.EnumerateFileSystemEntries(folder.Length == 0 ? "." : folder)
-        .Select(path => Path.GetFileName(path))
-        .Where(name => name is not (['.', ..] or ['~', '$', ..]))
-        .Order(StringComparer.Ordinal)
-        .Select(name => Path.Combine(folder, name));
+    private static IEnumerable<string> EntriesOf(string folder) =>
+        Directory
+            .EnumerateFileSystemEntries(folder.Length == 0 ? "." : folder)
+            .Select(path => Path.GetFileName(path))
+            .Where(name => name is not (['.', ..] or ['~', '$', ..]))
+            .Order(StringComparer.Ordinal)
+            .Select(name => Path.Combine(folder, name));
 
     private static bool IsPattern(string word) => word.AsSpan().ContainsAny('*', '?');
 

@@ -28,7 +28,13 @@ internal sealed class FileSurvey
     /// <param name="cancellationToken">Stops the reading.</param>
     /// <exception cref="DatasetException">A file is broken, or none has rows.</exception>
     public static FileSurvey Of(
-        IReadOnlyList<string> paths, string? label, bool needsTexts, CsvSpec csv, TextWriter notes, CancellationToken cancellationToken)
+        IReadOnlyList<string> paths,
+        string? label,
+        bool needsTexts,
+        CsvSpec csv,
+        TextWriter notes,
+        CancellationToken cancellationToken
+    )
     {
         var survey = new FileSurvey();
         foreach (var path in paths)

@@ -14,7 +14,7 @@ internal sealed class GivenSettings(JobSource source, IReadOnlyList<string> sets
     public SpecMapping TreeOf(CsvJob job)
     {
         var tree = job.Tree();
-var problems = new SpecProblems();
+        var problems = new SpecProblems();
         SpecOverrides.Apply(tree, source.Overrides(sets, problems), JobKeys.Job, problems);
         return Unless(problems, tree);
     }
@@ -24,7 +24,7 @@ var problems = new SpecProblems();
     public (CsvSpec Csv, string? Predict, ModelSpec Model) Basics(IReadOnlyList<string> paths)
     {
         var tree = TreeOf(new CsvJob(paths, string.Empty, new() { Kind = ModelSpec.TreesKind }));
-var problems = new SpecProblems();
+        var problems = new SpecProblems();
         var csv = EntryOf(tree) is { } entry
             ? new CsvFormReader(new Fields(entry, "dataset", JobKeys.Dataset, problems)).Read()
             : new CsvSpec();

@@ -69,8 +69,11 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
 
         if (isFound && HasTooManyTexts(label))
         {
-            throw Refusal(label, $"has {classes.Length} different texts in {label.Rows} rows. "
-                + "Name another column, or add --predict class if these are classes");
+            throw Refusal(
+                label,
+                $"has {classes.Length} different texts in {label.Rows} rows. "
+                    + "Name another column, or add --predict class if these are classes"
+            );
         }
 
         var other = isFound && label.IsNumeric && classes.Length > 2 ? " (for a number, add --predict number)" : string.Empty;

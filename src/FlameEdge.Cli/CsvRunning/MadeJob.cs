@@ -72,9 +72,12 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     {
         using var worth = new StringWriter();
         WorthText.Write(worth, job, result);
-        output.Write(worth.GetStringBuilder()
-            .Replace("list them under ignore", "add --ignore COLUMN for each")
-            .Replace("add window: { samples: 256 }", "add --window 256"));
+        output.Write(
+            worth
+                .GetStringBuilder()
+                .Replace("list them under ignore", "add --ignore COLUMN for each")
+                .Replace("add window: { samples: 256 }", "add --window 256")
+        );
     }
 
     /// <inheritdoc/>

@@ -15,17 +15,19 @@ internal static partial class SpecYaml
     /// <summary>The text; each line ends with a line feed.</summary>
     public static string Of(SpecMapping root) => string.Concat(Block(root).Select(line => $"{line}\n"));
 
-    private static IEnumerable<string> Block(SpecNode node) => node switch
-    {
-        SpecMapping mapping => mapping.Entries.SelectMany(Entry),
-        SpecSequence { Items: var items } when items.All(item => item is SpecScalar) => Wrapped([.. items.Select(InLine)]),
-        SpecSequence { Items: var items } => items.SelectMany(Item),
-        _ => [InLine(node)],
-    };
+    private static IEnumerable<string> Block(SpecNode node) =>
+        node switch
+        {
+            SpecMapping mapping => mapping.Entries.SelectMany(Entry),
+            SpecSequence { Items: var items } when items.All(item => item is SpecScalar) => Wrapped([.. items.Select(InLine)]),
+            SpecSequence { Items: var items } => items.SelectMany(Item),
+            _ => [InLine(node)],
+        };
 
-    private static IEnumerable<string> Entry(SpecEntry entry) => Fits(entry.Value)
-        ? [$"{InLine(entry.Key)}: {InLine(entry.Value)}"]
-        : [$"{InLine(entry.Key)}:", .. Block(entry.Value).Select(line => Indent + line)];
+    private static IEnumerable<string> Entry(SpecEntry entry) =>
+        Fits(entry.Value)
+            ? [$"{InLine(entry.Key)}: {InLine(entry.Value)}"]
+            : [$"{InLine(entry.Key)}:", .. Block(entry.Value).Select(line => Indent + line)];
 
     private static IEnumerable<string> Item(SpecNode item) =>
         Fits(item) ? [$"- {InLine(item)}"] : Block(item).Select((line, at) => (at == 0 ? "- " : Indent) + line);
@@ -49,32 +51,37 @@ internal static partial class SpecYaml
         yield return $"{line}]";
     }
 
-    private static bool Fits(SpecNode node) => node switch
-    {
-        SpecMapping { Entries.Count: > MostKeysInLine } => false,
-        SpecSequence { Items: var items } when items.Any(item => item is not SpecScalar) => false,
-        _ => node is SpecScalar || InLine(node).Length <= Width,
-    };
+    private static bool Fits(SpecNode node) =>
+        node switch
+        {
+            SpecMapping { Entries.Count: > MostKeysInLine } => false,
+            SpecSequence { Items: var items } when items.Any(item => item is not SpecScalar) => false,
+            _ => node is SpecScalar || InLine(node).Length <= Width,
+        };
 
-    private static string InLine(SpecNode node) => node switch
-    {
-        SpecMapping mapping => $"{{ {string.Join(", ", mapping.Entries.Select(one => $"{InLine(one.Key)}: {InLine(one.Value)}"))} }}",
-        SpecSequence sequence => $"[{string.Join(", ", sequence.Items.Select(InLine))}]",
-        SpecScalar { IsNull: false, Text: var text } => Plain().IsMatch(text) ? text : $"\"{string.Concat(text.Select(Escaped))}\"",
-        _ => "null",
-    };
+    private static string InLine(SpecNode node) =>
+        node switch
+        {
+            SpecMapping mapping => $"{{ {string.Join(", ", mapping.Entries.Select(one => $"{InLine(one.Key)}: {InLine(one.Value)}"))} }}",
+            SpecSequence sequence => $"[{string.Join(", ", sequence.Items.Select(InLine))}]",
+            SpecScalar { IsNull: false, Text: var text } => Plain().IsMatch(text) ? text : $"\"{string.Concat(text.Select(Escaped))}\"",
+            _ => "null",
+        };
 
-    private static string Escaped(char letter) => letter switch
-    {
-        '"' or '\\' => $"\\{letter}",
-        _ when char.IsControl(letter) || letter is '\u00A0' or '\u2028' or '\u2029' or '\uFEFF' or >= '\uFFFD' => $"\\u{(int)letter:X4}",
-        _ => letter.ToString(),
-    };
+    private static string Escaped(char letter) =>
+        letter switch
+        {
+            '"' or '\\' => $"\\{letter}",
+            _ when char.IsControl(letter) || letter is '\u00A0' or '\u2028' or '\u2029' or '\uFEFF' or >= '\uFFFD' =>
+                $"\\u{(int)letter:X4}",
+            _ => letter.ToString(),
+        };
 
     // Words, paths and numbers, which need no quotes.
     [GeneratedRegex(
         @"^(?!(null|Null|NULL)\z)([\p{L}/][\p{L}\p{M}\p{N}_ ./-]*(?<! )|-?(0|[1-9][0-9]*)(\.[0-9]+)?(%|[a-z]+)?)\z",
         RegexOptions.ExplicitCapture,
-        matchTimeoutMilliseconds: 1000)]
+        matchTimeoutMilliseconds: 1000
+    )]
     private static partial Regex Plain();
 }

@@ -51,7 +51,8 @@ internal static partial class UsableFiles
         {
             var length = SourceFile.Guarded(path, () => LengthOf(path));
             var names = CsvTable.FormOf(DataFolder.Everywhere, path, csv).Names;
-            var fault = label is not null && !new ColumnNames(names).Has(label) ? CsvFaults.NoColumn(path, names, label).Message
+            var fault =
+                label is not null && !new ColumnNames(names).Has(label) ? CsvFaults.NoColumn(path, names, label).Message
                 : names.Count == 1 ? $"{path}: it has only one column; if it has more, name the separator: csv: {{ separator: ';' }}"
                 : null;
             return new(path, length, names, fault is null ? null : ForCommandLine(fault));
@@ -68,9 +69,12 @@ internal static partial class UsableFiles
         return file.CanSeek ? file.Length : throw new DatasetException($"{path}: this is a pipe; write its content to a file");
     }
 
-    private static bool IsPrediction(Header header) => header.Columns is [.., var before, var last]
-        && (last.StartsWith(Predicted, StringComparison.Ordinal)
-            || (last == "confidence" && before.Replace(Predicted, string.Empty, StringComparison.Ordinal) == "class"));
+    private static bool IsPrediction(Header header) =>
+        header.Columns is [.., var before, var last]
+        && (
+            last.StartsWith(Predicted, StringComparison.Ordinal)
+            || (last == "confidence" && before.Replace(Predicted, string.Empty, StringComparison.Ordinal) == "class")
+        );
 
     // A copy would count twice. Only files of equal length are read, and the one with the shortest name stays.
     private static string[] WithoutCopies(Header[] files, TextWriter notes)

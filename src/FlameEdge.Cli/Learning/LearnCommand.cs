@@ -31,8 +31,7 @@ internal sealed class LearnCommand(OperatorSession session, TextWriter output, T
         var job = SafeName.IsSafe(dataset) ? await JobList.FindAsync(session, new(dataset), cancellationToken) : null;
         if (job?.Status is { IsLive: true } live && isShared && !JobStates.IsOver(live))
         {
-            throw new TopologyException(
-                $"the job '{dataset}' runs without a shared model. Stop it first: flame-edge job stop {dataset}");
+            throw new TopologyException($"the job '{dataset}' runs without a shared model. Stop it first: flame-edge job stop {dataset}");
         }
 
         // With --shared, a job between two runs starts the next one at once.
@@ -69,12 +68,18 @@ internal sealed class LearnCommand(OperatorSession session, TextWriter output, T
         if (JobText.IsLive(parcel.Text))
         {
             await Deadline.TryAsync(
-                Timeout, TimeProvider.System, token => AwaitSitesAsync(parcel.Job, fleet.SiteCount, token), cancellationToken);
+                Timeout,
+                TimeProvider.System,
+                token => AwaitSitesAsync(parcel.Job, fleet.SiteCount, token),
+                cancellationToken
+            );
         }
         else if (fleet.LacksClasses)
         {
-            await error.WriteLineAsync("warning: a shared model needs labels of a fault and of a healthy time. "
-                + $"Give them, then start the next run at once: flame-edge learn {dataset} --shared");
+            await error.WriteLineAsync(
+                "warning: a shared model needs labels of a fault and of a healthy time. "
+                    + $"Give them, then start the next run at once: flame-edge learn {dataset} --shared"
+            );
         }
 
         return status;

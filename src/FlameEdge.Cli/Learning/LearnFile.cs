@@ -16,7 +16,8 @@ internal sealed class LearnFile(string folder, string dataset)
     public string Path { get; } = System.IO.Path.Combine(folder, $"{dataset}.yaml");
 
     /// <summary>True if the file exists, and its text is not one that <c>learn</c> writes.</summary>
-    public bool IsChanged => File.Exists(Path)
+    public bool IsChanged =>
+        File.Exists(Path)
         && File.ReadAllText(Path).ReplaceLineEndings("\n") is var text
         && text != SensorJob.Yaml(dataset, isShared: false)
         && text != SensorJob.Yaml(dataset, isShared: true);
@@ -36,8 +37,10 @@ internal sealed class LearnFile(string folder, string dataset)
         var parcel = JobParcel.Read(Path, isWithData: false);
         if (parcel.Job.Value != dataset)
         {
-            throw new TopologyException($"{Path} has the job '{parcel.Job}', and monitors use the model '{dataset}'. "
-                + $"Write 'job: {dataset}' there, or delete the file");
+            throw new TopologyException(
+                $"{Path} has the job '{parcel.Job}', and monitors use the model '{dataset}'. "
+                    + $"Write 'job: {dataset}' there, or delete the file"
+            );
         }
 
         return isShared && Control.Jobs.JobText.IsLive(parcel.Text)

@@ -10,8 +10,10 @@ internal static class SiteTable
     /// <summary>Writes the table, and a line for each site that lacks something.</summary>
     public static void Write(TextWriter output, IReadOnlyList<JobWorker> workers)
     {
-        var sites = workers.Select(worker => (Name: NameOf(worker, workers), Worker: worker))
-            .OrderBy(static site => site.Name, StringComparer.Ordinal).ToList();
+        var sites = workers
+            .Select(worker => (Name: NameOf(worker, workers), Worker: worker))
+            .OrderBy(static site => site.Name, StringComparer.Ordinal)
+            .ToList();
         var reported = sites.Where(static site => site.Worker.Known is not null).ToList();
         string[] classes = [.. reported.SelectMany(static site => site.Worker.Known!).Select(static known => known.Name).Distinct()];
         if (classes.Length > 0)
@@ -45,22 +47,29 @@ internal static class SiteTable
             return "-";
         }
 
-        var help = known.CanHelp == true ? ", can help" : known.HelpsFrom is { } needed ? $"; can help from {needed}" : string.Empty;
+        var help =
+            known.CanHelp == true ? ", can help"
+            : known.HelpsFrom is { } needed ? $"; can help from {needed}"
+            : string.Empty;
         var own = known.Rows == 0 ? null : $"{known.Rows} {(known.Rows == 1 ? "row" : "rows")}{help}";
         var borrowed = known.From is null ? null : $"from {known.From}{(known.Bytes is { } bytes ? $", {bytes} bytes" : string.Empty)}";
         return string.Join("; ", new[] { own, borrowed }.OfType<string>());
     }
 
     private static string NameOf(JobWorker worker, IReadOnlyList<JobWorker> all) =>
-        worker.Agent is not { } agent ? worker.Name : all.Count(other => other.Agent == agent) > 1 ? $"{agent} ({worker.Name})" : agent;
+        worker.Agent is not { } agent ? worker.Name
+        : all.Count(other => other.Agent == agent) > 1 ? $"{agent} ({worker.Name})"
+        : agent;
 
     // The reason of a running site begins with its agent.
-    private static string? Lack(string name, JobWorker worker) => worker switch
-    {
-        { Condition: "running", Reason: { } needs } => needs,
-        { Condition: "running", Known: null } => $"{name} has not reported its rows: it waits for the others, or runs an earlier version",
-        { Condition: "running" } => null,
-        { Reason: { } reason } => $"{name}: {worker.Condition}, {reason}",
-        _ => $"{name}: {worker.Condition}",
-    };
+    private static string? Lack(string name, JobWorker worker) =>
+        worker switch
+        {
+            { Condition: "running", Reason: { } needs } => needs,
+            { Condition: "running", Known: null } =>
+                $"{name} has not reported its rows: it waits for the others, or runs an earlier version",
+            { Condition: "running" } => null,
+            { Reason: { } reason } => $"{name}: {worker.Condition}, {reason}",
+            _ => $"{name}: {worker.Condition}",
+        };
 }

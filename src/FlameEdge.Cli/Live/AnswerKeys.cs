@@ -11,12 +11,13 @@ internal static class AnswerKeys
     private const int Between = 2;
 
     /// <summary>What the digits answer for a device: its alarm, else its question. Null for nothing.</summary>
-    public static (string Id, IReadOnlyList<string> Classes)? Asked(DeviceReading? device) => device switch
-    {
-        { Alarm.Value: { Id: { } id, Classes: { } classes } } when classes.All(static name => name is not null) => (id, classes),
-        { Question.Value: var question } => (question.Id, question.Classes),
-        _ => null,
-    };
+    public static (string Id, IReadOnlyList<string> Classes)? Asked(DeviceReading? device) =>
+        device switch
+        {
+            { Alarm.Value: { Id: { } id, Classes: { } classes } } when classes.All(static name => name is not null) => (id, classes),
+            { Question.Value: var question } => (question.Id, question.Classes),
+            _ => null,
+        };
 
     /// <summary>The keys and what they mean, in columns.</summary>
     /// <param name="classes">What can be answered.</param>
@@ -32,7 +33,14 @@ internal static class AnswerKeys
             var cell = Math.Clamp(width / columns, Between + 2, widest);
             if (count >= lines || cell == widest)
             {
-                return [.. choices.Chunk(columns).Select(line => string.Concat(line.Select(choice => PlainText.Cut(choice, cell - Between).PadRight(cell))).TrimEnd())];
+                return
+                [
+                    .. choices
+                        .Chunk(columns)
+                        .Select(line =>
+                            string.Concat(line.Select(choice => PlainText.Cut(choice, cell - Between).PadRight(cell))).TrimEnd()
+                        ),
+                ];
             }
         }
     }

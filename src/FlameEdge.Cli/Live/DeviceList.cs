@@ -24,14 +24,15 @@ internal sealed class DeviceList
     private int SelectedIndex => Selected is { } device ? _order.FindIndex(other => other.Id == device.Id) : -1;
 
     /// <summary>Devices in the order in which people should look at them.</summary>
-    public static IEnumerable<DeviceReading> Sorted(IEnumerable<DeviceReading> devices) => devices
-        .OrderBy(static device => device.Condition != DeviceCondition.Alarm)
-        .ThenBy(static device => device.Alarm?.Value.Severity == "warning")
-        .ThenBy(static device => device.Question is null)
-        .ThenBy(static device => device.Condition)
-        .ThenBy(static device => device.Id.Agent.Value, StringComparer.Ordinal)
-        .ThenBy(static device => device.Id.Dataset, StringComparer.Ordinal)
-        .ThenBy(static device => device.Id.Device, StringComparer.Ordinal);
+    public static IEnumerable<DeviceReading> Sorted(IEnumerable<DeviceReading> devices) =>
+        devices
+            .OrderBy(static device => device.Condition != DeviceCondition.Alarm)
+            .ThenBy(static device => device.Alarm?.Value.Severity == "warning")
+            .ThenBy(static device => device.Question is null)
+            .ThenBy(static device => device.Condition)
+            .ThenBy(static device => device.Id.Agent.Value, StringComparer.Ordinal)
+            .ThenBy(static device => device.Id.Dataset, StringComparer.Ordinal)
+            .ThenBy(static device => device.Id.Device, StringComparer.Ordinal);
 
     /// <summary>Takes devices as they are now.</summary>
     public void Update(IEnumerable<DeviceReading> changed)
@@ -57,7 +58,10 @@ internal sealed class DeviceList
             return;
         }
 
-        Selected = Selected is { } selected && _devices.TryGetValue(selected.Id, out var same) ? same : _order.ElementAtOrDefault(Math.Clamp(at, 0, Math.Max(0, _order.Count - 1)));
+        Selected =
+            Selected is { } selected && _devices.TryGetValue(selected.Id, out var same)
+                ? same
+                : _order.ElementAtOrDefault(Math.Clamp(at, 0, Math.Max(0, _order.Count - 1)));
     }
 
     /// <summary>Selects another device, so many lines further down, and shows it.</summary>

@@ -56,7 +56,9 @@ internal sealed class DeviceTable(DeviceText text)
     {
         List<Column> columns =
         [
-            Column.Of("agent", devices, device => $"{(selected is null ? string.Empty : device.Id == selected ? "> " : "  ")}{device.Id.Agent}"),
+            Column.Of("agent", devices, device =>
+                $"{(selected is null ? string.Empty : device.Id == selected ? "> " : "  ")}{device.Id.Agent}"
+            ),
             Column.Of("dataset", devices, static device => device.Id.Dataset),
             Column.Of("device", devices, static device => PlainText.Of(device.Name)),
             Column.Of("state", devices, static device => $"{DeviceText.Word(device)}{(device.Question is null ? string.Empty : " ?")}"),
@@ -70,19 +72,22 @@ internal sealed class DeviceTable(DeviceText text)
         return columns;
     }
 
-    private static Style StyleOf(DeviceReading device, bool isSelected) => new(
-        device.Condition switch
-        {
-            DeviceCondition.Alarm => device.Alarm?.Value.Severity == "warning" ? Color.Yellow : Color.Red,
-            DeviceCondition.Unknown or DeviceCondition.Paused => Color.Grey,
-            _ => null,
-        },
-        decoration: isSelected ? Decoration.Bold : Decoration.None);
+    private static Style StyleOf(DeviceReading device, bool isSelected) =>
+        new(
+            device.Condition switch
+            {
+                DeviceCondition.Alarm => device.Alarm?.Value.Severity == "warning" ? Color.Yellow : Color.Red,
+                DeviceCondition.Unknown or DeviceCondition.Paused => Color.Grey,
+                _ => null,
+            },
+            decoration: isSelected ? Decoration.Bold : Decoration.None
+        );
 
     private sealed record Column(string Name, string[] Cells)
     {
         public int Width { get; } = Cells.Append(Name).Max(static cell => cell.Length);
 
-        public static Column Of(string name, IReadOnlyList<DeviceReading> devices, Func<DeviceReading, string> cell) => new(name, [.. devices.Select(cell)]);
+        public static Column Of(string name, IReadOnlyList<DeviceReading> devices, Func<DeviceReading, string> cell) =>
+            new(name, [.. devices.Select(cell)]);
     }
 }

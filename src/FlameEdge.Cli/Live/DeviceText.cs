@@ -24,49 +24,68 @@ internal sealed class DeviceText(TimeProvider time)
     public static string Word(DeviceCondition condition) => condition.ToString().ToLowerInvariant();
 
     /// <summary>What is to be known of its condition; empty where that says it all.</summary>
-    public string Why(DeviceReading device) => device.Condition switch
-    {
-        DeviceCondition.Alarm => PlainText.Of(device.Text),
-        DeviceCondition.Unknown => $"{device.Id.Agent} is lost",
-        DeviceCondition.Paused when device.State?.Value.Paused is { } until => $"until {Clock(until)}",
-        _ when device.Question is { Value: var question } => PlainText.Of(question.Text ?? $"{question.Guess}?"),
-        _ when device is { IsLearning: true, State.Value.LearningUntil: { } until } => LearningWords.Text(until, time.GetUtcNow()),
-        _ => string.Empty,
-    };
+    public string Why(DeviceReading device) =>
+        device.Condition switch
+        {
+            DeviceCondition.Alarm => PlainText.Of(device.Text),
+            DeviceCondition.Unknown => $"{device.Id.Agent} is lost",
+            DeviceCondition.Paused when device.State?.Value.Paused is { } until => $"until {Clock(until)}",
+            _ when device.Question is { Value: var question } => PlainText.Of(question.Text ?? $"{question.Guess}?"),
+            _ when device is { IsLearning: true, State.Value.LearningUntil: { } until } => LearningWords.Text(until, time.GetUtcNow()),
+            _ => string.Empty,
+        };
 
     /// <summary>The class that a model names; empty without one.</summary>
-    public static string ClassOf(DeviceReading device) => device is { Condition: not DeviceCondition.Unknown, State.Value.Class: { } name }
-        ? $"{PlainText.Of(name)}{(device.State.Value.Confidence is { } share ? string.Create(CultureInfo.InvariantCulture, $" {share:0.00}") : string.Empty)}"
-        : string.Empty;
+    public static string ClassOf(DeviceReading device) =>
+        device is { Condition: not DeviceCondition.Unknown, State.Value.Class: { } name }
+            ? $"{PlainText.Of(name)}{(device.State.Value.Confidence is { } share ? string.Create(CultureInfo.InvariantCulture, $" {share:0.00}") : string.Empty)}"
+            : string.Empty;
 
     /// <summary>Measured values with their unit, and what a model predicts; empty without one.</summary>
-    public static string Numbers(DeviceReading device) => device is { Condition: not DeviceCondition.Unknown, State.Value.Numbers: { } numbers }
-        ? string.Join("; ", numbers.Where(static number => number.Value is not null).Select(static number => $"{PlainText.Of(number.Key)} {Number(number.Value)}"))
-        : string.Empty;
+    public static string Numbers(DeviceReading device) =>
+        device is { Condition: not DeviceCondition.Unknown, State.Value.Numbers: { } numbers }
+            ? string.Join(
+                "; ",
+                numbers
+                    .Where(static number => number.Value is not null)
+                    .Select(static number => $"{PlainText.Of(number.Key)} {Number(number.Value)}")
+            )
+            : string.Empty;
 
     private static string Number(LiveNumber number)
     {
-        string[] shown = [.. new[] { (Word: "", number.Value), (Word: "expected ", Value: number.Expected), (Word: "forecast ", Value: number.Forecast) }
-            .Where(static one => one.Value is not null).Select(static one => $"{one.Word}{Digits(one.Value!.Value)}")]; // Not null: those are left out.
-        return shown is [var first, ..] ? string.Join(", ", [$"{first}{(number.Unit is { } unit ? $" {PlainText.Of(unit)}" : string.Empty)}", .. shown[1..]]) : "-";
+        string[] shown =
+        [
+            .. new[] { (Word: "", number.Value), (Word: "expected ", Value: number.Expected), (Word: "forecast ", Value: number.Forecast) }
+                .Where(static one => one.Value is not null)
+                .Select(static one => $"{one.Word}{Digits(one.Value!.Value)}"),
+        ]; // Not null: those are left out.
+        return shown is [var first, ..]
+            ? string.Join(", ", [$"{first}{(number.Unit is { } unit ? $" {PlainText.Of(unit)}" : string.Empty)}", .. shown[1..]])
+            : "-";
     }
 
     // Four digits, but never a meter's reading in tens.
     private static string Digits(double value) => value.ToString(Math.Abs(value) < 1000 ? "G4" : "0", CultureInfo.InvariantCulture);
 
     /// <summary>How unusual it is: 1 is the limit for an alarm.</summary>
-    public static string Unusual(DeviceReading device) => device is { Condition: not DeviceCondition.Unknown, State.Value.Unusual: { } share } ? share.ToString("0.00", CultureInfo.InvariantCulture) : "-";
+    public static string Unusual(DeviceReading device) =>
+        device is { Condition: not DeviceCondition.Unknown, State.Value.Unusual: { } share }
+            ? share.ToString("0.00", CultureInfo.InvariantCulture)
+            : "-";
 
     /// <summary>Since when it is as it is.</summary>
     public string Since(DeviceReading device) => (device.State?.Value.Since ?? device.Alarm?.Value.Time) is { } since ? Clock(since) : "-";
 
     /// <summary>What people are asked.</summary>
-    public string Question(LiveQuestion question) => question.Text is { } change
-        ? $"{PlainText.Of(change)}. What is it?"
-        : string.Create(
-            CultureInfo.InvariantCulture,
-            $"What was it at {Clock(question.Time)}? The model's guess is {PlainText.Of(question.Guess)}, "
-                + $"{question.Confidence * 100:0} % sure.");
+    public string Question(LiveQuestion question) =>
+        question.Text is { } change
+            ? $"{PlainText.Of(change)}. What is it?"
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"What was it at {Clock(question.Time)}? The model's guess is {PlainText.Of(question.Guess)}, "
+                    + $"{question.Confidence * 100:0} % sure."
+            );
 
     /// <summary>Confirms the last answer.</summary>
     public string Answer(LiveAnswer answer) =>
@@ -82,11 +101,16 @@ internal sealed class DeviceText(TimeProvider time)
         checks.Count == 0 ? "No check for unusual behaviour is ready yet." : PlainText.Of($"Ready checks: {string.Join(", ", checks)}.");
 
     /// <summary>A value that led to an alarm.</summary>
-    public static string Reason(LiveReason reason) => reason.Text is { } text ? PlainText.Of(text) : string.Create(
-        CultureInfo.InvariantCulture,
-        $"{PlainText.Of(reason.Value)} {(reason.Is is { } value ? $"is {value:0.####}" : "is missing")}{(reason.Usual is [var from, var to] ? $", usual is {from:0.####} to {to:0.####}" : string.Empty)}{Limit("below", reason.AlarmBelow)}{Limit("above", reason.AlarmAbove)}");
+    public static string Reason(LiveReason reason) =>
+        reason.Text is { } text
+            ? PlainText.Of(text)
+            : string.Create(
+                CultureInfo.InvariantCulture,
+                $"{PlainText.Of(reason.Value)} {(reason.Is is { } value ? $"is {value:0.####}" : "is missing")}{(reason.Usual is [var from, var to] ? $", usual is {from:0.####} to {to:0.####}" : string.Empty)}{Limit("below", reason.AlarmBelow)}{Limit("above", reason.AlarmAbove)}"
+            );
 
-    private static string Limit(string side, double? limit) => limit is { } value ? string.Create(CultureInfo.InvariantCulture, $", alarm {side} {value:0.####}") : string.Empty;
+    private static string Limit(string side, double? limit) =>
+        limit is { } value ? string.Create(CultureInfo.InvariantCulture, $", alarm {side} {value:0.####}") : string.Empty;
 
     private string Clock(DateTimeOffset moment)
     {

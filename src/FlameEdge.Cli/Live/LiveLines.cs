@@ -48,8 +48,10 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
     {
         if (feed.Finder is { IsNeeded: true } finder && (count == 0 || !finder.HasAllAgents))
         {
-            await streams.Error.WriteLineAsync("this broker sends no retained messages for wildcards, so devices may be missing; "
-                + "name an agent with --agent, or leave out --list and wait a minute");
+            await streams.Error.WriteLineAsync(
+                "this broker sends no retained messages for wildcards, so devices may be missing; "
+                    + "name an agent with --agent, or leave out --list and wait a minute"
+            );
         }
         else if (count == 0 && !isJson)
         {

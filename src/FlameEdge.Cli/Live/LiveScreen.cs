@@ -72,19 +72,30 @@ internal sealed class LiveScreen(DeviceText text)
     {
         if (Devices.All.Count == 0)
         {
-            return new Rows(new Text("No device is watched at this broker. Agents watch their sensors once their configuration has 'monitors'."), new Text("q: end"));
+            return new Rows(
+                new Text("No device is watched at this broker. Agents watch their sensors once their configuration has 'monitors'."),
+                new Text("q: end")
+            );
         }
 
         var details = Details(Devices.Selected, width - 1, Math.Max(1, (height - OtherLines) / PartForReasons));
         var shown = Devices.Show(height - OtherLines - details.Length);
-        string[] below = [.. details, Counts(shown.Count), _forgotten is { } device ? $"Forget {(device.Id.Device == LiveTopic.All ? $"all devices of {device.Id.Dataset}" : PlainText.Of(device.Name))} on {device.Id.Agent}, and what is usual? y: yes  any other key: no" : Notice, Keys];
+        string[] below =
+        [
+            .. details,
+            Counts(shown.Count),
+            _forgotten is { } device
+                ? $"Forget {(device.Id.Device == LiveTopic.All ? $"all devices of {device.Id.Dataset}" : PlainText.Of(device.Name))} on {device.Id.Agent}, and what is usual? y: yes  any other key: no"
+                : Notice,
+            Keys,
+        ];
         return new Rows([_table.Of(shown, Devices.Selected?.Id, width), .. below.Select(line => new Text(PlainText.Cut(line, width - 1)))]);
     }
 
     private string[] Details(DeviceReading? device, int width, int lines)
     {
         var alarm = device?.Alarm?.Value;
-var question = device?.Question?.Value;
+        var question = device?.Question?.Value;
         var asked = AnswerKeys.Asked(device);
         _askedId = asked?.Id;
         return
@@ -103,11 +114,13 @@ var question = device?.Question?.Value;
     private static IEnumerable<string> Fold(string line, int width) =>
         line.Chunk(Math.Max(1, width)).Select(static part => new string(part));
 
-    private string Counts(int shown) => string.Concat(
-        $"devices: {Devices.All.Count}  alarms: {Devices.All.Count(static device => device.Condition == DeviceCondition.Alarm)}",
-        Devices.All.Count(static device => device.Question is not null) is > 0 and var open ? $"  questions: {open}" : string.Empty,
-        shown < Devices.All.Count ? $"  shown: {shown}" : string.Empty,
-        IsConnected ? string.Empty : "  The broker cannot be reached: the table may be out of date.");
+    private string Counts(int shown) =>
+        string.Concat(
+            $"devices: {Devices.All.Count}  alarms: {Devices.All.Count(static device => device.Condition == DeviceCondition.Alarm)}",
+            Devices.All.Count(static device => device.Question is not null) is > 0 and var open ? $"  questions: {open}" : string.Empty,
+            shown < Devices.All.Count ? $"  shown: {shown}" : string.Empty,
+            IsConnected ? string.Empty : "  The broker cannot be reached: the table may be out of date."
+        );
 
     private DeviceRequest? Act(char letter)
     {
@@ -146,13 +159,14 @@ var question = device?.Question?.Value;
         return request;
     }
 
-    private static DeviceRequest? RequestOf(char letter, DeviceReading device) => letter switch
-    {
-        'u' => new(device, LiveKind.Answer, "usual"),
-        't' => new(device, LiveKind.Command, "test"),
-        'p' => new(device, LiveKind.Command, "pause 8h"),
-        'r' => new(device, LiveKind.Command, "resume"),
-        'f' => new(device, LiveKind.Command, "forget"),
-        _ => AnswerKeys.Press(letter, device),
-    };
+    private static DeviceRequest? RequestOf(char letter, DeviceReading device) =>
+        letter switch
+        {
+            'u' => new(device, LiveKind.Answer, "usual"),
+            't' => new(device, LiveKind.Command, "test"),
+            'p' => new(device, LiveKind.Command, "pause 8h"),
+            'r' => new(device, LiveKind.Command, "resume"),
+            'f' => new(device, LiveKind.Command, "forget"),
+            _ => AnswerKeys.Press(letter, device),
+        };
 }

@@ -7,7 +7,8 @@ namespace FlameEdge.Cli.Live;
 internal static class PlainText
 {
     /// <summary>The text without what a terminal would obey: control codes, and marks that turn the direction of writing.</summary>
-    public static string Of(string text) => text.All(IsPlain) ? text : string.Concat(text.EnumerateRunes().Select(static rune => IsPlain(rune) ? rune.ToString() : "·"));
+    public static string Of(string text) =>
+        text.All(IsPlain) ? text : string.Concat(text.EnumerateRunes().Select(static rune => IsPlain(rune) ? rune.ToString() : "·"));
 
     /// <summary>The same, cut to so many characters.</summary>
     public static string Cut(string text, int length) =>
@@ -15,6 +16,15 @@ internal static class PlainText
 
     private static bool IsPlain(char letter) => letter is >= ' ' and <= '~';
 
-    private static bool IsPlain(Rune rune) => rune != Rune.ReplacementChar && Rune.GetUnicodeCategory(rune) is not
-        (UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator or UnicodeCategory.PrivateUse or UnicodeCategory.OtherNotAssigned);
+    private static bool IsPlain(Rune rune) =>
+        rune != Rune.ReplacementChar
+        && Rune.GetUnicodeCategory(rune)
+            is not (
+                UnicodeCategory.Control
+                or UnicodeCategory.Format
+                or UnicodeCategory.LineSeparator
+                or UnicodeCategory.ParagraphSeparator
+                or UnicodeCategory.PrivateUse
+                or UnicodeCategory.OtherNotAssigned
+            );
 }

@@ -57,7 +57,7 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
         if (next.Notice is { } notice)
         {
             screen.Notice = notice;
-_noticeAt = time.GetTimestamp();
+            _noticeAt = time.GetTimestamp();
         }
         else if (time.GetElapsedTime(_noticeAt) > s_noticeStays)
         {

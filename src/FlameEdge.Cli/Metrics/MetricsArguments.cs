@@ -9,8 +9,17 @@ namespace FlameEdge.Cli.Metrics;
 internal sealed class MetricsArguments
 {
     private const int MostPort = 65535;
-    private readonly Option<int?> _port = new("--metrics-port") { Description = "port on this machine for /metrics, /health/live and /health/ready; without it, there is none", HelpName = "N" };
-    private readonly Option<int> _agents = new("--metrics-agents") { Description = "most agents with metrics of their own; totals count all agents", HelpName = "N", DefaultValueFactory = static _ => 1000 };
+    private readonly Option<int?> _port = new("--metrics-port")
+    {
+        Description = "port on this machine for /metrics, /health/live and /health/ready; without it, there is none",
+        HelpName = "N",
+    };
+    private readonly Option<int> _agents = new("--metrics-agents")
+    {
+        Description = "most agents with metrics of their own; totals count all agents",
+        HelpName = "N",
+        DefaultValueFactory = static _ => 1000,
+    };
 
     /// <param name="verb">Gets the options.</param>
     public MetricsArguments(Command verb)
@@ -26,7 +35,14 @@ internal sealed class MetricsArguments
 
     private static void RequireBetween(System.CommandLine.Parsing.OptionResult result, int least, int most)
     {
-        if (result.Tokens is [var token] && !(int.TryParse(token.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most))
+        if (
+            result.Tokens is [var token]
+            && !(
+                int.TryParse(token.Value, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                && number >= least
+                && number <= most
+            )
+        )
         {
             result.AddError($"{result.Option.Name} '{token.Value}' is not possible: write a whole number from {least} to {most}");
         }
@@ -48,7 +64,13 @@ internal sealed record MetricsSettings(int? Port, int Agents)
         }
         catch (HttpListenerException exception)
         {
-            throw new ChannelException($"port {Port} for --metrics-port cannot be used: {exception.Message.TrimEnd('.')}; stop the program that has it, or choose another port", exception) { Fault = ChannelFault.PortInUse };
+            throw new ChannelException(
+                $"port {Port} for --metrics-port cannot be used: {exception.Message.TrimEnd('.')}; stop the program that has it, or choose another port",
+                exception
+            )
+            {
+                Fault = ChannelFault.PortInUse,
+            };
         }
     }
 }

@@ -60,7 +60,8 @@ internal sealed class MetricsServer : IAsyncDisposable
             {
                 Answer(context.Request, context.Response);
             }
-            catch (Exception exception) when (exception is HttpListenerException or IOException or ObjectDisposedException or InvalidOperationException)
+            catch (Exception exception)
+                when (exception is HttpListenerException or IOException or ObjectDisposedException or InvalidOperationException)
             {
                 context.Response.Abort(); // Who asked has left.
             }
@@ -82,5 +83,6 @@ internal sealed class MetricsServer : IAsyncDisposable
         response.Close(Encoding.UTF8.GetBytes(text), willBlock: false);
     }
 
-    private static (HttpStatusCode Status, string Text) Health(bool isWell) => isWell ? (HttpStatusCode.OK, "ok\n") : (HttpStatusCode.ServiceUnavailable, "no\n");
+    private static (HttpStatusCode Status, string Text) Health(bool isWell) =>
+        isWell ? (HttpStatusCode.OK, "ok\n") : (HttpStatusCode.ServiceUnavailable, "no\n");
 }

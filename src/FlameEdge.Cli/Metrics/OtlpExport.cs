@@ -15,14 +15,22 @@ internal sealed class OtlpExport : IDisposable
     {
         if (OtlpSignal.Read("METRICS") is { } figures)
         {
-            _metrics = Sdk.CreateMeterProviderBuilder().ConfigureServices(figures.AddTo).ConfigureResource(Describe)
-                .AddMeter("FlameEdge").AddOtlpExporter(figures.Configure).Build();
+            _metrics = Sdk.CreateMeterProviderBuilder()
+                .ConfigureServices(figures.AddTo)
+                .ConfigureResource(Describe)
+                .AddMeter("FlameEdge")
+                .AddOtlpExporter(figures.Configure)
+                .Build();
         }
 
         if (OtlpSignal.Read("TRACES") is { } spans)
         {
-            _traces = Sdk.CreateTracerProviderBuilder().ConfigureServices(spans.AddTo).ConfigureResource(Describe)
-                .AddSource("FlameEdge").AddOtlpExporter(spans.Configure).Build();
+            _traces = Sdk.CreateTracerProviderBuilder()
+                .ConfigureServices(spans.AddTo)
+                .ConfigureResource(Describe)
+                .AddSource("FlameEdge")
+                .AddOtlpExporter(spans.Configure)
+                .Build();
         }
     }
 

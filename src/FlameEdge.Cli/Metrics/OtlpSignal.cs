@@ -23,10 +23,13 @@ internal sealed class OtlpSignal
         return isOff || signal.ValueOf(Endpoint) is null ? null : signal;
     }
 
-    public void AddTo(IServiceCollection services) => services.AddSingleton<IConfiguration>(_ => new ConfigurationBuilder()
-        .AddEnvironmentVariables()
-        .AddInMemoryCollection(s_settings.Select(setting => KeyValuePair.Create(General + setting, ValueOf(setting))))
-        .Build());
+    public void AddTo(IServiceCollection services) =>
+        services.AddSingleton<IConfiguration>(_ =>
+            new ConfigurationBuilder()
+                .AddEnvironmentVariables()
+                .AddInMemoryCollection(s_settings.Select(setting => KeyValuePair.Create(General + setting, ValueOf(setting))))
+                .Build()
+        );
 
     /// <summary>A signal's own address is used as it is, without the path that follows the general one.</summary>
     public void Configure(OtlpExporterOptions options)

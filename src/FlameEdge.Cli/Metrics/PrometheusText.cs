@@ -19,7 +19,10 @@ internal sealed class PrometheusText
     public void Add(Metric metric)
     {
         var name = NameOf(metric);
-        _text.Append(CultureInfo.InvariantCulture, $"# HELP {name} {Escape(metric.Description, isLabel: false)}\n# TYPE {name} {TypeOf(metric.MetricType)}\n");
+        _text.Append(
+            CultureInfo.InvariantCulture,
+            $"# HELP {name} {Escape(metric.Description, isLabel: false)}\n# TYPE {name} {TypeOf(metric.MetricType)}\n"
+        );
         foreach (ref readonly var point in metric.GetMetricPoints())
         {
             var labels = LabelsOf(point.Tags);
@@ -63,26 +66,30 @@ internal sealed class PrometheusText
     }
 
     private static string NameOf(string name) => string.Create(name.Length, name, static (letters, from) =>
-    {
-        for (var i = 0; i < letters.Length; i++)
         {
-            letters[i] = char.IsAsciiLetterOrDigit(from[i]) ? from[i] : '_';
-        }
-    });
+            for (var i = 0; i < letters.Length; i++)
+            {
+                letters[i] = char.IsAsciiLetterOrDigit(from[i]) ? from[i] : '_';
+            }
+        });
 
-    private static string TypeOf(MetricType type) => type switch
-    {
-        MetricType.Histogram => "histogram",
-        MetricType.LongSum or MetricType.DoubleSum => "counter",
-        _ => "gauge",
-    };
+    private static string TypeOf(MetricType type) =>
+        type switch
+        {
+            MetricType.Histogram => "histogram",
+            MetricType.LongSum or MetricType.DoubleSum => "counter",
+            _ => "gauge",
+        };
 
     private static string LabelsOf(ReadOnlyTagCollection tags)
     {
         var labels = new StringBuilder();
         foreach (var (name, value) in tags)
         {
-            labels.Append(CultureInfo.InvariantCulture, $"{(labels.Length > 0 ? "," : string.Empty)}{NameOf(name)}=\"{Escape(Convert.ToString(value, CultureInfo.InvariantCulture), isLabel: true)}\"");
+            labels.Append(
+                CultureInfo.InvariantCulture,
+                $"{(labels.Length > 0 ? "," : string.Empty)}{NameOf(name)}=\"{Escape(Convert.ToString(value, CultureInfo.InvariantCulture), isLabel: true)}\""
+            );
         }
 
         return labels.ToString();
@@ -90,14 +97,16 @@ internal sealed class PrometheusText
 
     private static string Escape(string? value, bool isLabel)
     {
-        var escaped = (value ?? string.Empty).Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\n", "\\n", StringComparison.Ordinal);
+        var escaped = (value ?? string.Empty)
+            .Replace("\\", "\\\\", StringComparison.Ordinal)
+            .Replace("\n", "\\n", StringComparison.Ordinal);
         return isLabel ? escaped.Replace("\"", "\\\"", StringComparison.Ordinal) : escaped;
     }
 
     private void AddHistogram(string name, string labels, ref readonly MetricPoint point)
     {
         var sum = 0L;
-var before = labels.Length > 0 ? labels + "," : labels;
+        var before = labels.Length > 0 ? labels + "," : labels;
         foreach (var bucket in point.GetHistogramBuckets())
         {
             sum += bucket.BucketCount;
@@ -112,5 +121,7 @@ var before = labels.Length > 0 ? labels + "," : labels;
         _text.Append(name).Append(labels.Length > 0 ? $"{{{labels}}}" : string.Empty).Append(' ').Append(NumberOf(value)).Append('\n');
 
     private static string NumberOf(double value) =>
-        double.IsPositiveInfinity(value) ? "+Inf" : double.IsNegativeInfinity(value) ? "-Inf" : value.ToString("R", CultureInfo.InvariantCulture);
+        double.IsPositiveInfinity(value) ? "+Inf"
+        : double.IsNegativeInfinity(value) ? "-Inf"
+        : value.ToString("R", CultureInfo.InvariantCulture);
 }

@@ -18,15 +18,21 @@ internal static class CertificateFindings
     /// <param name="limit">The longest time to read.</param>
     /// <param name="cancellationToken">Gives up.</param>
     public static async Task<IReadOnlyList<Finding>> ReadAsync(
-        MqttSession session, IEnumerable<Bulletin> notices, TimeSpan limit, CancellationToken cancellationToken)
+        MqttSession session,
+        IEnumerable<Bulletin> notices,
+        TimeSpan limit,
+        CancellationToken cancellationToken
+    )
     {
         if (session.Connects.Credentials.Life() is not { } own)
         {
             return [];
         }
 
-        var names = notices.Where(notice => notice.Topic.Kind == BulletinKind.Birth && !notice.Json.IsEmpty)
-            .Select(notice => $"{notice.Topic.Agent}").ToHashSet();
+        var names = notices
+            .Where(notice => notice.Topic.Kind == BulletinKind.Birth && !notice.Json.IsEmpty)
+            .Select(notice => $"{notice.Topic.Agent}")
+            .ToHashSet();
         var board = new CertificateBoard(session);
         try
         {
@@ -49,14 +55,16 @@ internal static class CertificateFindings
         ];
     }
 
-    private static Finding Of(string name, CertificateLife life, DateTimeOffset now) => life.EndsSoon(now)
-        ? new(false, $"certificate of {name}", $"ends at {life.Until.UtcDateTime:u}; {Renew}", ExitCode.BadState)
-        : new(true, $"certificate of {name}", $"valid until {life.Until.UtcDateTime:u}");
+    private static Finding Of(string name, CertificateLife life, DateTimeOffset now) =>
+        life.EndsSoon(now)
+            ? new(false, $"certificate of {name}", $"ends at {life.Until.UtcDateTime:u}; {Renew}", ExitCode.BadState)
+            : new(true, $"certificate of {name}", $"valid until {life.Until.UtcDateTime:u}");
 
     private static Finding Of(MemberCertificate member, DateTimeOffset now)
     {
         var end = $"{member.Life.Until.UtcDateTime:u}";
-        var text = member.Life.Until < now ? $"ended at {end}; give it a new one with `flame-edge identity rotate {member.Name}`"
+        var text =
+            member.Life.Until < now ? $"ended at {end}; give it a new one with `flame-edge identity rotate {member.Name}`"
             : member.Problem is { } problem ? $"ends at {end}, and is not renewed: {problem}"
             : member.IsAsking ? $"ends at {end}, and its request waits; {Renew}"
             : $"ends at {end}, and it has not asked for a new one; start it before then";

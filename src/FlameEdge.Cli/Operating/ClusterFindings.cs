@@ -10,14 +10,17 @@ namespace FlameEdge.Cli.Operating;
 internal static class ClusterFindings
 {
     /// <summary>What a cluster does not do.</summary>
-    public const string KeepsNothing = "a cluster keeps nothing for a program that is away: "
-        + "sensors' messages, events, answers and commands of that time are lost";
+    public const string KeepsNothing =
+        "a cluster keeps nothing for a program that is away: " + "sensors' messages, events, answers and commands of that time are lost";
 
     private const int MostNamed = 20;
 
     /// <summary>Checks the addresses, and names the agents that cannot change their node. No line for a single broker.</summary>
     public static async Task<IReadOnlyList<Finding>> ReadAsync(
-        MqttSession session, IEnumerable<AgentBirth> agents, CancellationToken cancellationToken)
+        MqttSession session,
+        IEnumerable<AgentBirth> agents,
+        CancellationToken cancellationToken
+    )
     {
         if (!session.Options.IsCluster)
         {
@@ -29,7 +32,8 @@ internal static class ClusterFindings
         {
             var names = PlainText.Of(string.Join(", ", single.Take(MostNamed)));
             var more = single.Count > MostNamed ? $" and {single.Count - MostNamed} more" : string.Empty;
-            var text = $"{names}{more}; they may stay away until their node returns. "
+            var text =
+                $"{names}{more}; they may stay away until their node returns. "
                 + "Upgrade them, and give them all addresses or broker.cluster";
             found.Add(new(true, "agents that are not in cluster mode", text) { IsNote = true });
         }

@@ -16,17 +16,34 @@ internal static class ConfigAnswers
     /// <param name="posted">The texts by agent.</param>
     /// <param name="patience">How long.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
-    public static async Task<IReadOnlyDictionary<string, ConfigReport>> ReadAsync(OperatorSession session, IReadOnlyDictionary<string, byte[]> posted, TimeSpan patience, CancellationToken cancellationToken)
+    public static async Task<IReadOnlyDictionary<string, ConfigReport>> ReadAsync(
+        OperatorSession session,
+        IReadOnlyDictionary<string, byte[]> posted,
+        TimeSpan patience,
+        CancellationToken cancellationToken
+    )
     {
         var answers = new Dictionary<string, ConfigReport>(StringComparer.Ordinal);
-        var hashes = posted.ToDictionary(text => text.Key, text => Convert.ToHexStringLower(SHA256.HashData(text.Value))[..HashDigits], StringComparer.Ordinal);
+        var hashes = posted.ToDictionary(
+            text => text.Key,
+            text => Convert.ToHexStringLower(SHA256.HashData(text.Value))[..HashDigits],
+            StringComparer.Ordinal
+        );
         using var deadline = new Deadline(patience, TimeProvider.System, cancellationToken);
         try
         {
-            await foreach (var notice in answers.Count == hashes.Count ? AsyncEnumerable.Empty<Bulletin>()
-                : session.WatchAsync([BulletinTopic.AnyOfFleet(BulletinKind.State)], deadline.Token))
+            await foreach (
+                var notice in answers.Count == hashes.Count
+                    ? AsyncEnumerable.Empty<Bulletin>()
+                    : session.WatchAsync([BulletinTopic.AnyOfFleet(BulletinKind.State)], deadline.Token)
+            )
             {
-                if (notice.Topic.Agent is { } agent && hashes.TryGetValue(agent.Value, out var hash) && FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState)?.Config is { } report && report.Hash == hash)
+                if (
+                    notice.Topic.Agent is { } agent
+                    && hashes.TryGetValue(agent.Value, out var hash)
+                    && FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState)?.Config is { } report
+                    && report.Hash == hash
+                )
                 {
                     answers[agent.Value] = report;
                     if (answers.Count == hashes.Count)

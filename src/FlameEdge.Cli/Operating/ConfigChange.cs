@@ -19,7 +19,9 @@ internal sealed class ConfigChange
         var change = new ConfigChange();
         foreach (var text in set)
         {
-            var (path, value) = text.Split('=', 2) is [{ Length: > 0 } key, var given] ? (key, given) : throw new TopologyException($"--set '{text}' is not key=value, such as labels.room=kitchen");
+            var (path, value) = text.Split('=', 2) is [{ Length: > 0 } key, var given]
+                ? (key, given)
+                : throw new TopologyException($"--set '{text}' is not key=value, such as labels.room=kitchen");
             change._steps.Add((path, ValueOf(path, value)));
         }
 
@@ -45,13 +47,16 @@ internal sealed class ConfigChange
         var root = json.IsEmpty ? new SpecMapping(default, []) : JsonSpecReader.Read(json.Span, "config", problems) as SpecMapping;
         if (root is null)
         {
-            throw new TopologyException($"the configuration posted for {agent} is not a JSON object{(problems.IsEmpty ? string.Empty : $" ({problems.All[0]})")}. Nothing was changed; --replace writes a new text");
+            throw new TopologyException(
+                $"the configuration posted for {agent} is not a JSON object{(problems.IsEmpty ? string.Empty : $" ({problems.All[0]})")}. Nothing was changed; --replace writes a new text"
+            );
         }
 
         foreach (var (path, value) in _steps)
         {
             root = PostedItems.WithoutChangesBelow(Without(root, string.Empty, path), path);
-            root = ItemKey.Of(path) is { } item ? PostedItems.Change(root, path, item, value, agent)
+            root =
+                ItemKey.Of(path) is { } item ? PostedItems.Change(root, path, item, value, agent)
                 : value is null ? root
                 : With(root, path, value);
         }
@@ -87,7 +92,8 @@ internal sealed class ConfigChange
         }
 
         var settings = new AgentSettings();
-        var fault = layer.Problems.Select(problem => problem.Message)
+        var fault = layer
+            .Problems.Select(problem => problem.Message)
             .Concat(node is not null && ConfigKeys.Find(path)?.Apply(path, node, settings) is { } why ? [$"--set {path} {why}"] : [])
             .Concat(settings.Telemetry.Refused.Select(item => $"--set {item.Key}: {item.Why}"))
             .Concat(settings.Monitors.Refused.Select(item => $"--set {item.Key}: {item.Why}"));
@@ -95,7 +101,9 @@ internal sealed class ConfigChange
     }
 
     private static SpecNode AsWritten(string path, SpecNode node) =>
-        node is SpecScalar { Text: var text } && !path.StartsWith("labels.", StringComparison.Ordinal) && (text is "true" or "false" || (long.TryParse(text, out var number) && $"{number}" == text))
+        node is SpecScalar { Text: var text }
+        && !path.StartsWith("labels.", StringComparison.Ordinal)
+        && (text is "true" or "false" || (long.TryParse(text, out var number) && $"{number}" == text))
             ? new SpecScalar(node.Position, text)
             : node;
 
@@ -132,7 +140,12 @@ internal sealed class ConfigChange
 
         SpecEntry added = new(new SpecScalar(default, name), value);
         return root[section] is SpecMapping inner
-            ? new(root.Position, root.Entries.Select(entry => entry.Key.Text == section ? entry with { Value = new SpecMapping(inner.Position, inner.Entries.Append(added)) } : entry))
+            ? new(
+                root.Position,
+                root.Entries.Select(entry =>
+                    entry.Key.Text == section ? entry with { Value = new SpecMapping(inner.Position, inner.Entries.Append(added)) } : entry
+                )
+            )
             : new(root.Position, root.Entries.Append(new(new SpecScalar(default, section), new SpecMapping(default, [added]))));
     }
 }

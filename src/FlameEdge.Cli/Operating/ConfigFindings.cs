@@ -16,18 +16,30 @@ internal static class ConfigFindings
         var refusals = agents
             .SelectMany(agent => agent.State?.Config?.Refused ?? [], (agent, refused) => (agent.Birth.Agent, Refused: refused))
             .GroupBy(entry => entry.Refused, entry => entry.Agent)
-            .OrderByDescending(group => group.Count()).ThenBy(group => group.Key.Key, StringComparer.Ordinal)
+            .OrderByDescending(group => group.Count())
+            .ThenBy(group => group.Key.Key, StringComparer.Ordinal)
             .ToList();
         foreach (var group in refusals.Take(MostLines))
         {
-            yield return new(false, $"configuration of {Names([.. group])}", $"{(group.Key.Key == "*" ? "the posted text" : group.Key.Key)} is refused: {group.Key.Why.ReplaceLineEndings(" ").TrimEnd('.')}; correct it with `flame-edge fleet config`", ExitCode.BadJob);
+            yield return new(
+                false,
+                $"configuration of {Names([.. group])}",
+                $"{(group.Key.Key == "*" ? "the posted text" : group.Key.Key)} is refused: {group.Key.Why.ReplaceLineEndings(" ").TrimEnd('.')}; correct it with `flame-edge fleet config`",
+                ExitCode.BadJob
+            );
         }
 
         if (refusals.Count > MostLines)
         {
-            yield return new(false, "configuration", $"{refusals.Count - MostLines} more keys are refused; `flame-edge fleet show AGENT` names them", ExitCode.BadJob);
+            yield return new(
+                false,
+                "configuration",
+                $"{refusals.Count - MostLines} more keys are refused; `flame-edge fleet show AGENT` names them",
+                ExitCode.BadJob
+            );
         }
     }
 
-    private static string Names(List<string> agents) => $"{string.Join(", ", agents.Take(MostNames))}{(agents.Count > MostNames ? $" and {agents.Count - MostNames} more" : string.Empty)}";
+    private static string Names(List<string> agents) =>
+        $"{string.Join(", ", agents.Take(MostNames))}{(agents.Count > MostNames ? $" and {agents.Count - MostNames} more" : string.Empty)}";
 }

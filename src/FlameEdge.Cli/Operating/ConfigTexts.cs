@@ -15,7 +15,12 @@ internal static class ConfigTexts
     /// <param name="isWanted">Which names.</param>
     /// <param name="saved">Texts that count instead of those at the broker; agents without one are left out. Null for none.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public static async Task<IReadOnlyList<PostedConfig>> ReadAsync(OperatorSession session, Func<string, bool> isWanted, IReadOnlyDictionary<string, byte[]>? saved, CancellationToken cancellationToken)
+    public static async Task<IReadOnlyList<PostedConfig>> ReadAsync(
+        OperatorSession session,
+        Func<string, bool> isWanted,
+        IReadOnlyDictionary<string, byte[]>? saved,
+        CancellationToken cancellationToken
+    )
     {
         var notices = await session.ReadAsync([.. FleetReading.Topics, BulletinTopic.AnyOfFleet(BulletinKind.Config)], cancellationToken);
         var fleet = FleetReading.Of(notices, session.Senders).ToDictionary(agent => agent.Birth.Agent, StringComparer.Ordinal);
@@ -23,11 +28,16 @@ internal static class ConfigTexts
         return
         [
             .. from name in names
-               where isWanted(name)
-               orderby name
-               let agent = fleet.GetValueOrDefault(name)
-               let text = notices.GetValueOrDefault(BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Config))?.Json ?? default
-               select new PostedConfig(name, saved?[name] ?? text, agent?.IsUp == true && !session.Lost.Contains(name), saved is null ? agent?.State?.Config?.Hash : null),
+            where isWanted(name)
+            orderby name
+            let agent = fleet.GetValueOrDefault(name)
+            let text = notices.GetValueOrDefault(BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Config))?.Json ?? default
+            select new PostedConfig(
+                name,
+                saved?[name] ?? text,
+                agent?.IsUp == true && !session.Lost.Contains(name),
+                saved is null ? agent?.State?.Config?.Hash : null
+            ),
         ];
     }
 
@@ -38,14 +48,28 @@ internal static class ConfigTexts
         try
         {
             using var document = JsonDocument.Parse(JsonFile.ToStrict(JsonFile.ReadUtf8(file)));
-            return document.RootElement.EnumerateObject().ToDictionary(
-                agent => SafeName.IsSafe(agent.Name) ? agent.Name : throw new TopologyException($"{file}: '{agent.Name}' cannot be an agent's name"),
-                agent => agent.Value.ValueKind == JsonValueKind.Object ? System.Text.Encoding.UTF8.GetBytes(agent.Value.GetRawText()) : throw new TopologyException($"{file}: the text of '{agent.Name}' is not a JSON object"),
-                StringComparer.Ordinal);
+            return document
+                .RootElement.EnumerateObject()
+                .ToDictionary(
+                    agent =>
+                        SafeName.IsSafe(agent.Name)
+                            ? agent.Name
+                            : throw new TopologyException($"{file}: '{agent.Name}' cannot be an agent's name"),
+                    agent =>
+                        agent.Value.ValueKind == JsonValueKind.Object
+                            ? System.Text.Encoding.UTF8.GetBytes(agent.Value.GetRawText())
+                            : throw new TopologyException($"{file}: the text of '{agent.Name}' is not a JSON object"),
+                    StringComparer.Ordinal
+                );
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or JsonException or InvalidOperationException or ArgumentException)
+        catch (Exception exception)
+            when (exception is IOException or UnauthorizedAccessException or JsonException or InvalidOperationException or ArgumentException
+            )
         {
-            throw new TopologyException($"{file} contains no configurations: {exception.Message} `flame-edge fleet config '*' --format json` writes such a file", exception);
+            throw new TopologyException(
+                $"{file} contains no configurations: {exception.Message} `flame-edge fleet config '*' --format json` writes such a file",
+                exception
+            );
         }
     }
 }

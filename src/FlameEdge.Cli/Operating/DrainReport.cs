@@ -19,8 +19,9 @@ internal static class DrainReport
         using var deadline = new Deadline(s_patience, TimeProvider.System, cancellationToken);
         try
         {
-            await foreach (var notice in session.Bulletin.WatchAsync(
-                BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.State), deadline.Token))
+            await foreach (
+                var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.State), deadline.Token)
+            )
             {
                 state = FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState) ?? state;
                 if (state is { Work.Count: 0, WorkCount: null })
@@ -34,7 +35,8 @@ internal static class DrainReport
             // It still has some.
         }
 
-        return state is null ? $"{agent} does not report whether it has work left"
+        return state is null
+            ? $"{agent} does not report whether it has work left"
             : $"{agent} still has {string.Join(", ", state.Work.Take(MostNamed).Select(work => $"{work.Worker} of {work.Job}"))}{(state.Work.Count > MostNamed ? " and more" : "")}: a trainer ends its round first, and what a job needs on this very device stays there";
     }
 }

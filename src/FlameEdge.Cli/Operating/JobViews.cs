@@ -39,18 +39,28 @@ internal static class JobViews
     /// <summary>A table of jobs.</summary>
     public static Table Table(IReadOnlyList<FleetJob> jobs)
     {
-        var table = Terminal.Table("job", "state", "round", jobs.Any(static job => job.Status.Numbers is not null) ? "score" : "accuracy", "workers", "why");
+        var table = Terminal.Table(
+            "job",
+            "state",
+            "round",
+            jobs.Any(static job => job.Status.Numbers is not null) ? "score" : "accuracy",
+            "workers",
+            "why"
+        );
         foreach (var (status, doubt) in jobs)
         {
             table.AddRow(
                 Terminal.Cell(status.Job),
                 doubt is null ? Word(status.State) : Unknown,
                 status.IsLive == true ? "live" : $"{status.Round}/{status.Rounds}",
-                Terminal.Cell(status.Numbers is null
-                    ? Figures.Score(status.Accuracy, status.EvaluationRows)
-                    : Figures.Score(null, status.Numbers, status.EvaluationRows)),
+                Terminal.Cell(
+                    status.Numbers is null
+                        ? Figures.Score(status.Accuracy, status.EvaluationRows)
+                        : Figures.Score(null, status.Numbers, status.EvaluationRows)
+                ),
                 Terminal.Cell(Workers(status)),
-                Terminal.Cell(doubt ?? RunsText.WithReason(status)));
+                Terminal.Cell(doubt ?? RunsText.WithReason(status))
+            );
         }
 
         return table;

@@ -16,7 +16,13 @@ namespace FlameEdge.Cli.Operating;
 internal static class JobWatch
 {
     /// <summary>Returns the exit code that says how it ended, or that nobody wanted to see more of it.</summary>
-    public static async Task<int> RunAsync(OperatorSession session, JobId job, InvocationConfiguration streams, bool isLog, CancellationToken cancellationToken)
+    public static async Task<int> RunAsync(
+        OperatorSession session,
+        JobId job,
+        InvocationConfiguration streams,
+        bool isLog,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -24,12 +30,20 @@ internal static class JobWatch
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            await streams.Error.WriteLineAsync($"interrupted; '{job}' continues: `flame-edge job watch {job}` shows it again, `flame-edge job stop {job}` ends it");
+            await streams.Error.WriteLineAsync(
+                $"interrupted; '{job}' continues: `flame-edge job watch {job}` shows it again, `flame-edge job stop {job}` ends it"
+            );
             return ExitCode.Interrupted;
         }
     }
 
-    private static async Task<int> RunAsync(OperatorSession session, JobId job, TextWriter output, bool isLog, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        OperatorSession session,
+        JobId job,
+        TextWriter output,
+        bool isLog,
+        CancellationToken cancellationToken
+    )
     {
         // People at a terminal want to know how the job is. Scripts also read its events and rounds, as JSON.
         var isText = isLog || !Terminal.IsInteractive(output);
@@ -40,11 +54,13 @@ internal static class JobWatch
             return await FollowAsync(session, notices, (_, line) => output.WriteLine(line));
         }
 
-        return await AnsiConsole.Live(new Text("waiting for the job's state")).StartAsync(live =>
-            FollowAsync(
-                session,
-                notices,
-                (status, line) => live.UpdateTarget(status is null ? new Text(PlainWriter.Plain(line)) : JobViews.Table([new(status)]))));
+        return await AnsiConsole
+            .Live(new Text("waiting for the job's state"))
+            .StartAsync(live =>
+                FollowAsync(session, notices, (status, line) =>
+                    live.UpdateTarget(status is null ? new Text(PlainWriter.Plain(line)) : JobViews.Table([new(status)]))
+                )
+            );
     }
 
     private static async Task<int> FollowAsync(OperatorSession session, IAsyncEnumerable<Bulletin> notices, Action<JobStatus?, string> show)
@@ -63,7 +79,10 @@ internal static class JobWatch
             }
 
             var status = notice.Topic.Kind == BulletinKind.State ? StatusReading.StatusOf(notice, session.Senders) : null;
-            var line = status is not null ? JobViews.Line(status) : notice.Json.IsEmpty ? "deleted" : $"{notice.Topic.Agent} {notice.Topic.Kind.ToString().ToLowerInvariant()}: {Encoding.UTF8.GetString(notice.Json.Span)}";
+            var line =
+                status is not null ? JobViews.Line(status)
+                : notice.Json.IsEmpty ? "deleted"
+                : $"{notice.Topic.Agent} {notice.Topic.Kind.ToString().ToLowerInvariant()}: {Encoding.UTF8.GetString(notice.Json.Span)}";
             if (line != last)
             {
                 show(status, last = line);

@@ -16,9 +16,9 @@ internal static class MonitorFindings
         List<Finding> blind =
         [
             .. from agent in agents.OrderBy(static agent => agent.Agent, StringComparer.Ordinal)
-               from dataset in (agent.Telemetry?.ToList() ?? []).OrderBy(static dataset => dataset.Key, StringComparer.Ordinal)
-               where dataset.Value.Blind is not null
-               select Bad($"monitor {dataset.Key} on {agent.Agent}", PlainText.Of(dataset.Value.Blind!)), // not null: see above
+            from dataset in (agent.Telemetry?.ToList() ?? []).OrderBy(static dataset => dataset.Key, StringComparer.Ordinal)
+            where dataset.Value.Blind is not null
+            select Bad($"monitor {dataset.Key} on {agent.Agent}", PlainText.Of(dataset.Value.Blind!)), // not null: see above
         ];
         return blind.Count <= MostLines
             ? blind

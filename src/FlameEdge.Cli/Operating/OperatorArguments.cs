@@ -13,7 +13,11 @@ namespace FlameEdge.Cli.Operating;
 internal sealed class OperatorArguments
 {
     private readonly BrokerArguments _broker;
-    private readonly Option<string?> _name = new("--name") { Description = "your name at the broker; needed if the broker gives rights by name", HelpName = "NAME" };
+    private readonly Option<string?> _name = new("--name")
+    {
+        Description = "your name at the broker; needed if the broker gives rights by name",
+        HelpName = "NAME",
+    };
     private readonly Option<string> _controller = new("--controller")
     {
         Description = "name of the controller; without it, a standby that has taken over is found too",
@@ -21,8 +25,18 @@ internal sealed class OperatorArguments
         HelpName = "NAME",
     };
 
-    private readonly Option<string?> _policy = new("--policy") { Description = "the fleet's policy file; what a controller posts counts only if the file lists it", HelpName = "FILE" };
-    private readonly Option<double> _timeout = new("--timeout") { Description = "seconds to wait for the broker and for an answer", DefaultValueFactory = _ => 10, HelpName = "SECONDS", CustomParser = RunOptionChecks.Number(0.001, 86_400) };
+    private readonly Option<string?> _policy = new("--policy")
+    {
+        Description = "the fleet's policy file; what a controller posts counts only if the file lists it",
+        HelpName = "FILE",
+    };
+    private readonly Option<double> _timeout = new("--timeout")
+    {
+        Description = "seconds to wait for the broker and for an answer",
+        DefaultValueFactory = _ => 10,
+        HelpName = "SECONDS",
+        CustomParser = RunOptionChecks.Number(0.001, 86_400),
+    };
     private readonly Option<string> _format = new("--format") { Description = "format of the output", DefaultValueFactory = _ => "table" };
 
     public OperatorArguments(Command verb, bool isBrokerRequired = true, bool hasFormat = true)
@@ -56,11 +70,20 @@ internal sealed class OperatorArguments
     public async Task<OperatorSession> ConnectAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var senders = parsed.GetValue(_policy) is { } path ? AgentPolicy.ReadOfFleet(path).Senders : SenderRules.Open;
-        var session = await OperatorSession.VisitAsync(_broker.Read(parsed), parsed.GetValue(_name), Timeout(parsed), TimeProvider.System, loggers: null, cancellationToken);
+        var session = await OperatorSession.VisitAsync(
+            _broker.Read(parsed),
+            parsed.GetValue(_name),
+            Timeout(parsed),
+            TimeProvider.System,
+            loggers: null,
+            cancellationToken
+        );
         try
         {
             var isNamed = parsed.GetResult(_controller) is { Implicit: false };
-            var asked = isNamed ? Controller(parsed) : await ActiveController.FindAsync(session, senders, Timeout(parsed), cancellationToken);
+            var asked = isNamed
+                ? Controller(parsed)
+                : await ActiveController.FindAsync(session, senders, Timeout(parsed), cancellationToken);
             return new(session, asked, Timeout(parsed)) { Senders = senders };
         }
         catch

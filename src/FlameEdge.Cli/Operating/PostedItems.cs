@@ -29,10 +29,13 @@ internal static class PostedItems
     }
 
     /// <summary>A new list or item replaces the earlier changes of its parts.</summary>
-    public static SpecMapping WithoutChangesBelow(SpecMapping root, string path) => new(
-        root.Position,
-        root.Entries.Where(entry => ItemKey.Of(entry.Key.Text) is null
-            || !entry.Key.Text.StartsWith($"{path}.", StringComparison.Ordinal)));
+    public static SpecMapping WithoutChangesBelow(SpecMapping root, string path) =>
+        new(
+            root.Position,
+            root.Entries.Where(entry =>
+                ItemKey.Of(entry.Key.Text) is null || !entry.Key.Text.StartsWith($"{path}.", StringComparison.Ordinal)
+            )
+        );
 
     /// <summary>Checks the value for a whole item, and returns it with its name.</summary>
     /// <exception cref="TopologyException">An agent would refuse it.</exception>

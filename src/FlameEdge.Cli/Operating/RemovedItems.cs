@@ -18,7 +18,8 @@ internal static class RemovedItems
         var next = RootOf(json);
 
         // Only the agent knows its own lists. The texts show the rest, also for agents that are away or do not report removals.
-        var posted = NamedItems.AllOf(list => next?[list] is null ? null : old?[list])
+        var posted = NamedItems
+            .AllOf(list => next?[list] is null ? null : old?[list])
             .Except(NamedItems.AllOf(list => next?[list]), StringComparer.Ordinal);
         string[] removed = [.. report?.Removed ?? posted];
         if (removed.Length > 0)

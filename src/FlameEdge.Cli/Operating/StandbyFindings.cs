@@ -13,8 +13,7 @@ internal static class StandbyFindings
     public static IEnumerable<Finding> Of(IReadOnlyCollection<Bulletin> notices)
     {
         var lost = FleetReading.Lost(notices).ToHashSet(StringComparer.Ordinal);
-        return
-            from notice in notices
+        return from notice in notices
             where notice.Topic.Kind == BulletinKind.Birth && notice.Json.Span.IndexOf("\"standby\""u8) >= 0
             let birth = FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerBirth)
             where birth is { Standby: true } && birth.Controller == notice.Topic.Agent?.Value

@@ -19,23 +19,43 @@ internal static class TelemetryFindings
     public static IEnumerable<Finding> Of(IEnumerable<AgentBirth> agents)
     {
         var datasets = agents
-            .SelectMany(agent => (agent.Telemetry ?? new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal)).Select(entry => (Agent: agent.Agent, Name: entry.Key, Figures: entry.Value)))
-            .OrderBy(dataset => IsWell(dataset.Figures)).ThenByDescending(dataset => dataset.Figures.Dropped.Values.Sum()).ThenBy(dataset => dataset.Agent, StringComparer.Ordinal).ThenBy(dataset => dataset.Name, StringComparer.Ordinal)
+            .SelectMany(agent =>
+                (agent.Telemetry ?? new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal)).Select(entry =>
+                    (Agent: agent.Agent, Name: entry.Key, Figures: entry.Value)
+                )
+            )
+            .OrderBy(dataset => IsWell(dataset.Figures))
+            .ThenByDescending(dataset => dataset.Figures.Dropped.Values.Sum())
+            .ThenBy(dataset => dataset.Agent, StringComparer.Ordinal)
+            .ThenBy(dataset => dataset.Name, StringComparer.Ordinal)
             .ToList();
         foreach (var (agent, name, figures) in datasets.Take(MostLines))
         {
-            yield return new(IsWell(figures), $"telemetry {name} on {agent}", Words(figures, agent), IsWell(figures) ? ExitCode.Ok : ExitCode.BadData);
+            yield return new(
+                IsWell(figures),
+                $"telemetry {name} on {agent}",
+                Words(figures, agent),
+                IsWell(figures) ? ExitCode.Ok : ExitCode.BadData
+            );
         }
 
         if (datasets.Count > MostLines)
         {
             var rest = datasets[MostLines..];
-            yield return new(rest.TrueForAll(dataset => IsWell(dataset.Figures)), "telemetry", $"{rest.Count} more datasets with {rest.Sum(dataset => dataset.Figures.Rows.Values.Sum(count => (long)count))} rows; `flame-edge fleet show AGENT` has their figures", ExitCode.BadData);
+            yield return new(
+                rest.TrueForAll(dataset => IsWell(dataset.Figures)),
+                "telemetry",
+                $"{rest.Count} more datasets with {rest.Sum(dataset => dataset.Figures.Rows.Values.Sum(count => (long)count))} rows; `flame-edge fleet show AGENT` has their figures",
+                ExitCode.BadData
+            );
         }
     }
 
     private static bool IsWell(TelemetryFigures figures) =>
-        figures.Fault is null && OwnMessages(figures) > 0 && !DropsMost(figures) && !LacksRows(figures)
+        figures.Fault is null
+        && OwnMessages(figures) > 0
+        && !DropsMost(figures)
+        && !LacksRows(figures)
         && Dropped(figures, static reason => reason == DropReason.Failed) == 0;
 
     // Repeated retained messages are dropped without being counted as messages.
@@ -43,14 +63,16 @@ internal static class TelemetryFindings
         figures.Messages - Dropped(figures, static reason => reason == DropReason.OtherDevice);
 
     // An agent that reports its recent losses also reports a full dataset as a fault. Of a released one, all drops since its start count.
-    private static bool DropsMost(TelemetryFigures figures) => figures.DroppedPercent is { } percent
-        ? percent > 50
-            || 2 * Dropped(figures, static reason => reason?.Kind == DropKind.Window) > Math.Max(FewMessages, OwnMessages(figures))
-        : 2 * Dropped(figures, static reason => reason?.Kind != DropKind.Harmless) > OwnMessages(figures)
-            || Dropped(figures, static reason => reason == DropReason.TooManyDevices) > 0;
+    private static bool DropsMost(TelemetryFigures figures) =>
+        figures.DroppedPercent is { } percent
+            ? percent > 50
+                || 2 * Dropped(figures, static reason => reason?.Kind == DropKind.Window) > Math.Max(FewMessages, OwnMessages(figures))
+            : 2 * Dropped(figures, static reason => reason?.Kind != DropKind.Harmless) > OwnMessages(figures)
+                || Dropped(figures, static reason => reason == DropReason.TooManyDevices) > 0;
 
     private static bool LacksRows(TelemetryFigures figures) =>
-        (figures.Windows ?? figures.Rows.Values.Sum()) == 0 && figures.Waiting is null
+        (figures.Windows ?? figures.Rows.Values.Sum()) == 0
+        && figures.Waiting is null
         && (OwnMessages(figures) >= ManyMessages || Dropped(figures, static reason => reason?.Kind != DropKind.Harmless) > 0);
 
     private static long Dropped(TelemetryFigures figures, Func<DropReason?, bool> counts) =>
@@ -58,7 +80,8 @@ internal static class TelemetryFindings
 
     private static string Words(TelemetryFigures figures, string agent)
     {
-        var rows = figures.Windows is { } windows ? $"{windows} windows"
+        var rows =
+            figures.Windows is { } windows ? $"{windows} windows"
             : figures.Rows.Count == 0 ? "no rows"
             : $"{figures.Rows.Values.Sum()} rows ({List(figures.Rows)})";
         string?[] parts =
@@ -72,20 +95,23 @@ internal static class TelemetryFindings
         return string.Join("\n       ", explanations.Prepend(string.Join("; ", parts.OfType<string>())));
     }
 
-    private static string? Remedy(TelemetryFigures figures, string agent) => figures switch
-    {
-        _ when IsWell(figures) => null,
-        { Messages: 0 } => "no message since the agent's start: check the topic, that the sensors send, and the rights at the broker "
-            + "(the agent must be allowed to read the topic, and the sensors to write it: docs/security.md)",
-        _ when Dropped(figures, static reason => reason != DropReason.Repeated) > 0 =>
-            $"the log of {agent} shows what came and how to correct it",
-        _ => "check the length of 'window', and that the times in 'timeField' advance",
-    };
+    private static string? Remedy(TelemetryFigures figures, string agent) =>
+        figures switch
+        {
+            _ when IsWell(figures) => null,
+            { Messages: 0 } => "no message since the agent's start: check the topic, that the sensors send, and the rights at the broker "
+                + "(the agent must be allowed to read the topic, and the sensors to write it: docs/security.md)",
+            _ when Dropped(figures, static reason => reason != DropReason.Repeated) > 0 =>
+                $"the log of {agent} shows what came and how to correct it",
+            _ => "check the length of 'window', and that the times in 'timeField' advance",
+        };
 
-    private static string Explain(string key) => DropReason.Of(key) is { } reason
-        ? $"{reason.Name}: {reason.Explanation}"
-        : "others: rarer reasons, or those of a newer agent; its log names them";
+    private static string Explain(string key) =>
+        DropReason.Of(key) is { } reason
+            ? $"{reason.Name}: {reason.Explanation}"
+            : "others: rarer reasons, or those of a newer agent; its log names them";
 
     private static string List<T>(IReadOnlyDictionary<string, T> counts)
-        where T : IComparable<T> => string.Join(", ", counts.OrderByDescending(count => count.Value).Select(count => $"{count.Key} {count.Value}"));
+        where T : IComparable<T> =>
+        string.Join(", ", counts.OrderByDescending(count => count.Value).Select(count => $"{count.Key} {count.Value}"));
 }

@@ -17,7 +17,9 @@ internal static class ClassTable
     public static void Write(TextWriter output, ConfusionMatrix matrix)
     {
         var isLong = matrix.Classes.Count > MostLines;
-        output.WriteLine($"accuracy {Figures.Score((double)matrix.Right / matrix.Rows, matrix.Rows)}{(isLong ? $"; the {MostLines} classes of {matrix.Classes.Count} with the lowest recall" : string.Empty)}");
+        output.WriteLine(
+            $"accuracy {Figures.Score((double)matrix.Right / matrix.Rows, matrix.Rows)}{(isLong ? $"; the {MostLines} classes of {matrix.Classes.Count} with the lowest recall" : string.Empty)}"
+        );
         Terminal.Show(output, Forms(matrix).First(table => Terminal.Fits(output, table) || table.Columns.Count == s_heads.Length));
         if (matrix.Classes.Where(static one => one.Rows == 0).Select(static one => one.Name).ToList() is { Count: > 0 } untested)
         {
@@ -33,7 +35,11 @@ internal static class ClassTable
         if (matrix.HasCounts && matrix.Classes.Count <= MostColumns)
         {
             yield return Form(matrix, Name, [.. matrix.Classes.Select((one, index) => $"as {Name(one, index)}")]);
-            yield return Form(matrix, (one, index) => $"{index + 1} {Name(one, index)}", [.. matrix.Classes.Select((_, index) => $"as {index + 1}")]);
+            yield return Form(
+                matrix,
+                (one, index) => $"{index + 1} {Name(one, index)}",
+                [.. matrix.Classes.Select((_, index) => $"as {index + 1}")]
+            );
         }
 
         yield return Form(matrix, Name, []);
@@ -42,9 +48,19 @@ internal static class ClassTable
     private static Table Form(ConfusionMatrix matrix, Func<ClassScore, int, string> name, string[] predicted)
     {
         var table = Terminal.Table([.. s_heads, .. predicted]);
-        foreach (var (index, one) in matrix.Classes.Count > MostLines ? matrix.Classes.Index().Where(pair => pair.Item.Rows > 0).OrderBy(pair => pair.Item.Recall).Take(MostLines) : matrix.Classes.Index())
+        foreach (
+            var (index, one) in matrix.Classes.Count > MostLines
+                ? matrix.Classes.Index().Where(pair => pair.Item.Rows > 0).OrderBy(pair => pair.Item.Recall).Take(MostLines)
+                : matrix.Classes.Index()
+        )
         {
-            table.AddRow([name(one, index), $"{one.Rows}", Figures.Score(one.Precision), Figures.Score(one.Recall), .. predicted.Select((_, column) => $"{matrix[index, column]}")]);
+            table.AddRow([
+                name(one, index),
+                $"{one.Rows}",
+                Figures.Score(one.Precision),
+                Figures.Score(one.Recall),
+                .. predicted.Select((_, column) => $"{matrix[index, column]}"),
+            ]);
         }
 
         return table;

@@ -10,20 +10,22 @@ internal static class ModelText
 
     public static long Count(TensorReport tensor) => tensor.Shape.Aggregate(1L, (product, size) => product * size);
 
-    public static string Use(TensorUse use) => use switch
-    {
-        TensorUse.Trained => "trained",
-        TensorUse.Buffer => "statistics",
-        _ => "constant",
-    };
+    public static string Use(TensorUse use) =>
+        use switch
+        {
+            TensorUse.Trained => "trained",
+            TensorUse.Buffer => "statistics",
+            _ => "constant",
+        };
 
-    public static string Gradient(GradientSupport support) => support switch
-    {
-        GradientSupport.Yes => "yes",
-        GradientSupport.Stops => "ends here",
-        GradientSupport.Missing => "no rule",
-        _ => "-",
-    };
+    public static string Gradient(GradientSupport support) =>
+        support switch
+        {
+            GradientSupport.Yes => "yes",
+            GradientSupport.Stops => "ends here",
+            GradientSupport.Missing => "no rule",
+            _ => "-",
+        };
 
     /// <summary>A list of sizes; open ones as text, an unknown shape as null.</summary>
     public static void WriteShape<T>(Utf8JsonWriter json, string name, IReadOnlyList<T>? sizes)

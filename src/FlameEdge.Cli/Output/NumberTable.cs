@@ -26,14 +26,16 @@ internal static class NumberTable
                 Text(number.Rmse),
                 Text(number.R2),
                 Text(number.Mean?.Mae),
-                Text(number.Last?.Mae));
+                Text(number.Last?.Mae)
+            );
         }
 
         Terminal.Show(output, table);
     }
 
     /// <summary>The errors alone, such as <c>0.31 kW</c>.</summary>
-    public static string Errors(IReadOnlyList<NumberScore>? numbers) => numbers is { Count: > 0 } ? string.Join(", ", numbers.Select(static number => number.Error)) : "-";
+    public static string Errors(IReadOnlyList<NumberScore>? numbers) =>
+        numbers is { Count: > 0 } ? string.Join(", ", numbers.Select(static number => number.Error)) : "-";
 
     private static string Text(double? figure) => figure is { } value ? value.ToString("G4", CultureInfo.InvariantCulture) : "-";
 }

@@ -19,7 +19,9 @@ internal static class PlanJson
     }
 
     /// <summary>"4 trainer, 1 aggregator", roles by name.</summary>
-    public static string CountsText(JobPlan plan) => string.Join(", ", ByName(plan).Select(role => $"{Expansion.CountOf(role)} {role.Name}"));
+    public static string CountsText(JobPlan plan) =>
+        string.Join(", ", ByName(plan).Select(role => $"{Expansion.CountOf(role)} {role.Name}"));
 
-    private static IEnumerable<RoleSpec> ByName(JobPlan plan) => plan.Job.Graph.Roles.OrderBy(role => role.Name.Value, StringComparer.Ordinal);
+    private static IEnumerable<RoleSpec> ByName(JobPlan plan) =>
+        plan.Job.Graph.Roles.OrderBy(role => role.Name.Value, StringComparer.Ordinal);
 }

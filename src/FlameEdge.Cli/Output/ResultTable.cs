@@ -24,7 +24,8 @@ internal static class ResultTable
                 $"{counted}/{round.Verdicts.Count}",
                 Figures.Bytes(round.BytesUp),
                 Figures.Bytes(round.BytesDown),
-                Figures.Seconds(round.Seconds));
+                Figures.Seconds(round.Seconds)
+            );
         }
 
         Terminal.Show(output, table);

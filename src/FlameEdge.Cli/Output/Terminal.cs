@@ -32,7 +32,8 @@ internal static class Terminal
     public static bool IsInteractive(TextWriter output) => Is(output) && AnsiConsole.Profile.Capabilities.Interactive;
 
     /// <summary>True where the table's lines are no longer than the terminal's.</summary>
-    public static bool Fits(TextWriter output, Table table) => ConsoleOf(output) is var console && WidthOf(console, table) <= console.Profile.Width;
+    public static bool Fits(TextWriter output, Table table) =>
+        ConsoleOf(output) is var console && WidthOf(console, table) <= console.Profile.Width;
 
     /// <summary>A table with the look of all our tables.</summary>
     public static Table Table(params string[] columns)
@@ -55,7 +56,12 @@ internal static class Terminal
             return;
         }
 
-        int[] widths = [.. table.Columns.Select((column, index) => table.Rows.Select(row => row[index]).Prepend(column.Header).Max(cell => WidthOf(console, cell)))];
+        int[] widths =
+        [
+            .. table.Columns.Select(
+                (column, index) => table.Rows.Select(row => row[index]).Prepend(column.Header).Max(cell => WidthOf(console, cell))
+            ),
+        ];
         var longest = widths.Index().MaxBy(width => width.Item).Index;
         if (widths[longest] - excess >= LeastTextWidth)
         {

@@ -43,9 +43,14 @@ internal static class WorthText
             return null;
         }
 
-        var remedy = sources.Count == 0 ? hasWindows ? "remove them from the fields of the telemetry" : "remove them from the datasets"
-            : sources.Exists(static source => source.Features.Count > 0) ? "remove them from features"
-            : "list them under ignore";
+        var remedy =
+            sources.Count == 0
+                ? hasWindows
+                    ? "remove them from the fields of the telemetry"
+                    : "remove them from the datasets"
+                : sources.Exists(static source => source.Features.Count > 0)
+                    ? "remove them from features"
+                    : "list them under ignore";
         var question = hasWindows
             ? "Each name begins with its column. Are these columns known when you predict?"
             : "Are these known when you predict?";
@@ -57,7 +62,8 @@ internal static class WorthText
     private static void WriteRareClass(TextWriter output, ConfusionMatrix? matrix)
     {
         var scored = matrix?.Classes.Where(static one => one.Rows > 0).ToList() ?? [];
-        var rare = scored.Where(one => one.Rows >= ClassDoubts.LeastRows && one.Rows < RareShare * matrix!.Rows / scored.Count)
+        var rare = scored
+            .Where(one => one.Rows >= ClassDoubts.LeastRows && one.Rows < RareShare * matrix!.Rows / scored.Count)
             .MinBy(static one => one.Recall);
         if (rare is null)
         {
@@ -66,8 +72,10 @@ internal static class WorthText
 
         var frequent = scored.MaxBy(static one => one.Rows)!; // not null: the rare class is among them
         var accuracy = Figures.Score((double)frequent.Rows / scored.Sum(static one => one.Rows));
-        output.WriteLine($"Accuracy alone misleads: always answering '{PlainText.Of(frequent.Name)}' gives {accuracy}. "
-            + $"The model finds {rare.Right} of the {rare.Rows} rows of the rare class '{PlainText.Of(rare.Name)}'.");
+        output.WriteLine(
+            $"Accuracy alone misleads: always answering '{PlainText.Of(frequent.Name)}' gives {accuracy}. "
+                + $"The model finds {rare.Right} of the {rare.Rows} rows of the rare class '{PlainText.Of(rare.Name)}'."
+        );
     }
 
     private static void WriteImportance(TextWriter output, IReadOnlyList<FeatureShare>? importance, string? advice)

@@ -54,7 +54,7 @@ public static class ConfusionPlot
         for (var cell = 0; cell < size * size; cell++)
         {
             var actual = cell / size;
-var predicted = cell % size;
+            var predicted = cell % size;
             var text = plot.Add.Text(matrix[actual, predicted].ToString(CultureInfo.InvariantCulture), predicted, size - 1 - actual);
             text.LabelAlignment = Alignment.MiddleCenter;
             text.LabelFontName = PlotFont.Name;

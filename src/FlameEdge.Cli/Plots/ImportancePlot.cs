@@ -42,12 +42,13 @@ internal static class ImportancePlot
         PlotLook.Save(plot, path);
     }
 
-    private static Bar BarOf(FeatureShare feature, double place) => new()
-    {
-        Position = place,
-        Value = feature.Share * Percent,
-        Label = Figures.Percent(feature.Share),
-        FillColor = Palette.Default.GetColor(0),
-        LineWidth = 0,
-    };
+    private static Bar BarOf(FeatureShare feature, double place) =>
+        new()
+        {
+            Position = place,
+            Value = feature.Share * Percent,
+            Label = Figures.Percent(feature.Share),
+            FillColor = Palette.Default.GetColor(0),
+            LineWidth = 0,
+        };
 }

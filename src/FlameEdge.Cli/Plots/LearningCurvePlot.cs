@@ -19,7 +19,8 @@ public static class LearningCurvePlot
         string title,
         string yLabel,
         IReadOnlyList<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> series,
-        string xLabel) => Write(path, title, yLabel, series, xLabel, isShare: false);
+        string xLabel
+    ) => Write(path, title, yLabel, series, xLabel, isShare: false);
 
     /// <summary>Writes the picture; a file that is there is replaced.</summary>
     /// <param name="path">The PNG file; its folder must exist.</param>
@@ -30,7 +31,13 @@ public static class LearningCurvePlot
     /// <param name="isShare">True for values that cannot be above 1: their axis ends there.</param>
     /// <exception cref="ArgumentException">A series has not as many rounds as values.</exception>
     public static void Write(
-        string path, string title, string yLabel, IReadOnlyList<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> series, string xLabel = "round", bool isShare = false)
+        string path,
+        string title,
+        string yLabel,
+        IReadOnlyList<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> series,
+        string xLabel = "round",
+        bool isShare = false
+    )
     {
         using var plot = PlotLook.Begin();
         foreach (var (index, (name, xs, ys)) in series.Index())

@@ -8,16 +8,21 @@ internal static class LearningCurves
 {
     /// <summary>Each picture's file name, and what writes it to a path.</summary>
     public static IEnumerable<(string Name, Action<string> Write)> Of(JobResult result) =>
-    [
-        .. Curve(result, "accuracy", round => round.Accuracy, isShare: true, MostFrequentShare(result.Rounds)),
-        .. Curve(result, "loss", round => round.Loss),
-        .. Confusion(result),
-        .. NumberPlots.Of(result.Title, result.Rounds),
-        .. Importance(result),
-    ];
+        [
+            .. Curve(result, "accuracy", round => round.Accuracy, isShare: true, MostFrequentShare(result.Rounds)),
+            .. Curve(result, "loss", round => round.Loss),
+            .. Confusion(result),
+            .. NumberPlots.Of(result.Title, result.Rounds),
+            .. Importance(result),
+        ];
 
     private static IEnumerable<(string Name, Action<string> Write)> Curve(
-        JobResult result, string what, Func<RoundResult, double?> value, bool isShare = false, double? mostFrequent = null)
+        JobResult result,
+        string what,
+        Func<RoundResult, double?> value,
+        bool isShare = false,
+        double? mostFrequent = null
+    )
     {
         var points = result.Rounds.Where(round => value(round) is not null).ToList();
         if (points.Count == 0)
@@ -45,7 +50,12 @@ internal static class LearningCurves
     private static string RowsOf(List<RoundResult> points)
     {
         var rows = points.Select(round => round.EvaluationRows).OfType<int>().Distinct().Order().ToList();
-        return rows switch { [] => string.Empty, [var one] => $" on {one} rows", [var least, .., var most] => $" on {least} to {most} rows" };
+        return rows switch
+        {
+            [] => string.Empty,
+            [var one] => $" on {one} rows",
+            [var least, .., var most] => $" on {least} to {most} rows",
+        };
     }
 
     private static IEnumerable<(string Name, Action<string> Write)> Confusion(JobResult result)

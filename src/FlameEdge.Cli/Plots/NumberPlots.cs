@@ -27,17 +27,30 @@ internal static class NumberPlots
 
     private static void WriteErrors(string path, string title, int index, IReadOnlyList<RoundResult> rounds)
     {
-        List<(double Round, NumberScore Score)> points = [.. rounds.Where(round => round.Numbers?.Count > index).Select(round => ((double)round.Round, round.Numbers![index]))]; // Just looked at.
+        List<(double Round, NumberScore Score)> points =
+        [
+            .. rounds.Where(round => round.Numbers?.Count > index).Select(round => ((double)round.Round, round.Numbers![index])),
+        ]; // Just looked at.
         var newest = points[^1].Score;
-        List<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> lines = [Line("model", static score => score.Mae), Line("the mean", static score => score.Mean?.Mae)];
+        List<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> lines =
+        [
+            Line("model", static score => score.Mae),
+            Line("the mean", static score => score.Mean?.Mae),
+        ];
         if (newest.Last is not null)
         {
             lines.Add(Line("the last value", static score => score.Last?.Mae));
         }
 
-        LearningCurvePlot.Write(path, $"{title}: error by round", $"mean error in {newest.Label}{(newest.Unit is null ? string.Empty : $" [{newest.Unit}]")} on {newest.Rows} rows", lines);
+        LearningCurvePlot.Write(
+            path,
+            $"{title}: error by round",
+            $"mean error in {newest.Label}{(newest.Unit is null ? string.Empty : $" [{newest.Unit}]")} on {newest.Rows} rows",
+            lines
+        );
 
-        (string, IReadOnlyList<double>, IReadOnlyList<double>) Line(string name, Func<NumberScore, double?> error) => (name, [.. points.Select(static point => point.Round)], [.. points.Select(point => error(point.Score) ?? double.NaN)]);
+        (string, IReadOnlyList<double>, IReadOnlyList<double>) Line(string name, Func<NumberScore, double?> error) =>
+            (name, [.. points.Select(static point => point.Round)], [.. points.Select(point => error(point.Score) ?? double.NaN)]);
     }
 
     private static void WritePredicted(string path, string title, NumberScore number, ConfusionMatrix matrix)
@@ -56,7 +69,12 @@ internal static class NumberPlots
         var unit = number.Unit is null ? string.Empty : $" [{number.Unit}]";
         PlotLook.Label(plot, $"{title}: {number.Label} on {number.Rows} rows", $"predicted{unit}", $"measured{unit}");
         var (first, last) = UsedSteps(matrix);
-        int[] ticks = [.. Enumerable.Range(first, last - first + 1).Where(step => step < size - 1 && (step - first) % (((last - first) / MostTicks) + 1) == 0)];
+        int[] ticks =
+        [
+            .. Enumerable
+                .Range(first, last - first + 1)
+                .Where(step => step < size - 1 && (step - first) % (((last - first) / MostTicks) + 1) == 0),
+        ];
         double[] places = [.. ticks.Select(static step => step + 0.5)];
         string[] names = [.. ticks.Select(step => UpperLimit(matrix.Classes[step].Name))];
         plot.Axes.Bottom.SetTicks(places, names);
@@ -70,7 +88,10 @@ internal static class NumberPlots
     // Steps without a row at either end say nothing.
     private static (int First, int Last) UsedSteps(ConfusionMatrix matrix)
     {
-        int[] used = [.. matrix.Classes.Index().Where(static step => step.Item.Rows + step.Item.Predicted > 0).Select(static step => step.Index)];
+        int[] used =
+        [
+            .. matrix.Classes.Index().Where(static step => step.Item.Rows + step.Item.Predicted > 0).Select(static step => step.Index),
+        ];
         return (used[0], used[^1]);
     }
 

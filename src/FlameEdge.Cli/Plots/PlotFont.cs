@@ -11,9 +11,7 @@ internal sealed class PlotFont : IFontResolver
 
     private static readonly Lazy<bool> s_registration = new(Register);
 
-    private PlotFont()
-    {
-    }
+    private PlotFont() { }
 
     /// <summary>Makes the font known to the drawing library, once per process; its list of fonts is static.</summary>
     public static void Ensure() => _ = s_registration.Value;

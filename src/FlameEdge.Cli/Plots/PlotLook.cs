@@ -62,5 +62,6 @@ internal static class PlotLook
     }
 
     /// <summary>Writes a PNG of the usual size.</summary>
-    public static void Save(Plot plot, string path) => File.WriteAllBytes(path, plot.GetImageBytes(LearningCurvePlot.Width, LearningCurvePlot.Height, ImageFormat.Png));
+    public static void Save(Plot plot, string path) =>
+        File.WriteAllBytes(path, plot.GetImageBytes(LearningCurvePlot.Width, LearningCurvePlot.Height, ImageFormat.Png));
 }

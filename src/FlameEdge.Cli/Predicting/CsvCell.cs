@@ -28,8 +28,10 @@ internal static class CsvCell
     // A number, also with its unit, or a dash for a missing one.
     private static bool IsValue(string text) =>
         text is "-" or "+"
-        || (!text.AsSpan().ContainsAny("\t\r\n;")
-            && (NumberText.TryRead(text, '.', out _, out _) || NumberText.TryRead(text, ',', out _, out _)));
+        || (
+            !text.AsSpan().ContainsAny("\t\r\n;")
+            && (NumberText.TryRead(text, '.', out _, out _) || NumberText.TryRead(text, ',', out _, out _))
+        );
 
     // A spreadsheet that expects another separator ignores our quotes, and begins a cell behind its own.
     private static string Harmless(string text, char separator)

@@ -13,12 +13,28 @@ internal static class PredictedCsv
         WriteLine([.. file.Columns, .. prediction.Added]);
         foreach (var row in prediction.Rows())
         {
-            WriteLine(row.Values.Count > 0
-                ? [.. row.Cells, .. row.Values.Select(value => float.IsNaN(value) ? "" : PredictedValue.Rounded(value).ToString(CultureInfo.InvariantCulture).Replace('.', file.DecimalMark))]
-                : [.. row.Cells, row.Prediction.Class, row.Prediction.Index < 0 ? "" : Figures.Score(row.Prediction.Confidence).Replace('.', file.DecimalMark)]);
+            WriteLine(
+                row.Values.Count > 0
+                    ?
+                    [
+                        .. row.Cells,
+                        .. row.Values.Select(value =>
+                            float.IsNaN(value)
+                                ? ""
+                                : PredictedValue.Rounded(value).ToString(CultureInfo.InvariantCulture).Replace('.', file.DecimalMark)
+                        ),
+                    ]
+                    :
+                    [
+                        .. row.Cells,
+                        row.Prediction.Class,
+                        row.Prediction.Index < 0 ? "" : Figures.Score(row.Prediction.Confidence).Replace('.', file.DecimalMark),
+                    ]
+            );
         }
 
         // One line end everywhere, so that the same rows give the same file.
-        void WriteLine(IEnumerable<string> cells) => output.Write($"{string.Join(file.Separator, cells.Select(cell => CsvCell.Of(cell, file.Separator)))}\n");
+        void WriteLine(IEnumerable<string> cells) =>
+            output.Write($"{string.Join(file.Separator, cells.Select(cell => CsvCell.Of(cell, file.Separator)))}\n");
     }
 }

@@ -94,7 +94,11 @@ internal static class PredictedJson
 }
 
 /// <summary>JSON of scores and windows, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(ConfusionMatrix))]
 [JsonSerializable(typeof(DescribedWindow))]
 [JsonSerializable(typeof(IReadOnlyList<NumberScore>))]

@@ -6,5 +6,6 @@ namespace FlameEdge.Cli.Predicting;
 internal static class PredictedValue
 {
     /// <summary>The value with six digits.</summary>
-    public static double Rounded(float value) => double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
+    public static double Rounded(float value) =>
+        double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture);
 }

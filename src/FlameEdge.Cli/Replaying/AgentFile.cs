@@ -23,8 +23,11 @@ internal sealed record AgentFile(ReplaySettings Settings, bool HasMonitor, strin
         var datasets = ItemsOf(agent, "telemetry");
         if (datasets.Count == 0)
         {
-            throw new TopologyException(agent.Problems is [var problem, ..] ? problem.Message
-                : $"{path} has no dataset under 'telemetry'; name an agent's configuration, or leave --telemetry out");
+            throw new TopologyException(
+                agent.Problems is [var problem, ..]
+                    ? problem.Message
+                    : $"{path} has no dataset under 'telemetry'; name an agent's configuration, or leave --telemetry out"
+            );
         }
 
         var names = datasets.ConvertAll(static item => $"{item["name"]}");
@@ -53,8 +56,9 @@ internal sealed record AgentFile(ReplaySettings Settings, bool HasMonitor, strin
     }
 
     private static List<JsonObject> ItemsOf(AgentConfiguration agent, string list) =>
-    [
-        .. ((agent.Values.GetValueOrDefault(list)?.Node as SpecSequence)?.Items ?? []).OfType<SpecMapping>()
-            .Select(static item => JsonNode.Parse(ConfigText.Json(item)) as JsonObject ?? []),
-    ];
+        [
+            .. ((agent.Values.GetValueOrDefault(list)?.Node as SpecSequence)?.Items ?? [])
+                .OfType<SpecMapping>()
+                .Select(static item => JsonNode.Parse(ConfigText.Json(item)) as JsonObject ?? []),
+        ];
 }

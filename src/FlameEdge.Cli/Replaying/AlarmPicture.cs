@@ -8,8 +8,16 @@ namespace FlameEdge.Cli.Replaying;
 /// <summary>Draws the signals of a recording one below the other, with the alarms, the known faults and the score.</summary>
 internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
 {
-    private const int Width = 1400, PanelHeight = 130, HeadHeight = 44, MostPanels = 20, MostDevices = 6;
-    private const int Left = 90, Right = 50, Above = 22, Below = 26, TextSize = 14;
+    private const int Width = 1400,
+        PanelHeight = 130,
+        HeadHeight = 44,
+        MostPanels = 20,
+        MostDevices = 6;
+    private const int Left = 90,
+        Right = 50,
+        Above = 22,
+        Below = 26,
+        TextSize = 14;
 
     // Higher scores are cut off, or the limit could not be seen.
     private const double HighestScore = 3;
@@ -20,8 +28,10 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
     // Known faults are a bar of this share of a panel's height.
     private const double BarShare = 0.08;
 
-    private static readonly Color s_signal = Color.FromHex("#1f5fa8"), s_ink = Color.FromHex("#333333");
-    private static readonly Color s_alarm = Color.FromHex("#e4572e").WithAlpha(.35), s_silence = Colors.Black.WithAlpha(.09);
+    private static readonly Color s_signal = Color.FromHex("#1f5fa8"),
+        s_ink = Color.FromHex("#333333");
+    private static readonly Color s_alarm = Color.FromHex("#e4572e").WithAlpha(.35),
+        s_silence = Colors.Black.WithAlpha(.09);
     private static readonly Color s_fault = Color.FromHex("#1b9e77");
 
     private readonly double _first = XOf(outcome.Setup.Rows.First);
@@ -31,19 +41,24 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
     public void Write(string path)
     {
         var names = outcome.Setup.Plan.Devices;
-var fields = outcome.Setup.Rows.Fields;
-        var devices =
-            Enumerable.Range(0, names.Count).OrderByDescending(device => outcome.Unusual.Count(alarm => alarm.Device == names[device]))
-            .Take(MostDevices).Order().ToList();
+        var fields = outcome.Setup.Rows.Fields;
+        var devices = Enumerable
+            .Range(0, names.Count)
+            .OrderByDescending(device => outcome.Unusual.Count(alarm => alarm.Device == names[device]))
+            .Take(MostDevices)
+            .Order()
+            .ToList();
         var each = Math.Min(fields.Count, (MostPanels / devices.Count) - 1);
-        var panels =
-            devices.SelectMany(device => FieldsOf(device, each).Append(SignalTraces.Score).Select(field => (device, field))).ToList();
+        var panels = devices
+            .SelectMany(device => FieldsOf(device, each).Append(SignalTraces.Score).Select(field => (device, field)))
+            .ToList();
         using var surface = SKSurface.Create(new SKImageInfo(Width, HeadHeight + (panels.Count * PanelHeight)));
         using var panel = SKSurface.Create(new SKImageInfo(Width, PanelHeight));
         surface.Canvas.Clear(SKColors.White);
-        var part = each < fields.Count || devices.Count < names.Count
-            ? $"   Shown: {devices.Count} of {names.Count} devices and {each} of {fields.Count} values, those with the most alarms."
-            : string.Empty;
+        var part =
+            each < fields.Count || devices.Count < names.Count
+                ? $"   Shown: {devices.Count} of {names.Count} devices and {each} of {fields.Count} values, those with the most alarms."
+                : string.Empty;
         DrawHead(surface.Canvas, $"Times in UTC.{part}");
         foreach (var (place, (device, field)) in panels.Index())
         {
@@ -64,11 +79,17 @@ var fields = outcome.Setup.Rows.Fields;
 
     private IEnumerable<int> FieldsOf(int device, int count)
     {
-        var reasons = outcome.Unusual.Where(alarm => alarm.Device == outcome.Setup.Plan.Devices[device])
-            .SelectMany(static alarm => alarm.Alarm.Because.Take(1)).Select(static reason => $"{reason.Value} ").ToList();
-        return outcome.Setup.Rows.Fields.Index()
+        var reasons = outcome
+            .Unusual.Where(alarm => alarm.Device == outcome.Setup.Plan.Devices[device])
+            .SelectMany(static alarm => alarm.Alarm.Because.Take(1))
+            .Select(static reason => $"{reason.Value} ")
+            .ToList();
+        return outcome
+            .Setup.Rows.Fields.Index()
             .OrderByDescending(field => reasons.Count(reason => reason.StartsWith($"{field.Item} ", StringComparison.Ordinal)))
-            .Take(count).Select(static field => field.Index).Order();
+            .Take(count)
+            .Select(static field => field.Index)
+            .Order();
     }
 
     private void DrawHead(SKCanvas canvas, string remark)
@@ -77,8 +98,14 @@ var fields = outcome.Setup.Rows.Fields;
         using var font = new SKFont(face, TextSize);
         using var paint = new SKPaint { IsAntialias = true };
         var x = (float)Left;
-var y = (HeadHeight + TextSize) / 2f;
-        (Color Color, string Text)[] keys = [(s_alarm, "alarm"), (s_silence, "values missing"), (s_fault, "known fault"), (Colors.White, remark)];
+        var y = (HeadHeight + TextSize) / 2f;
+        (Color Color, string Text)[] keys =
+        [
+            (s_alarm, "alarm"),
+            (s_silence, "values missing"),
+            (s_fault, "known fault"),
+            (Colors.White, remark),
+        ];
         foreach (var (color, text) in keys.Where(key => key.Color != s_fault || outcome.Score is not null))
         {
             paint.Color = color.ToSKColor();
@@ -100,7 +127,11 @@ var y = (HeadHeight + TextSize) / 2f;
         var plot = PlotLook.Begin();
         plot.Axes.DateTimeTicksBottom().TickGenerator = new ScottPlot.TickGenerators.DateTimeAutomatic { LabelFormatter = LabelOf };
         PlotLook.Label(
-            plot, $"{name}: {(isScore ? "score, where 1 is the limit" : outcome.Setup.Rows.Fields[field])}", string.Empty, string.Empty);
+            plot,
+            $"{name}: {(isScore ? "score, where 1 is the limit" : outcome.Setup.Rows.Fields[field])}",
+            string.Empty,
+            string.Empty
+        );
         plot.Axes.Title.Label.FontSize = TextSize;
         plot.Axes.Title.Label.OffsetY = TextSize;
         plot.Axes.Bottom.TickLabelStyle.FontSize = plot.Axes.Left.TickLabelStyle.FontSize = TextSize - 2;
@@ -127,13 +158,26 @@ var y = (HeadHeight + TextSize) / 2f;
     }
 
     private string LabelOf(DateTime time) =>
-        time.ToString(_length > 10 ? "yyyy-MM-dd" : _length > 0.1 ? "MM-dd HH:mm" : "HH:mm:ss", CultureInfo.InvariantCulture);
+        time.ToString(
+            _length > 10 ? "yyyy-MM-dd"
+                : _length > 0.1 ? "MM-dd HH:mm"
+                : "HH:mm:ss",
+            CultureInfo.InvariantCulture
+        );
 
     private void Shade(
-        Plot plot, (DateTimeOffset From, DateTimeOffset To, double Least) span, (double Low, double High) height, Color color)
+        Plot plot,
+        (DateTimeOffset From, DateTimeOffset To, double Least) span,
+        (double Low, double High) height,
+        Color color
+    )
     {
-        var shade =
-            plot.Add.Rectangle(XOf(span.From), Math.Max(XOf(span.To), XOf(span.From) + (span.Least * _length)), height.Low, height.High);
+        var shade = plot.Add.Rectangle(
+            XOf(span.From),
+            Math.Max(XOf(span.To), XOf(span.From) + (span.Least * _length)),
+            height.Low,
+            height.High
+        );
         shade.FillColor = color;
         shade.LineWidth = 0;
     }

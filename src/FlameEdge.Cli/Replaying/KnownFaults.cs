@@ -11,7 +11,7 @@ internal static class KnownFaults
     public static IReadOnlyList<KnownFault>? Of(ReplayRequest request, ReplaySetup setup)
     {
         var rows = setup.Rows;
-var notes = setup.Notes;
+        var notes = setup.Notes;
         var listed = request.Faults is { } path ? FaultFile.Read(path, setup.Plan.Devices, request.Recording.Zone, notes) : null;
         var labelled = request.Recording.Label is null ? null : LabelledFaults.Of(rows, setup.Plan.Dataset.Classes.FirstOrDefault(), notes);
         if (listed is null && labelled is null)
@@ -24,12 +24,15 @@ var notes = setup.Notes;
         if (faults[false].Any())
         {
             var others = RecordingRemarks.ListOf(faults[false].Select(static fault => fault.Device).Distinct());
-            notes.Add($"Known faults of other devices are left out: {faults[false].Count()}, of {others}. "
-                + $"The recording has {RecordingRemarks.ListOf(devices.Keys)}.");
+            notes.Add(
+                $"Known faults of other devices are left out: {faults[false].Count()}, of {others}. "
+                    + $"The recording has {RecordingRemarks.ListOf(devices.Keys)}."
+            );
         }
 
-        var inside =
-            faults[true].Where(fault => fault.To >= devices[fault.Device].First && fault.From <= devices[fault.Device].Last).ToList();
+        var inside = faults[true]
+            .Where(fault => fault.To >= devices[fault.Device].First && fault.From <= devices[fault.Device].Last)
+            .ToList();
         if (faults[true].Count() - inside.Count is > 0 and var outside)
         {
             notes.Add($"Known faults before or after the rows of their device are left out: {outside}.");

@@ -11,32 +11,59 @@ internal sealed class ReplayArguments
 {
     private readonly Option<string[]> _files = Several("--file", "CSV", "recordings, also packed as .gz; each file is one device");
     private readonly Option<string?> _device = One("--device", "COLUMN", "the column that names each row's device");
-    private readonly Option<string[]> _time =
-        Several("--time", "COLUMN", "the column or columns of the time; by default the first with times");
-    private readonly Option<string?> _zone =
-        One("--time-zone", "ZONE", "the zone of times that name none, such as Europe/Berlin; by default UTC");
-    private readonly Option<string?> _decimal =
-        One("--decimal", "MARK", "decimal mark of the files, if their numbers can be read in two ways");
+    private readonly Option<string[]> _time = Several(
+        "--time",
+        "COLUMN",
+        "the column or columns of the time; by default the first with times"
+    );
+    private readonly Option<string?> _zone = One(
+        "--time-zone",
+        "ZONE",
+        "the zone of times that name none, such as Europe/Berlin; by default UTC"
+    );
+    private readonly Option<string?> _decimal = One(
+        "--decimal",
+        "MARK",
+        "decimal mark of the files, if their numbers can be read in two ways"
+    );
     private readonly Option<string[]> _missing = Several("--missing", "TEXT", "further texts or numbers that mark a missing value");
-    private readonly Option<string?> _telemetry =
-        One("--telemetry", "FILE", "an agent's configuration, whose dataset and monitor are used");
+    private readonly Option<string?> _telemetry = One(
+        "--telemetry",
+        "FILE",
+        "an agent's configuration, whose dataset and monitor are used"
+    );
     private readonly Option<string?> _dataset = One("--dataset", "NAME", "the dataset in that file, or the name for the assumed one");
     private readonly Option<string[]> _set = Several(
-        "--set", "KEY=VALUE", "change a setting, such as window.samples=6 or monitors.DATASET.alarm.raiseAfter=2m; write lists as JSON");
+        "--set",
+        "KEY=VALUE",
+        "change a setting, such as window.samples=6 or monitors.DATASET.alarm.raiseAfter=2m; write lists as JSON"
+    );
 
     private readonly Option<string?> _rate = One("--false-alarms-per-week", "N", "false alarms that you accept for each device, 0.05 to 5");
     private readonly Option<string?> _faults = One("--faults", "CSV", "known faults, with the columns device, from, to and what");
     private readonly Option<string?> _label = One("--label", "COLUMN", "the column that marks known faults");
-    private readonly Option<string?> _from =
-        One("--score-from", "TIME", "compare alarms with faults from this time on; by default from the second day");
+    private readonly Option<string?> _from = One(
+        "--score-from",
+        "TIME",
+        "compare alarms with faults from this time on; by default from the second day"
+    );
     private readonly Option<string?> _slack = One("--slack", "TIME", "for so long after a known fault an alarm is not false, such as 3d");
     private readonly Option<string?> _scores = One("--scores", "FILE", "a CSV file for the score of each window, where 1 is the limit");
-    private readonly Option<string[]> _keep =
-        Several("--keep", "DEVICE", "give a stopped agent what was learned of this device; needs --telemetry");
-    private readonly Option<string?> _state =
-        One("--state", "FOLDER", "the state folder of that agent; by default the one in its configuration");
-    private readonly Option<string?> _out =
-        One("--out", "FOLDER", "folder for the picture and the table; by default out/ and the first file's name");
+    private readonly Option<string[]> _keep = Several(
+        "--keep",
+        "DEVICE",
+        "give a stopped agent what was learned of this device; needs --telemetry"
+    );
+    private readonly Option<string?> _state = One(
+        "--state",
+        "FOLDER",
+        "the state folder of that agent; by default the one in its configuration"
+    );
+    private readonly Option<string?> _out = One(
+        "--out",
+        "FOLDER",
+        "folder for the picture and the table; by default out/ and the first file's name"
+    );
     private readonly Option<string> _format = new("--format") { Description = "format of the output", DefaultValueFactory = _ => "text" };
 
     /// <summary>Adds the options to a verb.</summary>
@@ -46,8 +73,25 @@ internal sealed class ReplayArguments
         _format.AcceptOnlyFromAmong("text", "json");
         Option[] all =
         [
-            _files, _device, _time, _zone, _decimal, _missing, _telemetry, _dataset, _set, _rate,
-            _faults, _label, _from, _slack, _scores, _keep, _state, _out, _format,
+            _files,
+            _device,
+            _time,
+            _zone,
+            _decimal,
+            _missing,
+            _telemetry,
+            _dataset,
+            _set,
+            _rate,
+            _faults,
+            _label,
+            _from,
+            _slack,
+            _scores,
+            _keep,
+            _state,
+            _out,
+            _format,
         ];
         Array.ForEach(all, verb.Add);
     }
@@ -90,19 +134,32 @@ internal sealed class ReplayArguments
         new(name) { Description = description, HelpName = value };
 
     private static Option<string[]> Several(string name, string value, string description) =>
-        new(name) { Description = description, HelpName = value, AllowMultipleArgumentsPerToken = true };
+        new(name)
+        {
+            Description = description,
+            HelpName = value,
+            AllowMultipleArgumentsPerToken = true,
+        };
 
-    private static TimeZoneInfo ZoneOf(string name) => TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone) ? zone
-        : throw new TopologyException($"--time-zone '{name}': this computer knows no such zone; write one like Europe/Berlin or Etc/GMT-2");
+    private static TimeZoneInfo ZoneOf(string name) =>
+        TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone)
+            ? zone
+            : throw new TopologyException(
+                $"--time-zone '{name}': this computer knows no such zone; write one like Europe/Berlin or Etc/GMT-2"
+            );
 
     private static DateTimeOffset TimeOf(string text, TimeZoneInfo? zone) =>
         text is [_, _, _, _, '-', ..]
-            && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
-            ? zone is null || LocalTimes.HasZone(text) ? time : new LocalTimes(zone).ToUtc(time)
+        && DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out var time)
+            ? zone is null || LocalTimes.HasZone(text)
+                ? time
+                : new LocalTimes(zone).ToUtc(time)
             : throw new TopologyException($"--score-from '{text}' is no time; write one like 2025-01-31 or 2025-01-31T14:05Z");
 
-    private static TimeSpan SlackOf(string text) => Durations.TryParse(text, out var slack) && slack.TotalDays <= 366 ? slack
-        : throw new TopologyException($"--slack '{text}' is no time of up to a year; write one like 30m, 8h or 3d");
+    private static TimeSpan SlackOf(string text) =>
+        Durations.TryParse(text, out var slack) && slack.TotalDays <= 366
+            ? slack
+            : throw new TopologyException($"--slack '{text}' is no time of up to a year; write one like 30m, 8h or 3d");
 
     private void RequirePartners(ParseResult parsed)
     {

@@ -69,11 +69,17 @@ internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, Te
     }
 
     private async Task<(Replay Replay, ReplayOutcome Outcome)> PlayAsync(
-        ReplaySetup setup, ReplayFiles files, SignalTraces signals, ReplayProgress progress, CancellationToken cancellationToken)
+        ReplaySetup setup,
+        ReplayFiles files,
+        SignalTraces signals,
+        ReplayProgress progress,
+        CancellationToken cancellationToken
+    )
     {
         var faults = KnownFaults.Of(request, setup);
         var rules = ScoreRules.Of(setup.Plan, setup.Rows.Pace) with { From = request.ScoreFrom, Slack = request.Slack };
-        DeviceScore[] scores = faults is null ? []
+        DeviceScore[] scores = faults is null
+            ? []
             : [.. setup.Rows.Devices.Select(one => new DeviceScore(one.Name, one.First, faults, rules))];
         await using var scoreFile = files.OpenScores();
         var replay = new Replay(setup.Plan, setup.Rows.First, TakeWindow, setup.Notes.Add);

@@ -32,8 +32,11 @@ internal sealed class ReplayFiles
         time.UtcDateTime.ToString("yyyy-MM-dd'T'HH:mm:ss.FFFFFF'Z'", CultureInfo.InvariantCulture);
 
     /// <summary>The line of a window in the file of scores.</summary>
-    public static string LineOf(string device, PlayedWindow window) => string.Create(
-        CultureInfo.InvariantCulture, $"{CsvCell.Of(device, ',')},{TextOf(window.Time)},{window.Score},{(window.IsInAlarm ? 1 : 0)}");
+    public static string LineOf(string device, PlayedWindow window) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{CsvCell.Of(device, ',')},{TextOf(window.Time)},{window.Score},{(window.IsInAlarm ? 1 : 0)}"
+        );
 
     /// <summary>Makes the folders, and begins the file of scores; null without <c>--scores</c>.</summary>
     public StreamWriter? OpenScores()
@@ -55,8 +58,16 @@ internal sealed class ReplayFiles
     {
         var picture = Path.Combine(_request.Folder, "alarms.png");
         new AlarmPicture(outcome, signals).Write(picture);
-        var lines = outcome.Alarms.Select(static alarm => string.Join(
-            ',', CsvCell.Of(alarm.Device, ','), alarm.Alarm.Kind, TextOf(alarm.From), TextOf(alarm.To), CsvCell.Of(alarm.Why, ',')));
+        var lines = outcome.Alarms.Select(static alarm =>
+            string.Join(
+                ',',
+                CsvCell.Of(alarm.Device, ','),
+                alarm.Alarm.Kind,
+                TextOf(alarm.From),
+                TextOf(alarm.To),
+                CsvCell.Of(alarm.Why, ',')
+            )
+        );
         File.WriteAllLines(_table, lines.Prepend("device,kind,from,to,why"));
         outcome.Files.AddRange(new[] { picture, _table, _request.Scores }.OfType<string>());
     }

@@ -42,36 +42,38 @@ internal static class ReplayJson
         output.WriteLine(all.ToJsonString());
     }
 
-    private static JsonObject Of(PlayedAlarm alarm) => new()
-    {
-        ["device"] = alarm.Device,
-        ["kind"] = alarm.Alarm.Kind,
-        ["from"] = ReplayFiles.TextOf(alarm.From),
-        ["to"] = ReplayFiles.TextOf(alarm.To),
-        ["isOpen"] = alarm.IsOpen,
-        ["text"] = alarm.Alarm.Text,
-        ["because"] = JsonSerializer.SerializeToNode(alarm.Alarm, LiveJson.Default.LiveAlarm)?["because"]?.DeepClone(),
-    };
-
-    private static JsonObject Of(ReplayScore score) => new()
-    {
-        ["faults"] = ListOf(score.Faults, static fault => new JsonObject
+    private static JsonObject Of(PlayedAlarm alarm) =>
+        new()
         {
-            ["device"] = fault.Fault.Device,
-            ["from"] = ReplayFiles.TextOf(fault.Fault.From),
-            ["to"] = ReplayFiles.TextOf(fault.Fault.To),
-            ["what"] = fault.Fault.What,
-            ["foundAt"] = fault.FoundAt is { } time ? ReplayFiles.TextOf(time) : null,
-        }),
-        ["found"] = score.Found,
-        ["foundByChance"] = Rounded(score.Chance),
-        ["medianDelaySeconds"] = score.Delay?.TotalSeconds,
-        ["falseAlarms"] = score.FalseAlarms,
-        ["falseAlarmsPerWeek"] = Rounded(score.FalseAlarmsPerWeek),
-        ["soundShareInAlarm"] = Rounded(score.SoundInAlarm),
-        ["averagePrecision"] = Rounded(score.Precision),
-        ["averagePrecisionByChance"] = Rounded(score.PrecisionByChance),
-    };
+            ["device"] = alarm.Device,
+            ["kind"] = alarm.Alarm.Kind,
+            ["from"] = ReplayFiles.TextOf(alarm.From),
+            ["to"] = ReplayFiles.TextOf(alarm.To),
+            ["isOpen"] = alarm.IsOpen,
+            ["text"] = alarm.Alarm.Text,
+            ["because"] = JsonSerializer.SerializeToNode(alarm.Alarm, LiveJson.Default.LiveAlarm)?["because"]?.DeepClone(),
+        };
+
+    private static JsonObject Of(ReplayScore score) =>
+        new()
+        {
+            ["faults"] = ListOf(score.Faults, static fault => new JsonObject
+            {
+                ["device"] = fault.Fault.Device,
+                ["from"] = ReplayFiles.TextOf(fault.Fault.From),
+                ["to"] = ReplayFiles.TextOf(fault.Fault.To),
+                ["what"] = fault.Fault.What,
+                ["foundAt"] = fault.FoundAt is { } time ? ReplayFiles.TextOf(time) : null,
+            }),
+            ["found"] = score.Found,
+            ["foundByChance"] = Rounded(score.Chance),
+            ["medianDelaySeconds"] = score.Delay?.TotalSeconds,
+            ["falseAlarms"] = score.FalseAlarms,
+            ["falseAlarmsPerWeek"] = Rounded(score.FalseAlarmsPerWeek),
+            ["soundShareInAlarm"] = Rounded(score.SoundInAlarm),
+            ["averagePrecision"] = Rounded(score.Precision),
+            ["averagePrecisionByChance"] = Rounded(score.PrecisionByChance),
+        };
 
     private static double? Rounded(double? value) => value is { } known ? Math.Round(known, Decimals) : null;
 

@@ -26,8 +26,10 @@ internal sealed class ReplayKeeper : IAsyncDisposable
 
         if (FormOf(agent.Settings) != FormOf(agent.Settings.With(request.Changes)))
         {
-            throw new TopologyException($"--keep: --set changes the fields, the features or the window of '{agent.Settings.Name}', "
-                + $"so the agent could not use what is learned; make that change in {request.Telemetry}");
+            throw new TopologyException(
+                $"--keep: --set changes the fields, the features or the window of '{agent.Settings.Name}', "
+                    + $"so the agent could not use what is learned; make that change in {request.Telemetry}"
+            );
         }
 
         _folder = request.State ?? agent.State;
@@ -39,7 +41,8 @@ internal sealed class ReplayKeeper : IAsyncDisposable
         {
             throw new StateException(
                 $"--keep: {error.Message.TrimEnd('.')}. Stop the agent, run this command as its user, and name its folder with --state",
-                    error);
+                error
+            );
         }
     }
 
@@ -57,7 +60,8 @@ internal sealed class ReplayKeeper : IAsyncDisposable
         if (_request.Kept.FirstOrDefault(name => !setup.Plan.Devices.Contains(RecordedAs(name, setup))) is { } lacking)
         {
             throw new TopologyException(
-                $"--keep {lacking}: the recording has no such device; choose from {RecordingRemarks.ListOf(setup.Plan.Devices)}");
+                $"--keep {lacking}: the recording has no such device; choose from {RecordingRemarks.ListOf(setup.Plan.Devices)}"
+            );
         }
     }
 
@@ -71,7 +75,8 @@ internal sealed class ReplayKeeper : IAsyncDisposable
             {
                 throw new DatasetException(
                     $"--keep {name}: the recording ends without a limit for alarms of this device, so nothing is stored; "
-                    + "play two days or more, and end the rows of all devices at about the same time");
+                        + "play two days or more, and end the rows of all devices at about the same time"
+                );
             }
         }
 
@@ -86,7 +91,8 @@ internal sealed class ReplayKeeper : IAsyncDisposable
             if (outcome.Unusual.Any(alarm => alarm.Device == recorded && alarm.IsOpen))
             {
                 outcome.Setup.Notes.Add(
-                    $"{name} is in alarm at the end of the recording. If it still behaves so, the agent raises an alarm.");
+                    $"{name} is in alarm at the end of the recording. If it still behaves so, the agent raises an alarm."
+                );
             }
 
             outcome.Kept.Add(name);

@@ -28,7 +28,7 @@ internal sealed class ReplayProgress(TextWriter error, TimeProvider time) : IDis
         if (_isTerminal)
         {
             _hasLine = true;
-            Console.Error.Write($"\r{line,-LineWidth}");
+            Console.Error.Write($"\r{line, -LineWidth}");
         }
         else
         {
@@ -42,7 +42,7 @@ internal sealed class ReplayProgress(TextWriter error, TimeProvider time) : IDis
         if (_hasLine)
         {
             _hasLine = false;
-            Console.Error.Write($"\r{string.Empty,-LineWidth}\r");
+            Console.Error.Write($"\r{string.Empty, -LineWidth}\r");
         }
     }
 }

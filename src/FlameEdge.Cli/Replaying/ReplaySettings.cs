@@ -14,7 +14,8 @@ namespace FlameEdge.Cli.Replaying;
 /// <param name="Monitor">The item of <c>monitors</c>.</param>
 internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObject Monitor)
 {
-    private const string TelemetryList = "telemetry", MonitorList = "monitors";
+    private const string TelemetryList = "telemetry",
+        MonitorList = "monitors";
 
     /// <summary>Both as a configuration.</summary>
     public JsonObject Configuration =>
@@ -29,21 +30,25 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
 
     /// <summary>The dataset. Each call makes a new one.</summary>
     /// <exception cref="TopologyException">An agent would refuse it.</exception>
-    public TelemetrySettings ReadDataset() => TelemetryReading.Read(ListOf(Telemetry)) is var reading && reading.Sources is [var dataset]
-        ? dataset
-        : throw Refusal(TelemetryList, reading.Refused.Select(static key => (key.Key, key.Why)));
+    public TelemetrySettings ReadDataset() =>
+        TelemetryReading.Read(ListOf(Telemetry)) is var reading && reading.Sources is [var dataset]
+            ? dataset
+            : throw Refusal(TelemetryList, reading.Refused.Select(static key => (key.Key, key.Why)));
 
     /// <summary>The monitor.</summary>
     /// <exception cref="TopologyException">An agent would refuse it.</exception>
-    public MonitorSettings ReadMonitor() => MonitorReading.Read(ListOf(Monitor)) is var reading && reading.Monitors is [var monitor]
-        ? monitor
-        : throw Refusal(MonitorList, reading.Refused.Select(static key => (key.Key, key.Why)));
+    public MonitorSettings ReadMonitor() =>
+        MonitorReading.Read(ListOf(Monitor)) is var reading && reading.Monitors is [var monitor]
+            ? monitor
+            : throw Refusal(MonitorList, reading.Refused.Select(static key => (key.Key, key.Why)));
 
     private static byte[] ListOf(JsonObject item) => Encoding.UTF8.GetBytes($"[{item.ToJsonString()}]");
 
-    private TopologyException Refusal(string list, IEnumerable<(string Key, string Why)> keys) => new(
-        string.Join("; ", keys.Select(key => $"{key.Key.Replace($"{list}[0]", $"{list}.{Name}", StringComparison.Ordinal)}: {key.Why}"))
-        + ". Change it with --set; docs/reference/configuration.md lists the keys");
+    private TopologyException Refusal(string list, IEnumerable<(string Key, string Why)> keys) =>
+        new(
+            string.Join("; ", keys.Select(key => $"{key.Key.Replace($"{list}[0]", $"{list}.{Name}", StringComparison.Ordinal)}: {key.Why}"))
+                + ". Change it with --set; docs/reference/configuration.md lists the keys"
+        );
 
     private ReplaySettings With(string change)
     {
@@ -62,9 +67,9 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
         }
 
         if (key.Inner.Count == 0 && value is SpecSequence { Items: [var only] })
-{
-value = only;
-}
+        {
+            value = only;
+        }
 
         var item = key.List == TelemetryList ? Telemetry : Monitor;
         var items = new NamedItems(key.List, JsonSpecReader.Read(ListOf(item), key.List, problems));

@@ -91,9 +91,13 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         return ReplaySettings.Of(name, telemetry);
     }
 
-    private static IReadOnlyList<string> FieldsOf(RecordedRows rows) => rows.Fields.Count <= TelemetryChecks.MaximumFields ? rows.Fields
-        : throw new DatasetException($"{rows.Files[0].Path} has {rows.Fields.Count} columns of numbers, and a dataset has at most "
-            + $"{TelemetryChecks.MaximumFields} fields; choose some with --set 'fields=[\"{rows.Fields[0]}\", \"{rows.Fields[1]}\"]'");
+    private static IReadOnlyList<string> FieldsOf(RecordedRows rows) =>
+        rows.Fields.Count <= TelemetryChecks.MaximumFields
+            ? rows.Fields
+            : throw new DatasetException(
+                $"{rows.Files[0].Path} has {rows.Fields.Count} columns of numbers, and a dataset has at most "
+                    + $"{TelemetryChecks.MaximumFields} fields; choose some with --set 'fields=[\"{rows.Fields[0]}\", \"{rows.Fields[1]}\"]'"
+            );
 
     // In a file all fields are in one row, and classes change nothing without a model.
     private static TelemetrySettings Playable(TelemetrySettings dataset)
@@ -112,10 +116,13 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
         var columns = new ColumnNames(CsvTable.FormOf(DataFolder.Everywhere, options.Paths[0], options.Csv).Names);
         string[] values = [.. WindowFeatures.NamesOf(dataset)];
         var hasWindows = !dataset.Fields.TrueForAll(columns.Has) && Array.TrueForAll(values, columns.Has);
-        return (options with
-        {
-            Fields = hasWindows ? values : [.. dataset.NumberFields],
-            Device = options.Device ?? (dataset.DeviceFields is [var field] && columns.Has(field) ? field : null),
-        }, hasWindows);
+        return (
+            options with
+            {
+                Fields = hasWindows ? values : [.. dataset.NumberFields],
+                Device = options.Device ?? (dataset.DeviceFields is [var field] && columns.Has(field) ? field : null),
+            },
+            hasWindows
+        );
     }
 }

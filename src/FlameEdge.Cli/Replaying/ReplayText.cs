@@ -23,8 +23,10 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
         WriteSilences([.. outcome.Alarms.Where(static alarm => !alarm.IsUnusual)]);
         output.WriteLine();
         var each = _rows.Devices.Count > 1 ? " for each device" : string.Empty;
-        output.WriteLine(Invariant($"{Counted(outcome.Unusual.Count(), "alarm")}, {outcome.AlarmsPerWeek:0.0#} a week{each}; ")
-            + Invariant($"{outcome.ShareInAlarm:0.0 %} of the time in alarm."));
+        output.WriteLine(
+            Invariant($"{Counted(outcome.Unusual.Count(), "alarm")}, {outcome.AlarmsPerWeek:0.0#} a week{each}; ")
+                + Invariant($"{outcome.ShareInAlarm:0.0 %} of the time in alarm.")
+        );
         if (outcome.Score is { } score)
         {
             WriteScore(score);
@@ -39,7 +41,8 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
         if (outcome.Kept.Count > 0)
         {
             output.WriteLine(
-                $"The agent has what was learned of {RecordingRemarks.ListOf(outcome.Kept)}, and raises alarms from its start on.");
+                $"The agent has what was learned of {RecordingRemarks.ListOf(outcome.Kept)}, and raises alarms from its start on."
+            );
         }
 
         WriteSettings();
@@ -53,8 +56,9 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
     private void WriteRecording()
     {
         var dataset = outcome.Setup.Plan.Dataset;
-var pace = _rows.Pace;
-        var every = pace == TimeSpan.Zero ? string.Empty
+        var pace = _rows.Pace;
+        var every =
+            pace == TimeSpan.Zero ? string.Empty
             : pace.TotalSeconds < 1 ? Invariant($", one every {pace.TotalMilliseconds:0.###} ms")
             : $", one every {TimeWords.Of(pace)}";
         var devices = _rows.Devices.Count > 1 ? $" of {_rows.Devices.Count} devices" : string.Empty;
@@ -62,14 +66,18 @@ var pace = _rows.Pace;
         output.WriteLine($"{files}: {Counted(_rows.Count, "row")}{devices}{every}; {Counted(_rows.Fields.Count, "value")}.");
         var time = string.Join("' and '", _rows.Files[0].Times.Columns);
         output.WriteLine($"The time is in '{time}', from {Minute(_rows.First)} to {Minute(_rows.Last)} UTC.");
-        var window = outcome.Setup.Plan.HasWindows ? "Each row is a finished window"
+        var window =
+            outcome.Setup.Plan.HasWindows ? "Each row is a finished window"
             : WindowBuffer.IsByTime(dataset) ? Invariant($"Windows of {dataset.Window.Seconds} s")
             : WindowBuffer.LengthsOf(dataset).Samples is > 1 and var samples ? $"Windows of {samples} rows"
             : "Each row is a window";
         var source = request.Telemetry is { } file ? $"from {file}" : "assumed";
-        output.WriteLine($"{window}, with {string.Join(", ", dataset.Features)}; "
-            + Invariant(
-                $"false alarms asked for: {outcome.Setup.Plan.Monitor.Alarm.FalseAlarmsPerWeek} a week. The settings are {source}."));
+        output.WriteLine(
+            $"{window}, with {string.Join(", ", dataset.Features)}; "
+                + Invariant(
+                    $"false alarms asked for: {outcome.Setup.Plan.Monitor.Alarm.FalseAlarmsPerWeek} a week. The settings are {source}."
+                )
+        );
     }
 
     private void WriteAlarms(IReadOnlyList<PlayedAlarm> alarms)
@@ -89,7 +97,8 @@ var pace = _rows.Pace;
             output.WriteLine();
             output.WriteLine(
                 $"Gaps and missing values raise {Counted(alarms.Count, "alarm")} of the kind 'silent', which count for no figure"
-                + (alarms.Count > MostSilences ? ". The longest:" : ":"));
+                    + (alarms.Count > MostSilences ? ". The longest:" : ":")
+            );
             WriteTable(["device", "from", "lasted", "why"], longest.OrderBy(static alarm => alarm.From).Select(CellsOf));
         }
     }
@@ -103,8 +112,10 @@ var pace = _rows.Pace;
         output.WriteLine(Invariant($"Known faults: {score.Found} of {score.Faults.Count} found{delay}; by chance {score.Chance:0.0}."));
         if (score.FalseAlarmsPerWeek is { } rate)
         {
-            output.WriteLine($"Outside them: {Counted(score.FalseAlarms, "other alarm")}, "
-                + Invariant($"{rate:0.0#} a week; {score.SoundInAlarm:0.0 %} of that time in alarm."));
+            output.WriteLine(
+                $"Outside them: {Counted(score.FalseAlarms, "other alarm")}, "
+                    + Invariant($"{rate:0.0#} a week; {score.SoundInAlarm:0.0 %} of that time in alarm.")
+            );
         }
 
         if (score.Precision is { } precision)
@@ -118,7 +129,9 @@ var pace = _rows.Pace;
         }
     }
 
-    private string NameOf(KnownFault fault) => (_rows.Devices.Count > 1 ? $"{fault.Device} " : string.Empty) + Minute(fault.From)
+    private string NameOf(KnownFault fault) =>
+        (_rows.Devices.Count > 1 ? $"{fault.Device} " : string.Empty)
+        + Minute(fault.From)
         + (fault.What.Length > 0 ? $" ({fault.What})" : string.Empty);
 
     // The first column names the device, and one device needs none. Lines are not folded, so that each alarm stays one line.
@@ -136,9 +149,11 @@ var pace = _rows.Pace;
     {
         var settings = outcome.Setup.Settings;
         output.WriteLine();
-        output.WriteLine(request.Telemetry is null
-            ? "Settings for an agent. Change 'filter' and 'deviceLevel' to the topics of your sensors:"
-            : "Settings for an agent:");
+        output.WriteLine(
+            request.Telemetry is null
+                ? "Settings for an agent. Change 'filter' and 'deviceLevel' to the topics of your sensors:"
+                : "Settings for an agent:"
+        );
         output.WriteLine("{");
         output.WriteLine($"  \"telemetry\": [{settings.Telemetry.ToJsonString(ReplayJson.Readable)}],");
         output.WriteLine($"  \"monitors\": [{settings.Monitor.ToJsonString(ReplayJson.Readable)}]");

@@ -22,8 +22,12 @@ internal sealed class SignalTraces(RecordedRows rows)
     // [devices][1 + fields][columns]
     private readonly (float Low, float High)[][][] _ranges =
     [
-        .. rows.Devices.Select(_ => Enumerable.Range(0, rows.Fields.Count + 1)
-            .Select(static _ => Enumerable.Repeat((float.PositiveInfinity, float.NegativeInfinity), Columns).ToArray()).ToArray()),
+        .. rows.Devices.Select(_ =>
+            Enumerable
+                .Range(0, rows.Fields.Count + 1)
+                .Select(static _ => Enumerable.Repeat((float.PositiveInfinity, float.NegativeInfinity), Columns).ToArray())
+                .ToArray()
+        ),
     ];
 
     public void Add(RecordedRow row)

@@ -20,19 +20,26 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
     public static Func<Func<IJobObserver, Task>, Task>? On(TextWriter talk, JobPlan plan) =>
         Terminal.IsInteractive(talk) ? new LiveProgress(plan).RunAsync : null;
 
-    private Task RunAsync(Func<IJobObserver, Task> work) => AnsiConsole.Progress()
-        .AutoClear(true)
-        .Columns(new TaskDescriptionColumn { Alignment = Justify.Left }, new ProgressBarColumn(), new PercentageColumn(), new ElapsedTimeColumn())
-        .StartAsync(context =>
-        {
-            _shown = context;
-            foreach (var server in plan.Servers.Count > 0 ? plan.Servers : plan.Workers.Take(1))
+    private Task RunAsync(Func<IJobObserver, Task> work) =>
+        AnsiConsole
+            .Progress()
+            .AutoClear(true)
+            .Columns(
+                new TaskDescriptionColumn { Alignment = Justify.Left },
+                new ProgressBarColumn(),
+                new PercentageColumn(),
+                new ElapsedTimeColumn()
+            )
+            .StartAsync(context =>
             {
-                BarsOf(server.Id);
-            }
+                _shown = context;
+                foreach (var server in plan.Servers.Count > 0 ? plan.Servers : plan.Workers.Take(1))
+                {
+                    BarsOf(server.Id);
+                }
 
-            return work(this);
-        });
+                return work(this);
+            });
 
     private static void Write(string colour, string line) => AnsiConsole.MarkupLine($"[{colour}]{Terminal.Cell(line)}[/]");
 
@@ -49,7 +56,10 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
             var owner = plan.Servers.Count > 1 || _bars.Count == 0 ? worker : _bars.Keys.First();
             if (!_bars.TryGetValue(owner, out var pair))
             {
-                pair = (_shown!.AddTask($"{Name(worker)}round 0/{Rounds}", maxValue: Math.Max(1, Rounds)), _shown.AddTask($"{Name(worker)}waiting for workers", maxValue: 1)); // shown before the work began
+                pair = (
+                    _shown!.AddTask($"{Name(worker)}round 0/{Rounds}", maxValue: Math.Max(1, Rounds)),
+                    _shown.AddTask($"{Name(worker)}waiting for workers", maxValue: 1)
+                ); // shown before the work began
                 _bars[owner] = pair;
             }
 
@@ -79,7 +89,9 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
         var (_, open) = BarsOf(worker);
         open.MaxValue = Math.Max(1, expected);
         open.Value = round == 0 ? present : counted;
-        open.Description = Name(worker) + (round == 0 ? $"{present}/{expected} workers present" : $"{counted}/{expected} updates, {present} workers present");
+        open.Description =
+            Name(worker)
+            + (round == 0 ? $"{present}/{expected} workers present" : $"{counted}/{expected} updates, {present} workers present");
     }
 
     public void JobEnded(WorkerId worker, JobEnd end)

@@ -10,13 +10,14 @@ internal static class EmbeddedProfiles
 
     /// <summary>Reads them, in the order of their names.</summary>
     public static List<KnownSender> Read() =>
-    [
-        .. typeof(EmbeddedProfiles).Assembly.GetManifestResourceNames()
-            .Where(static name => name.StartsWith(Start, StringComparison.Ordinal))
-            .Select(Read)
-            .OfType<KnownSender>()
-            .OrderBy(static profile => profile.Name, StringComparer.Ordinal),
-    ];
+        [
+            .. typeof(EmbeddedProfiles)
+                .Assembly.GetManifestResourceNames()
+                .Where(static name => name.StartsWith(Start, StringComparison.Ordinal))
+                .Select(Read)
+                .OfType<KnownSender>()
+                .OrderBy(static profile => profile.Name, StringComparer.Ordinal),
+        ];
 
     private static KnownSender? Read(string resource)
     {

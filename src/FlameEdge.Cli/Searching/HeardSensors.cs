@@ -37,29 +37,36 @@ internal sealed class HeardSensors(string prefix, IReadOnlyList<string> filters,
     {
         var (topics, skipped, limits) = _survey.Read();
         var now = Seconds;
-var isFirst = Interlocked.Increment(ref _proposals) == 1;
+        var isFirst = Interlocked.Increment(ref _proposals) == 1;
         var settled = topics.FindAll(topic => isFirst || topic.FirstSeconds <= Math.Max(LateSeconds, now - SettlingSeconds));
         var existing = settings?["telemetry"] as JsonArray ?? [];
-        var found = new DatasetProposal(settled, new(filters, now)
-        {
-            Profiles = EmbeddedProfiles.Read(),
-            Existing = TelemetryReading.Read(BytesOf(existing)).Sources,
-            Names = [.. existing.Select(static item => $"{(item as JsonObject)?["name"]}")],
-            Others = _others,
-        });
+        var found = new DatasetProposal(
+            settled,
+            new(filters, now)
+            {
+                Profiles = EmbeddedProfiles.Read(),
+                Existing = TelemetryReading.Read(BytesOf(existing)).Sources,
+                Names = [.. existing.Select(static item => $"{(item as JsonObject)?["name"]}")],
+                Others = _others,
+            }
+        );
         List<string> notes = [.. found.Notes, .. limits, .. LimitModels(found.Datasets, settings)];
         return new(
             topics.Count + skipped.Count,
             [.. found.Datasets.Select(static one => new ProposedDataset(one.Name, one.Telemetry, one.Monitor, one.Devices, one.Pause))],
             [.. found.LeftOut.Concat(skipped).Select(static one => (one.What, one.Why))],
-            notes);
+            notes
+        );
     }
 
     private static byte[] BytesOf(JsonNode? node) => Encoding.UTF8.GetBytes(node?.ToJsonString() ?? "[]");
 
     private static string[] LimitModels(IReadOnlyList<FoundDataset> datasets, JsonObject? settings)
     {
-        var used = MonitorReading.Read(BytesOf(settings?["monitors"])).Monitors.Select(static monitor => monitor.Model).OfType<string>()
+        var used = MonitorReading
+            .Read(BytesOf(settings?["monitors"]))
+            .Monitors.Select(static monitor => monitor.Model)
+            .OfType<string>()
             .Where(static model => LearnedModelName.Read(model) is not null)
             .Distinct(StringComparer.Ordinal)
             .Count();

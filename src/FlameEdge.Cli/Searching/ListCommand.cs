@@ -14,11 +14,16 @@ internal static class ListCommand
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Ends it without a result.</param>
     public static async Task RunAsync(
-        SearchArguments arguments, ParseResult parsed, string agent, TimeProvider time, CancellationToken cancellationToken)
+        SearchArguments arguments,
+        ParseResult parsed,
+        string agent,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         var filters = arguments.Filters(parsed);
-var listening = arguments.Listening(parsed);
-var streams = parsed.InvocationConfiguration;
+        var listening = arguments.Listening(parsed);
+        var streams = parsed.InvocationConfiguration;
         if (!arguments.Broker.IsGiven(parsed))
         {
             throw new TopologyException("watch --list needs your sensors' broker: name it with --broker, such as --broker mqtt://plant");
@@ -31,9 +36,11 @@ var streams = parsed.InvocationConfiguration;
         ProposalText.Write(proposal, listening, streams.Output);
         if (proposal.Datasets.Count == 0)
         {
-            await streams.Output.WriteLineAsync(proposal.Topics == 0
-                ? "No message has come. Check the filter and the login's rights, or try --listen 10m."
-                : "No dataset is proposed. If your sensors send rarely, try --listen 10m.");
+            await streams.Output.WriteLineAsync(
+                proposal.Topics == 0
+                    ? "No message has come. Check the filter and the login's rights, or try --listen 10m."
+                    : "No dataset is proposed. If your sensors send rarely, try --listen 10m."
+            );
             return;
         }
 

@@ -8,12 +8,17 @@ namespace FlameEdge.Cli.Searching;
 /// <param name="LeftOut">Topics, devices and fields that are in none, with the reason.</param>
 /// <param name="Notes">Sentences that the user should read, such as about a limit that was reached.</param>
 internal sealed record Proposal(
-    int Topics, IReadOnlyList<ProposedDataset> Datasets, IReadOnlyList<(string What, string Why)> LeftOut, IReadOnlyList<string> Notes)
+    int Topics,
+    IReadOnlyList<ProposedDataset> Datasets,
+    IReadOnlyList<(string What, string Why)> LeftOut,
+    IReadOnlyList<string> Notes
+)
 {
     /// <summary>The lists <c>telemetry</c> and <c>monitors</c>, as a copy.</summary>
-    public JsonObject ToSettings() => new()
-    {
-        ["telemetry"] = new JsonArray([.. Datasets.Select(static dataset => dataset.Telemetry.DeepClone())]),
-        ["monitors"] = new JsonArray([.. Datasets.Select(static dataset => dataset.Monitor.DeepClone())]),
-    };
+    public JsonObject ToSettings() =>
+        new()
+        {
+            ["telemetry"] = new JsonArray([.. Datasets.Select(static dataset => dataset.Telemetry.DeepClone())]),
+            ["monitors"] = new JsonArray([.. Datasets.Select(static dataset => dataset.Monitor.DeepClone())]),
+        };
 }

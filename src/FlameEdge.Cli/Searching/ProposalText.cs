@@ -26,11 +26,18 @@ internal static class ProposalText
         output.WriteLine();
         if (proposal.Datasets.Count > 0)
         {
-            WriteTable([["dataset", "devices", "every", "values"], .. proposal.Datasets.Select(RowOf)], output);
+            WriteTable(
+                [
+                    ["dataset", "devices", "every", "values"],
+                    .. proposal.Datasets.Select(RowOf),
+                ],
+                output
+            );
             output.WriteLine();
         }
 
-        var reasons = proposal.LeftOut.GroupBy(static one => one.Why, static one => one.What, StringComparer.Ordinal)
+        var reasons = proposal
+            .LeftOut.GroupBy(static one => one.Why, static one => one.What, StringComparer.Ordinal)
             .Select(static names => $"{Few([.. names], ValuesWidth)} ({PlainText.Of(names.Key)})")
             .ToList();
         if (reasons.Count > 0)
@@ -73,12 +80,12 @@ internal static class ProposalText
         string.Concat(json.Select(static letter => PlainText.Of($"{letter}")[0] == letter ? $"{letter}" : $"\\u{(int)letter:x4}"));
 
     private static string[] RowOf(ProposedDataset dataset) =>
-    [
-        dataset.Name,
-        Few(dataset.Devices, DevicesWidth),
-        dataset.Pause is { } pause ? TimeOf(pause) : "-",
-        Few([.. (dataset.Telemetry["fields"]?.AsArray() ?? []).Select(static name => $"{name}")], ValuesWidth),
-    ];
+        [
+            dataset.Name,
+            Few(dataset.Devices, DevicesWidth),
+            dataset.Pause is { } pause ? TimeOf(pause) : "-",
+            Few([.. (dataset.Telemetry["fields"]?.AsArray() ?? []).Select(static name => $"{name}")], ValuesWidth),
+        ];
 
     private static void WriteTable(List<string[]> rows, TextWriter output)
     {
@@ -104,7 +111,8 @@ internal static class ProposalText
 
     private static string Count(int count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 
-    private static string TimeOf(double seconds) => seconds <= 2 * MinuteSeconds
-        ? string.Create(CultureInfo.InvariantCulture, $"{Math.Round(seconds, seconds < 10 ? 3 : 0)} s")
-        : string.Create(CultureInfo.InvariantCulture, $"{seconds / MinuteSeconds:0} min");
+    private static string TimeOf(double seconds) =>
+        seconds <= 2 * MinuteSeconds
+            ? string.Create(CultureInfo.InvariantCulture, $"{Math.Round(seconds, seconds < 10 ? 3 : 0)} s")
+            : string.Create(CultureInfo.InvariantCulture, $"{seconds / MinuteSeconds:0} min");
 }

@@ -59,17 +59,19 @@ internal sealed class SearchArguments
 
     /// <summary>How long to listen.</summary>
     /// <exception cref="TopologyException">It is no time.</exception>
-    public TimeSpan Listening(ParseResult parsed) => Durations.TryParse($"{parsed.GetValue(_listen)}", out var time) && time <= s_longest
-        ? time
-        : throw new TopologyException($"--listen '{parsed.GetValue(_listen)}' is no time of up to a day; write one like 30s or 10m");
+    public TimeSpan Listening(ParseResult parsed) =>
+        Durations.TryParse($"{parsed.GetValue(_listen)}", out var time) && time <= s_longest
+            ? time
+            : throw new TopologyException($"--listen '{parsed.GetValue(_listen)}' is no time of up to a day; write one like 30s or 10m");
 
-    private static string? ProblemOf(string filter) => filter switch
-    {
-        { Length: 0 or > TopicFilter.MaxLength } => $"write 1 to {TopicFilter.MaxLength} characters",
-        ['-', ..] => "watch has no such option; `flame-edge watch --help` lists them",
-        _ when filter.Contains("://", StringComparison.Ordinal) => "write --broker before a broker's address",
-        _ when filter.EndsWith(".csv", StringComparison.OrdinalIgnoreCase) => "write --file before a recording",
-        _ when filter.Any(char.IsControl) => "remove its control characters",
-        _ => TopicFilter.WildcardProblem(filter),
-    };
+    private static string? ProblemOf(string filter) =>
+        filter switch
+        {
+            { Length: 0 or > TopicFilter.MaxLength } => $"write 1 to {TopicFilter.MaxLength} characters",
+            ['-', ..] => "watch has no such option; `flame-edge watch --help` lists them",
+            _ when filter.Contains("://", StringComparison.Ordinal) => "write --broker before a broker's address",
+            _ when filter.EndsWith(".csv", StringComparison.OrdinalIgnoreCase) => "write --file before a recording",
+            _ when filter.Any(char.IsControl) => "remove its control characters",
+            _ => TopicFilter.WildcardProblem(filter),
+        };
 }

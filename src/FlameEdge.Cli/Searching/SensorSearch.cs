@@ -25,9 +25,9 @@ internal sealed class SensorSearch : IAsyncDisposable
     private SensorSearch(TopicListener listener, HeardSensors heard, TimeSpan patience, TimeProvider time)
     {
         _listener = listener;
-_heard = heard;
-_patience = patience;
-_time = time;
+        _heard = heard;
+        _patience = patience;
+        _time = time;
         _tasks = new(error => _faults.Enqueue($"The search has stopped listening: {error.Message.TrimEnd('.')}."));
     }
 
@@ -39,7 +39,12 @@ _time = time;
     /// <param name="cancellationToken">Cancels the start.</param>
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
     public static async Task<SensorSearch> StartAsync(
-        MqttOptions options, IReadOnlyList<string> filters, string agent, TimeProvider time, CancellationToken cancellationToken)
+        MqttOptions options,
+        IReadOnlyList<string> filters,
+        string agent,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         // A broker may send a message once for each filter that matches it.
         var given = filters.Distinct(StringComparer.Ordinal).DefaultIfEmpty(Everything).ToList();
@@ -101,7 +106,8 @@ _time = time;
             throw new ChannelException(
                 $"the broker does not let this login read {what}; name your sensors' topics with a filter that it allows, "
                     + "such as: flame-edge watch 'plant/#'",
-                refusal);
+                refusal
+            );
         }
     }
 
@@ -115,7 +121,11 @@ _time = time;
 
     // Returns the broker's refusal; null when it has confirmed.
     private async Task<ChannelException?> TryListenAsync(
-        MqttTopicFeed feed, string[] filters, Action<TopicMessage> take, CancellationToken cancellationToken)
+        MqttTopicFeed feed,
+        string[] filters,
+        Action<TopicMessage> take,
+        CancellationToken cancellationToken
+    )
     {
         var answer = new TaskCompletionSource<ChannelException?>(TaskCreationOptions.RunContinuationsAsynchronously);
         _tasks.Add(async stopping =>

@@ -11,4 +11,5 @@ internal sealed record FleetChange(
     IReadOnlyList<string> Controllers,
     IReadOnlyList<string> Operators,
     FleetMembers Members,
-    IReadOnlyList<string> Removed);
+    IReadOnlyList<string> Removed
+);

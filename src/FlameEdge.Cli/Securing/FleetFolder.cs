@@ -78,13 +78,18 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         {
             Certify(authority, name);
             PutPolicy(name);
-            PutOnce(Path.Combine(Of(name), SettingsFile.DefaultName), ClientText(name, controllers[0], isController: controllers.Contains(name)));
+            PutOnce(
+                Path.Combine(Of(name), SettingsFile.DefaultName),
+                ClientText(name, controllers[0], isController: controllers.Contains(name))
+            );
         }
 
         members.Warnings(rights.Wanted, programs.Agents).ToList().ForEach(output.WriteLine);
         var names = string.Join(", ", controllers.Concat(operators).Concat(agents).Concat(members.People));
-        output.WriteLine($"{Path.GetFullPath(path)}: the broker, {names}. "
-            + $"Start each in its folder, the broker first; keep {Path.Combine(path, "identity")} to yourself");
+        output.WriteLine(
+            $"{Path.GetFullPath(path)}: the broker, {names}. "
+                + $"Start each in its folder, the broker first; keep {Path.Combine(path, "identity")} to yourself"
+        );
     }
 
     private bool HasAuthority => File.Exists(Path.Combine(Of("identity"), "ca.pem"));
@@ -100,13 +105,18 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
     {
         if (change.Removed.Except(former.Items(), StringComparer.Ordinal).FirstOrDefault() is { } unknown)
         {
-            throw new TopologyException($"--remove '{unknown}': {Of(FleetMembers.FileName)} has no such sensor, person or filter. "
-                + "Retire a device with `flame-edge fleet forget`");
+            throw new TopologyException(
+                $"--remove '{unknown}': {Of(FleetMembers.FileName)} has no such sensor, person or filter. "
+                    + "Retire a device with `flame-edge fleet forget`"
+            );
         }
 
         var members = former.Without(change.Removed).With(change.Members);
         return members is { Sensors.Count: > 0, SensorBroker: null }
-            ? members with { SensorBroker = SensorListener.Usual(broker, port) }
+            ? members with
+            {
+                SensorBroker = SensorListener.Usual(broker, port),
+            }
             : members;
     }
 
@@ -128,8 +138,10 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
             if (logins.Give(name))
             {
                 changes.Add($"a password for {name}");
-                output.WriteLine($"{name} logs in at {address.Scheme}://{address.Authority} "
-                    + $"with its name and the password in {logins.FileOf(name)}");
+                output.WriteLine(
+                    $"{name} logs in at {address.Scheme}://{address.Authority} "
+                        + $"with its name and the password in {logins.FileOf(name)}"
+                );
             }
         }
 
@@ -143,7 +155,9 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         var ports = folder.Ports();
         if (ports.Count > 0 && !ports.Contains(folder.Port) && !IsUsed(Address))
         {
-            throw new TopologyException($"this fleet's broker listens on port {string.Join(" and ", ports)}, not on {folder.Port} ({Of(Broker)}): write --broker mqtts://{broker.Host}:{ports[0]}, or choose another --folder for another fleet");
+            throw new TopologyException(
+                $"this fleet's broker listens on port {string.Join(" and ", ports)}, not on {folder.Port} ({Of(Broker)}): write --broker mqtts://{broker.Host}:{ports[0]}, or choose another --folder for another fleet"
+            );
         }
 
         var identity = authority?.List().FirstOrDefault(identity => identity.Name == Broker && identity.KeyFile is not null);
@@ -155,27 +169,41 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         using var certificate = X509CertificateLoader.LoadCertificateFromFile(identity.CertificateFile);
         if (!certificate.MatchesHostname(broker.DnsSafeHost, allowCommonName: false))
         {
-            throw new TopologyException($"the certificate of this fleet's broker is for {string.Join(" and ", identity.Hosts)}, not for {broker.Host}: write --broker mqtts://{host}:{folder.Port}, or choose another --folder for another fleet");
+            throw new TopologyException(
+                $"the certificate of this fleet's broker is for {string.Join(" and ", identity.Hosts)}, not for {broker.Host}: write --broker mqtts://{host}:{folder.Port}, or choose another --folder for another fleet"
+            );
         }
     }
 
     /// <summary>Whether a member has this address already: a port may be forwarded to the broker's.</summary>
     private bool IsUsed(string address) =>
-        Directory.EnumerateDirectories(path).SelectMany(folder => new[] { Path.Combine(folder, AgentFile), Path.Combine(folder, SettingsFile.DefaultName) })
+        Directory
+            .EnumerateDirectories(path)
+            .SelectMany(folder => new[] { Path.Combine(folder, AgentFile), Path.Combine(folder, SettingsFile.DefaultName) })
             .Any(file => File.Exists(file) && File.ReadAllText(file).Contains($"\"{address}\"", StringComparison.Ordinal));
 
     /// <summary>Agents that have a folder here. Who was retired has no certificate any more.</summary>
     private IEnumerable<string> AgentsThere(PrivateAuthority? authority) =>
-        (authority?.List() ?? []).Where(identity => identity.KeyFile is not null && File.Exists(Path.Combine(Of(identity.Name), AgentFile))).Select(identity => identity.Name);
+        (authority?.List() ?? [])
+            .Where(identity => identity.KeyFile is not null && File.Exists(Path.Combine(Of(identity.Name), AgentFile)))
+            .Select(identity => identity.Name);
 
     /// <summary>Gives a member its certificate and the authority's.</summary>
     private void Certify(PrivateAuthority authority, string name, bool isServer = false)
     {
         var folder = Of(name);
         var present = authority.List().FirstOrDefault(identity => identity.Name == name && identity.KeyFile is not null);
-        var identity = present is not null && present.Expires > TimeProvider.System.GetUtcNow()
-            ? present
-            : authority.Issue(new IdentityRequest(name) { IsServer = isServer, Hosts = isServer ? [broker.Host] : [], Lifetime = lifetime });
+        var identity =
+            present is not null && present.Expires > TimeProvider.System.GetUtcNow()
+                ? present
+                : authority.Issue(
+                    new IdentityRequest(name)
+                    {
+                        IsServer = isServer,
+                        Hosts = isServer ? [broker.Host] : [],
+                        Lifetime = lifetime,
+                    }
+                );
         MakeFolder(folder);
         Put(Path.Combine(folder, "ca.pem"), File.ReadAllText(Path.Combine(Of("identity"), "ca.pem")));
         var hasPair = File.Exists(Path.Combine(folder, $"{name}.pem")) && File.Exists(Path.Combine(folder, $"{name}.key"));
@@ -205,32 +233,34 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         }
     }
 
-    private string AgentText(string name) => $$"""
-        {
-          "name": "{{name}}",
-          "broker": { "url": "{{Address}}", "caFile": "ca.pem", "certificateFile": "{{name}}.pem", "keyFile": "{{name}}.key" },
-          "state": "state",
-          "policy": "{{PolicyFile}}"
-        }
-        """;
+    private string AgentText(string name) =>
+        $$"""
+            {
+              "name": "{{name}}",
+              "broker": { "url": "{{Address}}", "caFile": "ca.pem", "certificateFile": "{{name}}.pem", "keyFile": "{{name}}.key" },
+              "state": "state",
+              "policy": "{{PolicyFile}}"
+            }
+            """;
 
-    private string ClientText(string name, string controller, bool isController) => $$"""
-        {
-          "broker": "{{Address}}",
-          "caFile": "ca.pem",
-          "certificateFile": "{{name}}.pem",
-          "keyFile": "{{name}}.key",
-          {{(isController ? string.Empty : $"\"name\": \"{name}\",\n  ")}}"controller": "{{(isController ? name : controller)}}",
-          "policy": "{{PolicyFile}}"
-        }
-        """;
+    private string ClientText(string name, string controller, bool isController) =>
+        $$"""
+            {
+              "broker": "{{Address}}",
+              "caFile": "ca.pem",
+              "certificateFile": "{{name}}.pem",
+              "keyFile": "{{name}}.key",
+              {{(isController ? string.Empty : $"\"name\": \"{name}\",\n  ")}}"controller": "{{(isController ? name : controller)}}",
+              "policy": "{{PolicyFile}}"
+            }
+            """;
 
     private string Address => $"mqtts://{broker.Authority}";
 
     private void PutPolicy(string name)
     {
         var file = Path.Combine(Of(name), PolicyFile);
-var fleet = File.ReadAllText(Of(PolicyFile));
+        var fleet = File.ReadAllText(Of(PolicyFile));
         Put(file, File.Exists(file) ? PolicyText.Updated(File.ReadAllText(file), fleet) : fleet);
     }
 
@@ -244,5 +274,10 @@ var fleet = File.ReadAllText(Of(PolicyFile));
     }
 
     private static void Put(string file, string text) =>
-        IdentityFolder.Put(file, text.ReplaceLineEndings("\n").TrimEnd('\n'), UnixFileMode.UserRead | UnixFileMode.UserWrite, overwrite: true);
+        IdentityFolder.Put(
+            file,
+            text.ReplaceLineEndings("\n").TrimEnd('\n'),
+            UnixFileMode.UserRead | UnixFileMode.UserWrite,
+            overwrite: true
+        );
 }

@@ -13,13 +13,25 @@ internal sealed record FleetMembers
     public const string FileName = "members.json";
 
     /// <summary>People and dashboards.</summary>
-    public IReadOnlyList<string> People { get; init => field = value ?? []; } = [];
+    public IReadOnlyList<string> People
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
 
     /// <summary>Each sensor with the filters of its topics.</summary>
-    public IReadOnlyDictionary<string, string[]> Sensors { get; init => field = value ?? NoSensors; } = NoSensors;
+    public IReadOnlyDictionary<string, string[]> Sensors
+    {
+        get;
+        init => field = value ?? NoSensors;
+    } = NoSensors;
 
     /// <summary>What the agents may read.</summary>
-    public IReadOnlyList<string> Telemetry { get; init => field = value ?? []; } = [];
+    public IReadOnlyList<string> Telemetry
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
 
     /// <summary>Where sensors log in; null before the first sensor.</summary>
     public Uri? SensorBroker { get; init; }
@@ -34,7 +46,7 @@ internal sealed record FleetMembers
     public static FleetMembers Read(string folder)
     {
         var file = Path.Combine(folder, FileName);
-var identity = Path.Combine(folder, "identity");
+        var identity = Path.Combine(folder, "identity");
         if (!File.Exists(file))
         {
             return new();
@@ -46,43 +58,54 @@ var identity = Path.Combine(folder, "identity");
     }
 
     /// <summary>These members and the named ones. A sensor that is named with topics gets them in place of its former ones.</summary>
-    public FleetMembers With(FleetMembers named) => new()
-    {
-        People = [.. People.Union(named.People, StringComparer.Ordinal)],
-        Sensors = Sensors.Concat(named.Sensors).GroupBy(static sensor => sensor.Key, static sensor => sensor.Value, StringComparer.Ordinal)
-            .ToDictionary(static same => same.Key,
-                static same => same.LastOrDefault(static topics => topics.Length > 0, []), StringComparer.Ordinal),
-        Telemetry = [.. Telemetry.Union(named.Telemetry, StringComparer.Ordinal)],
-        SensorBroker = named.SensorBroker ?? SensorBroker,
-        Discovery = named.Discovery ?? Discovery,
-    };
+    public FleetMembers With(FleetMembers named) =>
+        new()
+        {
+            People = [.. People.Union(named.People, StringComparer.Ordinal)],
+            Sensors = Sensors
+                .Concat(named.Sensors)
+                .GroupBy(static sensor => sensor.Key, static sensor => sensor.Value, StringComparer.Ordinal)
+                .ToDictionary(
+                    static same => same.Key,
+                    static same => same.LastOrDefault(static topics => topics.Length > 0, []),
+                    StringComparer.Ordinal
+                ),
+            Telemetry = [.. Telemetry.Union(named.Telemetry, StringComparer.Ordinal)],
+            SensorBroker = named.SensorBroker ?? SensorBroker,
+            Discovery = named.Discovery ?? Discovery,
+        };
 
     /// <summary>The members without these sensors, people and filters.</summary>
-    public FleetMembers Without(IReadOnlyList<string> items) => this with
-    {
-        People = [.. People.Except(items, StringComparer.Ordinal)],
-        Sensors = Sensors.Where(sensor => !items.Contains(sensor.Key)).ToDictionary(StringComparer.Ordinal),
-        Telemetry = [.. Telemetry.Except(items, StringComparer.Ordinal)],
-    };
+    public FleetMembers Without(IReadOnlyList<string> items) =>
+        this with
+        {
+            People = [.. People.Except(items, StringComparer.Ordinal)],
+            Sensors = Sensors.Where(sensor => !items.Contains(sensor.Key)).ToDictionary(StringComparer.Ordinal),
+            Telemetry = [.. Telemetry.Except(items, StringComparer.Ordinal)],
+        };
 
     /// <summary>All sensors, people and filters.</summary>
     public IReadOnlyList<string> Items() => [.. Sensors.Keys, .. People, .. Telemetry];
 
     /// <summary>The rights of a request's programs and of these members.</summary>
     /// <exception cref="TopologyException">A name or a filter is not valid.</exception>
-    public AccessList RightsWith(AccessRequest programs) => AccessRules.For(programs with
-    {
-        People = [.. People.Select(static name => new AgentId(name))],
-        Sensors = Sensors,
-        Telemetry = Telemetry,
-        Discovery = Discovery ?? programs.Discovery,
-    });
+    public AccessList RightsWith(AccessRequest programs) =>
+        AccessRules.For(
+            programs with
+            {
+                People = [.. People.Select(static name => new AgentId(name))],
+                Sensors = Sensors,
+                Telemetry = Telemetry,
+                Discovery = Discovery ?? programs.Discovery,
+            }
+        );
 
     /// <summary>A line for each sensor whose messages would reach no agent.</summary>
     public IEnumerable<string> Warnings(AccessList rights, IEnumerable<AgentId> agents)
     {
         var read = agents.SelectMany(agent => rights.Find(agent.Value)?.Read ?? []).ToHashSet(StringComparer.Ordinal);
-        return rights.Users.Where(user => Sensors.ContainsKey(user.User))
+        return rights
+            .Users.Where(user => Sensors.ContainsKey(user.User))
             .Where(sensor => !sensor.Write.Any(topics => read.Any(filter => Topology.TopicFilter.Overlap(filter, topics))))
             .Select(static sensor => $"no agent may read what {sensor.User} sends; allow it with --telemetry '{sensor.Write[0]}'");
     }
@@ -105,15 +128,19 @@ var identity = Path.Combine(folder, "identity");
             var text = JsonFile.ReadStrict(file);
             JsonKeys.RequireKnown(text, MembersJson.Default.FleetMembers);
             var members = JsonKeys.Read(text, MembersJson.Default.FleetMembers);
-            return members is null || members.Items().Any(static item => item is null)
+            return members is null
+                || members.Items().Any(static item => item is null)
                 || members.Sensors.Values.Any(static topics => topics is null || topics.Any(static topic => topic is null))
-                ? throw new JsonException("it holds null in place of a name or a filter")
-                : members.SensorBroker is { IsAbsoluteUri: false } ? throw new JsonException("sensorBroker is no address") : members;
+                    ? throw new JsonException("it holds null in place of a name or a filter")
+                : members.SensorBroker is { IsAbsoluteUri: false } ? throw new JsonException("sensorBroker is no address")
+                : members;
         }
         catch (Exception error) when (error is JsonException or IOException or UnauthorizedAccessException)
         {
             throw new TopologyException(
-                $"{file} cannot be read: {error.Message.TrimEnd('.')}. Correct it, or restore it from a backup", error);
+                $"{file} cannot be read: {error.Message.TrimEnd('.')}. Correct it, or restore it from a backup",
+                error
+            );
         }
     }
 }

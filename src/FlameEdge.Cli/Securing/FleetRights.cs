@@ -40,7 +40,8 @@ internal sealed record FleetRights(AccessList Wanted, AccessList Former, AccessL
                 .. Change("added", added.Select(static user => user.User)),
                 .. Change("other topics for", changed.Select(static user => user.User)),
                 .. Change("taken out", removed),
-            ]);
+            ]
+        );
     }
 
     private static IEnumerable<string> Change(string what, IEnumerable<string> users) =>

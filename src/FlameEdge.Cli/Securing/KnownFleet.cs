@@ -11,14 +11,18 @@ internal sealed record KnownFleet(string Folder, bool IsWritten)
     /// <summary>The fleet whose rights file or policy is named; null if there is none.</summary>
     public static KnownFleet? Of(string? rightsFile, string? policyFile)
     {
-        if (rightsFile is { Length: > 0 } && new FileInfo(rightsFile) is
-            { Name: MosquittoFolder.Rights, Directory: { Name: FleetFolder.Broker, Parent: { } fleet } }
-            && File.Exists(Path.Combine(fleet.FullName, FleetFolder.PolicyFile)))
+        if (
+            rightsFile is { Length: > 0 }
+            && new FileInfo(rightsFile) is { Name: MosquittoFolder.Rights, Directory: { Name: FleetFolder.Broker, Parent: { } fleet } }
+            && File.Exists(Path.Combine(fleet.FullName, FleetFolder.PolicyFile))
+        )
         {
             return new(fleet.FullName, IsWritten: true);
         }
 
-        return policyFile is { Length: > 0 } && new FileInfo(policyFile).DirectoryName is { } folder
+        return
+            policyFile is { Length: > 0 }
+            && new FileInfo(policyFile).DirectoryName is { } folder
             && File.Exists(Path.Combine(folder, FleetMembers.FileName))
             ? new(folder, IsWritten: false)
             : null;

@@ -41,17 +41,18 @@ internal sealed class MemberArguments
 
     /// <summary>The names that such an option was given.</summary>
     public static List<string> Split(string[]? names) =>
-    [
-        .. (names ?? []).SelectMany(static text => text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
-            .Distinct(StringComparer.Ordinal),
-    ];
+        [
+            .. (names ?? [])
+                .SelectMany(static text => text.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))
+                .Distinct(StringComparer.Ordinal),
+        ];
 
     /// <summary>The members that the command names.</summary>
     /// <exception cref="TopologyException">It names topics without sensors.</exception>
     public FleetMembers Read(ParseResult parsed)
     {
         var sensors = Split(parsed.GetValue(_sensors));
-var topics = parsed.GetValue(_sensorTopics) ?? [];
+        var topics = parsed.GetValue(_sensorTopics) ?? [];
         if (sensors.Count == 0 && topics.Length > 0)
         {
             throw new TopologyException("--sensor-topics belongs to sensors: name them with --sensors plug-1,plug-2");

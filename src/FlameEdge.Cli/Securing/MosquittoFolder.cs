@@ -26,7 +26,9 @@ internal sealed class MosquittoFolder(string path, Uri broker)
 
     /// <summary>The end of a line <c>listener</c>: only this machine can reach a broker whose address is a local one.</summary>
     public static string InterfaceOf(Uri address) =>
-        !address.IsLoopback ? string.Empty : address.HostNameType == UriHostNameType.IPv6 ? " ::1" : " 127.0.0.1";
+        !address.IsLoopback ? string.Empty
+        : address.HostNameType == UriHostNameType.IPv6 ? " ::1"
+        : " 127.0.0.1";
 
     /// <summary>The port that a line of the configuration opens; null for other lines.</summary>
     public static int? PortOf(string[] words) =>
@@ -87,12 +89,16 @@ internal sealed class MosquittoFolder(string path, Uri broker)
         }
         else if (isThere && changes.Count > 0)
         {
-            output.WriteLine($"{RightsPath}: {string.Join("; ", changes)}. "
-                + $"Before new agents start, have mosquitto read it with kill -HUP $(cat {Path.Combine(path, "mosquitto.pid")})");
+            output.WriteLine(
+                $"{RightsPath}: {string.Join("; ", changes)}. "
+                    + $"Before new agents start, have mosquitto read it with kill -HUP $(cat {Path.Combine(path, "mosquitto.pid")})"
+            );
         }
         else if (!isThere && staysRoot)
         {
-            output.WriteLine($"mosquitto will run as root, because its own user cannot reach {Path.GetFullPath(path)}; a folder such as /srv/fleet avoids that");
+            output.WriteLine(
+                $"mosquitto will run as root, because its own user cannot reach {Path.GetFullPath(path)}; a folder such as /srv/fleet avoids that"
+            );
         }
     }
 
@@ -100,11 +106,16 @@ internal sealed class MosquittoFolder(string path, Uri broker)
     public IReadOnlyList<int> Ports() => [.. Settings().Select(PortOf).OfType<int>()];
 
     /// <summary>The words of each line of the configuration.</summary>
-    public IReadOnlyList<string[]> Settings() => System.IO.File.Exists(Path.Combine(path, File))
-        ? [.. System.IO.File.ReadLines(Path.Combine(path, File))
-            .Select(static line => line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
-            .Where(static words => words.Length > 0)]
-        : [];
+    public IReadOnlyList<string[]> Settings() =>
+        System.IO.File.Exists(Path.Combine(path, File))
+            ?
+            [
+                .. System
+                    .IO.File.ReadLines(Path.Combine(path, File))
+                    .Select(static line => line.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))
+                    .Where(static words => words.Length > 0),
+            ]
+            : [];
 
     /// <summary>Whether other users can pass all folders above.</summary>
     private static bool IsOpenTo(string folder)
@@ -121,33 +132,39 @@ internal sealed class MosquittoFolder(string path, Uri broker)
     }
 
     private void Put(string name, string text) =>
-        IdentityFolder.Put(Path.Combine(path, name), text.ReplaceLineEndings("\n").TrimEnd('\n'), UnixFileMode.UserRead | UnixFileMode.UserWrite, overwrite: true);
+        IdentityFolder.Put(
+            Path.Combine(path, name),
+            text.ReplaceLineEndings("\n").TrimEnd('\n'),
+            UnixFileMode.UserRead | UnixFileMode.UserWrite,
+            overwrite: true
+        );
 
-    private string Configuration(bool staysRoot) => $"""
-        # Start it in this folder: mosquitto -c {File}
-        listener {Port}{InterfaceOf(broker)}
-        cafile ca.pem
-        certfile broker.pem
-        keyfile broker.key
-        pid_file mosquitto.pid
+    private string Configuration(bool staysRoot) =>
+        $"""
+            # Start it in this folder: mosquitto -c {File}
+            listener {Port}{InterfaceOf(broker)}
+            cafile ca.pem
+            certfile broker.pem
+            keyfile broker.key
+            pid_file mosquitto.pid
 
-        # A certificate's common name is its user; acl says what each may do.
-        require_certificate true
-        use_identity_as_username true
-        allow_anonymous false
-        acl_file acl
+            # A certificate's common name is its user; acl says what each may do.
+            require_certificate true
+            use_identity_as_username true
+            allow_anonymous false
+            acl_file acl
 
-        # Models travel in chunks of 256 KiB, which wait here for slow devices.
-        max_packet_size 1048576
-        max_queued_messages 1000000
-        max_queued_bytes 268435456
-        max_inflight_messages 64
+            # Models travel in chunks of 256 KiB, which wait here for slow devices.
+            max_packet_size 1048576
+            max_queued_messages 1000000
+            max_queued_bytes 268435456
+            max_inflight_messages 64
 
-        # Sessions and retained messages survive a restart.
-        persistence true
-        persistence_location ./
-        autosave_interval 30
-        persistent_client_expiration 1d
-        {(staysRoot ? "\n# Its own user cannot reach this folder.\nuser root" : string.Empty)}
-        """;
+            # Sessions and retained messages survive a restart.
+            persistence true
+            persistence_location ./
+            autosave_interval 30
+            persistent_client_expiration 1d
+            {(staysRoot ? "\n# Its own user cannot reach this folder.\nuser root" : string.Empty)}
+            """;
 }

@@ -28,7 +28,7 @@ internal static class PolicyText
     public static string Updated(string member, string fleet)
     {
         var policy = Read(member);
-var common = Read(fleet);
+        var common = Read(fleet);
         foreach (var key in s_ofFleet.Where(common.ContainsKey))
         {
             policy[key] = common[key]?.DeepClone();

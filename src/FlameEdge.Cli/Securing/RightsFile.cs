@@ -108,8 +108,9 @@ internal sealed class RightsFile(string path, IAccessWriter writer)
         {
             throw new StateException(
                 $"the rights file {path} was not changed: {error.Message.TrimEnd('.')}. "
-                + "Check that its folder exists, and call the command as a user who owns the file and may write the folder",
-                error);
+                    + "Check that its folder exists, and call the command as a user who owns the file and may write the folder",
+                error
+            );
         }
     }
 }

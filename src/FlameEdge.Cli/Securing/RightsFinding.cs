@@ -17,14 +17,16 @@ internal static class RightsFinding
         {
             true => new(true, What, $"the broker refuses a message on {topic}, as it must"),
             null => Note("the test had no result; it needs a second connection and an operator's rights (--name)"),
-            false when session.Options is { CertificateFile: null, PasswordFile: null } =>
-                Note("the broker asks for no login, so every client can command the fleet; docs/security.md shows how to secure it"),
+            false when session.Options is { CertificateFile: null, PasswordFile: null } => Note(
+                "the broker asks for no login, so every client can command the fleet; docs/security.md shows how to secure it"
+            ),
             false => new(
                 false,
                 What,
                 $"the broker delivers a message on {topic}: it has no rights in force, or this user may write everything. "
-                + "Look for an error about the rights file in the broker's log, and write the rights with `flame-edge topology acl`",
-                ExitCode.BrokerUnreachable),
+                    + "Look for an error about the rights file in the broker's log, and write the rights with `flame-edge topology acl`",
+                ExitCode.BrokerUnreachable
+            ),
         };
     }
 

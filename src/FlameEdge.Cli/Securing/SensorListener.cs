@@ -15,7 +15,10 @@ internal sealed class SensorListener(Uri address, MosquittoFolder broker)
 
     private bool IsTls => address.Scheme == "mqtts";
 
-    private int Port => address.Port > 0 ? address.Port : IsTls ? TlsPort : PlainPort;
+    private int Port =>
+        address.Port > 0 ? address.Port
+        : IsTls ? TlsPort
+        : PlainPort;
 
     /// <summary>The address if none is named: with TLS, on the port after the broker's.</summary>
     public static Uri Usual(Uri broker, int port) => new UriBuilder(broker) { Port = port < ushort.MaxValue ? port + 1 : port - 1 }.Uri;

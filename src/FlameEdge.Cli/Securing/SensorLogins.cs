@@ -25,7 +25,7 @@ internal sealed class SensorLogins(string fleet, string hashes)
     public bool Give(string name)
     {
         var file = FileOf(name);
-var book = new PasswordBook(hashes);
+        var book = new PasswordBook(hashes);
         if (!File.Exists(file))
         {
             if (Has(name))

@@ -12,13 +12,22 @@ internal sealed class AccessArguments
 {
     private readonly Option<string?> _product;
     private readonly Option<string?> _apply;
-    private readonly Option<Uri?> _management = new("--management") { Description = "address of RabbitMQ's management plugin, for --apply: http://host:15672 or https://host:15671", HelpName = "URL", CustomParser = Web };
+    private readonly Option<Uri?> _management = new("--management")
+    {
+        Description = "address of RabbitMQ's management plugin, for --apply: http://host:15672 or https://host:15671",
+        HelpName = "URL",
+        CustomParser = Web,
+    };
 
     /// <param name="isProductRequired">Whether the verb can do nothing without the product.</param>
     /// <param name="apply">What <c>--apply</c> does, for people.</param>
     public AccessArguments(bool isProductRequired, string apply)
     {
-        _product = new("--broker-type") { Description = "the broker's product, which decides the form of the rights", Required = isProductRequired };
+        _product = new("--broker-type")
+        {
+            Description = "the broker's product, which decides the form of the rights",
+            Required = isProductRequired,
+        };
         _product.AcceptOnlyFromAmong([.. AccessWriters.All.Keys.Order(StringComparer.Ordinal)]);
         _apply = new("--apply") { Description = apply, HelpName = "NAME" };
     }
@@ -27,7 +36,11 @@ internal sealed class AccessArguments
 
     /// <summary>The product.</summary>
     /// <exception cref="TopologyException">It is not named.</exception>
-    public string Product(ParseResult parsed) => parsed.GetValue(_product) ?? throw new TopologyException($"--broker-type is missing: name one of {string.Join(", ", AccessWriters.All.Keys.Order(StringComparer.Ordinal))}");
+    public string Product(ParseResult parsed) =>
+        parsed.GetValue(_product)
+        ?? throw new TopologyException(
+            $"--broker-type is missing: name one of {string.Join(", ", AccessWriters.All.Keys.Order(StringComparer.Ordinal))}"
+        );
 
     /// <summary>True where the rights of a running broker are to be changed.</summary>
     public bool IsApplied(ParseResult parsed) => parsed.GetValue(_apply) is not null;
@@ -39,16 +52,24 @@ internal sealed class AccessArguments
         var administrator = parsed.GetValue(_apply) ?? throw new TopologyException("--apply is missing: name the broker's administrator");
         return Product(parsed) switch
         {
-            "mosquitto-dynsec" => await DynamicSecurityStore.ConnectAsync(ReadBroker(broker, parsed, "--apply"), administrator, cancellationToken),
+            "mosquitto-dynsec" => await DynamicSecurityStore.ConnectAsync(
+                ReadBroker(broker, parsed, "--apply"),
+                administrator,
+                cancellationToken
+            ),
             "rabbitmq" => RabbitMqStore.Connect(ReadManagement(broker, parsed), administrator),
-            var other => throw new TopologyException($"--apply works with mosquitto-dynsec and rabbitmq; for {other} change the file: {AccessWriters.All[other].Advice}"),
+            var other => throw new TopologyException(
+                $"--apply works with mosquitto-dynsec and rabbitmq; for {other} change the file: {AccessWriters.All[other].Advice}"
+            ),
         };
     }
 
     /// <summary>The broker's address and credentials.</summary>
     /// <exception cref="TopologyException">No broker is named.</exception>
     public static MqttOptions ReadBroker(BrokerArguments broker, ParseResult parsed, string what) =>
-        broker.IsGiven(parsed) ? broker.Read(parsed) : throw new TopologyException($"{what} needs the broker's address: --broker mqtts://host:port");
+        broker.IsGiven(parsed)
+            ? broker.Read(parsed)
+            : throw new TopologyException($"{what} needs the broker's address: --broker mqtts://host:port");
 
     private MqttOptions ReadManagement(BrokerArguments broker, ParseResult parsed) =>
         parsed.GetValue(_management) is { } address
@@ -62,7 +83,9 @@ internal sealed class AccessArguments
             return address;
         }
 
-        argument.AddError($"'{argument.Tokens[0].Value}' is not the address of a management plugin; write http://host:15672 or https://host:15671");
+        argument.AddError(
+            $"'{argument.Tokens[0].Value}' is not the address of a management plugin; write http://host:15672 or https://host:15671"
+        );
         return null;
     }
 }

@@ -21,7 +21,11 @@ internal sealed class AccessUpdate(IAccessStore store, TextWriter output)
         }
 
         // First what is needed: an interruption in between stops nobody's work.
-        IReadOnlyList<string> refusals = [.. await store.GiveAsync(difference.Changed, cancellationToken), .. await store.DeleteAsync(deleted, cancellationToken)];
+        IReadOnlyList<string> refusals =
+        [
+            .. await store.GiveAsync(difference.Changed, cancellationToken),
+            .. await store.DeleteAsync(deleted, cancellationToken),
+        ];
         foreach (var refusal in refusals)
         {
             await output.WriteLineAsync(refusal);
@@ -41,12 +45,17 @@ internal sealed class AccessUpdate(IAccessStore store, TextWriter output)
 
         foreach (var user in difference.Unlisted.Where(user => removes || user.Obstacle is not null))
         {
-            await output.WriteLineAsync(user.Obstacle is null
-                ? $"deleted: {user.Access.User} with {AccessDifference.Count(user.Access)}"
-                : $"not on the list, but keeps {AccessDifference.Count(user.Access)}: {user.Access.User}. {user.Obstacle}");
+            await output.WriteLineAsync(
+                user.Obstacle is null
+                    ? $"deleted: {user.Access.User} with {AccessDifference.Count(user.Access)}"
+                    : $"not on the list, but keeps {AccessDifference.Count(user.Access)}: {user.Access.User}. {user.Obstacle}"
+            );
         }
 
-        if (!removes && difference.Unlisted.Where(user => user.Obstacle is null).Select(user => user.Access.User).ToList() is { Count: > 0 } others)
+        if (
+            !removes
+            && difference.Unlisted.Where(user => user.Obstacle is null).Select(user => user.Access.User).ToList() is { Count: > 0 } others
+        )
         {
             await output.WriteLineAsync($"not on the list, but keep their rights: {string.Join(", ", others)}. --remove deletes them");
         }

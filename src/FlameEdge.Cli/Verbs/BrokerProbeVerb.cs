@@ -18,35 +18,49 @@ internal static class BrokerProbeVerb
             CustomParser = RunOptionChecks.Brokers,
         };
         var file = new Option<string?>("--out") { Description = "file for the profile; by default standard output", HelpName = "FILE" };
-        var name = new Option<string?>("--name") { Description = "your name at the broker; needed if the broker gives rights by name", HelpName = "NAME" };
-        var verb = new Command("probe", "Measure what a broker can do, and write a profile that agents and commands adapt to. This takes up to three minutes and 50 MB.") { url, file, name };
-        var broker = new BrokerArguments(verb, isArgument: true);
-        verb.SetAction(async (parsed, cancellationToken) =>
+        var name = new Option<string?>("--name")
         {
-            var options = broker.Read(parsed, parsed.GetValue(url)!); // An argument is required.
-            var findings = await BrokerProbe.RunAsync(options, parsed.GetValue(name), cancellationToken);
-            if (options.IsCluster)
+            Description = "your name at the broker; needed if the broker gives rights by name",
+            HelpName = "NAME",
+        };
+        var verb = new Command(
+            "probe",
+            "Measure what a broker can do, and write a profile that agents and commands adapt to. This takes up to three minutes and 50 MB."
+        )
+        {
+            url,
+            file,
+            name,
+        };
+        var broker = new BrokerArguments(verb, isArgument: true);
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                await parsed.InvocationConfiguration.Error.WriteLineAsync($"note: {ClusterFindings.KeepsNothing}");
-            }
+                var options = broker.Read(parsed, parsed.GetValue(url)!); // An argument is required.
+                var findings = await BrokerProbe.RunAsync(options, parsed.GetValue(name), cancellationToken);
+                if (options.IsCluster)
+                {
+                    await parsed.InvocationConfiguration.Error.WriteLineAsync($"note: {ClusterFindings.KeepsNothing}");
+                }
 
-            foreach (var need in findings.UnmetNeeds)
-            {
-                await parsed.InvocationConfiguration.Error.WriteLineAsync($"does not fit: {need}");
-            }
+                foreach (var need in findings.UnmetNeeds)
+                {
+                    await parsed.InvocationConfiguration.Error.WriteLineAsync($"does not fit: {need}");
+                }
 
-            if (parsed.GetValue(file) is { } path)
-            {
-                await File.WriteAllTextAsync(path, findings.ToJson(), cancellationToken);
-                await parsed.InvocationConfiguration.Error.WriteLineAsync($"the profile is in {path}");
-            }
-            else
-            {
-                await parsed.InvocationConfiguration.Output.WriteAsync(findings.ToJson());
-            }
+                if (parsed.GetValue(file) is { } path)
+                {
+                    await File.WriteAllTextAsync(path, findings.ToJson(), cancellationToken);
+                    await parsed.InvocationConfiguration.Error.WriteLineAsync($"the profile is in {path}");
+                }
+                else
+                {
+                    await parsed.InvocationConfiguration.Output.WriteAsync(findings.ToJson());
+                }
 
-            return ExitCode.Ok;
-        });
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 }

@@ -21,37 +21,95 @@ internal static class CanoeBenchVerb
     {
         var arguments = new StreamArguments();
         var streams = new Option<string?>("--streams") { Description = "use the stored streams in this folder", HelpName = "FOLDER" };
-        var methods = new Option<string[]>("--methods") { Description = $"one or more of {string.Join(", ", StreamBench.Methods)}; by default all for W1 and canoe for the others. For W7 the percentage of bad packets: {string.Join(", ", StreamBench.BadShares)}, by default all", HelpName = "NAME", AllowMultipleArgumentsPerToken = true };
-        var rate = new Option<float?>("--isolated-rate") { Description = "learning rate of the method without help; by default the best one on other seeds", HelpName = "R", CustomParser = argument => (float)RunOptionChecks.Number(0.0001, 10)(argument) };
-        var jobs = new Option<int>("--jobs") { Description = "number of seeds that run at the same time", HelpName = "N", DefaultValueFactory = _ => 1 };
-        var format = new Option<string>("--format") { Description = "format of the output", HelpName = "NAME", DefaultValueFactory = _ => "table" };
-        var broker = new Option<Uri?>("--broker") { Description = "address of a broker for --broker-seeds, such as mqtt://host:port, without TLS and login; by default the command starts one", HelpName = "URL", CustomParser = RunOptionChecks.Broker };
-        var played = new Option<int>("--broker-seeds") { Description = "number of seeds that also run over a broker, with a process for each site, to count all bytes", HelpName = "N", DefaultValueFactory = _ => 0 };
+        var methods = new Option<string[]>("--methods")
+        {
+            Description =
+                $"one or more of {string.Join(", ", StreamBench.Methods)}; by default all for W1 and canoe for the others. For W7 the percentage of bad packets: {string.Join(", ", StreamBench.BadShares)}, by default all",
+            HelpName = "NAME",
+            AllowMultipleArgumentsPerToken = true,
+        };
+        var rate = new Option<float?>("--isolated-rate")
+        {
+            Description = "learning rate of the method without help; by default the best one on other seeds",
+            HelpName = "R",
+            CustomParser = argument => (float)RunOptionChecks.Number(0.0001, 10)(argument),
+        };
+        var jobs = new Option<int>("--jobs")
+        {
+            Description = "number of seeds that run at the same time",
+            HelpName = "N",
+            DefaultValueFactory = _ => 1,
+        };
+        var format = new Option<string>("--format")
+        {
+            Description = "format of the output",
+            HelpName = "NAME",
+            DefaultValueFactory = _ => "table",
+        };
+        var broker = new Option<Uri?>("--broker")
+        {
+            Description =
+                "address of a broker for --broker-seeds, such as mqtt://host:port, without TLS and login; by default the command starts one",
+            HelpName = "URL",
+            CustomParser = RunOptionChecks.Broker,
+        };
+        var played = new Option<int>("--broker-seeds")
+        {
+            Description = "number of seeds that also run over a broker, with a process for each site, to count all bytes",
+            HelpName = "N",
+            DefaultValueFactory = _ => 0,
+        };
         format.AcceptOnlyFromAmong("table", "json");
-        var verb = new Command("bench", "Compare methods on the same streams: without help, federated learning and borrowed knowledge. Writes a report.");
+        var verb = new Command(
+            "bench",
+            "Compare methods on the same streams: without help, federated learning and borrowed knowledge. Writes a report."
+        );
         arguments.AddTo(verb, "out/canoe", "folder for canoe.md and its pictures");
         foreach (var option in new Option[] { streams, methods, rate, broker, played, jobs, format })
         {
             verb.Add(option);
         }
 
-        verb.SetAction((parsed, cancellationToken) =>
-        {
-            var plan = arguments.Read(parsed) with
+        verb.SetAction(
+            (parsed, cancellationToken) =>
             {
-                Streams = parsed.GetValue(streams),
-                Methods = [.. parsed.GetValue(methods)!.Select(name => StreamArguments.OneOf("method", name, [.. StreamBench.Methods, .. StreamBench.BadShares]))], // Defaults stand in.
-                IsolatedRate = parsed.GetValue(rate),
-                BrokerUri = parsed.GetValue(broker),
-                BrokerSeeds = StreamArguments.Within("--broker-seeds", parsed.GetValue(played), 0, 100),
-                Jobs = StreamArguments.Within("--jobs", parsed.GetValue(jobs), 1, Math.Max(1, Environment.ProcessorCount)),
-            };
-            return Task.Run(() => RunAsync(plan, parsed.GetValue(format) == "json", parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error, cancellationToken), cancellationToken);
-        });
+                var plan = arguments.Read(parsed) with
+                {
+                    Streams = parsed.GetValue(streams),
+                    Methods =
+                    [
+                        .. parsed
+                            .GetValue(methods)!
+                            .Select(name => StreamArguments.OneOf("method", name, [.. StreamBench.Methods, .. StreamBench.BadShares])),
+                    ], // Defaults stand in.
+                    IsolatedRate = parsed.GetValue(rate),
+                    BrokerUri = parsed.GetValue(broker),
+                    BrokerSeeds = StreamArguments.Within("--broker-seeds", parsed.GetValue(played), 0, 100),
+                    Jobs = StreamArguments.Within("--jobs", parsed.GetValue(jobs), 1, Math.Max(1, Environment.ProcessorCount)),
+                };
+                return Task.Run(
+                    () =>
+                        RunAsync(
+                            plan,
+                            parsed.GetValue(format) == "json",
+                            parsed.InvocationConfiguration.Output,
+                            parsed.InvocationConfiguration.Error,
+                            cancellationToken
+                        ),
+                    cancellationToken
+                );
+            }
+        );
         return verb;
     }
 
-    private static async Task<int> RunAsync(BenchPlan plan, bool isJson, TextWriter output, TextWriter error, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        BenchPlan plan,
+        bool isJson,
+        TextWriter output,
+        TextWriter error,
+        CancellationToken cancellationToken
+    )
     {
         var datasets = plan.ChosenDatasets(StreamArguments.Datasets);
         Directory.CreateDirectory(plan.Out);
@@ -64,13 +122,28 @@ internal static class CanoeBenchVerb
         {
             foreach (var dataset in datasets)
             {
-                rates[dataset] = plan.IsolatedRate ?? Bench(StreamBench.Fresh(plan.Data ?? "", s_tuningSeeds)).TunedRate(dataset, cancellationToken);
-                var bench = Bench(plan.Streams is null ? StreamBench.Fresh(plan.Data ?? "", plan.SeedNumbers) : new StreamBench(plan.Streams, plan.Data ?? ""));
+                rates[dataset] = plan.IsolatedRate
+                    ?? Bench(StreamBench.Fresh(plan.Data ?? "", s_tuningSeeds)).TunedRate(dataset, cancellationToken);
+                var bench = Bench(
+                    plan.Streams is null
+                        ? StreamBench.Fresh(plan.Data ?? "", plan.SeedNumbers)
+                        : new StreamBench(plan.Streams, plan.Data ?? "")
+                );
                 foreach (var name in plan.ChosenWorkloads(bench.Workloads(dataset)))
                 {
                     figures.AddRange(bench.Run(dataset, name, plan.MethodsFor(name), rates[dataset], cancellationToken));
                     report.Write(plan.Head(), rates, figures, broker); // What is known so far: a long run may be cut short.
-                    foreach (var of in figures.Where(of => broker is not null && plan.IsPlayed(name) && of.Dataset == dataset && of.Workload == name && (of.Method == "canoe" || name == "W7")).ToArray())
+                    foreach (
+                        var of in figures
+                            .Where(of =>
+                                broker is not null
+                                && plan.IsPlayed(name)
+                                && of.Dataset == dataset
+                                && of.Workload == name
+                                && (of.Method == "canoe" || name == "W7")
+                            )
+                            .ToArray()
+                    )
                     {
                         await PlayAsync(plan, bench, of, rates[dataset], broker!, cancellationToken); // Not null where anything is played.
                         report.Write(plan.Head(), rates, figures, broker);
@@ -102,7 +175,14 @@ internal static class CanoeBenchVerb
     }
 
     // The same seeds once more, by separate processes over a broker; and a federated job of the same size, once per dataset.
-    private static async Task PlayAsync(BenchPlan plan, StreamBench bench, StreamFigures canoe, float rate, BrokerReport report, CancellationToken cancellationToken)
+    private static async Task PlayAsync(
+        BenchPlan plan,
+        StreamBench bench,
+        StreamFigures canoe,
+        float rate,
+        BrokerReport report,
+        CancellationToken cancellationToken
+    )
     {
         var folder = Path.Combine(plan.Out, "broker");
         var player = new BrokerBench(plan.BrokerUri, folder, plan.Data);
@@ -115,13 +195,28 @@ internal static class CanoeBenchVerb
             var streams = bench.Store(canoe.Dataset, canoe.Workload, Path.Combine(folder, $"streams-{batches}"), batches);
             foreach (var (seed, stream) in canoe.Seeds.Zip(streams).Take(plan.BrokerSeeds))
             {
-                report.Runs.Add(await player.PlayAsync(canoe.Dataset, canoe.Workload, canoe.Workload == "W7" ? canoe.Method : null, seed, stream, batches, rate, sites, cancellationToken));
+                report.Runs.Add(
+                    await player.PlayAsync(
+                        canoe.Dataset,
+                        canoe.Workload,
+                        canoe.Workload == "W7" ? canoe.Method : null,
+                        seed,
+                        stream,
+                        batches,
+                        rate,
+                        sites,
+                        cancellationToken
+                    )
+                );
             }
         }
 
         if (canoe.Workload == "W1")
         {
-            report.Federated[canoe.Dataset] = (await player.FederateAsync(layers, codec: null, cancellationToken), await player.FederateAsync(layers, "{ up: top-k 1% + int8, down: delta + top-k 1% + int8 }", cancellationToken));
+            report.Federated[canoe.Dataset] = (
+                await player.FederateAsync(layers, codec: null, cancellationToken),
+                await player.FederateAsync(layers, "{ up: top-k 1% + int8, down: delta + top-k 1% + int8 }", cancellationToken)
+            );
         }
     }
 
@@ -130,7 +225,16 @@ internal static class CanoeBenchVerb
         var table = Terminal.Table("dataset", "workload", "method", "median ×", "means ×", "batches 1–30", "worst seed", "bytes");
         foreach (var of in figures)
         {
-            table.AddRow(of.Dataset, of.Workload, of.Method, Say(of.MedianRatio, "0.0"), Say(of.RatioOfMeans, "0.0"), $"{Say(of.Area.Isolated, "0.000")} → {Say(of.Area.Method, "0.000")}", Say(of.WorstSeed, "+0.000;-0.000;0.000"), Say(of.PayloadBytes, "0"));
+            table.AddRow(
+                of.Dataset,
+                of.Workload,
+                of.Method,
+                Say(of.MedianRatio, "0.0"),
+                Say(of.RatioOfMeans, "0.0"),
+                $"{Say(of.Area.Isolated, "0.000")} → {Say(of.Area.Method, "0.000")}",
+                Say(of.WorstSeed, "+0.000;-0.000;0.000"),
+                Say(of.PayloadBytes, "0")
+            );
         }
 
         Terminal.Show(output, table);

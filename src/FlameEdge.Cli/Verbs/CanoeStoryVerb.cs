@@ -16,9 +16,21 @@ internal static class CanoeStoryVerb
     public static Command Create()
     {
         var helped = new Argument<string>("FOLDER") { Description = "results folder of a finished Canoe job" };
-        var alone = new Argument<string?>("ALONE") { Description = "results folder of the same job with canoe.collaborates=false, to compare", Arity = ArgumentArity.ZeroOrOne };
+        var alone = new Argument<string?>("ALONE")
+        {
+            Description = "results folder of the same job with canoe.collaborates=false, to compare",
+            Arity = ArgumentArity.ZeroOrOne,
+        };
         var picture = new Option<string?>("--plot") { Description = "PNG file for a picture of the accuracy over time", HelpName = "FILE" };
-        var verb = new Command("story", "Show what happened in a Canoe job: which site noticed a change, whom it asked, what it received, and what it gained.") { helped, alone, picture };
+        var verb = new Command(
+            "story",
+            "Show what happened in a Canoe job: which site noticed a change, whom it asked, what it received, and what it gained."
+        )
+        {
+            helped,
+            alone,
+            picture,
+        };
         verb.SetAction(parsed =>
         {
             var story = CanoeStory.Read(parsed.GetValue(helped)!); // An argument that must be given.
@@ -33,7 +45,7 @@ internal static class CanoeStoryVerb
     {
         foreach (var (batch, text) in story.Sentences())
         {
-            output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"batch {batch,3}  {text}"));
+            output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"batch {batch, 3}  {text}"));
         }
 
         if (story.Target is not { } target)
@@ -43,18 +55,34 @@ internal static class CanoeStoryVerb
         }
 
         var mine = story.Curve(target);
-var others = alone?.Curve(target);
+        var others = alone?.Curve(target);
         Show(output, mine, others);
         output.WriteLine($"{target}: {story.Requests} requests, packets of {story.PacketBytes} bytes in all");
         if (picture is not null)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(picture))!); // A file has a folder.
-            LearningCurvePlot.Write(picture, $"{target}: a world that changes at batch 1", "macro accuracy", [("with help", mine.Batches, mine.Accuracies), .. others is { } curve ? [("alone", curve.Batches, curve.Accuracies)] : Array.Empty<(string, IReadOnlyList<double>, IReadOnlyList<double>)>()], "batch after the change", isShare: true);
+            LearningCurvePlot.Write(
+                picture,
+                $"{target}: a world that changes at batch 1",
+                "macro accuracy",
+                [
+                    ("with help", mine.Batches, mine.Accuracies),
+                    .. others is { } curve
+                        ? [("alone", curve.Batches, curve.Accuracies)]
+                        : Array.Empty<(string, IReadOnlyList<double>, IReadOnlyList<double>)>(),
+                ],
+                "batch after the change",
+                isShare: true
+            );
             output.WriteLine($"plot: {picture}");
         }
     }
 
-    private static void Show(TextWriter output, (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) mine, (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies)? alone)
+    private static void Show(
+        TextWriter output,
+        (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) mine,
+        (IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies)? alone
+    )
     {
         var table = Terminal.Table([.. new[] { "after batch", "with help", alone is null ? null : "alone" }.OfType<string>()]);
         foreach (var batch in s_shown.Where(batch => mine.Batches.Contains(batch)))
@@ -65,6 +93,8 @@ var others = alone?.Curve(target);
         Terminal.Show(output, table);
 
         static string At((IReadOnlyList<double> Batches, IReadOnlyList<double> Accuracies) curve, int batch) =>
-            curve.Batches.ToList().IndexOf(batch) is var place and >= 0 ? curve.Accuracies[place].ToString("0.000", CultureInfo.InvariantCulture) : "-";
+            curve.Batches.ToList().IndexOf(batch) is var place and >= 0
+                ? curve.Accuracies[place].ToString("0.000", CultureInfo.InvariantCulture)
+                : "-";
     }
 }

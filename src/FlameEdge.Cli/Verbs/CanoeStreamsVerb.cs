@@ -11,23 +11,31 @@ internal static class CanoeStreamsVerb
     public static Command Create()
     {
         var arguments = new StreamArguments();
-        var verb = new Command("streams", "Make streams of a workload and store them, for a job's key canoe.stream or for 'canoe bench --streams'.");
+        var verb = new Command(
+            "streams",
+            "Make streams of a workload and store them, for a job's key canoe.stream or for 'canoe bench --streams'."
+        );
         arguments.AddTo(verb, "out/streams", "folder for DATASET/WORKLOAD-sN.json.gz and DATASET/base-sN.json.gz");
-        verb.SetAction((parsed, cancellationToken) =>
-        {
-            var plan = arguments.Read(parsed);
-            foreach (var dataset in plan.ChosenDatasets(StreamArguments.Datasets))
+        verb.SetAction(
+            (parsed, cancellationToken) =>
             {
-                var streams = StreamBench.Fresh(plan.Data ?? "", plan.SeedNumbers);
-                foreach (var path in plan.ChosenWorkloads(streams.Workloads(dataset)).SelectMany(workload => streams.Store(dataset, workload, plan.Out)))
+                var plan = arguments.Read(parsed);
+                foreach (var dataset in plan.ChosenDatasets(StreamArguments.Datasets))
                 {
-                    cancellationToken.ThrowIfCancellationRequested();
-                    parsed.InvocationConfiguration.Output.WriteLine(path);
+                    var streams = StreamBench.Fresh(plan.Data ?? "", plan.SeedNumbers);
+                    foreach (
+                        var path in plan.ChosenWorkloads(streams.Workloads(dataset))
+                            .SelectMany(workload => streams.Store(dataset, workload, plan.Out))
+                    )
+                    {
+                        cancellationToken.ThrowIfCancellationRequested();
+                        parsed.InvocationConfiguration.Output.WriteLine(path);
+                    }
                 }
-            }
 
-            return Task.FromResult(ExitCode.Ok);
-        });
+                return Task.FromResult(ExitCode.Ok);
+            }
+        );
         return verb;
     }
 }

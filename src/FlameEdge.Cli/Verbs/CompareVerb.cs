@@ -13,19 +13,39 @@ internal static class CompareVerb
 {
     public static Command Create()
     {
-        var folders = new Argument<string[]>("FOLDER") { Description = "the --out folder of a finished run; the others are compared with the first", Arity = ArgumentArity.OneOrMore };
-        var picture = new Option<string?>("--plot") { Description = "a PNG file for the accuracy or the error by round: the first run as a line, the others dashed", HelpName = "FILE" };
+        var folders = new Argument<string[]>("FOLDER")
+        {
+            Description = "the --out folder of a finished run; the others are compared with the first",
+            Arity = ArgumentArity.OneOrMore,
+        };
+        var picture = new Option<string?>("--plot")
+        {
+            Description = "a PNG file for the accuracy or the error by round: the first run as a line, the others dashed",
+            HelpName = "FILE",
+        };
         var verb = new Command("compare", "Show the scores of finished runs side by side.") { folders, picture };
         verb.SetAction(parsed =>
         {
-            List<(string Name, JobResult Result)> runs = [.. parsed.GetValue(folders)!.Select(folder => (folder.TrimEnd('/', '\\'), JobResult.Read(Path.Combine(folder, "result.json"))))]; // An argument that must be given.
+            List<(string Name, JobResult Result)> runs =
+            [
+                .. parsed
+                    .GetValue(folders)!
+                    .Select(folder => (folder.TrimEnd('/', '\\'), JobResult.Read(Path.Combine(folder, "result.json")))),
+            ]; // An argument that must be given.
             var output = parsed.InvocationConfiguration.Output;
             Terminal.Show(output, TableOf(runs));
             if (parsed.GetValue(picture) is { } file)
             {
                 Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(file))!); // A file has a folder.
                 var what = MeasureOf(runs);
-                LearningCurvePlot.Write(file, $"{what} by round", what, [.. runs.Select(run => CurveOf(run, runs.Max(other => other.Result.Rounds.Count)))], "round", isShare: what == "accuracy");
+                LearningCurvePlot.Write(
+                    file,
+                    $"{what} by round",
+                    what,
+                    [.. runs.Select(run => CurveOf(run, runs.Max(other => other.Result.Rounds.Count)))],
+                    "round",
+                    isShare: what == "accuracy"
+                );
                 output.WriteLine($"plot: {file}");
             }
 
@@ -46,24 +66,35 @@ internal static class CompareVerb
                 Figures.Score(last?.Loss),
                 $"{last?.EvaluationRows?.ToString() ?? "-"}",
                 $"{result.Rounds.Count}",
-                Figures.Bytes(result.Rounds.Sum(round => round.BytesUp)));
+                Figures.Bytes(result.Rounds.Sum(round => round.BytesUp))
+            );
         }
 
         return table;
     }
 
     // The figure in the column, and in the picture.
-    private static string MeasureOf(List<(string Name, JobResult Result)> runs) => runs.TrueForAll(IsOfNumbers) ? "error" : runs.Exists(IsOfNumbers) ? "score" : "accuracy";
+    private static string MeasureOf(List<(string Name, JobResult Result)> runs) =>
+        runs.TrueForAll(IsOfNumbers) ? "error"
+        : runs.Exists(IsOfNumbers) ? "score"
+        : "accuracy";
 
-    private static bool IsOfNumbers((string Name, JobResult Result) run) => run.Result.Rounds.Any(static round => round.Numbers is not null);
+    private static bool IsOfNumbers((string Name, JobResult Result) run) =>
+        run.Result.Rounds.Any(static round => round.Numbers is not null);
 
     // The first of several measured values is the one that is drawn.
     private static double? ScoreOf(RoundResult round) => round.Numbers is [var first, ..] ? first.Mae : round.Accuracy;
 
     // A run of one round is a level to compare with, such as a model before it learned: a line from end to end.
-    private static (string Name, IReadOnlyList<double> Rounds, IReadOnlyList<double> Accuracies) CurveOf((string Name, JobResult Result) run, int last)
+    private static (string Name, IReadOnlyList<double> Rounds, IReadOnlyList<double> Accuracies) CurveOf(
+        (string Name, JobResult Result) run,
+        int last
+    )
     {
-        List<(double Round, double Accuracy)> points = [.. run.Result.Rounds.Where(round => ScoreOf(round) is not null).Select(round => ((double)round.Round, ScoreOf(round)!.Value))]; // Filtered just before.
+        List<(double Round, double Accuracy)> points =
+        [
+            .. run.Result.Rounds.Where(round => ScoreOf(round) is not null).Select(round => ((double)round.Round, ScoreOf(round)!.Value)),
+        ]; // Filtered just before.
         if (points is [var only])
         {
             points.Add((last, only.Accuracy));

@@ -22,8 +22,18 @@ internal static class ControllerVerb
     {
         var verb = new Command("controller", "Run jobs on a fleet: give workers to agents, watch them, and replace lost ones.");
         var broker = new BrokerArguments(verb);
-        var name = new Option<string>("--name") { Description = "the controller's name, in topics and at the broker", DefaultValueFactory = _ => "controller", HelpName = "NAME" };
-        var folder = new Option<string>("--state") { Description = "folder where the controller keeps its jobs", DefaultValueFactory = _ => "controller-state", HelpName = "DIR" };
+        var name = new Option<string>("--name")
+        {
+            Description = "the controller's name, in topics and at the broker",
+            DefaultValueFactory = _ => "controller",
+            HelpName = "NAME",
+        };
+        var folder = new Option<string>("--state")
+        {
+            Description = "folder where the controller keeps its jobs",
+            DefaultValueFactory = _ => "controller-state",
+            HelpName = "DIR",
+        };
         name.Validators.Add(static result =>
         {
             if (result.Tokens is [var token] && !SafeName.IsSafe(token.Value))
@@ -31,7 +41,11 @@ internal static class ControllerVerb
                 result.AddError($"--name '{token.Value}' cannot be a topic level: write 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
             }
         });
-        var policy = new Option<string?>("--policy") { Description = "the fleet's policy file, which lists its controllers and operators; without it, every sender counts", HelpName = "FILE" };
+        var policy = new Option<string?>("--policy")
+        {
+            Description = "the fleet's policy file, which lists its controllers and operators; without it, every sender counts",
+            HelpName = "FILE",
+        };
         var authority = new Option<string?>("--authority")
         {
             Description = "folder of the certificate authority, with its key; the controller then answers requests for certificates",
@@ -53,21 +67,25 @@ internal static class ControllerVerb
         verb.Add(authority);
         verb.Add(notify);
         var metrics = new MetricsArguments(verb);
-        verb.SetAction((parsed, cancellationToken) => RunAsync(
-            broker.Read(parsed),
-            new ControllerOptions
-            {
-                Name = parsed.GetRequiredValue(name),
-                IsStandby = parsed.GetValue(standby),
-                State = parsed.GetRequiredValue(folder),
-                Policy = parsed.GetValue(policy),
-                NotifyFile = parsed.GetValue(notify),
-                Version = $"flame-edge {typeof(ControllerVerb).Assembly.GetName().Version?.ToString(3)}",
-            },
-            parsed.GetValue(authority) is { } path ? new RenewalAuthority(path, TimeProvider.System) : null,
-            metrics.Read(parsed),
-            parsed.InvocationConfiguration,
-            cancellationToken));
+        verb.SetAction(
+            (parsed, cancellationToken) =>
+                RunAsync(
+                    broker.Read(parsed),
+                    new ControllerOptions
+                    {
+                        Name = parsed.GetRequiredValue(name),
+                        IsStandby = parsed.GetValue(standby),
+                        State = parsed.GetRequiredValue(folder),
+                        Policy = parsed.GetValue(policy),
+                        NotifyFile = parsed.GetValue(notify),
+                        Version = $"flame-edge {typeof(ControllerVerb).Assembly.GetName().Version?.ToString(3)}",
+                    },
+                    parsed.GetValue(authority) is { } path ? new RenewalAuthority(path, TimeProvider.System) : null,
+                    metrics.Read(parsed),
+                    parsed.InvocationConfiguration,
+                    cancellationToken
+                )
+        );
         return verb;
     }
 
@@ -77,10 +95,11 @@ internal static class ControllerVerb
         RenewalAuthority? authority,
         MetricsSettings metrics,
         InvocationConfiguration streams,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
         var name = settings.Name;
-var folder = settings.State;
+        var folder = settings.State;
         PrivateFiles.Keep(folder);
 
         // People want to see when a standby has a copy, and which controller is in charge.
@@ -96,7 +115,7 @@ var folder = settings.State;
         async Task<IAsyncDisposable?> StartedAsync(Controller controller, MqttSession session)
         {
             var at = string.Join(',', options.Brokers.Addresses);
-var watch = WatchCommand.Of(options, name, settings.IsStandby);
+            var watch = WatchCommand.Of(options, name, settings.IsStandby);
             streams.Output.WriteLine($"controller '{name}' at {at}, state in {Path.GetFullPath(folder)}; watch: {watch}");
             await streams.Output.FlushAsync(cancellationToken);
             if (server is null)

@@ -20,30 +20,40 @@ internal static class DoctorVerb
     {
         var verb = new Command("doctor", "Check this machine, the broker and the fleet, and suggest what to do about each problem.");
         var asking = new OperatorArguments(verb, isBrokerRequired: false, hasFormat: false);
-        var folder = new Option<string>("--state") { Description = "state folder to check", DefaultValueFactory = _ => ".", HelpName = "DIR" };
-        verb.Add(folder);
-        verb.SetAction(async (parsed, cancellationToken) =>
+        var folder = new Option<string>("--state")
         {
-            List<Finding> found = [Engines(engines), State(parsed.GetValue(folder)!), Space(parsed.GetValue(folder)!), Clients()]; // not null: it has a default
-            found.AddRange(LostStateFindings.In(parsed.GetValue(folder)!)); // As above.
-            if (asking.HasBroker(parsed))
+            Description = "state folder to check",
+            DefaultValueFactory = _ => ".",
+            HelpName = "DIR",
+        };
+        verb.Add(folder);
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                found.AddRange(await BrokerAsync(asking, parsed, cancellationToken));
-            }
-            else
-            {
-                found.Add(new(true, "broker", "not asked; --broker URL checks one"));
-            }
+                List<Finding> found = [Engines(engines), State(parsed.GetValue(folder)!), Space(parsed.GetValue(folder)!), Clients()]; // not null: it has a default
+                found.AddRange(LostStateFindings.In(parsed.GetValue(folder)!)); // As above.
+                if (asking.HasBroker(parsed))
+                {
+                    found.AddRange(await BrokerAsync(asking, parsed, cancellationToken));
+                }
+                else
+                {
+                    found.Add(new(true, "broker", "not asked; --broker URL checks one"));
+                }
 
-            found.AddRange(MemoryController.Findings());
-            foreach (var finding in found)
-            {
-                var mark = finding.IsNote ? "note" : finding.IsWell ? "ok  " : "BAD ";
-                parsed.InvocationConfiguration.Output.WriteLine($"{mark} {finding.What}: {finding.Text}");
-            }
+                found.AddRange(MemoryController.Findings());
+                foreach (var finding in found)
+                {
+                    var mark =
+                        finding.IsNote ? "note"
+                        : finding.IsWell ? "ok  "
+                        : "BAD ";
+                    parsed.InvocationConfiguration.Output.WriteLine($"{mark} {finding.What}: {finding.Text}");
+                }
 
-            return found.Find(finding => !finding.IsWell)?.Code ?? ExitCode.Ok;
-        });
+                return found.Find(finding => !finding.IsWell)?.Code ?? ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
@@ -53,9 +63,15 @@ internal static class DoctorVerb
         {
             return new(true, "engines", string.Join(", ", engines.Select(engine => $"{engine.Name} {engine.Version}")));
         }
-        catch (Exception error) when (error is DllNotFoundException or TypeInitializationException or BadImageFormatException or FlameEdgeException)
+        catch (Exception error)
+            when (error is DllNotFoundException or TypeInitializationException or BadImageFormatException or FlameEdgeException)
         {
-            return new(false, "engines", $"a native library cannot be loaded: {error.Message.ReplaceLineEndings(" ")} Install the program for {RuntimeInformation.RuntimeIdentifier}.", ExitCode.Internal);
+            return new(
+                false,
+                "engines",
+                $"a native library cannot be loaded: {error.Message.ReplaceLineEndings(" ")} Install the program for {RuntimeInformation.RuntimeIdentifier}.",
+                ExitCode.Internal
+            );
         }
     }
 
@@ -71,7 +87,12 @@ internal static class DoctorVerb
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return new(false, "state folder", $"{folder} cannot be written ({error.Message.ReplaceLineEndings(" ")}); give this user write access, or choose another with --state", ExitCode.BadState);
+            return new(
+                false,
+                "state folder",
+                $"{folder} cannot be written ({error.Message.ReplaceLineEndings(" ")}); give this user write access, or choose another with --state",
+                ExitCode.BadState
+            );
         }
     }
 
@@ -80,23 +101,40 @@ internal static class DoctorVerb
         var free = new DriveInfo(Path.GetFullPath(folder)).AvailableFreeSpace;
         return free >= LittleSpace
             ? new(true, "disk", $"{free / 1e9:0.0} GB free")
-            : new(false, "disk", $"only {free / 1e6:0} MB free; checkpoints of a job take two models each, so make room", ExitCode.BadState);
+            : new(
+                false,
+                "disk",
+                $"only {free / 1e6:0} MB free; checkpoints of a job take two models each, so make room",
+                ExitCode.BadState
+            );
     }
 
     private static Finding Clients()
     {
-        var isThere = (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator).Any(folder => File.Exists(Path.Combine(folder, "mosquitto_sub")));
-        return new(true, "mosquitto clients", isThere ? "here" : "absent, and not needed; `apt install mosquitto-clients` gives mosquitto_sub to look at topics with");
+        var isThere = (Environment.GetEnvironmentVariable("PATH") ?? "")
+            .Split(Path.PathSeparator)
+            .Any(folder => File.Exists(Path.Combine(folder, "mosquitto_sub")));
+        return new(
+            true,
+            "mosquitto clients",
+            isThere ? "here" : "absent, and not needed; `apt install mosquitto-clients` gives mosquitto_sub to look at topics with"
+        );
     }
 
-    private static async Task<IReadOnlyList<Finding>> BrokerAsync(OperatorArguments asking, ParseResult parsed, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<Finding>> BrokerAsync(
+        OperatorArguments asking,
+        ParseResult parsed,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             await using var session = await asking.ConnectAsync(parsed, cancellationToken);
             var notices = await session.ReadAsync(FleetReading.Topics, cancellationToken);
             var agents = FleetReading.Of(notices, session.Senders);
-            var controller = notices.GetValueOrDefault(BulletinTopic.OfFleet(session.Controller, BulletinKind.Birth)) is { } birth ? FleetJson.Read(birth.Json.Span, FleetJson.Default.ControllerBirth) : null;
+            var controller = notices.GetValueOrDefault(BulletinTopic.OfFleet(session.Controller, BulletinKind.Birth)) is { } birth
+                ? FleetJson.Read(birth.Json.Span, FleetJson.Default.ControllerBirth)
+                : null;
             return
             [
                 new(true, "broker", "reached"),
@@ -104,7 +142,12 @@ internal static class DoctorVerb
                 await RightsFinding.OfAsync(session.Session, asking.Timeout(parsed), cancellationToken),
                 .. await ClusterFindings.ReadAsync(session.Session, agents.Select(static agent => agent.Birth), cancellationToken),
                 controller is null
-                    ? new(false, "controller", $"'{session.Controller}' has never connected to this broker with this --prefix; start it with `flame-edge controller`, or name another with --controller", ExitCode.TimedOut)
+                    ? new(
+                        false,
+                        "controller",
+                        $"'{session.Controller}' has never connected to this broker with this --prefix; start it with `flame-edge controller`, or name another with --controller",
+                        ExitCode.TimedOut
+                    )
                     : new(true, "controller", $"'{session.Controller}' with epoch {controller.Epoch}"),
                 .. StandbyFindings.Of([.. notices.Values]),
                 new(true, "agents", $"{agents.Count} have announced themselves"),
@@ -138,6 +181,11 @@ internal static class DoctorVerb
 
         return await reading is not null
             ? new(true, "rights", $"'{session.Self}' may write and read its own topics")
-            : new(false, "rights", $"what '{session.Self}' publishes on its own topics does not come back; give it the rights of docs/security.md, or name a user that has them with --name and --user", ExitCode.BrokerUnreachable);
+            : new(
+                false,
+                "rights",
+                $"what '{session.Self}' publishes on its own topics does not come back; give it the rights of docs/security.md, or name a user that has them with --name and --user",
+                ExitCode.BrokerUnreachable
+            );
     }
 }

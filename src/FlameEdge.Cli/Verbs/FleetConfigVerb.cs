@@ -15,51 +15,96 @@ internal static class FleetConfigVerb
 {
     public static Command Create()
     {
-        var pattern = new Argument<string>("AGENTS") { Description = "an agent's name, or a pattern with * in quotes, such as 'kitchen-*'" };
+        var pattern = new Argument<string>("AGENTS")
+        {
+            Description = "an agent's name, or a pattern with * in quotes, such as 'kitchen-*'",
+        };
         var set = new Option<string[]>("--set")
         {
-            Description = "set a key, such as labels.room=kitchen or monitors.DATASET.model=JOB; "
+            Description =
+                "set a key, such as labels.room=kitchen or monitors.DATASET.model=JOB; "
                 + "write lists and mappings as JSON; can be given several times",
             HelpName = "KEY=VALUE",
         };
-        var remove = new Option<string[]>("--remove") { Description = "remove a key, so that the device uses its own value again; can be given several times", HelpName = "KEY" };
-        var replace = new Option<bool>("--replace") { Description = "remove all keys that --set does not name" };
-        var from = new Option<string?>("--from") { Description = "start from the configurations in this file, which --format json wrote; use it to move a fleet to another broker", HelpName = "FILE" };
-        var verb = new Command("config", "Show the configuration that was posted for agents, or change some of its keys.") { pattern, set, remove, replace, from };
-        var asking = new OperatorArguments(verb);
-        verb.SetAction(async (parsed, cancellationToken) =>
+        var remove = new Option<string[]>("--remove")
         {
-            var change = ConfigChange.Of(parsed.GetValue(set) ?? [], parsed.GetValue(remove) ?? []);
-            var isNew = parsed.GetValue(replace);
-var output = parsed.InvocationConfiguration.Output;
-            var saved = parsed.GetValue(from) is { } file ? ConfigTexts.Read(file) : null;
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var texts = await ConfigTexts.ReadAsync(session, name => FileSystemName.MatchesSimpleExpression(parsed.GetValue(pattern), name, ignoreCase: false), saved, cancellationToken);
-            if (texts.Count == 0)
+            Description = "remove a key, so that the device uses its own value again; can be given several times",
+            HelpName = "KEY",
+        };
+        var replace = new Option<bool>("--replace") { Description = "remove all keys that --set does not name" };
+        var from = new Option<string?>("--from")
+        {
+            Description = "start from the configurations in this file, which --format json wrote; use it to move a fleet to another broker",
+            HelpName = "FILE",
+        };
+        var verb = new Command("config", "Show the configuration that was posted for agents, or change some of its keys.")
+        {
+            pattern,
+            set,
+            remove,
+            replace,
+            from,
+        };
+        var asking = new OperatorArguments(verb);
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                throw new TopologyException($"no agent at this broker is named '{parsed.GetValue(pattern)}'; `flame-edge fleet list` shows those that have announced themselves");
-            }
+                var change = ConfigChange.Of(parsed.GetValue(set) ?? [], parsed.GetValue(remove) ?? []);
+                var isNew = parsed.GetValue(replace);
+                var output = parsed.InvocationConfiguration.Output;
+                var saved = parsed.GetValue(from) is { } file ? ConfigTexts.Read(file) : null;
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var texts = await ConfigTexts.ReadAsync(
+                    session,
+                    name => FileSystemName.MatchesSimpleExpression(parsed.GetValue(pattern), name, ignoreCase: false),
+                    saved,
+                    cancellationToken
+                );
+                if (texts.Count == 0)
+                {
+                    throw new TopologyException(
+                        $"no agent at this broker is named '{parsed.GetValue(pattern)}'; `flame-edge fleet list` shows those that have announced themselves"
+                    );
+                }
 
-            if (change.IsEmpty && !isNew && saved is null)
-            {
-                Show(output, texts, asking.IsJson(parsed));
-                return ExitCode.Ok;
-            }
+                if (change.IsEmpty && !isNew && saved is null)
+                {
+                    Show(output, texts, asking.IsJson(parsed));
+                    return ExitCode.Ok;
+                }
 
-            // All texts are made before the first is posted: half a change is hard to notice.
-            var changed = texts.ToDictionary(text => text.Agent, text => change.Apply(isNew ? default : text.RequireWhole(), text.Agent), StringComparer.Ordinal);
-            if (changed.FirstOrDefault(text => text.Value.Length > BulletinTopic.MaximumConfigBytes) is { Key: { } longest })
-            {
-                throw new TopologyException($"the text for {longest} would have more than {BulletinTopic.MaximumConfigBytes >> 10} KiB, which no agent reads; nothing was posted");
-            }
+                // All texts are made before the first is posted: half a change is hard to notice.
+                var changed = texts.ToDictionary(
+                    text => text.Agent,
+                    text => change.Apply(isNew ? default : text.RequireWhole(), text.Agent),
+                    StringComparer.Ordinal
+                );
+                if (changed.FirstOrDefault(text => text.Value.Length > BulletinTopic.MaximumConfigBytes) is { Key: { } longest })
+                {
+                    throw new TopologyException(
+                        $"the text for {longest} would have more than {BulletinTopic.MaximumConfigBytes >> 10} KiB, which no agent reads; nothing was posted"
+                    );
+                }
 
-            foreach (var (agent, json) in changed)
-            {
-                await session.Bulletin.PostAsync(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Config), json, cancellationToken);
-            }
+                foreach (var (agent, json) in changed)
+                {
+                    await session.Bulletin.PostAsync(
+                        BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Config),
+                        json,
+                        cancellationToken
+                    );
+                }
 
-            return await ReportAsync(session, texts, changed, asking.Timeout(parsed), parsed.InvocationConfiguration, cancellationToken);
-        });
+                return await ReportAsync(
+                    session,
+                    texts,
+                    changed,
+                    asking.Timeout(parsed),
+                    parsed.InvocationConfiguration,
+                    cancellationToken
+                );
+            }
+        );
         return verb;
     }
 
@@ -67,7 +112,9 @@ var output = parsed.InvocationConfiguration.Output;
     {
         if (isJson)
         {
-            output.WriteLine($"{{{string.Join(",\n", texts.Where(text => !text.Json.IsEmpty).Select(text => $"\"{text.Agent}\":{Encoding.UTF8.GetString(text.RequireObject().Span)}"))}}}");
+            output.WriteLine(
+                $"{{{string.Join(",\n", texts.Where(text => !text.Json.IsEmpty).Select(text => $"\"{text.Agent}\":{Encoding.UTF8.GetString(text.RequireObject().Span)}"))}}}"
+            );
             return;
         }
 
@@ -78,8 +125,13 @@ var output = parsed.InvocationConfiguration.Output;
     }
 
     private static async Task<int> ReportAsync(
-        OperatorSession session, IReadOnlyList<PostedConfig> texts, Dictionary<string, byte[]> changed,
-        TimeSpan patience, InvocationConfiguration streams, CancellationToken cancellationToken)
+        OperatorSession session,
+        IReadOnlyList<PostedConfig> texts,
+        Dictionary<string, byte[]> changed,
+        TimeSpan patience,
+        InvocationConfiguration streams,
+        CancellationToken cancellationToken
+    )
     {
         var output = streams.Output;
         var present = texts.Where(text => text.IsUp).ToDictionary(text => text.Agent, text => changed[text.Agent], StringComparer.Ordinal);
@@ -93,11 +145,13 @@ var output = parsed.InvocationConfiguration.Output;
             }
             else if (answers?.GetValueOrDefault(agent) is not { } report)
             {
-                output.WriteLine($"{agent}: posted, but it has not answered within {patience.TotalSeconds:0.#} s; `flame-edge fleet show {agent}` shows which configuration it uses");
+                output.WriteLine(
+                    $"{agent}: posted, but it has not answered within {patience.TotalSeconds:0.#} s; `flame-edge fleet show {agent}` shows which configuration it uses"
+                );
                 if (code == ExitCode.Ok)
-{
-code = ExitCode.TimedOut;
-}
+                {
+                    code = ExitCode.TimedOut;
+                }
             }
             else if (report.Refused.Count > 0)
             {
@@ -106,7 +160,9 @@ code = ExitCode.TimedOut;
             }
             else
             {
-                output.WriteLine($"{agent}: in force{(report.NeedsRestart.Count > 0 ? $"; after its next start: {string.Join(", ", report.NeedsRestart)}" : string.Empty)}");
+                output.WriteLine(
+                    $"{agent}: in force{(report.NeedsRestart.Count > 0 ? $"; after its next start: {string.Join(", ", report.NeedsRestart)}" : string.Empty)}"
+                );
             }
         }
 

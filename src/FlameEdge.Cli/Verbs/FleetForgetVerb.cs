@@ -18,53 +18,77 @@ internal static class FleetForgetVerb
     {
         var name = new Argument<string>("AGENT") { Description = "name of the agent" };
         var undo = new Option<bool>("--undo") { Description = "take the device back" };
-        var folder = new Option<string?>("--folder") { Description = "folder of the certificate authority; the command sets the device's certificate aside there and deletes its key", HelpName = "DIR" };
-        var rights = new Option<string?>("--rights") { Description = "the broker's rights file, written by 'topology acl --out'; the command removes the device from it (needs --broker-type)", HelpName = "FILE" };
-        var access = new AccessArguments(isProductRequired: false, "only remove the device's rights at the running broker, with the login of this administrator (mosquitto-dynsec, rabbitmq)");
-        var verb = new Command("forget", "Retire a device: it gets no more work, and its messages, rights and certificate are removed.") { name, undo, folder, rights };
+        var folder = new Option<string?>("--folder")
+        {
+            Description = "folder of the certificate authority; the command sets the device's certificate aside there and deletes its key",
+            HelpName = "DIR",
+        };
+        var rights = new Option<string?>("--rights")
+        {
+            Description =
+                "the broker's rights file, written by 'topology acl --out'; the command removes the device from it (needs --broker-type)",
+            HelpName = "FILE",
+        };
+        var access = new AccessArguments(
+            isProductRequired: false,
+            "only remove the device's rights at the running broker, with the login of this administrator (mosquitto-dynsec, rabbitmq)"
+        );
+        var verb = new Command("forget", "Retire a device: it gets no more work, and its messages, rights and certificate are removed.")
+        {
+            name,
+            undo,
+            folder,
+            rights,
+        };
         foreach (var option in access.All)
         {
             verb.Add(option);
         }
 
         var asking = new OperatorArguments(verb, hasFormat: false);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            var agent = parsed.GetValue(name)!;
-var isBack = parsed.GetValue(undo);
-var output = parsed.InvocationConfiguration.Output; // not null: it is required
-            if (!SafeName.IsSafe(agent))
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                throw new TopologyException($"'{agent}' cannot be an agent's name; `flame-edge fleet list` shows the agents");
-            }
+                var agent = parsed.GetValue(name)!;
+                var isBack = parsed.GetValue(undo);
+                var output = parsed.InvocationConfiguration.Output; // not null: it is required
+                if (!SafeName.IsSafe(agent))
+                {
+                    throw new TopologyException($"'{agent}' cannot be an agent's name; `flame-edge fleet list` shows the agents");
+                }
 
-            if (access.IsApplied(parsed))
-            {
-                return await TakeRightsAsync(access, asking.Broker, parsed, agent, cancellationToken);
-            }
+                if (access.IsApplied(parsed))
+                {
+                    return await TakeRightsAsync(access, asking.Broker, parsed, agent, cancellationToken);
+                }
 
-            // What the later parts need is looked at first: half a retirement is hard to notice.
-            var file = parsed.GetValue(rights);
-            var product = file is null ? string.Empty : access.Product(parsed);
-            var authority = parsed.GetValue(folder) is { } path ? PrivateAuthority.Open(path, TimeProvider.System) : null;
-            await using (var session = await asking.ConnectAsync(parsed, cancellationToken))
-            {
-                await TellControllersAsync(session, agent, isBack, cancellationToken);
-                output.WriteLine(isBack ? $"controller '{session.Controller}' takes {agent} back" : $"controller '{session.Controller}' gives {agent} no more work, and deletes its retained messages");
-            }
+                // What the later parts need is looked at first: half a retirement is hard to notice.
+                var file = parsed.GetValue(rights);
+                var product = file is null ? string.Empty : access.Product(parsed);
+                var authority = parsed.GetValue(folder) is { } path ? PrivateAuthority.Open(path, TimeProvider.System) : null;
+                await using (var session = await asking.ConnectAsync(parsed, cancellationToken))
+                {
+                    await TellControllersAsync(session, agent, isBack, cancellationToken);
+                    output.WriteLine(
+                        isBack
+                            ? $"controller '{session.Controller}' takes {agent} back"
+                            : $"controller '{session.Controller}' gives {agent} no more work, and deletes its retained messages"
+                    );
+                }
 
-            if (file is not null && !isBack)
-            {
-                output.WriteLine(TakeFromFile(file, product, agent));
-            }
+                if (file is not null && !isBack)
+                {
+                    output.WriteLine(TakeFromFile(file, product, agent));
+                }
 
-            if (authority is not null)
-            {
-                output.WriteLine(TurnCertificate(authority, agent, isBack));
-            }
+                if (authority is not null)
+                {
+                    output.WriteLine(TurnCertificate(authority, agent, isBack));
+                }
 
-            return ExitCode.Ok;
-        });
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
@@ -72,17 +96,36 @@ var output = parsed.InvocationConfiguration.Output; // not null: it is required
     {
         if (!session.Senders.MayWork(agent) || agent == session.Controller.Value || agent == session.Self.Value)
         {
-            throw new TopologyException($"'{agent}' is a controller or an operator; only devices are retired. Take the name out of the policy file instead");
+            throw new TopologyException(
+                $"'{agent}' is a controller or an operator; only devices are retired. Take the name out of the policy file instead"
+            );
         }
 
         var configs = await ControllerConfigs.RequireAsync(session, cancellationToken);
         configs.Require(agent);
         await configs.ChangeAsync(
-            config => config with { Forgotten = new SortedDictionary<string, bool>((config.Forgotten ?? new Dictionary<string, bool>()).ToDictionary(StringComparer.Ordinal), StringComparer.Ordinal) { [agent] = !isBack } },
-            cancellationToken);
+            config =>
+                config with
+                {
+                    Forgotten = new SortedDictionary<string, bool>(
+                        (config.Forgotten ?? new Dictionary<string, bool>()).ToDictionary(StringComparer.Ordinal),
+                        StringComparer.Ordinal
+                    )
+                    {
+                        [agent] = !isBack,
+                    },
+                },
+            cancellationToken
+        );
     }
 
-    private static async Task<int> TakeRightsAsync(AccessArguments access, BrokerArguments broker, ParseResult parsed, string agent, CancellationToken cancellationToken)
+    private static async Task<int> TakeRightsAsync(
+        AccessArguments access,
+        BrokerArguments broker,
+        ParseResult parsed,
+        string agent,
+        CancellationToken cancellationToken
+    )
     {
         await using var store = await access.OpenAsync(broker, parsed, cancellationToken);
         var refusals = await store.DeleteAsync([agent], cancellationToken);
@@ -91,7 +134,9 @@ var output = parsed.InvocationConfiguration.Output; // not null: it is required
             await parsed.InvocationConfiguration.Error.WriteLineAsync(refusal);
         }
 
-        await parsed.InvocationConfiguration.Output.WriteLineAsync(refusals.Count == 0 ? $"the broker gives {agent} no more rights" : $"the broker has not taken the rights of {agent} away");
+        await parsed.InvocationConfiguration.Output.WriteLineAsync(
+            refusals.Count == 0 ? $"the broker gives {agent} no more rights" : $"the broker has not taken the rights of {agent} away"
+        );
         return refusals.Count == 0 ? ExitCode.Ok : ExitCode.BrokerUnreachable;
     }
 
@@ -114,7 +159,11 @@ var output = parsed.InvocationConfiguration.Output; // not null: it is required
     }
 
     private static string TurnCertificate(PrivateAuthority authority, string agent, bool isBack) =>
-        isBack ? authority.TakeBack(agent) ? $"the certificate of {agent} counts again; replace it with 'flame-edge identity rotate {agent}'" : $"{agent} has no certificate that was set aside"
-        : authority.Retire(agent) is { } until ? $"{agent} gets no new certificate before its old one expires, at {until.UtcDateTime:u}"
-        : $"{agent} has no certificate here";
+        isBack
+            ? authority.TakeBack(agent)
+                ? $"the certificate of {agent} counts again; replace it with 'flame-edge identity rotate {agent}'"
+                : $"{agent} has no certificate that was set aside"
+            : authority.Retire(agent) is { } until
+                ? $"{agent} gets no new certificate before its old one expires, at {until.UtcDateTime:u}"
+                : $"{agent} has no certificate here";
 }

@@ -12,17 +12,46 @@ internal static class FleetInitVerb
 {
     public static Command Create()
     {
-        var folder = new Option<string>("--folder") { Description = "folder for the files; existing files stay, and the command adds what is missing", DefaultValueFactory = _ => "fleet", HelpName = "DIR" };
-        var broker = new Option<Uri?>("--broker") { Description = "address at which all programs reach the broker, such as mqtts://host:port", Required = true, HelpName = "URL", CustomParser = RunOptionChecks.Broker };
+        var folder = new Option<string>("--folder")
+        {
+            Description = "folder for the files; existing files stay, and the command adds what is missing",
+            DefaultValueFactory = _ => "fleet",
+            HelpName = "DIR",
+        };
+        var broker = new Option<Uri?>("--broker")
+        {
+            Description = "address at which all programs reach the broker, such as mqtts://host:port",
+            Required = true,
+            HelpName = "URL",
+            CustomParser = RunOptionChecks.Broker,
+        };
         var agents = Names("--agents", "names of the devices");
         var controllers = Names("--controllers", "names of the controllers; by default 'controller'");
         var operators = Names("--operators", "names of the operators, who submit jobs and configure agents; by default 'operator'");
-        var days = new Option<double>("--days") { Description = "days that the certificates are valid", DefaultValueFactory = _ => 30, HelpName = "N", CustomParser = RunOptionChecks.Number(0.0001, 3650) };
-        var verb = new Command("init", "Write all files of a secured fleet: certificates, mosquitto's configuration and rights, and a folder for each program.") { agents, broker, controllers, operators, folder, days };
+        var days = new Option<double>("--days")
+        {
+            Description = "days that the certificates are valid",
+            DefaultValueFactory = _ => 30,
+            HelpName = "N",
+            CustomParser = RunOptionChecks.Number(0.0001, 3650),
+        };
+        var verb = new Command(
+            "init",
+            "Write all files of a secured fleet: certificates, mosquitto's configuration and rights, and a folder for each program."
+        )
+        {
+            agents,
+            broker,
+            controllers,
+            operators,
+            folder,
+            days,
+        };
         var members = new MemberArguments();
         var sensorBroker = new Option<Uri?>("--sensor-broker")
         {
-            Description = "address at which sensors log in with a password, such as mqtt://host:1883; "
+            Description =
+                "address at which sensors log in with a password, such as mqtt://host:1883; "
                 + "by default with TLS on the port after the broker's",
             HelpName = "URL",
             CustomParser = RunOptionChecks.Broker,
@@ -40,7 +69,9 @@ internal static class FleetInitVerb
             var address = parsed.GetValue(broker)!; // It is required.
             if (address.Scheme != "mqtts")
             {
-                throw new TopologyException($"--broker {address} has no TLS: write mqtts://{address.Host}:8883, the port on which mosquitto is to listen");
+                throw new TopologyException(
+                    $"--broker {address} has no TLS: write mqtts://{address.Host}:8883, the port on which mosquitto is to listen"
+                );
             }
 
             var fleet = new FleetFolder(parsed.GetValue(folder)!, address, TimeSpan.FromDays(parsed.GetValue(days))); // It has a default.
@@ -48,8 +79,12 @@ internal static class FleetInitVerb
                 Split(parsed.GetValue(agents)),
                 Split(parsed.GetValue(controllers)),
                 Split(parsed.GetValue(operators)),
-                members.Read(parsed) with { SensorBroker = parsed.GetValue(sensorBroker) },
-                parsed.GetValue(remove) ?? []);
+                members.Read(parsed) with
+                {
+                    SensorBroker = parsed.GetValue(sensorBroker),
+                },
+                parsed.GetValue(remove) ?? []
+            );
             fleet.Write(change, parsed.InvocationConfiguration.Output);
             return ExitCode.Ok;
         });

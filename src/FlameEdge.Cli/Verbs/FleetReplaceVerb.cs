@@ -13,37 +13,62 @@ internal static class FleetReplaceVerb
     public static Command Create()
     {
         var former = new Argument<string>("OLD") { Description = "the former device, or the former name of the same device" };
-        var agent = new Argument<string>("NEW") { Description = "the device that takes its place; run this command before its agent starts for the first time" };
+        var agent = new Argument<string>("NEW")
+        {
+            Description = "the device that takes its place; run this command before its agent starts for the first time",
+        };
         var verb = new Command("replace", "Give the work of a device to another device, and retire the former one.") { former, agent };
         var asking = new OperatorArguments(verb, hasFormat: false);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            var old = parsed.GetValue(former)!;
-var next = parsed.GetValue(agent)!; // not null: they are required
-            if (!SafeName.IsSafe(next) || old == next)
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                throw new TopologyException($"'{next}' cannot replace '{old}': give the name of another device");
-            }
-
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            if (!session.Senders.MayWork(next) || next == session.Controller.Value)
-            {
-                throw new TopologyException($"'{next}' is a controller or an operator, which cannot do a device's work");
-            }
-
-            var configs = await ControllerConfigs.RequireAsync(session, cancellationToken);
-            configs.Require(old);
-            await configs.ChangeAsync(
-                config => config with
+                var old = parsed.GetValue(former)!;
+                var next = parsed.GetValue(agent)!; // not null: they are required
+                if (!SafeName.IsSafe(next) || old == next)
                 {
-                    // Who comes back under a former name is that device again.
-                    Replaced = new SortedDictionary<string, string>((config.Replaced ?? new Dictionary<string, string>()).Where(pair => pair.Key != next).ToDictionary(StringComparer.Ordinal), StringComparer.Ordinal) { [old] = next },
-                    Forgotten = new SortedDictionary<string, bool>((config.Forgotten ?? new Dictionary<string, bool>()).Where(pair => pair.Key != next).ToDictionary(StringComparer.Ordinal), StringComparer.Ordinal) { [old] = true },
-                },
-                cancellationToken);
-            parsed.InvocationConfiguration.Output.WriteLine($"{next} replaces {old}, which gets no more work. Its certificate and rights stay until `flame-edge fleet forget {old}` takes them away");
-            return ExitCode.Ok;
-        });
+                    throw new TopologyException($"'{next}' cannot replace '{old}': give the name of another device");
+                }
+
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                if (!session.Senders.MayWork(next) || next == session.Controller.Value)
+                {
+                    throw new TopologyException($"'{next}' is a controller or an operator, which cannot do a device's work");
+                }
+
+                var configs = await ControllerConfigs.RequireAsync(session, cancellationToken);
+                configs.Require(old);
+                await configs.ChangeAsync(
+                    config =>
+                        config with
+                        {
+                            // Who comes back under a former name is that device again.
+                            Replaced = new SortedDictionary<string, string>(
+                                (config.Replaced ?? new Dictionary<string, string>())
+                                    .Where(pair => pair.Key != next)
+                                    .ToDictionary(StringComparer.Ordinal),
+                                StringComparer.Ordinal
+                            )
+                            {
+                                [old] = next,
+                            },
+                            Forgotten = new SortedDictionary<string, bool>(
+                                (config.Forgotten ?? new Dictionary<string, bool>())
+                                    .Where(pair => pair.Key != next)
+                                    .ToDictionary(StringComparer.Ordinal),
+                                StringComparer.Ordinal
+                            )
+                            {
+                                [old] = true,
+                            },
+                        },
+                    cancellationToken
+                );
+                parsed.InvocationConfiguration.Output.WriteLine(
+                    $"{next} replaces {old}, which gets no more work. Its certificate and rights stay until `flame-edge fleet forget {old}` takes them away"
+                );
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 }

@@ -15,28 +15,41 @@ namespace FlameEdge.Cli.Verbs;
 /// <summary><c>fleet list</c>, <c>show</c>, <c>watch</c>, <c>drain</c>, <c>forget</c>, <c>replace</c> and <c>config</c>: the agents at a broker.</summary>
 internal static class FleetVerbs
 {
-    public static Command Create() => new("fleet", "Manage the agents of a fleet, or create the files of a new one.") { List(), Show(), Watch(), Drain(), FleetForgetVerb.Create(), FleetReplaceVerb.Create(), FleetConfigVerb.Create(), FleetInitVerb.Create() };
+    public static Command Create() =>
+        new("fleet", "Manage the agents of a fleet, or create the files of a new one.")
+        {
+            List(),
+            Show(),
+            Watch(),
+            Drain(),
+            FleetForgetVerb.Create(),
+            FleetReplaceVerb.Create(),
+            FleetConfigVerb.Create(),
+            FleetInitVerb.Create(),
+        };
 
     private static Command List()
     {
         var verb = new Command("list", "List all agents with their hardware, their state and their work.");
         var asking = new OperatorArguments(verb);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var fleet = await FleetReading.ReadAsync(session, cancellationToken);
-            var output = parsed.InvocationConfiguration.Output;
-            if (asking.IsJson(parsed))
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                output.WriteLine($"[{string.Join(",\n", fleet.Select(Json))}]");
-            }
-            else
-            {
-                Terminal.Show(output, Table(fleet));
-            }
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var fleet = await FleetReading.ReadAsync(session, cancellationToken);
+                var output = parsed.InvocationConfiguration.Output;
+                if (asking.IsJson(parsed))
+                {
+                    output.WriteLine($"[{string.Join(",\n", fleet.Select(Json))}]");
+                }
+                else
+                {
+                    Terminal.Show(output, Table(fleet));
+                }
 
-            return ExitCode.Ok;
-        });
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
@@ -46,13 +59,15 @@ internal static class FleetVerbs
         var name = Name();
         verb.Add(name);
         var asking = new OperatorArguments(verb, hasFormat: false);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var agent = await FindAsync(session, parsed.GetValue(name)!, cancellationToken); // not null: it is required
-            parsed.InvocationConfiguration.Output.WriteLine(Json(agent));
-            return ExitCode.Ok;
-        });
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var agent = await FindAsync(session, parsed.GetValue(name)!, cancellationToken); // not null: it is required
+                parsed.InvocationConfiguration.Output.WriteLine(Json(agent));
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
@@ -60,21 +75,25 @@ internal static class FleetVerbs
     {
         var verb = new Command("watch", "Show all agents and keep the list up to date until you press Ctrl-C.");
         var asking = new OperatorArguments(verb, hasFormat: false);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var output = parsed.InvocationConfiguration.Output;
-            if (Terminal.IsInteractive(output))
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                await AnsiConsole.Live(new Text("waiting for news of the fleet")).StartAsync(live => FollowAsync(session, (fleet, _) => live.UpdateTarget(Table(fleet)), cancellationToken));
-            }
-            else
-            {
-                await FollowAsync(session, (_, line) => output.WriteLine(line), cancellationToken);
-            }
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var output = parsed.InvocationConfiguration.Output;
+                if (Terminal.IsInteractive(output))
+                {
+                    await AnsiConsole
+                        .Live(new Text("waiting for news of the fleet"))
+                        .StartAsync(live => FollowAsync(session, (fleet, _) => live.UpdateTarget(Table(fleet)), cancellationToken));
+                }
+                else
+                {
+                    await FollowAsync(session, (_, line) => output.WriteLine(line), cancellationToken);
+                }
 
-            return ExitCode.Ok;
-        });
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
@@ -86,27 +105,35 @@ internal static class FleetVerbs
         verb.Add(name);
         verb.Add(undo);
         var asking = new OperatorArguments(verb, hasFormat: false);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var agent = await FindAsync(session, parsed.GetValue(name)!, cancellationToken); // not null: it is required
-            var configs = await ControllerConfigs.ReadAsync(session, cancellationToken);
-            var config = await configs.ChangeAsync(
-                known =>
-                {
-                    var others = known.Draining.Where(other => other != agent.Birth.Agent);
-                    return known with { Draining = parsed.GetValue(undo) ? [.. others] : [.. others.Append(agent.Birth.Agent).Order(StringComparer.Ordinal)] };
-                },
-                cancellationToken);
-            var output = parsed.InvocationConfiguration.Output;
-            output.WriteLine(config.Draining.Count == 0 ? "no agent is drained" : $"drained: {string.Join(", ", config.Draining)}");
-            if (!parsed.GetValue(undo) && agent.IsUp)
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                output.WriteLine(await DrainReport.WaitAsync(session, agent.Birth.Agent, cancellationToken));
-            }
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var agent = await FindAsync(session, parsed.GetValue(name)!, cancellationToken); // not null: it is required
+                var configs = await ControllerConfigs.ReadAsync(session, cancellationToken);
+                var config = await configs.ChangeAsync(
+                    known =>
+                    {
+                        var others = known.Draining.Where(other => other != agent.Birth.Agent);
+                        return known with
+                        {
+                            Draining = parsed.GetValue(undo)
+                                ? [.. others]
+                                : [.. others.Append(agent.Birth.Agent).Order(StringComparer.Ordinal)],
+                        };
+                    },
+                    cancellationToken
+                );
+                var output = parsed.InvocationConfiguration.Output;
+                output.WriteLine(config.Draining.Count == 0 ? "no agent is drained" : $"drained: {string.Join(", ", config.Draining)}");
+                if (!parsed.GetValue(undo) && agent.IsUp)
+                {
+                    output.WriteLine(await DrainReport.WaitAsync(session, agent.Birth.Agent, cancellationToken));
+                }
 
-            return ExitCode.Ok;
-        });
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
@@ -117,10 +144,16 @@ internal static class FleetVerbs
         var fleet = await FleetReading.ReadAsync(session, cancellationToken);
         var nearest = NearestName.Of(name, fleet.Select(agent => agent.Birth.Agent)) is { } near ? $" (did you mean '{near}'?)" : "";
         return fleet.FirstOrDefault(agent => agent.Birth.Agent == name)
-            ?? throw new TopologyException($"there is no agent '{name}' at this broker{nearest}; `flame-edge fleet list` shows those that have announced themselves");
+            ?? throw new TopologyException(
+                $"there is no agent '{name}' at this broker{nearest}; `flame-edge fleet list` shows those that have announced themselves"
+            );
     }
 
-    private static async Task FollowAsync(OperatorSession session, Action<IReadOnlyList<AgentReading>, string> show, CancellationToken cancellationToken)
+    private static async Task FollowAsync(
+        OperatorSession session,
+        Action<IReadOnlyList<AgentReading>, string> show,
+        CancellationToken cancellationToken
+    )
     {
         var notices = new Dictionary<BulletinTopic, Bulletin>();
         try
@@ -131,7 +164,10 @@ internal static class FleetVerbs
                 var fleet = FleetReading.Of(notices, session.Senders);
                 if (fleet.FirstOrDefault(agent => agent.Birth.Agent == notice.Topic.Agent?.Value) is { } agent)
                 {
-                    show(fleet, $"{agent.Birth.Agent}: {agent.Condition}{(agent.State?.Reason is { } why ? $" ({why})" : "")}, {Work(agent)}");
+                    show(
+                        fleet,
+                        $"{agent.Birth.Agent}: {agent.Condition}{(agent.State?.Reason is { } why ? $" ({why})" : "")}, {Work(agent)}"
+                    );
                 }
             }
         }
@@ -147,7 +183,7 @@ internal static class FleetVerbs
         foreach (var agent in fleet)
         {
             var birth = agent.Birth;
-var hardware = agent.Birth.Hardware;
+            var hardware = agent.Birth.Hardware;
             table.AddRow(
                 Terminal.Cell(birth.Agent),
                 agent.IsDrained ? $"{agent.Condition}, drained" : agent.Condition,
@@ -155,18 +191,25 @@ var hardware = agent.Birth.Hardware;
                 Terminal.Cell($"{hardware.Architecture}, {hardware.Cores} cores"),
                 $"{(birth.Limits.MemoryBytes ?? hardware.MemoryBytes) / 1e6:0} MB",
                 Terminal.Cell(string.Join(", ", birth.Runtimes.Keys)),
-                Terminal.Cell(birth.DatasetCount > 3
-                    ? $"{birth.DatasetCount}"
-                    : string.Join(", ", birth.Datasets.Select(dataset => dataset.Name))),
+                Terminal.Cell(
+                    birth.DatasetCount > 3 ? $"{birth.DatasetCount}" : string.Join(", ", birth.Datasets.Select(dataset => dataset.Name))
+                ),
                 Terminal.Cell(Work(agent)),
-                Terminal.Cell(agent.State?.Reason ?? ""));
+                Terminal.Cell(agent.State?.Reason ?? "")
+            );
         }
 
         return table;
     }
 
-    private static string Work(AgentReading agent) => agent.State is not { } state || agent.Condition == "lost" || (state.Work.Count == 0 && state.WorkCount is null) ? "no work" : string.Join(
-        ", ", state.WorkCount?.Select(pair => $"{pair.Value} {pair.Key}") ?? state.Work.CountBy(work => work.Phase).Select(pair => $"{pair.Value} {JobViews.Word(pair.Key)}"));
+    private static string Work(AgentReading agent) =>
+        agent.State is not { } state || agent.Condition == "lost" || (state.Work.Count == 0 && state.WorkCount is null)
+            ? "no work"
+            : string.Join(
+                ", ",
+                state.WorkCount?.Select(pair => $"{pair.Value} {pair.Key}")
+                    ?? state.Work.CountBy(work => work.Phase).Select(pair => $"{pair.Value} {JobViews.Word(pair.Key)}")
+            );
 
     private static string Json(AgentReading agent) =>
         $$"""{"agent":"{{agent.Birth.Agent}}","condition":"{{agent.Condition}}","isDrained":{{(agent.IsDrained ? "true" : "false")}},"birth":{{Encoding.UTF8.GetString(FleetJson.Write(agent.Birth, FleetJson.Default.AgentBirth))}},"state":{{(agent.State is null ? "null" : Encoding.UTF8.GetString(FleetJson.Write(agent.State, FleetJson.Default.AgentState)))}}}""";

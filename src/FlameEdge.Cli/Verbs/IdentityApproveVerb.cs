@@ -29,7 +29,8 @@ internal static class IdentityApproveVerb
             var issued = authority.Approve(wanted, request, parsed.GetValue(replace));
             parsed.InvocationConfiguration.Output.WriteLine(
                 $"{issued.Name}: {issued.CertificateFile} for key {SigningRequest.FingerprintOf(request.Key)}, "
-                + $"until {issued.Expires.UtcDateTime:u}");
+                    + $"until {issued.Expires.UtcDateTime:u}"
+            );
             return ExitCode.Ok;
         });
         return verb;

@@ -20,32 +20,39 @@ internal static class IdentityRenewVerb
             folder,
         };
         var asking = new OperatorArguments(verb, isBrokerRequired: false, hasFormat: false);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            var path = parsed.GetRequiredValue(folder);
-            var output = parsed.InvocationConfiguration.Output;
-            var authority = new RenewalAuthority(path, TimeProvider.System);
-
-            // First, because the operator's own certificate may have ended.
-            new FolderRenewal(path, TimeProvider.System).Run(output);
-            if (!asking.HasBroker(parsed))
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                await output.WriteLineAsync("no requests are answered: name the broker, as in --config fleet/operator/flame-edge.json");
+                var path = parsed.GetRequiredValue(folder);
+                var output = parsed.InvocationConfiguration.Output;
+                var authority = new RenewalAuthority(path, TimeProvider.System);
+
+                // First, because the operator's own certificate may have ended.
+                new FolderRenewal(path, TimeProvider.System).Run(output);
+                if (!asking.HasBroker(parsed))
+                {
+                    await output.WriteLineAsync("no requests are answered: name the broker, as in --config fleet/operator/flame-edge.json");
+                    return ExitCode.Ok;
+                }
+
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var board = new CertificateBoard(session.Session);
+                var names = PrivateAuthority.Open(path, TimeProvider.System).List().Select(identity => identity.Name).ToHashSet();
+                await board.ReadAsync(names, asking.Timeout(parsed), cancellationToken);
+                await AnswerAsync(session, board, authority, output, cancellationToken);
                 return ExitCode.Ok;
             }
-
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var board = new CertificateBoard(session.Session);
-            var names = PrivateAuthority.Open(path, TimeProvider.System).List().Select(identity => identity.Name).ToHashSet();
-            await board.ReadAsync(names, asking.Timeout(parsed), cancellationToken);
-            await AnswerAsync(session, board, authority, output, cancellationToken);
-            return ExitCode.Ok;
-        });
+        );
         return verb;
     }
 
     private static async Task AnswerAsync(
-        OperatorSession session, CertificateBoard board, RenewalAuthority authority, TextWriter output, CancellationToken cancellationToken)
+        OperatorSession session,
+        CertificateBoard board,
+        RenewalAuthority authority,
+        TextWriter output,
+        CancellationToken cancellationToken
+    )
     {
         var members = board.Members;
         var waiting = members.Where(member => member.IsAsking).ToList();

@@ -14,37 +14,74 @@ internal static class IdentitySignVerb
 {
     public static Command Create()
     {
-        var topic = new Option<string>("--topic") { Description = "topic of the message, without the prefix, such as fleet/press-1/config", Required = true, HelpName = "TOPIC" };
-        var certificate = new Option<string>("--cert-file") { Description = "PEM file with the signer's certificate", Required = true, HelpName = "FILE" };
-        var key = new Option<string>("--key-file") { Description = "PEM file with the private key of that certificate", Required = true, HelpName = "FILE" };
-        var verb = new Command("sign", "Sign a JSON message from standard input, so that you can send it with an MQTT client such as mosquitto_pub.") { topic, certificate, key };
-        verb.SetAction(async (parsed, cancellationToken) =>
+        var topic = new Option<string>("--topic")
         {
-            var place = parsed.GetValue(topic)!; // It is required.
-            RequireSigned(place);
-            var options = new MqttOptions { CertificateFile = parsed.GetValue(certificate), KeyFile = parsed.GetValue(key) };
-            var credentials = new Credentials(options, TimeProvider.System);
-            Check(credentials);
-            using var signer = new NoticeSigner(credentials, TimeProvider.System, NullLogger.Instance);
-            var text = await ReadAsync(cancellationToken);
-            if (SignedText.Body(text) is null || SignedText.Split(text) is not null)
+            Description = "topic of the message, without the prefix, such as fleet/press-1/config",
+            Required = true,
+            HelpName = "TOPIC",
+        };
+        var certificate = new Option<string>("--cert-file")
+        {
+            Description = "PEM file with the signer's certificate",
+            Required = true,
+            HelpName = "FILE",
+        };
+        var key = new Option<string>("--key-file")
+        {
+            Description = "PEM file with the private key of that certificate",
+            Required = true,
+            HelpName = "FILE",
+        };
+        var verb = new Command(
+            "sign",
+            "Sign a JSON message from standard input, so that you can send it with an MQTT client such as mosquitto_pub."
+        )
+        {
+            topic,
+            certificate,
+            key,
+        };
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                throw new TopologyException("nothing is signed: standard input must be one JSON object that has no signature yet");
-            }
+                var place = parsed.GetValue(topic)!; // It is required.
+                RequireSigned(place);
+                var options = new MqttOptions { CertificateFile = parsed.GetValue(certificate), KeyFile = parsed.GetValue(key) };
+                var credentials = new Credentials(options, TimeProvider.System);
+                Check(credentials);
+                using var signer = new NoticeSigner(credentials, TimeProvider.System, NullLogger.Instance);
+                var text = await ReadAsync(cancellationToken);
+                if (SignedText.Body(text) is null || SignedText.Split(text) is not null)
+                {
+                    throw new TopologyException("nothing is signed: standard input must be one JSON object that has no signature yet");
+                }
 
-            var signed = signer.Sign(place, text) ?? throw new TopologyException($"nothing is signed: the key in {options.KeyFile} is not on the curve P-256; 'flame-edge identity issue' makes such keys");
-            await parsed.InvocationConfiguration.Output.WriteLineAsync(System.Text.Encoding.UTF8.GetString(signed));
-            return ExitCode.Ok;
-        });
+                var signed = signer.Sign(place, text)
+                    ?? throw new TopologyException(
+                        $"nothing is signed: the key in {options.KeyFile} is not on the curve P-256; 'flame-edge identity issue' makes such keys"
+                    );
+                await parsed.InvocationConfiguration.Output.WriteLineAsync(System.Text.Encoding.UTF8.GetString(signed));
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
     private static void RequireSigned(string place)
     {
-        if (new TopicScheme("any").Read($"any/{place}") is not NoticeTopic { Topic: { Agent: { } name, Kind: BulletinKind.Config or BulletinKind.Task or BulletinKind.Desired } notice }
-            || !SafeName.IsSafe(name.Value) || notice.Job is { } job && !SafeName.IsSafe(job.Value))
+        if (
+            new TopicScheme("any").Read($"any/{place}")
+                is not NoticeTopic
+                {
+                    Topic: { Agent: { } name, Kind: BulletinKind.Config or BulletinKind.Task or BulletinKind.Desired } notice
+                }
+            || !SafeName.IsSafe(name.Value)
+            || notice.Job is { } job && !SafeName.IsSafe(job.Value)
+        )
         {
-            throw new TopologyException($"--topic '{place}' has nothing that is signed: write it without the prefix, such as fleet/press-1/config or job/my-job/desk/desired");
+            throw new TopologyException(
+                $"--topic '{place}' has nothing that is signed: write it without the prefix, such as fleet/press-1/config or job/my-job/desk/desired"
+            );
         }
     }
 
@@ -65,6 +102,10 @@ internal static class IdentitySignVerb
         var text = new byte[BulletinTopic.MaximumConfigBytes + 1];
         await using var input = Console.OpenStandardInput();
         var length = await input.ReadAtLeastAsync(text, text.Length, throwOnEndOfStream: false, cancellationToken);
-        return length <= BulletinTopic.MaximumConfigBytes ? text[..length] : throw new TopologyException($"standard input has more than the {BulletinTopic.MaximumConfigBytes >> 10} KiB that a configuration may have");
+        return length <= BulletinTopic.MaximumConfigBytes
+            ? text[..length]
+            : throw new TopologyException(
+                $"standard input has more than the {BulletinTopic.MaximumConfigBytes >> 10} KiB that a configuration may have"
+            );
     }
 }

@@ -11,22 +11,35 @@ namespace FlameEdge.Cli.Verbs;
 /// <summary><c>identity</c>: a private authority, and the certificates agents, operators, controllers and brokers show each other; or passwords.</summary>
 internal static class IdentityVerbs
 {
-    public static Command Create() => new("identity", "Create certificates or passwords for agents, controllers, operators and brokers.")
-    {
-        Init(),
-        Issue(),
-        IdentityApproveVerb.Create(Folder(), Days()),
-        IdentityRenewVerb.Create(Folder()),
-        Rotate(),
-        List(),
-        Password(),
-        IdentitySignVerb.Create(),
-    };
+    public static Command Create() =>
+        new("identity", "Create certificates or passwords for agents, controllers, operators and brokers.")
+        {
+            Init(),
+            Issue(),
+            IdentityApproveVerb.Create(Folder(), Days()),
+            IdentityRenewVerb.Create(Folder()),
+            Rotate(),
+            List(),
+            Password(),
+            IdentitySignVerb.Create(),
+        };
 
-    private static Option<string> Folder() => new("--folder") { Description = "folder of the certificate authority", DefaultValueFactory = _ => "identity", HelpName = "DIR" };
+    private static Option<string> Folder() =>
+        new("--folder")
+        {
+            Description = "folder of the certificate authority",
+            DefaultValueFactory = _ => "identity",
+            HelpName = "DIR",
+        };
 
     private static Option<double> Days() =>
-        new("--days") { Description = "days that the certificate is valid", DefaultValueFactory = _ => 30, HelpName = "N", CustomParser = RunOptionChecks.Number(0.0001, 3650) };
+        new("--days")
+        {
+            Description = "days that the certificate is valid",
+            DefaultValueFactory = _ => 30,
+            HelpName = "N",
+            CustomParser = RunOptionChecks.Number(0.0001, 3650),
+        };
 
     private static Command Init()
     {
@@ -48,17 +61,26 @@ internal static class IdentityVerbs
         var folder = Folder();
         var days = Days();
         var server = new Option<bool>("--server") { Description = "the certificate is for a broker; name its hosts with --san" };
-        var hosts = new Option<string[]>("--san") { Description = "host name or address of the broker; can be given several times", HelpName = "HOST" };
+        var hosts = new Option<string[]>("--san")
+        {
+            Description = "host name or address of the broker; can be given several times",
+            HelpName = "HOST",
+        };
         var verb = new Command("issue", "Create the first certificate for a name.") { name, server, hosts, days, folder };
         verb.SetAction(parsed =>
         {
             var authority = PrivateAuthority.Open(parsed.GetValue(folder)!, TimeProvider.System); // It has a default.
-            Show(parsed, authority.Issue(new IdentityRequest(parsed.GetValue(name)!) // An argument is required.
-            {
-                IsServer = parsed.GetValue(server),
-                Hosts = parsed.GetValue(hosts) ?? [],
-                Lifetime = TimeSpan.FromDays(parsed.GetValue(days)),
-            }));
+            Show(
+                parsed,
+                authority.Issue(
+                    new IdentityRequest(parsed.GetValue(name)!) // An argument is required.
+                    {
+                        IsServer = parsed.GetValue(server),
+                        Hosts = parsed.GetValue(hosts) ?? [],
+                        Lifetime = TimeSpan.FromDays(parsed.GetValue(days)),
+                    }
+                )
+            );
             return ExitCode.Ok;
         });
         return verb;
@@ -69,7 +91,12 @@ internal static class IdentityVerbs
         var name = new Argument<string>("NAME") { Description = "name in the certificate" };
         var folder = Folder();
         var days = Days();
-        var verb = new Command("rotate", "Replace a certificate and its key. The former certificate stays valid until it expires.") { name, days, folder };
+        var verb = new Command("rotate", "Replace a certificate and its key. The former certificate stays valid until it expires.")
+        {
+            name,
+            days,
+            folder,
+        };
         verb.SetAction(parsed =>
         {
             var authority = PrivateAuthority.Open(parsed.GetValue(folder)!, TimeProvider.System); // It has a default.
@@ -88,7 +115,8 @@ internal static class IdentityVerbs
             var table = Terminal.Table("name", "for", "serial", "expires", "");
             foreach (var identity in PrivateAuthority.Open(parsed.GetValue(folder)!, TimeProvider.System).List()) // It has a default.
             {
-                var state = identity.Expires < TimeProvider.System.GetUtcNow() ? "expired"
+                var state =
+                    identity.Expires < TimeProvider.System.GetUtcNow() ? "expired"
                     : identity.KeyFile is null ? "replaced"
                     : CertificateLife.EndsSoon(identity.Issued, identity.Expires, TimeProvider.System.GetUtcNow()) ? "ends soon: rotate it"
                     : string.Empty;
@@ -105,14 +133,32 @@ internal static class IdentityVerbs
     private static Command Password()
     {
         var name = new Argument<string>("NAME") { Description = "user name: the name of an agent, controller or operator" };
-        var secret = new Option<string>("--password-file") { Description = "file whose first line is the password", Required = true, HelpName = "FILE" };
-        var book = new Option<string>("--out") { Description = "the broker's password file; the command adds the user or changes the password", DefaultValueFactory = _ => "passwords", HelpName = "FILE" };
+        var secret = new Option<string>("--password-file")
+        {
+            Description = "file whose first line is the password",
+            Required = true,
+            HelpName = "FILE",
+        };
+        var book = new Option<string>("--out")
+        {
+            Description = "the broker's password file; the command adds the user or changes the password",
+            DefaultValueFactory = _ => "passwords",
+            HelpName = "FILE",
+        };
         secret.Validators.Add(RunOptionChecks.PasswordFile);
-        var verb = new Command("password", "Set a user's password, for fleets without certificates. Mosquitto and the broker that FlameEdge starts read the file.") { name, secret, book };
+        var verb = new Command(
+            "password",
+            "Set a user's password, for fleets without certificates. Mosquitto and the broker that FlameEdge starts read the file."
+        )
+        {
+            name,
+            secret,
+            book,
+        };
         verb.SetAction(parsed =>
         {
             var user = parsed.GetValue(name)!;
-var file = parsed.GetValue(book)!; // An argument is required, the option has a default.
+            var file = parsed.GetValue(book)!; // An argument is required, the option has a default.
             new PasswordBook(file).Set(user, FirstLine(parsed.GetValue(secret)!)); // It is required.
             parsed.InvocationConfiguration.Output.WriteLine($"{user} has a password in {file}");
             return ExitCode.Ok;
@@ -133,5 +179,7 @@ var file = parsed.GetValue(book)!; // An argument is required, the option has a 
     }
 
     private static void Show(ParseResult parsed, IssuedIdentity issued) =>
-        parsed.InvocationConfiguration.Output.WriteLine($"{issued.Name}: {issued.CertificateFile} and {issued.KeyFile}, serial {issued.Serial}, until {issued.Expires.UtcDateTime:u}");
+        parsed.InvocationConfiguration.Output.WriteLine(
+            $"{issued.Name}: {issued.CertificateFile} and {issued.KeyFile}, serial {issued.Serial}, until {issued.Expires.UtcDateTime:u}"
+        );
 }

@@ -15,16 +15,16 @@ internal static class JobControlVerbs
 {
     /// <summary>All of them.</summary>
     public static IEnumerable<Command> Create() =>
-    [
-        List(),
-        Watch("watch", "Show the progress of a job until it is over.", isLog: false),
-        Watch("logs", "Write the events of a job, one a line, until it is over.", isLog: true),
-        Ask("pause", "Stop the workers of a job for now. They keep their state.", "paused"),
-        Ask("resume", "Continue a paused job.", "running"),
-        Ask("stop", "Stop a job for good. Its last checkpoint is kept.", "stopped"),
-        Ask("delete", "Stop a job, and delete it with its checkpoint.", "deleted"),
-        Ask("revert", "Return to the previous model of a job on all devices that use it on live data.", "previous"),
-    ];
+        [
+            List(),
+            Watch("watch", "Show the progress of a job until it is over.", isLog: false),
+            Watch("logs", "Write the events of a job, one a line, until it is over.", isLog: true),
+            Ask("pause", "Stop the workers of a job for now. They keep their state.", "paused"),
+            Ask("resume", "Continue a paused job.", "running"),
+            Ask("stop", "Stop a job for good. Its last checkpoint is kept.", "stopped"),
+            Ask("delete", "Stop a job, and delete it with its checkpoint.", "deleted"),
+            Ask("revert", "Return to the previous model of a job on all devices that use it on live data.", "previous"),
+        ];
 
     /// <summary>The argument that names a job.</summary>
     public static Argument<string> Name() => new("NAME") { Description = "name of the job, as 'flame-edge job list' shows it" };
@@ -33,13 +33,19 @@ internal static class JobControlVerbs
     {
         var verb = new Command("list", "List the jobs of all controllers.");
         var asking = new OperatorArguments(verb);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var found = await session.ReadAsync(JobList.Topics, cancellationToken);
-            JobViews.WriteAll(parsed.InvocationConfiguration.Output, await JobList.OfAsync(session, found.Values, cancellationToken), asking.IsJson(parsed));
-            return ExitCode.Ok;
-        });
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var found = await session.ReadAsync(JobList.Topics, cancellationToken);
+                JobViews.WriteAll(
+                    parsed.InvocationConfiguration.Output,
+                    await JobList.OfAsync(session, found.Values, cancellationToken),
+                    asking.IsJson(parsed)
+                );
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
@@ -49,12 +55,16 @@ internal static class JobControlVerbs
         var name = Name();
         verb.Add(name);
         var asking = new OperatorArguments(verb, hasFormat: false);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var job = new JobId(parsed.GetValue(name)!); // not null: it is required
-            return await session.StatusAsync(job, cancellationToken) is null ? throw await JobStates.UnknownAsync(session, job.Value, cancellationToken) : await JobWatch.RunAsync(session, job, parsed.InvocationConfiguration, isLog, cancellationToken);
-        });
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
+            {
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var job = new JobId(parsed.GetValue(name)!); // not null: it is required
+                return await session.StatusAsync(job, cancellationToken) is null
+                    ? throw await JobStates.UnknownAsync(session, job.Value, cancellationToken)
+                    : await JobWatch.RunAsync(session, job, parsed.InvocationConfiguration, isLog, cancellationToken);
+            }
+        );
         return verb;
     }
 
@@ -64,22 +74,24 @@ internal static class JobControlVerbs
         var name = Name();
         verb.Add(name);
         var asking = new OperatorArguments(verb);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var job = parsed.GetValue(name)!; // not null: it is required
-            var output = parsed.InvocationConfiguration.Output;
-            if (await session.AskAsync(new JobId(job), new DesiredJob { State = state }, cancellationToken) is { } status)
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                JobViews.WriteStatus(output, status, asking.IsJson(parsed));
-            }
-            else
-            {
-                output.WriteLine($"{job}: deleted");
-            }
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var job = parsed.GetValue(name)!; // not null: it is required
+                var output = parsed.InvocationConfiguration.Output;
+                if (await session.AskAsync(new JobId(job), new DesiredJob { State = state }, cancellationToken) is { } status)
+                {
+                    JobViews.WriteStatus(output, status, asking.IsJson(parsed));
+                }
+                else
+                {
+                    output.WriteLine($"{job}: deleted");
+                }
 
-            return ExitCode.Ok;
-        });
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 }

@@ -14,7 +14,10 @@ internal static class JobJsonVerb
 {
     public static Command Create(JobSource jobs)
     {
-        var verb = new Command("json", "Write a job as JSON, the form that agents read. Relative paths start at the folder where you put the file.");
+        var verb = new Command(
+            "json",
+            "Write a job as JSON, the form that agents read. Relative paths start at the folder where you put the file."
+        );
         var arguments = new JobArguments(verb, jobs);
         verb.SetAction(parsed =>
         {
@@ -24,7 +27,10 @@ internal static class JobJsonVerb
                 return ExitCode.BadJob;
             }
 
-            var root = reading.Text ?? throw new TopologyException("this is a folder in Flame's format, which a device can read directly: copy the folder to it");
+            var root = reading.Text
+                ?? throw new TopologyException(
+                    "this is a folder in Flame's format, which a device can read directly: copy the folder to it"
+                );
             using var text = new JsonText(parsed.InvocationConfiguration.Output);
             SpecJson.Write(text, root);
             return ExitCode.Ok;

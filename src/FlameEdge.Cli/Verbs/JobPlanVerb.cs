@@ -23,35 +23,49 @@ internal static class JobPlanVerb
         var verb = new Command("plan", "Show on which agents the workers of a job would run, and what does not fit. Nothing is started.");
         var job = new JobArguments(verb, jobs);
         var asking = new OperatorArguments(verb, isBrokerRequired: false);
-        var profiles = new Option<string?>("--profiles") { Description = "plan without a broker: assume one agent for each device class in this folder of firmware profiles", HelpName = "DIR" };
-        verb.Add(profiles);
-        verb.SetAction(async (parsed, cancellationToken) =>
+        var profiles = new Option<string?>("--profiles")
         {
-            var reading = job.ReadWhole(parsed, programs: null);
-            if (reading.Plan is not { } plan)
+            Description = "plan without a broker: assume one agent for each device class in this folder of firmware profiles",
+            HelpName = "DIR",
+        };
+        verb.Add(profiles);
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                return ExitCode.BadJob;
-            }
+                var reading = job.ReadWhole(parsed, programs: null);
+                if (reading.Plan is not { } plan)
+                {
+                    return ExitCode.BadJob;
+                }
 
-            var folder = parsed.GetValue(profiles);
-            IReadOnlyList<PlacementOffer> offers;
-            if (asking.HasBroker(parsed))
-            {
-                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-                var fleet = await FleetReading.ReadAsync(session, cancellationToken);
-                offers = FleetReading.Offers(fleet);
-                FleetReading.WarnOfSharedNames(fleet, JobParcel.Of(reading, job.Path(parsed), isWithData: false).Text, parsed.InvocationConfiguration.Error);
-                plan = Filled(plan, reading, job.Path(parsed), offers);
-            }
-            else
-            {
-                offers = folder is null ? FleetReading.OfJob(plan) : FleetReading.OfProfiles(folder, plan.Job);
-            }
+                var folder = parsed.GetValue(profiles);
+                IReadOnlyList<PlacementOffer> offers;
+                if (asking.HasBroker(parsed))
+                {
+                    await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                    var fleet = await FleetReading.ReadAsync(session, cancellationToken);
+                    offers = FleetReading.Offers(fleet);
+                    FleetReading.WarnOfSharedNames(
+                        fleet,
+                        JobParcel.Of(reading, job.Path(parsed), isWithData: false).Text,
+                        parsed.InvocationConfiguration.Error
+                    );
+                    plan = Filled(plan, reading, job.Path(parsed), offers);
+                }
+                else
+                {
+                    offers = folder is null ? FleetReading.OfJob(plan) : FleetReading.OfProfiles(folder, plan.Job);
+                }
 
-            var planned = FleetPlan.Of(plan, offers);
-            (asking.IsJson(parsed) ? (Action<TextWriter, JobPlan, FleetPlan>)WriteJson : WriteTable)(parsed.InvocationConfiguration.Output, plan, planned);
-            return planned.Workers.All(worker => worker.Agent is not null) ? ExitCode.Ok : ExitCode.BadJob;
-        });
+                var planned = FleetPlan.Of(plan, offers);
+                (asking.IsJson(parsed) ? (Action<TextWriter, JobPlan, FleetPlan>)WriteJson : WriteTable)(
+                    parsed.InvocationConfiguration.Output,
+                    plan,
+                    planned
+                );
+                return planned.Workers.All(worker => worker.Agent is not null) ? ExitCode.Ok : ExitCode.BadJob;
+            }
+        );
         return verb;
     }
 
@@ -66,7 +80,9 @@ internal static class JobPlanVerb
         var text = JobParcel.Of(reading, path, isWithData: false).Text;
         return PatternFilling.Fill(text, offers.Select(offer => offer.Birth)) is { } job
             ? Expansion.Expand(job)
-            : throw new TopologyException($"no agent that is online has the datasets {string.Join(", ", plan.Job.Datasets.Values.Select(dataset => dataset.OnBoard).OfType<string>())} on board, or there are fewer than the quorum; the job would wait for them");
+            : throw new TopologyException(
+                $"no agent that is online has the datasets {string.Join(", ", plan.Job.Datasets.Values.Select(dataset => dataset.OnBoard).OfType<string>())} on board, or there are fewer than the quorum; the job would wait for them"
+            );
     }
 
     private static void WriteTable(TextWriter output, JobPlan plan, FleetPlan planned)
@@ -80,22 +96,34 @@ internal static class JobPlanVerb
                 Terminal.Cell(worker.Dataset?.Value ?? "-"),
                 Terminal.Cell(agent ?? "-"),
                 Terminal.Cell(groups),
-                Terminal.Cell(why ?? ""));
+                Terminal.Cell(why ?? "")
+            );
         }
 
         Terminal.Show(output, table);
         foreach (var channel in plan.Job.Graph.Channels)
         {
-            output.WriteLine($"topics: data/{plan.Job.Name}/{channel.Name}/{{{string.Join(",", channel.Groups.Take(6))}{(channel.Groups.Count > 6 ? ",…" : "")}}}/AGENT/WORKER/TO, at most {TopicLength.OnChannel(plan.Job, channel)} bytes long");
+            output.WriteLine(
+                $"topics: data/{plan.Job.Name}/{channel.Name}/{{{string.Join(",", channel.Groups.Take(6))}{(channel.Groups.Count > 6 ? ",…" : "")}}}/AGENT/WORKER/TO, at most {TopicLength.OnChannel(plan.Job, channel)} bytes long"
+            );
         }
 
-        output.WriteLine(planned.RoundBytes is { } bytes ? $"bytes over the broker in a round: {bytes:N0}" : $"bytes in a round: known only with the data{Missing(plan.Job)}");
+        output.WriteLine(
+            planned.RoundBytes is { } bytes
+                ? $"bytes over the broker in a round: {bytes:N0}"
+                : $"bytes in a round: known only with the data{Missing(plan.Job)}"
+        );
         var misfits = planned.Workers.Count(worker => worker.Agent is null);
-        output.WriteLine(misfits == 0 ? $"{plan.Job.Name} fits: {planned.Workers.Count} workers" : $"{plan.Job.Name} does not fit: no agent fits {misfits} of {planned.Workers.Count} workers");
+        output.WriteLine(
+            misfits == 0
+                ? $"{plan.Job.Name} fits: {planned.Workers.Count} workers"
+                : $"{plan.Job.Name} does not fit: no agent fits {misfits} of {planned.Workers.Count} workers"
+        );
     }
 
     // Agents with measured values on board alone know how many they are.
-    private static string Missing(JobSpec job) => job.Model?.Classes is not null ? "; write model.input to see them here"
+    private static string Missing(JobSpec job) =>
+        job.Model?.Classes is not null ? "; write model.input to see them here"
         : job.Training.PredictsNumbers ? ""
         : "; write model.input and model.classes to see them here";
 

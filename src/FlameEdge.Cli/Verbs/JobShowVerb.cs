@@ -28,45 +28,47 @@ internal static class JobShowVerb
         verb.Add(name);
         var asking = new OperatorArguments(verb);
         verb.Add(folder);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var job = new JobId(parsed.GetValue(name)!); // not null: it is required
-            if (await JobList.FindAsync(session, job, cancellationToken) is not var (status, doubt))
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                throw await JobStates.UnknownAsync(session, job.Value, cancellationToken);
-            }
-
-            if (doubt is not null)
-            {
-                await parsed.InvocationConfiguration.Error.WriteLineAsync($"warning: {doubt}");
-            }
-
-            var output = parsed.InvocationConfiguration.Output;
-            JobViews.WriteStatus(output, status, asking.IsJson(parsed));
-            if (!asking.IsJson(parsed))
-            {
-                if (status.Matrix is { } matrix)
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var job = new JobId(parsed.GetValue(name)!); // not null: it is required
+                if (await JobList.FindAsync(session, job, cancellationToken) is not var (status, doubt))
                 {
-                    ClassTable.Write(output, matrix);
+                    throw await JobStates.UnknownAsync(session, job.Value, cancellationToken);
                 }
 
-                NumberTable.Write(output, status.Numbers);
-                WriteWorkers(output, status, await JobWorkers.ReadAsync(session, status, cancellationToken));
-                WorthText.Write(output, status.Matrix, status.Importance);
-            }
-
-            if (parsed.GetValue(folder) is { } into)
-            {
-                var lines = await JobResults.FetchAsync(session, job, into, asking.Timeout(parsed), cancellationToken);
-                foreach (var line in lines.Concat(WritePicture(status, into)))
+                if (doubt is not null)
                 {
-                    (asking.IsJson(parsed) ? parsed.InvocationConfiguration.Error : output).WriteLine(line);
+                    await parsed.InvocationConfiguration.Error.WriteLineAsync($"warning: {doubt}");
                 }
-            }
 
-            return ExitCode.Ok;
-        });
+                var output = parsed.InvocationConfiguration.Output;
+                JobViews.WriteStatus(output, status, asking.IsJson(parsed));
+                if (!asking.IsJson(parsed))
+                {
+                    if (status.Matrix is { } matrix)
+                    {
+                        ClassTable.Write(output, matrix);
+                    }
+
+                    NumberTable.Write(output, status.Numbers);
+                    WriteWorkers(output, status, await JobWorkers.ReadAsync(session, status, cancellationToken));
+                    WorthText.Write(output, status.Matrix, status.Importance);
+                }
+
+                if (parsed.GetValue(folder) is { } into)
+                {
+                    var lines = await JobResults.FetchAsync(session, job, into, asking.Timeout(parsed), cancellationToken);
+                    foreach (var line in lines.Concat(WritePicture(status, into)))
+                    {
+                        (asking.IsJson(parsed) ? parsed.InvocationConfiguration.Error : output).WriteLine(line);
+                    }
+                }
+
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
@@ -101,7 +103,8 @@ internal static class JobShowVerb
                 $"{worker.Attempt}",
                 Terminal.Cell(worker.Condition),
                 $"{worker.Round}",
-                Terminal.Cell(Why(worker)));
+                Terminal.Cell(Why(worker))
+            );
         }
 
         if (workers.Count > 0)
@@ -111,5 +114,10 @@ internal static class JobShowVerb
     }
 
     private static string Why(JobWorker worker) =>
-        worker.MissingSince is { } since ? string.Create(CultureInfo.InvariantCulture, $"{(worker.Reason is null ? "" : $"{worker.Reason}, ")}since {since.UtcDateTime:u}") : worker.Reason ?? "";
+        worker.MissingSince is { } since
+            ? string.Create(
+                CultureInfo.InvariantCulture,
+                $"{(worker.Reason is null ? "" : $"{worker.Reason}, ")}since {since.UtcDateTime:u}"
+            )
+            : worker.Reason ?? "";
 }

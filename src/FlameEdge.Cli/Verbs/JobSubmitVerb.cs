@@ -21,30 +21,38 @@ internal static class JobSubmitVerb
         var withData = new Option<bool>("--with-data") { Description = "also send the data files, to the devices that learn from them" };
         verb.Add(watch);
         verb.Add(withData);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            var reading = job.ReadWhole(parsed, programs: null);
-            if (reading.Plan is not { } plan)
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                return ExitCode.BadJob;
-            }
+                var reading = job.ReadWhole(parsed, programs: null);
+                if (reading.Plan is not { } plan)
+                {
+                    return ExitCode.BadJob;
+                }
 
-            var parcel = JobParcel.Of(reading, job.Path(parsed), parsed.GetValue(withData));
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            if (plan.Job.Datasets.Values.Any(dataset => dataset.OnBoard is not null))
-            {
-                FleetReading.WarnOfSharedNames(await FleetReading.ReadAsync(session, cancellationToken), parcel.Text, parsed.InvocationConfiguration.Error);
-            }
+                var parcel = JobParcel.Of(reading, job.Path(parsed), parsed.GetValue(withData));
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                if (plan.Job.Datasets.Values.Any(dataset => dataset.OnBoard is not null))
+                {
+                    FleetReading.WarnOfSharedNames(
+                        await FleetReading.ReadAsync(session, cancellationToken),
+                        parcel.Text,
+                        parsed.InvocationConfiguration.Error
+                    );
+                }
 
-            var status = await JobSubmission.SendAsync(session, parcel, cancellationToken);
-            JobViews.WriteStatus(parsed.InvocationConfiguration.Output, status, asking.IsJson(parsed));
-            if (status.Warning is { } warning)
-            {
-                await parsed.InvocationConfiguration.Error.WriteLineAsync($"warning: {PlainText.Of(warning)}");
-            }
+                var status = await JobSubmission.SendAsync(session, parcel, cancellationToken);
+                JobViews.WriteStatus(parsed.InvocationConfiguration.Output, status, asking.IsJson(parsed));
+                if (status.Warning is { } warning)
+                {
+                    await parsed.InvocationConfiguration.Error.WriteLineAsync($"warning: {PlainText.Of(warning)}");
+                }
 
-            return parsed.GetValue(watch) ? await JobWatch.RunAsync(session, plan.Job.Name, parsed.InvocationConfiguration, isLog: false, cancellationToken) : ExitCode.Ok;
-        });
+                return parsed.GetValue(watch)
+                    ? await JobWatch.RunAsync(session, plan.Job.Name, parsed.InvocationConfiguration, isLog: false, cancellationToken)
+                    : ExitCode.Ok;
+            }
+        );
         return verb;
     }
 }

@@ -21,24 +21,29 @@ internal static class JobValidateVerb
     {
         var verb = new Command("validate", "Check a job, its data and its model without running it.");
         var arguments = new JobArguments(verb, jobs, "table", "json");
-        verb.SetAction((parsed, cancellationToken) =>
-        {
-            var reading = arguments.ReadWhole(parsed, parts.Roles.Names);
-            if (reading.Plan is not { } plan)
+        verb.SetAction(
+            (parsed, cancellationToken) =>
             {
-                return Task.FromResult(ExitCode.BadJob);
-            }
+                var reading = arguments.ReadWhole(parsed, parts.Roles.Names);
+                if (reading.Plan is not { } plan)
+                {
+                    return Task.FromResult(ExitCode.BadJob);
+                }
 
-            var check = new JobCheck(reading, arguments.Path(parsed), parts.Engines);
-            var code = check.Run(plan, cancellationToken);
-            Reports.Write(parsed.InvocationConfiguration.Error, check.Found);
-            if (code == ExitCode.Ok)
-            {
-                (arguments.Format(parsed) == "json" ? (Action<TextWriter, JobPlan>)WriteJson : WriteTable)(parsed.InvocationConfiguration.Output, plan);
-            }
+                var check = new JobCheck(reading, arguments.Path(parsed), parts.Engines);
+                var code = check.Run(plan, cancellationToken);
+                Reports.Write(parsed.InvocationConfiguration.Error, check.Found);
+                if (code == ExitCode.Ok)
+                {
+                    (arguments.Format(parsed) == "json" ? (Action<TextWriter, JobPlan>)WriteJson : WriteTable)(
+                        parsed.InvocationConfiguration.Output,
+                        plan
+                    );
+                }
 
-            return Task.FromResult(code);
-        });
+                return Task.FromResult(code);
+            }
+        );
         return verb;
     }
 
@@ -63,7 +68,8 @@ internal static class JobValidateVerb
                 Terminal.Cell(role.Name.Value),
                 Terminal.Cell(role.Program),
                 $"{Expansion.CountOf(role)}",
-                Terminal.Cell(string.Join(", ", channels.Select(channel => channel.Name))));
+                Terminal.Cell(string.Join(", ", channels.Select(channel => channel.Name)))
+            );
         }
 
         Terminal.Show(output, table);

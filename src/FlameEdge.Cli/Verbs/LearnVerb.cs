@@ -22,18 +22,20 @@ internal static class LearnVerb
         verb.Add(shared);
         verb.Add(folder);
         var asking = new OperatorArguments(verb, hasFormat: false);
-        verb.SetAction(async (parsed, cancellationToken) =>
-        {
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var command = new LearnCommand(session, parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error)
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                Folder = parsed.GetValue(folder) ?? WatchFolder.Here.Root,
-                Prefix = asking.Broker.Prefix(parsed),
-                Timeout = asking.Timeout(parsed),
-            };
-            await command.RunAsync(parsed.GetRequiredValue(dataset), parsed.GetValue(shared), cancellationToken);
-            return ExitCode.Ok;
-        });
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var command = new LearnCommand(session, parsed.InvocationConfiguration.Output, parsed.InvocationConfiguration.Error)
+                {
+                    Folder = parsed.GetValue(folder) ?? WatchFolder.Here.Root,
+                    Prefix = asking.Broker.Prefix(parsed),
+                    Timeout = asking.Timeout(parsed),
+                };
+                await command.RunAsync(parsed.GetRequiredValue(dataset), parsed.GetValue(shared), cancellationToken);
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 }

@@ -17,44 +17,81 @@ internal static class LiveVerb
 {
     public static Command Create()
     {
-        var agents = new Option<string>("--agent") { Description = "show only the devices of this agent, or of all agents that match a pattern in quotes, such as 'kitchen-*'", DefaultValueFactory = _ => "*", HelpName = "NAME" };
-        var list = new Option<bool>("--list") { Description = "show all devices once, and end" };
-        var verb = new Command("live", "Show the sensors that agents monitor, alarms first, and keep the list up to date. On a terminal, keys answer questions and send commands.") { agents, list };
-        var asking = new OperatorArguments(verb);
-        verb.SetAction(async (parsed, cancellationToken) =>
+        var agents = new Option<string>("--agent")
         {
-            await using var session = await asking.ConnectAsync(parsed, cancellationToken);
-            var pattern = parsed.GetValue(agents);
-            var feed = new LiveFeed(
-                session.Session.Live, session.Bulletin, session.Self, agent => IsShown(session, agent, pattern), TimeProvider.System)
+            Description = "show only the devices of this agent, or of all agents that match a pattern in quotes, such as 'kitchen-*'",
+            DefaultValueFactory = _ => "*",
+            HelpName = "NAME",
+        };
+        var list = new Option<bool>("--list") { Description = "show all devices once, and end" };
+        var verb = new Command(
+            "live",
+            "Show the sensors that agents monitor, alarms first, and keep the list up to date. On a terminal, keys answer questions and send commands."
+        )
+        {
+            agents,
+            list,
+        };
+        var asking = new OperatorArguments(verb);
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                Finder = new(session.Session, session.Controller)
+                await using var session = await asking.ConnectAsync(parsed, cancellationToken);
+                var pattern = parsed.GetValue(agents);
+                var feed = new LiveFeed(
+                    session.Session.Live,
+                    session.Bulletin,
+                    session.Self,
+                    agent => IsShown(session, agent, pattern),
+                    TimeProvider.System
+                )
                 {
-                    Only = pattern is not null && SafeName.IsSafe(pattern) ? new AgentId(pattern) : null,
-                },
-            };
-            var streams = parsed.InvocationConfiguration;
-            if (!asking.IsJson(parsed) && !parsed.GetValue(list) && Terminal.IsInteractive(streams.Output))
-            {
-                await ShowAsync(session, feed, cancellationToken);
-            }
-            else
-            {
-                await new LiveLines(streams, asking.IsJson(parsed), TimeProvider.System).WriteAsync(feed, parsed.GetValue(list), cancellationToken);
-            }
+                    Finder = new(session.Session, session.Controller)
+                    {
+                        Only = pattern is not null && SafeName.IsSafe(pattern) ? new AgentId(pattern) : null,
+                    },
+                };
+                var streams = parsed.InvocationConfiguration;
+                if (!asking.IsJson(parsed) && !parsed.GetValue(list) && Terminal.IsInteractive(streams.Output))
+                {
+                    await ShowAsync(session, feed, cancellationToken);
+                }
+                else
+                {
+                    await new LiveLines(streams, asking.IsJson(parsed), TimeProvider.System).WriteAsync(
+                        feed,
+                        parsed.GetValue(list),
+                        cancellationToken
+                    );
+                }
 
-            return ExitCode.Ok;
-        });
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
-    private static bool IsShown(OperatorSession session, AgentId agent, string? pattern) => session.Senders.MayWork(agent.Value) && FileSystemName.MatchesSimpleExpression(pattern, agent.Value, ignoreCase: false);
+    private static bool IsShown(OperatorSession session, AgentId agent, string? pattern) =>
+        session.Senders.MayWork(agent.Value) && FileSystemName.MatchesSimpleExpression(pattern, agent.Value, ignoreCase: false);
 
     private static Task ShowAsync(OperatorSession session, LiveFeed feed, CancellationToken cancellationToken)
     {
         var screen = new LiveScreen(new DeviceText(TimeProvider.System));
-        var loop = new ScreenLoop(feed, new RequestSender(session.Session.Live, session.Bulletin), () => session.Session.IsConnected, TimeProvider.System);
-        return AnsiConsole.Live(new Text("waiting for the broker")).StartAsync(live =>
-            loop.RunAsync(screen, KeyReader.Start(), () => live.UpdateTarget(screen.Render(Console.WindowWidth, Console.WindowHeight)), cancellationToken));
+        var loop = new ScreenLoop(
+            feed,
+            new RequestSender(session.Session.Live, session.Bulletin),
+            () => session.Session.IsConnected,
+            TimeProvider.System
+        );
+        return AnsiConsole
+            .Live(new Text("waiting for the broker"))
+            .StartAsync(live =>
+                loop.RunAsync(
+                    screen,
+                    KeyReader.Start(),
+                    () => live.UpdateTarget(screen.Render(Console.WindowWidth, Console.WindowHeight)),
+                    cancellationToken
+                )
+            );
     }
 }

@@ -13,9 +13,16 @@ internal static class ModelCheckVerb
 {
     public static Command Create()
     {
-        var verb = new Command("check", "Check that a model can be trained: compare its gradients with slopes that are measured numerically.");
+        var verb = new Command(
+            "check",
+            "Check that a model can be trained: compare its gradients with slopes that are measured numerically."
+        );
         var arguments = new ModelArguments(verb);
-        var input = new Option<string[]>("--input") { Description = "sizes of an input that the file leaves open, such as image=4x1x28x28; can be given several times", HelpName = "NAME=SIZES" };
+        var input = new Option<string[]>("--input")
+        {
+            Description = "sizes of an input that the file leaves open, such as image=4x1x28x28; can be given several times",
+            HelpName = "NAME=SIZES",
+        };
         input.Validators.Add(option =>
         {
             foreach (var text in option.Tokens.Select(token => token.Value).Where(text => Sizes(text) is null))
@@ -26,9 +33,16 @@ internal static class ModelCheckVerb
         verb.Add(input);
         verb.SetAction(parsed =>
         {
-            var shapes = (parsed.GetValue(input) ?? []).ToDictionary(text => text[..text.LastIndexOf('=')], text => (IReadOnlyList<long>)Sizes(text)!, StringComparer.Ordinal); // checked above
+            var shapes = (parsed.GetValue(input) ?? []).ToDictionary(
+                text => text[..text.LastIndexOf('=')],
+                text => (IReadOnlyList<long>)Sizes(text)!,
+                StringComparer.Ordinal
+            ); // checked above
             var slopes = GradientCheck.Of(arguments.Path(parsed), shapes);
-            (arguments.IsJson(parsed) ? (Action<TextWriter, IReadOnlyList<SlopeReport>>)WriteJson : WriteTable)(parsed.InvocationConfiguration.Output, slopes);
+            (arguments.IsJson(parsed) ? (Action<TextWriter, IReadOnlyList<SlopeReport>>)WriteJson : WriteTable)(
+                parsed.InvocationConfiguration.Output,
+                slopes
+            );
             return slopes.All(slope => slope.IsRight) ? ExitCode.Ok : ExitCode.BadData;
         });
         return verb;
@@ -39,20 +53,26 @@ internal static class ModelCheckVerb
         var table = Terminal.Table("tensor", "slope by gradient", "slope measured", "difference", "");
         foreach (var slope in slopes)
         {
-            var words = slope is { Computed: 0, Measured: 0 } ? "no gradient reaches it" : slope.IsRight ? "right" : "WRONG";
+            var words =
+                slope is { Computed: 0, Measured: 0 } ? "no gradient reaches it"
+                : slope.IsRight ? "right"
+                : "WRONG";
             table.AddRow(
                 Terminal.Cell(slope.Name),
                 Figure(slope.Computed),
                 Figure(slope.Measured),
                 slope.Error.ToString("P2", CultureInfo.InvariantCulture),
-                words);
+                words
+            );
         }
 
         Terminal.Show(output, table);
         var wrong = slopes.Count(slope => !slope.IsRight);
-        output.WriteLine(wrong == 0
-            ? $"the gradients of all {slopes.Count} tensors agree with the model"
-            : $"the gradients of {wrong} of {slopes.Count} tensors are more than {GradientCheck.Tolerance:P0} off");
+        output.WriteLine(
+            wrong == 0
+                ? $"the gradients of all {slopes.Count} tensors agree with the model"
+                : $"the gradients of {wrong} of {slopes.Count} tensors are more than {GradientCheck.Tolerance:P0} off"
+        );
     }
 
     private static void WriteJson(TextWriter output, IReadOnlyList<SlopeReport> slopes)
@@ -85,7 +105,11 @@ internal static class ModelCheckVerb
     {
         var parts = text[(text.LastIndexOf('=') + 1)..].Split('x');
         var sizes = new long[parts.Length];
-        return text.LastIndexOf('=') > 0 && parts.Select((part, at) => long.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out sizes[at]) && sizes[at] > 0).All(isSize => isSize)
+        return
+            text.LastIndexOf('=') > 0
+            && parts
+                .Select((part, at) => long.TryParse(part, NumberStyles.None, CultureInfo.InvariantCulture, out sizes[at]) && sizes[at] > 0)
+                .All(isSize => isSize)
             ? sizes
             : null;
     }

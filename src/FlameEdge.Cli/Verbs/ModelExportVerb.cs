@@ -18,10 +18,22 @@ internal static class ModelExportVerb
 {
     public static Command Create(JobSource jobs)
     {
-        var verb = new Command("export", "Write a model as a plain ONNX file for inference, from a job and its learned values or from an ONNX file made for training.");
+        var verb = new Command(
+            "export",
+            "Write a model as a plain ONNX file for inference, from a job and its learned values or from an ONNX file made for training."
+        );
         var arguments = new JobArguments(verb, jobs);
-        var parameters = new Option<string?>("--parameters") { Description = "the model.parameters of a run of this job; by default the values that the model starts with", HelpName = "FILE" };
-        var output = new Option<string>("--output") { Description = "file to write", HelpName = "FILE", Required = true };
+        var parameters = new Option<string?>("--parameters")
+        {
+            Description = "the model.parameters of a run of this job; by default the values that the model starts with",
+            HelpName = "FILE",
+        };
+        var output = new Option<string>("--output")
+        {
+            Description = "file to write",
+            HelpName = "FILE",
+            Required = true,
+        };
         verb.Add(parameters);
         verb.Add(output);
         verb.SetAction(parsed =>
@@ -54,7 +66,9 @@ internal static class ModelExportVerb
         {
             throw data is { Faults: [var fault, ..] }
                 ? new DatasetException(fault.Message)
-                : new TopologyException($"job '{plan.Job.Name}' does not give the model's shape, and its data is on the devices: add model.input{(spec.Classes is null ? " and model.classes" : "")}");
+                : new TopologyException(
+                    $"job '{plan.Job.Name}' does not give the model's shape, and its data is on the devices: add model.input{(spec.Classes is null ? " and model.classes" : "")}"
+                );
         }
 
         var start = ForwardModel.Of(plan.Job, spec, shape, classes, parameters: null);
@@ -69,7 +83,10 @@ internal static class ModelExportVerb
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or PayloadException or ModelMismatchException)
         {
-            throw new ModelMismatchException($"--parameters {parameters}: {error.Message.TrimEnd('.')}. Give model.parameters of a run of this job.", error);
+            throw new ModelMismatchException(
+                $"--parameters {parameters}: {error.Message.TrimEnd('.')}. Give model.parameters of a run of this job.",
+                error
+            );
         }
     }
 
@@ -86,7 +103,10 @@ internal static class ModelExportVerb
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw new StateException($"--output {path} cannot be written: {error.Message} Name a file in a folder with room and rights.", error);
+            throw new StateException(
+                $"--output {path} cannot be written: {error.Message} Name a file in a folder with room and rights.",
+                error
+            );
         }
     }
 }

@@ -14,12 +14,18 @@ internal static class ModelInspectVerb
 {
     public static Command Create()
     {
-        var verb = new Command("inspect", "Show the layers and parameters of a model, which of them can learn, and which operators prevent training.");
+        var verb = new Command(
+            "inspect",
+            "Show the layers and parameters of a model, which of them can learn, and which operators prevent training."
+        );
         var arguments = new ModelArguments(verb);
         verb.SetAction(parsed =>
         {
             var report = ModelInspection.Of(arguments.Path(parsed));
-            (arguments.IsJson(parsed) ? (Action<TextWriter, ModelReport>)WriteJson : WriteTable)(parsed.InvocationConfiguration.Output, report);
+            (arguments.IsJson(parsed) ? (Action<TextWriter, ModelReport>)WriteJson : WriteTable)(
+                parsed.InvocationConfiguration.Output,
+                report
+            );
             return ExitCode.Ok;
         });
         return verb;
@@ -36,7 +42,8 @@ internal static class ModelInspectVerb
                 Terminal.Cell(node.Shape is null ? "?" : ModelText.Shape(node.Shape)),
                 string.Join("\n", node.Tensors.Select(tensor => Terminal.Cell($"{tensor.Name} {ModelText.Shape(tensor.Shape)}"))),
                 string.Join("\n", node.Tensors.Select(tensor => $"{ModelText.Count(tensor):N0} {ModelText.Use(tensor.Use)}")),
-                ModelText.Gradient(node.Gradient));
+                ModelText.Gradient(node.Gradient)
+            );
         }
 
         Terminal.Show(output, table);
@@ -114,5 +121,6 @@ internal static class ModelInspectVerb
         }
     }
 
-    private static string Values(IReadOnlyList<ValueReport> values) => string.Join(", ", values.Select(value => $"{value.Name}: {value.Type} {ModelText.Shape(value.Shape)}"));
+    private static string Values(IReadOnlyList<ValueReport> values) =>
+        string.Join(", ", values.Select(value => $"{value.Name}: {value.Type} {ModelText.Shape(value.Shape)}"));
 }

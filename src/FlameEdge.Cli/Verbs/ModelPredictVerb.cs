@@ -14,12 +14,27 @@ internal static class ModelPredictVerb
 {
     public static Command Create()
     {
-        var verb = new Command("predict", "Write the rows of a CSV or JSON file together with the class or the value that the model predicts for each.");
+        var verb = new Command(
+            "predict",
+            "Write the rows of a CSV or JSON file together with the class or the value that the model predicts for each."
+        );
         var model = new Argument<string>("MODEL") { Description = "the predictor.onnx among the results of a run" };
-        var rows = new Argument<string>("ROWS") { Description = "a CSV or JSON file with the columns that the model learned from, in any order" };
+        var rows = new Argument<string>("ROWS")
+        {
+            Description = "a CSV or JSON file with the columns that the model learned from, in any order",
+        };
         var format = new Option<string>("--format") { Description = "format of the output", DefaultValueFactory = _ => "csv" };
-        var like = new Option<string?>("--like") { Description = "for a model that learned with 'standardize: local': a file of the same machine that gives mean and deviation; by default ROWS", HelpName = "FILE" };
-        var mark = new Option<string?>("--decimal") { Description = "decimal mark of the files, if their numbers can be read in two ways", HelpName = "MARK" };
+        var like = new Option<string?>("--like")
+        {
+            Description =
+                "for a model that learned with 'standardize: local': a file of the same machine that gives mean and deviation; by default ROWS",
+            HelpName = "FILE",
+        };
+        var mark = new Option<string?>("--decimal")
+        {
+            Description = "decimal mark of the files, if their numbers can be read in two ways",
+            HelpName = "MARK",
+        };
         format.AcceptOnlyFromAmong("csv", "json");
         mark.AcceptOnlyFromAmong(".", ",");
         verb.Add(model);
@@ -35,7 +50,7 @@ internal static class ModelPredictVerb
             var prediction = new FilePrediction(predictor, file);
             prediction.Standardize(parsed.GetValue(like), decimalMark);
             var output = parsed.InvocationConfiguration.Output;
-var error = parsed.InvocationConfiguration.Error;
+            var error = parsed.InvocationConfiguration.Error;
             WriteLines(error, file.Warnings.Append(prediction.FewRows).OfType<string>());
 
             // In a file or a pipe the cells are data, and keep all their characters.

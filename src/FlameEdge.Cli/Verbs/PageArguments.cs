@@ -8,14 +8,17 @@ internal sealed class PageArguments
     private readonly Option<int?> _port = new("--port") { HelpName = "PORT" };
     private readonly Option<string> _address = new("--address")
     {
-        Description = "address at which browsers reach the page; 0.0.0.0 for all of this machine. "
+        Description =
+            "address at which browsers reach the page; 0.0.0.0 for all of this machine. "
             + "Others than 127.0.0.1 and ::1 need a password and TLS",
         DefaultValueFactory = _ => "127.0.0.1",
         HelpName = "IP",
     };
 
-    private readonly Option<string?> _password =
-        FileOption("--page-password-file", "file whose first line is the password that browsers ask for");
+    private readonly Option<string?> _password = FileOption(
+        "--page-password-file",
+        "file whose first line is the password that browsers ask for"
+    );
     private readonly Option<string?> _certificate = FileOption("--page-cert-file", "PEM file with the page's certificate, for TLS");
     private readonly Option<string?> _key = FileOption("--page-key-file", "PEM file with the key of that certificate");
 
@@ -29,13 +32,14 @@ internal sealed class PageArguments
     }
 
     /// <summary>What was written.</summary>
-    public PageSettings Read(ParseResult parsed) => new(parsed.GetValue(_port))
-    {
-        Address = parsed.GetValue(_address),
-        PasswordFile = parsed.GetValue(_password),
-        CertificateFile = parsed.GetValue(_certificate),
-        KeyFile = parsed.GetValue(_key),
-    };
+    public PageSettings Read(ParseResult parsed) =>
+        new(parsed.GetValue(_port))
+        {
+            Address = parsed.GetValue(_address),
+            PasswordFile = parsed.GetValue(_password),
+            CertificateFile = parsed.GetValue(_certificate),
+            KeyFile = parsed.GetValue(_key),
+        };
 
     private static Option<string?> FileOption(string name, string description) =>
         new(name) { Description = description, HelpName = "FILE" };

@@ -18,22 +18,22 @@ internal sealed record PageSettings(int? Port)
     /// <param name="mqtt">The broker and the login.</param>
     /// <param name="name">The page's name at the broker, if it needs one.</param>
     public IEnumerable<(string Key, string? Value)> For(MqttOptions mqtt, string? name = null) =>
-    [
-        ("FlameEdge:Mqtt:Broker", mqtt.Brokers.ToString()),
-        ("FlameEdge:Mqtt:IsCluster", mqtt.IsBalanced ? "true" : null),
-        ("FlameEdge:Mqtt:Prefix", mqtt.Prefix),
-        ("FlameEdge:Mqtt:User", mqtt.User),
-        ("FlameEdge:Mqtt:PasswordFile", mqtt.PasswordFile),
-        ("FlameEdge:Mqtt:CaFile", mqtt.CaFile),
-        ("FlameEdge:Mqtt:CertificateFile", mqtt.CertificateFile),
-        ("FlameEdge:Mqtt:KeyFile", mqtt.KeyFile),
-        ("FlameEdge:Mqtt:Protocol", mqtt.Protocol),
-        ("FlameEdge:Mqtt:BrokerProfile", mqtt.BrokerProfile),
-        ("FlameEdge:Client:Name", name),
-        ("View:Port", $"{Port ?? 0}"),
-        ("View:Address", Address),
-        ("View:PasswordFile", PasswordFile),
-        ("View:CertificateFile", CertificateFile),
-        ("View:KeyFile", KeyFile),
-    ];
+        [
+            ("FlameEdge:Mqtt:Broker", mqtt.Brokers.ToString()),
+            ("FlameEdge:Mqtt:IsCluster", mqtt.IsBalanced ? "true" : null),
+            ("FlameEdge:Mqtt:Prefix", mqtt.Prefix),
+            ("FlameEdge:Mqtt:User", mqtt.User),
+            ("FlameEdge:Mqtt:PasswordFile", mqtt.PasswordFile),
+            ("FlameEdge:Mqtt:CaFile", mqtt.CaFile),
+            ("FlameEdge:Mqtt:CertificateFile", mqtt.CertificateFile),
+            ("FlameEdge:Mqtt:KeyFile", mqtt.KeyFile),
+            ("FlameEdge:Mqtt:Protocol", mqtt.Protocol),
+            ("FlameEdge:Mqtt:BrokerProfile", mqtt.BrokerProfile),
+            ("FlameEdge:Client:Name", name),
+            ("View:Port", $"{Port ?? 0}"),
+            ("View:Address", Address),
+            ("View:PasswordFile", PasswordFile),
+            ("View:CertificateFile", CertificateFile),
+            ("View:KeyFile", KeyFile),
+        ];
 }

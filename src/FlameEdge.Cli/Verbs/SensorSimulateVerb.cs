@@ -16,7 +16,10 @@ internal static class SensorSimulateVerb
 
     public static Command Create()
     {
-        var profile = new Argument<string>("PROFILE") { Description = "profile of a kind of sensor: its folder, such as firmware-profiles/esp32, or its profile.json" };
+        var profile = new Argument<string>("PROFILE")
+        {
+            Description = "profile of a kind of sensor: its folder, such as firmware-profiles/esp32, or its profile.json",
+        };
         var broker = new Option<BrokerList?>("--broker")
         {
             Description = "address of the broker, such as mqtt://host:port",
@@ -24,30 +27,83 @@ internal static class SensorSimulateVerb
             HelpName = "URL",
             CustomParser = RunOptionChecks.Brokers,
         };
-        var device = new Option<string[]>("--device") { Description = "name of a device in its topics; can be given several times", HelpName = "NAME", DefaultValueFactory = _ => ["sensor-1"] };
-        var seed = new Option<ulong>("--seed") { Description = "seed of the simulated machines; another seed gives other machines", HelpName = "N", DefaultValueFactory = _ => 1 };
-        var state = new Option<string[]>("--state") { Description = $"state that the devices show; can be given several times. Machines: {string.Join(", ", SensorSimulator.KnownStates)}, by default all; household devices: {string.Join(" or ", SensorSimulator.RefrigeratorStates)}, by default the first", HelpName = "NAME" };
-        var dwell = new Option<double?>("--dwell") { Description = "seconds that each state lasts, in the sensors' own time; by default 4, for household devices 21600", HelpName = "S", CustomParser = argument => RunOptionChecks.Number(0.001, 86_400)(argument) };
-        var speed = new Option<double>("--speed") { Description = "speed compared with real time, 0.01 to 1000", HelpName = "X", DefaultValueFactory = _ => 1, CustomParser = RunOptionChecks.Number(0.01, 1000) };
-        var duration = new Option<double?>("--for") { Description = "seconds until the command ends, in real time; by default it runs until you press Ctrl-C", HelpName = "S", CustomParser = argument => RunOptionChecks.Number(0.001, 31_536_000)(argument) };
-        state.AcceptOnlyFromAmong([.. SensorSimulator.KnownStates.Union(SensorSimulator.RefrigeratorStates)]);
-        var verb = new Command("simulate", "Publish the messages of simulated sensors.") { profile, broker, device, seed, state, dwell, speed, duration };
-        verb.SetAction(async (parsed, cancellationToken) =>
+        var device = new Option<string[]>("--device")
         {
-            var path = parsed.GetValue(profile)!; // An argument that must be given.
-            var contract = SensorProfile.Read(Directory.Exists(path) ? Path.Combine(path, "profile.json") : path);
-            var lasting = parsed.GetValue(dwell) ?? (contract.Telemetry.IntervalSeconds is null ? MachineDwell : HouseholdDwell);
-            var states = StatesOf(contract, parsed.GetValue(state) ?? []);
-            var sensors = parsed.GetValue(device)!.Select((name, index) => new SensorSimulator(contract, name, parsed.GetValue(seed) + (ulong)index, states, lasting)).ToList(); // Defaults stand in.
-            using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            if (parsed.GetValue(duration) is { } seconds)
+            Description = "name of a device in its topics; can be given several times",
+            HelpName = "NAME",
+            DefaultValueFactory = _ => ["sensor-1"],
+        };
+        var seed = new Option<ulong>("--seed")
+        {
+            Description = "seed of the simulated machines; another seed gives other machines",
+            HelpName = "N",
+            DefaultValueFactory = _ => 1,
+        };
+        var state = new Option<string[]>("--state")
+        {
+            Description =
+                $"state that the devices show; can be given several times. Machines: {string.Join(", ", SensorSimulator.KnownStates)}, by default all; household devices: {string.Join(" or ", SensorSimulator.RefrigeratorStates)}, by default the first",
+            HelpName = "NAME",
+        };
+        var dwell = new Option<double?>("--dwell")
+        {
+            Description = "seconds that each state lasts, in the sensors' own time; by default 4, for household devices 21600",
+            HelpName = "S",
+            CustomParser = argument => RunOptionChecks.Number(0.001, 86_400)(argument),
+        };
+        var speed = new Option<double>("--speed")
+        {
+            Description = "speed compared with real time, 0.01 to 1000",
+            HelpName = "X",
+            DefaultValueFactory = _ => 1,
+            CustomParser = RunOptionChecks.Number(0.01, 1000),
+        };
+        var duration = new Option<double?>("--for")
+        {
+            Description = "seconds until the command ends, in real time; by default it runs until you press Ctrl-C",
+            HelpName = "S",
+            CustomParser = argument => RunOptionChecks.Number(0.001, 31_536_000)(argument),
+        };
+        state.AcceptOnlyFromAmong([.. SensorSimulator.KnownStates.Union(SensorSimulator.RefrigeratorStates)]);
+        var verb = new Command("simulate", "Publish the messages of simulated sensors.")
+        {
+            profile,
+            broker,
+            device,
+            seed,
+            state,
+            dwell,
+            speed,
+            duration,
+        };
+        verb.SetAction(
+            async (parsed, cancellationToken) =>
             {
-                ending.CancelAfter(TimeSpan.FromSeconds(seconds));
-            }
+                var path = parsed.GetValue(profile)!; // An argument that must be given.
+                var contract = SensorProfile.Read(Directory.Exists(path) ? Path.Combine(path, "profile.json") : path);
+                var lasting = parsed.GetValue(dwell) ?? (contract.Telemetry.IntervalSeconds is null ? MachineDwell : HouseholdDwell);
+                var states = StatesOf(contract, parsed.GetValue(state) ?? []);
+                var sensors = parsed
+                    .GetValue(device)!
+                    .Select((name, index) => new SensorSimulator(contract, name, parsed.GetValue(seed) + (ulong)index, states, lasting))
+                    .ToList(); // Defaults stand in.
+                using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+                if (parsed.GetValue(duration) is { } seconds)
+                {
+                    ending.CancelAfter(TimeSpan.FromSeconds(seconds));
+                }
 
-            await PublishAsync(parsed.GetValue(broker)!, sensors, parsed.GetValue(speed), parsed.InvocationConfiguration.Output, ending, cancellationToken); // A broker that must be given.
-            return ExitCode.Ok;
-        });
+                await PublishAsync(
+                    parsed.GetValue(broker)!,
+                    sensors,
+                    parsed.GetValue(speed),
+                    parsed.InvocationConfiguration.Output,
+                    ending,
+                    cancellationToken
+                ); // A broker that must be given.
+                return ExitCode.Ok;
+            }
+        );
         return verb;
     }
 
@@ -58,18 +114,30 @@ internal static class SensorSimulateVerb
         return wanted switch
         {
             [] => profile.Telemetry.IntervalSeconds is null ? known : [known[0]],
-            _ when Array.Find(wanted, name => !known.Contains(name)) is { } unknown => throw new TopologyException($"--state {unknown}: {profile.Name} cannot show this; choose from {string.Join(", ", known)}"),
+            _ when Array.Find(wanted, name => !known.Contains(name)) is { } unknown => throw new TopologyException(
+                $"--state {unknown}: {profile.Name} cannot show this; choose from {string.Join(", ", known)}"
+            ),
             _ => wanted,
         };
     }
 
     private static async Task PublishAsync(
-        BrokerList broker, List<SensorSimulator> sensors, double speed, TextWriter output,
-        CancellationTokenSource ending, CancellationToken cancellationToken)
+        BrokerList broker,
+        List<SensorSimulator> sensors,
+        double speed,
+        TextWriter output,
+        CancellationTokenSource ending,
+        CancellationToken cancellationToken
+    )
     {
         // A name of its own: people start one for each machine.
         var name = $"sensor-simulator-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
-        MqttOptions options = new() { Brokers = broker, IsVisit = true, SessionExpiry = TimeSpan.Zero };
+        MqttOptions options = new()
+        {
+            Brokers = broker,
+            IsVisit = true,
+            SessionExpiry = TimeSpan.Zero,
+        };
         await using var session = await MqttSession.ConnectAsync(options, new(name), cancellationToken: cancellationToken);
         var period = TimeSpan.FromTicks(Math.Max(1, (sensors[0].Period / speed).Ticks));
 
@@ -86,8 +154,7 @@ internal static class SensorSimulateVerb
                 {
                     await session.PublishAsync(message.Topic, message.Payload, message.IsRetained, ending.Token);
                 }
-            }
-            while (await clock.WaitForNextTickAsync(ending.Token));
+            } while (await clock.WaitForNextTickAsync(ending.Token));
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

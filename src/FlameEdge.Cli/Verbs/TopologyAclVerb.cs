@@ -1,9 +1,9 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using FlameEdge.Agent;
-using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Configuration;
 using FlameEdge.Agent.Output;
+using FlameEdge.Agent.Reading;
 using FlameEdge.Agent.Verbs;
 using FlameEdge.Channels;
 using FlameEdge.Cli.Operating;
@@ -33,7 +33,8 @@ internal static class TopologyAclVerb
         Option<bool> AnyJob,
         Option<string?> Out,
         Option<bool> Remove,
-        Option<string?> Name);
+        Option<string?> Name
+    );
 
     public static Command Create(JobSource source)
     {
@@ -44,9 +45,16 @@ internal static class TopologyAclVerb
             MemberArguments.Names("--controllers", "names of the controllers"),
             MemberArguments.Names("--operators", "names of the operators, who submit jobs and configure agents"),
             new(),
-            new(isProductRequired: true, "change the rights of the running broker, with the login of this administrator (mosquitto-dynsec, rabbitmq)"),
+            new(
+                isProductRequired: true,
+                "change the rights of the running broker, with the login of this administrator (mosquitto-dynsec, rabbitmq)"
+            ),
             new("--policy") { Description = "the fleet's policy file, whose controllers and operators get rights too", HelpName = "FILE" },
-            new("--any-job") { Description = "let the agents read the messages of every job, also of later ones; without it, write the rights again for each new job" },
+            new("--any-job")
+            {
+                Description =
+                    "let the agents read the messages of every job, also of later ones; without it, write the rights again for each new job",
+            },
             new("--out")
             {
                 Description = "file to write; its passwords and users from outside the fleet stay. By default standard output",
@@ -54,15 +62,28 @@ internal static class TopologyAclVerb
             },
             new("--remove")
             {
-                Description = "delete users that you do not name: with --apply those that FlameEdge created for this fleet, "
+                Description =
+                    "delete users that you do not name: with --apply those that FlameEdge created for this fleet, "
                     + "with --out all; by default they are only listed",
             },
-            new("--name") { Description = "for --fleet: your name at the broker; needed if the broker gives rights by name", HelpName = "NAME" });
+            new("--name")
+            {
+                Description = "for --fleet: your name at the broker; needed if the broker gives rights by name",
+                HelpName = "NAME",
+            }
+        );
         var verb = new Command("acl", "Write the access rights that a fleet needs at its broker, and no others.") { options.Jobs };
         Option[] own =
         [
-            options.Agents, options.Fleet, options.Controllers, options.Operators, options.Policy, options.AnyJob, options.Out,
-            options.Remove, options.Name,
+            options.Agents,
+            options.Fleet,
+            options.Controllers,
+            options.Operators,
+            options.Policy,
+            options.AnyJob,
+            options.Out,
+            options.Remove,
+            options.Name,
         ];
         foreach (var option in own.Concat(options.Access.All))
         {
@@ -75,7 +96,13 @@ internal static class TopologyAclVerb
         return verb;
     }
 
-    private static async Task<int> RunAsync(JobSource source, Options options, BrokerArguments broker, ParseResult parsed, CancellationToken cancellationToken)
+    private static async Task<int> RunAsync(
+        JobSource source,
+        Options options,
+        BrokerArguments broker,
+        ParseResult parsed,
+        CancellationToken cancellationToken
+    )
     {
         List<JobPlan> jobs = [];
         foreach (var path in parsed.GetValue(options.Jobs) ?? [])
@@ -98,13 +125,24 @@ internal static class TopologyAclVerb
         if (parsed.GetValue(options.Remove) && !options.Access.IsApplied(parsed) && parsed.GetValue(options.Out) is null)
         {
             throw new TopologyException(
-                "--remove deletes users at a running broker or in a file: name the administrator with --apply, or the file with --out");
+                "--remove deletes users at a running broker or in a file: name the administrator with --apply, or the file with --out"
+            );
         }
 
         var agents = Split(parsed.GetValue(options.Agents));
         if (parsed.GetValue(options.Fleet))
         {
-            agents = [.. agents, .. await FleetAsync(AccessArguments.ReadBroker(broker, parsed, "--fleet"), parsed.GetValue(options.Name), policy.Senders, [.. Split(parsed.GetValue(options.Controllers), policy.Controllers)], cancellationToken)];
+            agents =
+            [
+                .. agents,
+                .. await FleetAsync(
+                    AccessArguments.ReadBroker(broker, parsed, "--fleet"),
+                    parsed.GetValue(options.Name),
+                    policy.Senders,
+                    [.. Split(parsed.GetValue(options.Controllers), policy.Controllers)],
+                    cancellationToken
+                ),
+            ];
         }
 
         if (agents.Count == 0)
@@ -114,15 +152,17 @@ internal static class TopologyAclVerb
 
         var named = options.Members.Read(parsed);
         var members = fleet?.MembersWith(named, parsed.InvocationConfiguration.Error) ?? named;
-        var list = members.RightsWith(new AccessRequest
-        {
-            Prefix = broker.Prefix(parsed),
-            Agents = [.. agents.Distinct()],
-            Controllers = Split(parsed.GetValue(options.Controllers), policy.Controllers),
-            Operators = Split(parsed.GetValue(options.Operators), policy.Operators),
-            Jobs = jobs,
-            AnyJob = parsed.GetValue(options.AnyJob),
-        });
+        var list = members.RightsWith(
+            new AccessRequest
+            {
+                Prefix = broker.Prefix(parsed),
+                Agents = [.. agents.Distinct()],
+                Controllers = Split(parsed.GetValue(options.Controllers), policy.Controllers),
+                Operators = Split(parsed.GetValue(options.Operators), policy.Operators),
+                Jobs = jobs,
+                AnyJob = parsed.GetValue(options.AnyJob),
+            }
+        );
         members.Warnings(list, agents).ToList().ForEach(parsed.InvocationConfiguration.Error.WriteLine);
         if (options.Access.IsApplied(parsed))
         {
@@ -153,32 +193,84 @@ internal static class TopologyAclVerb
         await parsed.InvocationConfiguration.Error.WriteLineAsync($"rights of {list.Users.Count} users; {writer.Advice}");
     }
 
-    private static async Task<int> ApplyAsync(Options options, BrokerArguments broker, AccessList list, ParseResult parsed, CancellationToken cancellationToken)
+    private static async Task<int> ApplyAsync(
+        Options options,
+        BrokerArguments broker,
+        AccessList list,
+        ParseResult parsed,
+        CancellationToken cancellationToken
+    )
     {
         await using var store = await options.Access.OpenAsync(broker, parsed, cancellationToken);
-        return await new AccessUpdate(store, parsed.InvocationConfiguration.Error).RunAsync(list, parsed.GetValue(options.Remove), cancellationToken);
+        return await new AccessUpdate(store, parsed.InvocationConfiguration.Error).RunAsync(
+            list,
+            parsed.GetValue(options.Remove),
+            cancellationToken
+        );
     }
 
     private static List<AgentId> Split(string[]? names, IReadOnlyList<string>? more = null) =>
         [.. MemberArguments.Split(names).Union(more ?? []).Select(name => new AgentId(name))];
 
     /// <summary>Everybody whose birth stands on the broker.</summary>
-    private static async Task<IEnumerable<AgentId>> FleetAsync(MqttOptions broker, string? name, SenderRules senders, IReadOnlyList<AgentId> controllers, CancellationToken cancellationToken)
+    private static async Task<IEnumerable<AgentId>> FleetAsync(
+        MqttOptions broker,
+        string? name,
+        SenderRules senders,
+        IReadOnlyList<AgentId> controllers,
+        CancellationToken cancellationToken
+    )
     {
         // Under a name that is nobody's, where none is given: looking must not push anybody out.
         var self = new AgentId(name ?? $"acl-{Guid.NewGuid():n}"[..20]);
-        await using var session = new OperatorSession(await OperatorSession.VisitAsync(broker, self.Value, broker.StartTimeout, TimeProvider.System, loggers: null, cancellationToken), new AgentId("controller"), broker.StartTimeout) { Senders = senders };
+        await using var session = new OperatorSession(
+            await OperatorSession.VisitAsync(
+                broker,
+                self.Value,
+                broker.StartTimeout,
+                TimeProvider.System,
+                loggers: null,
+                cancellationToken
+            ),
+            new AgentId("controller"),
+            broker.StartTimeout
+        )
+        {
+            Senders = senders,
+        };
         var retired = await RetiredAsync(session, controllers, cancellationToken);
-        var found = (await FleetReading.ReadAsync(session, cancellationToken)).Where(agent => !retired.Contains(agent.Birth.Agent)).ToList();
+        var found = (await FleetReading.ReadAsync(session, cancellationToken))
+            .Where(agent => !retired.Contains(agent.Birth.Agent))
+            .ToList();
         return found.Count > 0
             ? found.Select(agent => new AgentId(agent.Birth.Agent))
-            : throw new TopologyException($"no agent could be read as '{self}': where the broker knows users, connect as an operator (--name) with the right to read {broker.Prefix}/fleet/#, or name the agents with --agents");
+            : throw new TopologyException(
+                $"no agent could be read as '{self}': where the broker knows users, connect as an operator (--name) with the right to read {broker.Prefix}/fleet/#, or name the agents with --agents"
+            );
     }
 
     // Something of theirs may still stand at the broker, or stand there again.
-    private static async Task<HashSet<string>> RetiredAsync(OperatorSession session, IReadOnlyList<AgentId> controllers, CancellationToken cancellationToken)
+    private static async Task<HashSet<string>> RetiredAsync(
+        OperatorSession session,
+        IReadOnlyList<AgentId> controllers,
+        CancellationToken cancellationToken
+    )
     {
-        var notices = controllers.Count == 0 ? new Dictionary<BulletinTopic, Bulletin>() : await session.ReadAsync([.. controllers.Select(name => BulletinTopic.OfFleet(name, BulletinKind.Config))], cancellationToken);
-        return [.. notices.Values.SelectMany(notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerConfig)?.Forgotten ?? new Dictionary<string, bool>()).Where(agent => agent.Value).Select(agent => agent.Key)];
+        var notices =
+            controllers.Count == 0
+                ? new Dictionary<BulletinTopic, Bulletin>()
+                : await session.ReadAsync(
+                    [.. controllers.Select(name => BulletinTopic.OfFleet(name, BulletinKind.Config))],
+                    cancellationToken
+                );
+        return
+        [
+            .. notices
+                .Values.SelectMany(notice =>
+                    FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerConfig)?.Forgotten ?? new Dictionary<string, bool>()
+                )
+                .Where(agent => agent.Value)
+                .Select(agent => agent.Key),
+        ];
     }
 }

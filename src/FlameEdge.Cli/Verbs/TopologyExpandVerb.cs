@@ -65,7 +65,8 @@ internal static class TopologyExpandVerb
                 Terminal.Cell(worker.Role.Value),
                 Terminal.Cell(worker.Dataset?.Value ?? "-"),
                 Terminal.Cell(worker.Agent?.Value ?? "-"),
-                Terminal.Cell(string.Join(", ", worker.Groups.Select(pair => $"{pair.Key}: {pair.Value}"))));
+                Terminal.Cell(string.Join(", ", worker.Groups.Select(pair => $"{pair.Key}: {pair.Value}")))
+            );
         }
 
         Terminal.Show(output, table);

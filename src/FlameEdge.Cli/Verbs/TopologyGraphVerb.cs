@@ -37,9 +37,11 @@ internal static class TopologyGraphVerb
         foreach (var role in plan.Job.Graph.Roles)
         {
             var count = Expansion.CountOf(role);
-            output.WriteLine(isDot
-                ? $"  \"{role.Name}\" [shape=box, label=\"{role.Name}\\n{Workers(count)}\"];"
-                : $"  role-{role.Name}[\"{role.Name}<br/>{Workers(count)}\"]");
+            output.WriteLine(
+                isDot
+                    ? $"  \"{role.Name}\" [shape=box, label=\"{role.Name}\\n{Workers(count)}\"];"
+                    : $"  role-{role.Name}[\"{role.Name}<br/>{Workers(count)}\"]"
+            );
         }
 
         foreach (var channel in plan.Job.Graph.Channels)
@@ -49,9 +51,9 @@ internal static class TopologyGraphVerb
             var (lower, upper) = isDownward ? (channel.Pair.Second, channel.Pair.First) : channel.Pair;
             foreach (var label in Labels(plan, channel, lower, upper))
             {
-                output.WriteLine(isDot
-                    ? $"  \"{lower}\" -- \"{upper}\" [label=\"{label}\"];"
-                    : $"  role-{lower} ---|\"{label}\"| role-{upper}");
+                output.WriteLine(
+                    isDot ? $"  \"{lower}\" -- \"{upper}\" [label=\"{label}\"];" : $"  role-{lower} ---|\"{label}\"| role-{upper}"
+                );
             }
         }
 
@@ -63,15 +65,19 @@ internal static class TopologyGraphVerb
 
     private static IEnumerable<string> Labels(JobPlan plan, ChannelSpec channel, RoleName lower, RoleName upper)
     {
-        var groups = channel.Groups
-            .Select(group => (Name: group, Lower: plan.Members(channel.Name, group, lower).Count, Upper: plan.Members(channel.Name, group, upper).Count))
+        var groups = channel
+            .Groups.Select(group =>
+                (Name: group, Lower: plan.Members(channel.Name, group, lower).Count, Upper: plan.Members(channel.Name, group, upper).Count)
+            )
             .Where(group => group.Lower > 0)
             .ToList();
         if (groups.Count <= MostGroups)
         {
-            return groups.Select(group => lower == upper
-                ? $"{channel.Name} / {group.Name}: {group.Lower}"
-                : $"{channel.Name} / {group.Name}: {group.Lower} to {group.Upper}");
+            return groups.Select(group =>
+                lower == upper
+                    ? $"{channel.Name} / {group.Name}: {group.Lower}"
+                    : $"{channel.Name} / {group.Name}: {group.Lower} to {group.Upper}"
+            );
         }
 
         var sizes = groups.Select(group => group.Lower).ToList();

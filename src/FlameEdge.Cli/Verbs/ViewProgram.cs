@@ -23,15 +23,25 @@ internal static class ViewProgram
         IEnumerable<(string Key, string? Value)> settings,
         InvocationConfiguration streams,
         Func<string, string?> shown,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
         var program = Path.Combine(AppContext.BaseDirectory, "flame-edge-view.dll");
         if (!File.Exists(program))
         {
-            throw new TopologyException("this flame-edge has no page, because it is a native program or part of another one; install the .NET tool: dotnet tool install --global FlameEdge.Tool");
+            throw new TopologyException(
+                "this flame-edge has no page, because it is a native program or part of another one; install the .NET tool: dotnet tool install --global FlameEdge.Tool"
+            );
         }
 
-        var start = new ProcessStartInfo(DotNet(), ["exec", program, .. settings.Where(static setting => setting.Value is not null).Select(static setting => $"--{setting.Key}={setting.Value}")])
+        var start = new ProcessStartInfo(
+            DotNet(),
+            [
+                "exec",
+                program,
+                .. settings.Where(static setting => setting.Value is not null).Select(static setting => $"--{setting.Key}={setting.Value}"),
+            ]
+        )
         {
             UseShellExecute = false,
             RedirectStandardInput = true,
@@ -41,7 +51,8 @@ internal static class ViewProgram
         using var process = Process.Start(start)!; // Not null without a shell.
         var copied = Task.WhenAll(
             CopyAsync(process.StandardOutput, streams.Output, shown),
-            CopyAsync(process.StandardError, streams.Error, static line => line));
+            CopyAsync(process.StandardError, streams.Error, static line => line)
+        );
         try
         {
             await process.WaitForExitAsync(cancellationToken);
@@ -65,7 +76,9 @@ internal static class ViewProgram
         var frameworks = Path.Combine(shared, Framework);
         return Directory.Exists(frameworks) && Directory.EnumerateDirectories(frameworks, $"{Environment.Version.Major}.*").Any()
             ? Path.Combine(shared, "..", OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet")
-            : throw new TopologyException($"the page needs the ASP.NET Core runtime {Environment.Version.Major}, which is missing in {shared}; install it from https://dotnet.microsoft.com/download, or with a package such as aspnetcore-runtime-{Environment.Version.Major}.0");
+            : throw new TopologyException(
+                $"the page needs the ASP.NET Core runtime {Environment.Version.Major}, which is missing in {shared}; install it from https://dotnet.microsoft.com/download, or with a package such as aspnetcore-runtime-{Environment.Version.Major}.0"
+            );
     }
 
     private static async Task EndAsync(Process process)

@@ -9,9 +9,16 @@ internal static class ViewVerb
 {
     public static Command Create()
     {
-        var verb = new Command("view", "Show a fleet's monitored sensors and its jobs on a page in your browser. People can answer questions and control jobs there.");
+        var verb = new Command(
+            "view",
+            "Show a fleet's monitored sensors and its jobs on a page in your browser. People can answer questions and control jobs there."
+        );
         var broker = new BrokerArguments(verb);
-        var name = new Option<string?>("--name") { Description = "your name at the broker; needed if the broker gives rights by name", HelpName = "NAME" };
+        var name = new Option<string?>("--name")
+        {
+            Description = "your name at the broker; needed if the broker gives rights by name",
+            HelpName = "NAME",
+        };
         name.Validators.Add(static result =>
         {
             if (result.Tokens is [var token] && !SafeName.IsSafe(token.Value))
@@ -21,11 +28,15 @@ internal static class ViewVerb
         });
         verb.Add(name);
         var page = new PageArguments(verb, defaultPort: "a free one");
-        verb.SetAction((parsed, cancellationToken) => ViewProgram.RunAsync(
-            page.Read(parsed).For(broker.Read(parsed), parsed.GetValue(name)),
-            parsed.InvocationConfiguration,
-            static line => line,
-            cancellationToken));
+        verb.SetAction(
+            (parsed, cancellationToken) =>
+                ViewProgram.RunAsync(
+                    page.Read(parsed).For(broker.Read(parsed), parsed.GetValue(name)),
+                    parsed.InvocationConfiguration,
+                    static line => line,
+                    cancellationToken
+                )
+        );
         return verb;
     }
 }

@@ -38,8 +38,8 @@ internal sealed class WatchVerb
     private async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         var streams = parsed.InvocationConfiguration;
-var time = TimeProvider.System;
-var filters = _search.Filters(parsed);
+        var time = TimeProvider.System;
+        var filters = _search.Filters(parsed);
         _modes.Check(parsed, filters);
         if (_replay.Read(parsed) is { } request)
         {
@@ -67,7 +67,8 @@ var filters = _search.Filters(parsed);
         if (!_search.Broker.IsGiven(parsed))
         {
             throw new TopologyException(
-                "watch needs your sensors' broker, such as --broker mqtt://localhost; or play a recording with --file, or try --demo");
+                "watch needs your sensors' broker, such as --broker mqtt://localhost; or play a recording with --file, or try --demo"
+            );
         }
 
         var screen = new WatchScreen(parsed.InvocationConfiguration, TimeProvider.System);

@@ -35,7 +35,8 @@ internal sealed class ControllerChoice(IReadOnlyList<Bulletin> notices, AgentId 
         }
 
         var job = OfKind(BulletinKind.State).FirstOrDefault(notice => notice.Topic.Agent == usual)?.Topic.Job;
-        return hasJobs || job is null ? null
+        return hasJobs || job is null
+            ? null
             : $"The controller that has the job '{job}' does not run. Start its gateway; if that is gone, run 'flame-edge controller'.";
     }
 

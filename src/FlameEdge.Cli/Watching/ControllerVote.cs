@@ -25,8 +25,10 @@ internal sealed class ControllerVote(IBulletin bulletin, AgentId self, TimeProvi
         !await Deadline.TryAsync(Length, time, token => TaskGroup.RunAsync(token, UntilBeatenAsync, StandAsync), cancellationToken);
 
     private Task<Bulletin> UntilBeatenAsync(CancellationToken cancellationToken) =>
-        bulletin.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken)
-            .FirstAsync(IsEarlier, cancellationToken).AsTask();
+        bulletin
+            .WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken)
+            .FirstAsync(IsEarlier, cancellationToken)
+            .AsTask();
 
     private bool IsEarlier(Bulletin notice) =>
         FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetQuestion) is { Ask: Candidate }

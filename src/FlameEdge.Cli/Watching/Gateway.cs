@@ -20,10 +20,12 @@ internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WatchScreen 
 
     /// <summary>Connects as an operator who asks the controller of the usual name.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
-    public static async Task<OperatorSession> VisitAsync(MqttOptions mqtt, TimeProvider time, CancellationToken cancellationToken) => new(
-        await OperatorSession.VisitAsync(mqtt.Copy(), name: null, s_timeout, time, loggers: null, cancellationToken),
-        new("controller"),
-        s_timeout);
+    public static async Task<OperatorSession> VisitAsync(MqttOptions mqtt, TimeProvider time, CancellationToken cancellationToken) =>
+        new(
+            await OperatorSession.VisitAsync(mqtt.Copy(), name: null, s_timeout, time, loggers: null, cancellationToken),
+            new("controller"),
+            s_timeout
+        );
 
     /// <summary>Runs until cancelled.</summary>
     public Task RunAsync(AgentId agent, PageSettings page, CancellationToken cancellationToken) =>
@@ -37,7 +39,8 @@ internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WatchScreen 
         await TaskGroup.RunAsync(
             cancellationToken,
             token => new ControllerKeeper(folder, mqtt, screen, time).RunAsync(session, token),
-            token => ReportAsync(session, agent, token));
+            token => ReportAsync(session, agent, token)
+        );
     }
 
     private async Task ReportAsync(OperatorSession session, AgentId agent, CancellationToken cancellationToken)

@@ -17,8 +17,12 @@ namespace FlameEdge.Cli.Watching;
 /// <param name="kinds">Kinds of the program's own.</param>
 internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCatalog kinds)
 {
-    private static readonly JsonDocumentOptions s_lenient =
-        new() { AllowTrailingCommas = true, AllowDuplicateProperties = false, CommentHandling = JsonCommentHandling.Skip };
+    private static readonly JsonDocumentOptions s_lenient = new()
+    {
+        AllowTrailingCommas = true,
+        AllowDuplicateProperties = false,
+        CommentHandling = JsonCommentHandling.Skip,
+    };
     private static readonly JsonSerializerOptions s_plain = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
     public string Path => folder.AgentFile;
@@ -26,13 +30,27 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
     public bool Exists => File.Exists(Path);
 
     /// <summary>Writes the file for a new agent without datasets.</summary>
-    public void Create(string name) => Write(new() { ["name"] = name, ["state"] = folder.State, ["logLevel"] = "warning" });
+    public void Create(string name) =>
+        Write(
+            new()
+            {
+                ["name"] = name,
+                ["state"] = folder.State,
+                ["logLevel"] = "warning",
+            }
+        );
 
     /// <summary>The configuration of the agent: the file, its drop-ins and the broker.</summary>
     /// <exception cref="TopologyException">It has mistakes.</exception>
     public AgentConfiguration Read()
     {
-        var configuration = new ConfigSources { File = Path, Kinds = kinds, Environment = [], CommandLine = [.. BrokerKeys()] }.Read();
+        var configuration = new ConfigSources
+        {
+            File = Path,
+            Kinds = kinds,
+            Environment = [],
+            CommandLine = [.. BrokerKeys()],
+        }.Read();
         return configuration.Faults is { Count: > 0 } faults ? throw new TopologyException(string.Join("; ", faults)) : configuration;
     }
 
@@ -78,16 +96,18 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
     private static string TextOf(JsonObject settings) =>
         $"{{\n{string.Join(",\n", settings.Select(static key => $"  {LineOf(key.Key)}: {LinesOf(key.Value)}"))}\n}}\n";
 
-    private static string LinesOf(JsonNode? value) => value is JsonArray { Count: > 0 } list
-        ? $"[\n{string.Join(",\n", list.Select(static item => $"    {LineOf(item)}"))}\n  ]"
-        : LineOf(value);
+    private static string LinesOf(JsonNode? value) =>
+        value is JsonArray { Count: > 0 } list
+            ? $"[\n{string.Join(",\n", list.Select(static item => $"    {LineOf(item)}"))}\n  ]"
+            : LineOf(value);
 
-    private static string LineOf(JsonNode? value) => value switch
-    {
-        JsonObject keys => $"{{ {string.Join(", ", keys.Select(static key => $"{LineOf(key.Key)}: {LineOf(key.Value)}"))} }}",
-        JsonArray list => $"[{string.Join(", ", list.Select(LineOf))}]",
-        _ => value?.ToJsonString(s_plain) ?? "null",
-    };
+    private static string LineOf(JsonNode? value) =>
+        value switch
+        {
+            JsonObject keys => $"{{ {string.Join(", ", keys.Select(static key => $"{LineOf(key.Key)}: {LineOf(key.Value)}"))} }}",
+            JsonArray list => $"[{string.Join(", ", list.Select(LineOf))}]",
+            _ => value?.ToJsonString(s_plain) ?? "null",
+        };
 
     private void Write(JsonObject settings)
     {

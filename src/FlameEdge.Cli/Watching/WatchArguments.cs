@@ -9,13 +9,21 @@ namespace FlameEdge.Cli.Watching;
 /// <summary>The options with which <c>watch</c> runs an agent or the demo.</summary>
 internal sealed class WatchArguments
 {
-    private readonly Option<string?> _name =
-        new("--name") { Description = "the agent's name at the first start; by default the machine's", HelpName = "NAME" };
-    private readonly Option<string?> _notify =
-        new("--notify") { Description = "send alarms to this webhook, such as a topic of ntfy", HelpName = "URL" };
+    private readonly Option<string?> _name = new("--name")
+    {
+        Description = "the agent's name at the first start; by default the machine's",
+        HelpName = "NAME",
+    };
+    private readonly Option<string?> _notify = new("--notify")
+    {
+        Description = "send alarms to this webhook, such as a topic of ntfy",
+        HelpName = "URL",
+    };
     private readonly Option<bool> _again = new("--again") { Description = "listen again, and add new devices to the settings" };
-    private readonly Option<bool> _demo =
-        new("--demo") { Description = "show three simulated machines, one of which borrows a fault; needs no broker" };
+    private readonly Option<bool> _demo = new("--demo")
+    {
+        Description = "show three simulated machines, one of which borrows a fault; needs no broker",
+    };
     private readonly Option<bool> _stay = new("--stay") { Description = "keep the demo running, with its page" };
     private readonly PageArguments _page;
 

@@ -49,17 +49,20 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
             cancellationToken,
             agent.RunAsync,
             token => new Gateway(request.Folder, mqtt, screen, time).RunAsync(new(name), request.Page, token),
-            token => finds?.AddSlowSendersAsync(agent.Change, token) ?? Task.Delay(Timeout.InfiniteTimeSpan, time, token));
+            token => finds?.AddSlowSendersAsync(agent.Change, token) ?? Task.Delay(Timeout.InfiniteTimeSpan, time, token)
+        );
     }
 
     private static string GoesOn(AgentSettings settings, GatewayFile file) =>
         $"{settings.Name} goes on with {string.Join(", ", settings.Telemetry.Sources.Select(static source => source.Name))}. "
         + $"Settings: {file.Path}. --again looks for new devices.";
 
-    private string SameName(AgentSettings known, GatewayFile file) => request.Name is null || request.Name == known.Name
-        ? known.Name
-        : throw new TopologyException(
-            $"--name {request.Name}: {file.Path} is of the agent '{known.Name}'; leave --name out, or start in another folder");
+    private string SameName(AgentSettings known, GatewayFile file) =>
+        request.Name is null || request.Name == known.Name
+            ? known.Name
+            : throw new TopologyException(
+                $"--name {request.Name}: {file.Path} is of the agent '{known.Name}'; leave --name out, or start in another folder"
+            );
 
     private async Task<string> NewNameAsync(CancellationToken cancellationToken)
     {
@@ -69,7 +72,8 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         return GatewayName.Choose(
             request.Name,
             Environment.MachineName,
-            fleet.ToDictionary(static agent => agent.Birth.Agent, static agent => agent.IsUp, StringComparer.Ordinal));
+            fleet.ToDictionary(static agent => agent.Birth.Agent, static agent => agent.IsUp, StringComparer.Ordinal)
+        );
     }
 
     // Agent, page and controller share one login. Without a user each would log in under its own name.

@@ -18,17 +18,24 @@ internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
     {
         (string Flag, IReadOnlyList<string> Options)[] modes =
         [
-            ("--file", ofReplay), ("--list", ["--list", .. s_search]), ("--demo", ["--demo", "--stay", .. s_page]),
+            ("--file", ofReplay),
+            ("--list", ["--list", .. s_search]),
+            ("--demo", ["--demo", "--stay", .. s_page]),
         ];
-        var given = parsed.CommandResult.Command.Options.Where(option => parsed.GetResult(option) is { Implicit: false })
-            .Select(static option => option.Name).Concat(filters.Take(1).Select(static _ => Filter))
-            .Where(name => s_running.Contains(name) || modes.Any(mode => mode.Options.Contains(name))).ToList();
+        var given = parsed
+            .CommandResult.Command.Options.Where(option => parsed.GetResult(option) is { Implicit: false })
+            .Select(static option => option.Name)
+            .Concat(filters.Take(1).Select(static _ => Filter))
+            .Where(name => s_running.Contains(name) || modes.Any(mode => mode.Options.Contains(name)))
+            .ToList();
         var (flag, options) = modes.FirstOrDefault(mode => given.Contains(mode.Flag), (Flag: string.Empty, Options: s_running));
         if (given.Except(options).FirstOrDefault() is { } other)
         {
-            throw new TopologyException(flag.Length > 0
-                ? $"{other} has no effect with {flag}; remove one of them"
-                : $"{other} needs {modes.First(mode => mode.Options.Contains(other)).Flag}");
+            throw new TopologyException(
+                flag.Length > 0
+                    ? $"{other} has no effect with {flag}; remove one of them"
+                    : $"{other} needs {modes.First(mode => mode.Options.Contains(other)).Flag}"
+            );
         }
     }
 }

@@ -15,9 +15,12 @@ internal sealed class WatchNotify(WatchFolder folder, GatewayFile file, WatchScr
 {
     /// <summary>Reads the option. Its error does not quote the address, which is a secret.</summary>
     /// <exception cref="TopologyException">It is no address.</exception>
-    public static Uri AddressOf(string text) => WebhookAddress.TryParse(text, out var address)
-        ? address
-        : throw new TopologyException("--notify needs an address that begins with https:// or http://, such as https://ntfy.sh/my-plant");
+    public static Uri AddressOf(string text) =>
+        WebhookAddress.TryParse(text, out var address)
+            ? address
+            : throw new TopologyException(
+                "--notify needs an address that begins with https:// or http://, such as https://ntfy.sh/my-plant"
+            );
 
     /// <summary>Stores the address. Only a new one gets a test message, so that a service can start with the same command.</summary>
     public async Task KeepAsync(Uri address, CancellationToken cancellationToken)

@@ -18,8 +18,10 @@ internal static class WatchPage
         try
         {
             var settings = page with { Port = page.Port ?? (IsFree(UsualPort) ? UsualPort : 0) };
-            if (await ViewProgram.RunAsync(settings.For(mqtt), screen.Streams, Shown, cancellationToken) != ExitCode.Ok
-                && !cancellationToken.IsCancellationRequested)
+            if (
+                await ViewProgram.RunAsync(settings.For(mqtt), screen.Streams, Shown, cancellationToken) != ExitCode.Ok
+                && !cancellationToken.IsCancellationRequested
+            )
             {
                 screen.Warn("the page has ended, and the agent goes on. 'flame-edge view' starts another page");
             }

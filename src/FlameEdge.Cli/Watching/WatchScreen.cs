@@ -19,8 +19,7 @@ internal sealed class WatchScreen(InvocationConfiguration streams, TimeProvider 
     public void Line(string text = "") => Write(output => output.WriteLine(text));
 
     /// <summary>A line with the time of day.</summary>
-    public void News(string text) =>
-        Line($"{time.GetLocalNow().ToString("HH:mm:ss", CultureInfo.InvariantCulture)}  {PlainText.Of(text)}");
+    public void News(string text) => Line($"{time.GetLocalNow().ToString("HH:mm:ss", CultureInfo.InvariantCulture)}  {PlainText.Of(text)}");
 
     public void Warn(string text)
     {

@@ -29,14 +29,19 @@ internal sealed record AccessDifference(IReadOnlyList<UserAccess> Changed, IRead
     /// <summary>How many rights a user has, for people.</summary>
     public static string Count(UserAccess user) => $"{user.Write.Count + user.Read.Count} rights";
 
-    private static IEnumerable<string> Compare(UserAccess wanted, HeldAccess present) => Compare(wanted, present.Access).Concat(
-        present.Others.Except(wanted.Read.Select(HeldAccess.Subscription), StringComparer.Ordinal).Select(other => $"taken away: {wanted.User} {other}"));
+    private static IEnumerable<string> Compare(UserAccess wanted, HeldAccess present) =>
+        Compare(wanted, present.Access)
+            .Concat(
+                present
+                    .Others.Except(wanted.Read.Select(HeldAccess.Subscription), StringComparer.Ordinal)
+                    .Select(other => $"taken away: {wanted.User} {other}")
+            );
 
     private static IEnumerable<string> Compare(UserAccess wanted, UserAccess held) =>
-    [
-        .. wanted.Write.Except(held.Write, StringComparer.Ordinal).Select(filter => $"added: {wanted.User} writes {filter}"),
-        .. wanted.Read.Except(held.Read, StringComparer.Ordinal).Select(filter => $"added: {wanted.User} reads {filter}"),
-        .. held.Write.Except(wanted.Write, StringComparer.Ordinal).Select(filter => $"taken away: {wanted.User} writes {filter}"),
-        .. held.Read.Except(wanted.Read, StringComparer.Ordinal).Select(filter => $"taken away: {wanted.User} reads {filter}"),
-    ];
+        [
+            .. wanted.Write.Except(held.Write, StringComparer.Ordinal).Select(filter => $"added: {wanted.User} writes {filter}"),
+            .. wanted.Read.Except(held.Read, StringComparer.Ordinal).Select(filter => $"added: {wanted.User} reads {filter}"),
+            .. held.Write.Except(wanted.Write, StringComparer.Ordinal).Select(filter => $"taken away: {wanted.User} writes {filter}"),
+            .. held.Read.Except(wanted.Read, StringComparer.Ordinal).Select(filter => $"taken away: {wanted.User} reads {filter}"),
+        ];
 }

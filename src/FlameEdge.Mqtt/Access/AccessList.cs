@@ -37,12 +37,21 @@ public sealed record AccessList(IReadOnlyList<UserAccess> Users)
         }
         catch (Exception exception) when (exception is JsonException or IOException or UnauthorizedAccessException)
         {
-            throw new StateException($"the access list {file} cannot be read: {exception.Message.TrimEnd('.')}; write one with 'flame-edge topology acl --broker-type embedded'", exception);
+            throw new StateException(
+                $"the access list {file} cannot be read: {exception.Message.TrimEnd('.')}; write one with 'flame-edge topology acl --broker-type embedded'",
+                exception
+            );
         }
     }
 }
 
 /// <summary>JSON of access lists, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true, WriteIndented = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true,
+    WriteIndented = true
+)]
 [JsonSerializable(typeof(AccessList))]
 internal sealed partial class AccessJson : JsonSerializerContext;

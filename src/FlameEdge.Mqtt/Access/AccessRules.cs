@@ -24,7 +24,12 @@ public static class AccessRules
     {
         ArgumentNullException.ThrowIfNull(request);
         _ = new TopicScheme(request.Prefix);
-        var names = request.Agents.Concat(request.Controllers).Concat(request.Operators).Concat(request.People).Select(agent => agent.Value).ToList();
+        var names = request
+            .Agents.Concat(request.Controllers)
+            .Concat(request.Operators)
+            .Concat(request.People)
+            .Select(agent => agent.Value)
+            .ToList();
         RequireUsable([.. names, .. request.Sensors.Keys]);
         RequireDiscovery(request);
         IEnumerable<UserAccess> users =
@@ -41,7 +46,7 @@ public static class AccessRules
     private static UserAccess OfAgent(AccessRequest request, AgentId agent)
     {
         var prefix = request.Prefix;
-var name = agent.Value;
+        var name = agent.Value;
         var announcements = TopicScheme.AnyDiscovery(request.Discovery, agent);
         return new UserAccess(
             name,
@@ -58,64 +63,72 @@ var name = agent.Value;
                 $"{prefix}/fleet/{name}/config",
                 $"{prefix}/fleet/{name}/birth",
                 $"{prefix}/fleet/+/alive",
-
                 // Answers and commands, and its own retained messages: it takes down those that it does not know.
                 $"{prefix}/live/{name}/#",
                 announcements,
                 "homeassistant/status",
                 .. request.AnyJob ? JobReading.OfAny(prefix) : request.Jobs.SelectMany(job => JobReading.Of(prefix, job, agent)).Distinct(),
                 .. request.Telemetry.Select(filter => SensorFilter(prefix, filter, name)),
-            ]);
+            ]
+        );
     }
 
-    private static UserAccess OfController(string prefix, string discovery, string name) => new(
-        name,
-        [
-            .. Own(prefix, name),
-            $"{prefix}/fleet/+/task",
-            .. s_clearedNotices.Select(notice => $"{prefix}/fleet/+/{notice}"),
-            .. s_jobNotices.Select(notice => $"{prefix}/job/+/+/{notice}"),
-            $"{prefix}/data/+/spec/default/{name}/+/+",
-
-            // It clears the presence of workers whose agent was lost.
-            $"{prefix}/here/+/+/+/+/+",
-
-            // And what a forgotten agent told of its sensors.
-            $"{prefix}/live/#",
-            .. Announcements(discovery),
-        ],
-        [
-            .. Watching(prefix),
-            $"{prefix}/live/#",
-            .. Announcements(discovery),
-            $"{prefix}/data/+/spec/default/+/+/controller",
-            $"{prefix}/data/+/spec/default/+/+/controller_0",
-
-            // A standby copies the state of the active controller.
-            $"{prefix}/data/{StandbyTopics.Copies}/#",
-        ]);
+    private static UserAccess OfController(string prefix, string discovery, string name) =>
+        new(
+            name,
+            [
+                .. Own(prefix, name),
+                $"{prefix}/fleet/+/task",
+                .. s_clearedNotices.Select(notice => $"{prefix}/fleet/+/{notice}"),
+                .. s_jobNotices.Select(notice => $"{prefix}/job/+/+/{notice}"),
+                $"{prefix}/data/+/spec/default/{name}/+/+",
+                // It clears the presence of workers whose agent was lost.
+                $"{prefix}/here/+/+/+/+/+",
+                // And what a forgotten agent told of its sensors.
+                $"{prefix}/live/#",
+                .. Announcements(discovery),
+            ],
+            [
+                .. Watching(prefix),
+                $"{prefix}/live/#",
+                .. Announcements(discovery),
+                $"{prefix}/data/+/spec/default/+/+/controller",
+                $"{prefix}/data/+/spec/default/+/+/controller_0",
+                // A standby copies the state of the active controller.
+                $"{prefix}/data/{StandbyTopics.Copies}/#",
+            ]
+        );
 
     private static IEnumerable<string> Announcements(string discovery) =>
         new[] { "homeassistant/device/#", $"{discovery}/device/#" }.Distinct();
 
-    private static UserAccess OfOperator(string prefix, string name) => new(
-        name,
-        [
-            .. Own(prefix, name),
-            $"{prefix}/fleet/+/config",
-            $"{prefix}/job/+/{name}/desired",
-            $"{prefix}/data/+/spec/default/{name}/+/+",
-            $"{prefix}/here/+/spec/default/{name}/+",
-            $"{prefix}/fleet/{name}/probe/#",
-            .. s_wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"),
-        ],
-        [.. Watching(prefix), $"{prefix}/live/#", $"{prefix}/data/+/spec/default/+/+/agent", $"{prefix}/data/+/spec/default/+/+/{name}_0"]);
+    private static UserAccess OfOperator(string prefix, string name) =>
+        new(
+            name,
+            [
+                .. Own(prefix, name),
+                $"{prefix}/fleet/+/config",
+                $"{prefix}/job/+/{name}/desired",
+                $"{prefix}/data/+/spec/default/{name}/+/+",
+                $"{prefix}/here/+/spec/default/{name}/+",
+                $"{prefix}/fleet/{name}/probe/#",
+                .. s_wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"),
+            ],
+            [
+                .. Watching(prefix),
+                $"{prefix}/live/#",
+                $"{prefix}/data/+/spec/default/+/+/agent",
+                $"{prefix}/data/+/spec/default/+/+/{name}_0",
+            ]
+        );
 
     // People and dashboards: they see sensors and answer, and touch no work.
-    private static UserAccess OfPerson(string prefix, string discovery, string name) => new(
-        name,
-        [$"{prefix}/fleet/{name}/alive", .. s_wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"), "homeassistant/status"],
-        [$"{prefix}/live/#", $"{prefix}/fleet/+/alive", .. new[] { "homeassistant/#", $"{discovery}/#" }.Distinct()]);
+    private static UserAccess OfPerson(string prefix, string discovery, string name) =>
+        new(
+            name,
+            [$"{prefix}/fleet/{name}/alive", .. s_wishes.Select(wish => $"{prefix}/live/+/+/+/{wish}"), "homeassistant/status"],
+            [$"{prefix}/live/#", $"{prefix}/fleet/+/alive", .. new[] { "homeassistant/#", $"{discovery}/#" }.Distinct()]
+        );
 
     // Firmware also subscribes below its own topics, for commands.
     private static UserAccess OfSensor(string prefix, string name, string[] written)
@@ -129,14 +142,16 @@ var name = agent.Value;
     /// <summary>Everything but what models travel on.</summary>
     private static string[] Watching(string prefix) => [$"{prefix}/fleet/#", $"{prefix}/job/#", $"{prefix}/here/#"];
 
-    private static IEnumerable<string> Own(string prefix, string name) => s_agentNotices.Select(notice => $"{prefix}/fleet/{name}/{notice}");
+    private static IEnumerable<string> Own(string prefix, string name) =>
+        s_agentNotices.Select(notice => $"{prefix}/fleet/{name}/{notice}");
 
     // People may read everything below it.
     private static void RequireDiscovery(AccessRequest request)
     {
-        var why = request.Discovery.Split('/')[0] == request.Prefix
-            ? "it must not begin with the fleet's own prefix"
-            : DiscoveryPrefix.Problem(request.Discovery);
+        var why =
+            request.Discovery.Split('/')[0] == request.Prefix
+                ? "it must not begin with the fleet's own prefix"
+                : DiscoveryPrefix.Problem(request.Discovery);
         if (why is not null)
         {
             throw new TopologyException($"'{request.Discovery}' is no discovery prefix: {why}");
@@ -148,13 +163,16 @@ var name = agent.Value;
         // A wildcard in a user's name would widen every rule it stands in.
         if (names.FirstOrDefault(name => !SafeName.IsSafe(name)) is { } unsafeName)
         {
-            throw new TopologyException($"'{unsafeName}' cannot be a user: use 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}");
+            throw new TopologyException(
+                $"'{unsafeName}' cannot be a user: use 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}"
+            );
         }
 
         if (names.GroupBy(name => name).FirstOrDefault(same => same.Count() > 1) is { } twice)
         {
             throw new TopologyException(
-                $"'{twice.Key}' is named twice: an agent, a controller, an operator, a person and a sensor each have a user of their own");
+                $"'{twice.Key}' is named twice: an agent, a controller, an operator, a person and a sensor each have a user of their own"
+            );
         }
     }
 
@@ -164,7 +182,8 @@ var name = agent.Value;
         var filter = written.Replace("%u", name, StringComparison.Ordinal);
         return Topology.TopicFilter.Problem(filter, prefix) is { } problem
             ? throw new TopologyException(
-                $"'{written}' is no filter for sensors: {problem}. Name the topics of sensors, such as plant/+/data or plant/%u/#")
+                $"'{written}' is no filter for sensors: {problem}. Name the topics of sensors, such as plant/+/data or plant/%u/#"
+            )
             : filter;
     }
 }

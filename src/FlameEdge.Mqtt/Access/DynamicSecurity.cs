@@ -12,7 +12,12 @@ public static class DynamicSecurity
     /// <param name="cancellationToken">Gives up.</param>
     /// <returns>What the plugin refused, one line each; empty where all is as it should be.</returns>
     /// <exception cref="ChannelException">The broker cannot be reached, refuses the administrator, or has no such plugin.</exception>
-    public static async Task<IReadOnlyList<string>> ApplyAsync(MqttOptions options, string administrator, AccessList list, CancellationToken cancellationToken)
+    public static async Task<IReadOnlyList<string>> ApplyAsync(
+        MqttOptions options,
+        string administrator,
+        AccessList list,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(list);

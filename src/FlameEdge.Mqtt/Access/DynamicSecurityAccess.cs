@@ -19,34 +19,37 @@ public sealed class DynamicSecurityAccess : IAccessWriter
     public string Product => "mosquitto-dynsec";
 
     /// <inheritdoc/>
-    public string Advice => $"publish it on {CommandTopic} as an administrator, or let --apply do so; 'already exists' in the answers is in order";
+    public string Advice =>
+        $"publish it on {CommandTopic} as an administrator, or let --apply do so; 'already exists' in the answers is in order";
 
     /// <inheritdoc/>
-    public string Write(AccessList list) => Commands(json =>
-    {
-        foreach (var user in list.Users)
+    public string Write(AccessList list) =>
+        Commands(json =>
         {
-            var role = RolePrefix + user.User;
-            Command(json, "createRole", role, null, null);
-            Command(json, "modifyRole", role, null, user);
-            Command(json, "createClient", null, user.User, null);
-            Command(json, "modifyClient", role, user.User, null);
-        }
-    });
+            foreach (var user in list.Users)
+            {
+                var role = RolePrefix + user.User;
+                Command(json, "createRole", role, null, null);
+                Command(json, "modifyRole", role, null, user);
+                Command(json, "createClient", null, user.User, null);
+                Command(json, "modifyClient", role, user.User, null);
+            }
+        });
 
     /// <summary>Commands that delete users and their roles. The clients go first: mosquitto crashes where a role is deleted that a connected client still has.</summary>
-    internal static string Deletion(IReadOnlyList<string> users) => Commands(json =>
-    {
-        foreach (var user in users)
+    internal static string Deletion(IReadOnlyList<string> users) =>
+        Commands(json =>
         {
-            Command(json, "deleteClient", null, user, null);
-        }
+            foreach (var user in users)
+            {
+                Command(json, "deleteClient", null, user, null);
+            }
 
-        foreach (var user in users)
-        {
-            Command(json, "deleteRole", RolePrefix + user, null, null);
-        }
-    });
+            foreach (var user in users)
+            {
+                Command(json, "deleteRole", RolePrefix + user, null, null);
+            }
+        });
 
     private static string Commands(Action<Utf8JsonWriter> write)
     {

@@ -28,27 +28,42 @@ internal sealed class DynamicSecurityStore : IAccessStore
     private DynamicSecurityStore(MqttOptions options, string administrator)
     {
         _options = options;
-_administrator = administrator;
-        _connection = new MqttConnection(1, message => _answers.Writer.TryWrite(message.Payload.ToArray()), static () => { }, new MqttTrafficCounter());
+        _administrator = administrator;
+        _connection = new MqttConnection(
+            1,
+            message => _answers.Writer.TryWrite(message.Payload.ToArray()),
+            static () => { },
+            new MqttTrafficCounter()
+        );
     }
 
     public string Notice => "mosquitto disconnects the clients whose rights change; FlameEdge's programs connect again by themselves";
 
     /// <summary>Connects as an administrator of the plugin.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached or refuses the administrator.</exception>
-    public static async Task<DynamicSecurityStore> ConnectAsync(MqttOptions options, string administrator, CancellationToken cancellationToken)
+    public static async Task<DynamicSecurityStore> ConnectAsync(
+        MqttOptions options,
+        string administrator,
+        CancellationToken cancellationToken
+    )
     {
         var store = new DynamicSecurityStore(options, administrator);
         try
         {
-            await store.GuardAsync(async () =>
-            {
-                var version = options.Protocol == "3.1.1" ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
-                var attempt = new ClientOptionsBuilder(options, new AgentId(administrator), TimeProvider.System).Passing($"{administrator}-acl", version);
-                await store._connection.ConnectAsync(attempt, options, cancellationToken);
-                await store._connection.SubscribeAsync([DynamicSecurityAccess.AnswerTopic], cancellationToken);
-                return true;
-            }, cancellationToken);
+            await store.GuardAsync(
+                async () =>
+                {
+                    var version = options.Protocol == "3.1.1" ? MqttProtocolVersion.V311 : MqttProtocolVersion.V500;
+                    var attempt = new ClientOptionsBuilder(options, new AgentId(administrator), TimeProvider.System).Passing(
+                        $"{administrator}-acl",
+                        version
+                    );
+                    await store._connection.ConnectAsync(attempt, options, cancellationToken);
+                    await store._connection.SubscribeAsync([DynamicSecurityAccess.AnswerTopic], cancellationToken);
+                    return true;
+                },
+                cancellationToken
+            );
             return store;
         }
         catch
@@ -60,25 +75,41 @@ _administrator = administrator;
 
     public async Task<IReadOnlyList<HeldAccess>> ReadAsync(AccessList list, CancellationToken cancellationToken)
     {
-        var clients = (await ListAsync("listClients", "clients", cancellationToken)).ToDictionary(DynamicSecurityReading.NameOfClient, StringComparer.Ordinal);
+        var clients = (await ListAsync("listClients", "clients", cancellationToken)).ToDictionary(
+            DynamicSecurityReading.NameOfClient,
+            StringComparer.Ordinal
+        );
         var groups = await ListAsync("listGroups", "groups", cancellationToken);
         var roles = await ListAsync("listRoles", "roles", cancellationToken);
         var shared = DynamicSecurityReading.SharedRoles(clients.Values, groups);
-        return [.. roles.Select(role => DynamicSecurityReading.Of(role, clients, shared)).OfType<HeldAccess>().Where(user => list.Find(user.Access.User) is not null || IsOfFleet(user.Access))];
+        return
+        [
+            .. roles
+                .Select(role => DynamicSecurityReading.Of(role, clients, shared))
+                .OfType<HeldAccess>()
+                .Where(user => list.Find(user.Access.User) is not null || IsOfFleet(user.Access)),
+        ];
     }
 
     public async Task<IReadOnlyList<string>> GiveAsync(IReadOnlyList<UserAccess> users, CancellationToken cancellationToken)
     {
         if (users.Any(user => user.User == _administrator))
         {
-            throw new TopologyException($"'{_administrator}' administers the broker and would lose that right: choose other names for agents, controllers and operators");
+            throw new TopologyException(
+                $"'{_administrator}' administers the broker and would lose that right: choose other names for agents, controllers and operators"
+            );
         }
 
         List<string> refusals = [];
         foreach (var part in users.Chunk(UsersPerCommand))
         {
             // What exists already is made what it should be by the command that follows.
-            refusals.AddRange(DynamicSecurityReading.Refusals(await AskAsync(new DynamicSecurityAccess().Write(new AccessList(part)), cancellationToken), "already exists"));
+            refusals.AddRange(
+                DynamicSecurityReading.Refusals(
+                    await AskAsync(new DynamicSecurityAccess().Write(new AccessList(part)), cancellationToken),
+                    "already exists"
+                )
+            );
         }
 
         return refusals;
@@ -89,7 +120,9 @@ _administrator = administrator;
         List<string> refusals = [];
         foreach (var part in users.Chunk(UsersPerCommand))
         {
-            refusals.AddRange(DynamicSecurityReading.Refusals(await AskAsync(DynamicSecurityAccess.Deletion(part), cancellationToken), "not found"));
+            refusals.AddRange(
+                DynamicSecurityReading.Refusals(await AskAsync(DynamicSecurityAccess.Deletion(part), cancellationToken), "not found")
+            );
         }
 
         return refusals;
@@ -109,7 +142,10 @@ _administrator = administrator;
         List<JsonElement> all = [];
         while (true)
         {
-            var answer = await AskAsync($$"""{"commands":[{"command":"{{command}}","verbose":true,"count":{{RolesPerAnswer}},"offset":{{all.Count}}}]}""", cancellationToken);
+            var answer = await AskAsync(
+                $$"""{"commands":[{"command":"{{command}}","verbose":true,"count":{{RolesPerAnswer}},"offset":{{all.Count}}}]}""",
+                cancellationToken
+            );
             var page = DynamicSecurityReading.Page(answer, items);
             all.AddRange(page);
             if (page.Count < RolesPerAnswer)
@@ -119,16 +155,25 @@ _administrator = administrator;
         }
     }
 
-    private Task<byte[]> AskAsync(string commands, CancellationToken cancellationToken) => GuardAsync(async () =>
-    {
-        await _connection.PublishAsync(new MqttApplicationMessage
-        {
-            Topic = DynamicSecurityAccess.CommandTopic,
-            Payload = new(Encoding.UTF8.GetBytes(commands)),
-            QualityOfServiceLevel = MqttQualityOfServiceLevel.AtLeastOnce,
-        });
-        return await _answers.Reader.ReadAsync(cancellationToken).AsTask().WaitAsync(_options.StartTimeout, TimeProvider.System, cancellationToken);
-    }, cancellationToken);
+    private Task<byte[]> AskAsync(string commands, CancellationToken cancellationToken) =>
+        GuardAsync(
+            async () =>
+            {
+                await _connection.PublishAsync(
+                    new MqttApplicationMessage
+                    {
+                        Topic = DynamicSecurityAccess.CommandTopic,
+                        Payload = new(Encoding.UTF8.GetBytes(commands)),
+                        QualityOfServiceLevel = MqttQualityOfServiceLevel.AtLeastOnce,
+                    }
+                );
+                return await _answers
+                    .Reader.ReadAsync(cancellationToken)
+                    .AsTask()
+                    .WaitAsync(_options.StartTimeout, TimeProvider.System, cancellationToken);
+            },
+            cancellationToken
+        );
 
     private async Task<T> GuardAsync<T>(Func<Task<T>> step, CancellationToken cancellationToken)
     {
@@ -138,7 +183,13 @@ _administrator = administrator;
         }
         catch (TimeoutException exception)
         {
-            throw new ChannelException($"the broker at {_options.Host}:{_options.Port} does not answer on {DynamicSecurityAccess.CommandTopic}; load the dynamic security plugin and use an administrator of it", exception) { Fault = ChannelFault.BrokerUnreachable };
+            throw new ChannelException(
+                $"the broker at {_options.Host}:{_options.Port} does not answer on {DynamicSecurityAccess.CommandTopic}; load the dynamic security plugin and use an administrator of it",
+                exception
+            )
+            {
+                Fault = ChannelFault.BrokerUnreachable,
+            };
         }
         catch (Exception exception) when (exception is MqttRefusedException or CredentialsException)
         {

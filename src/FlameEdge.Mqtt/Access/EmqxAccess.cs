@@ -7,7 +7,8 @@ internal sealed class EmqxAccess : IAccessWriter
 {
     public string Product => "emqx";
 
-    public string Advice => "put the file in the place of etc/acl.conf, with authorization.no_match = deny and the certificate's common name as user";
+    public string Advice =>
+        "put the file in the place of etc/acl.conf, with authorization.no_match = deny and the certificate's common name as user";
 
     public string Write(AccessList list)
     {

@@ -21,18 +21,20 @@ internal static class JobReading
         }
 
         var growing = plan.Workers.Where(worker => IsForManyDevices(plan, worker)).Select(worker => worker.Role).ToHashSet();
-        var seats = plan.Workers.Where(worker => worker.Agent is null || worker.Agent == agent)
+        var seats = plan
+            .Workers.Where(worker => worker.Agent is null || worker.Agent == agent)
             .SelectMany(worker => worker.Groups.Select(place => (Channel: place.Key.Value, Group: place.Value.Value, Worker: worker)));
         foreach (var place in seats.GroupBy(seat => (seat.Channel, seat.Group), seat => seat.Worker).OrderBy(place => place.Key))
         {
             // The controller numbers the workers of a growing role as devices join, and makes groups from their labels.
             var grows = place.Any(worker => growing.Contains(worker.Role));
             var channel = place.Key.Channel;
-var group = grows && place.Key.Group == DatasetLabels.AnyGroup ? "+" : place.Key.Group;
+            var group = grows && place.Key.Group == DatasetLabels.AnyGroup ? "+" : place.Key.Group;
             yield return $"{prefix}/here/{job}/{channel}/{group}/+/+";
-            IEnumerable<string> to = grows || place.Count() > NamedWorkers
-                ? ["+"]
-                : place.Select(worker => worker.Role.Value).Distinct().Concat(place.Select(worker => worker.Id.Value));
+            IEnumerable<string> to =
+                grows || place.Count() > NamedWorkers
+                    ? ["+"]
+                    : place.Select(worker => worker.Role.Value).Distinct().Concat(place.Select(worker => worker.Id.Value));
             foreach (var receiver in to)
             {
                 yield return $"{prefix}/data/{job}/{channel}/{group}/+/+/{receiver}";
@@ -41,13 +43,16 @@ var group = grows && place.Key.Group == DatasetLabels.AnyGroup ? "+" : place.Key
     }
 
     /// <summary>For whatever job comes.</summary>
-    public static IEnumerable<string> OfAny(string prefix) => [$"{prefix}/job/+/+/state", $"{prefix}/here/+/+/+/+/+", $"{prefix}/data/+/+/+/+/+/+"];
+    public static IEnumerable<string> OfAny(string prefix) =>
+        [$"{prefix}/job/+/+/state", $"{prefix}/here/+/+/+/+/+", $"{prefix}/data/+/+/+/+/+/+"];
 
     // A plan has one worker for all devices of an onBoard entry, and one for all groups that their labels will make.
     private static bool IsForManyDevices(JobPlan plan, WorkerPlan worker) =>
         (worker.Dataset is { } dataset && plan.Job.Datasets.GetValueOrDefault(dataset)?.OnBoard is not null)
-        || (worker.Groups.Values.Any(static group => group.Value == DatasetLabels.AnyGroup)
-            && plan.Job.Datasets.Values.Any(static spec => spec.OnBoard is not null));
+        || (
+            worker.Groups.Values.Any(static group => group.Value == DatasetLabels.AnyGroup)
+            && plan.Job.Datasets.Values.Any(static spec => spec.OnBoard is not null)
+        );
 
     private static IEnumerable<string> Notices(string prefix, string job, string agent)
     {

@@ -12,7 +12,9 @@ internal sealed class MosquittoAccess : IAccessWriter
     public string Write(AccessList list)
     {
         list.RequireFilters(Product, static filter => filter.Trim(' ') == filter ? null : "its file loses a blank at the start or the end");
-        var text = new StringBuilder("# FlameEdge: what is not listed is forbidden. With use_identity_as_username a user is its certificate's common name.\n");
+        var text = new StringBuilder(
+            "# FlameEdge: what is not listed is forbidden. With use_identity_as_username a user is its certificate's common name.\n"
+        );
         foreach (var user in list.Users)
         {
             text.Append($"\n{PartOf(user)}");
@@ -23,5 +25,9 @@ internal sealed class MosquittoAccess : IAccessWriter
 
     /// <summary>The lines of one user.</summary>
     internal static string PartOf(UserAccess user) =>
-        string.Concat([$"user {user.User}\n", .. user.Write.Select(filter => $"topic write {filter}\n"), .. user.Read.Select(filter => $"topic read {filter}\n")]);
+        string.Concat([
+            $"user {user.User}\n",
+            .. user.Write.Select(filter => $"topic write {filter}\n"),
+            .. user.Read.Select(filter => $"topic read {filter}\n"),
+        ]);
 }

@@ -7,12 +7,15 @@ internal sealed class NatsAccess : IAccessWriter
 {
     public string Product => "nats";
 
-    public string Advice => "include the file in the server's configuration, with verify_and_map in the tls block of mqtt; nats-server --signal reload reads it again";
+    public string Advice =>
+        "include the file in the server's configuration, with verify_and_map in the tls block of mqtt; nats-server --signal reload reads it again";
 
     public string Write(AccessList list)
     {
         list.RequireFilters(Product, Problem);
-        var text = new StringBuilder("# FlameEdge: what is not listed is forbidden. A user is its certificate's subject, as verify_and_map has it.\nauthorization {\n  users = [\n");
+        var text = new StringBuilder(
+            "# FlameEdge: what is not listed is forbidden. A user is its certificate's subject, as verify_and_map has it.\nauthorization {\n  users = [\n"
+        );
         foreach (var user in list.Users)
         {
             text.Append($"    {{ user: \"CN={user.User}\", permissions: {{\n");
@@ -31,16 +34,18 @@ internal sealed class NatsAccess : IAccessWriter
         var subject = new StringBuilder(filter.Length + 2);
         for (var at = 0; at < filter.Length; at++)
         {
-            subject.Append(filter[at] switch
-            {
-                '/' when subject.Length == 0 || subject[^1] == '.' => "/.",
-                '/' when at == filter.Length - 1 || filter[at + 1] == '/' => "./",
-                '/' => ".",
-                '.' => "//",
-                '+' => "*",
-                '#' => ">",
-                var other => other.ToString(),
-            });
+            subject.Append(
+                filter[at] switch
+                {
+                    '/' when subject.Length == 0 || subject[^1] == '.' => "/.",
+                    '/' when at == filter.Length - 1 || filter[at + 1] == '/' => "./",
+                    '/' => ".",
+                    '.' => "//",
+                    '+' => "*",
+                    '#' => ">",
+                    var other => other.ToString(),
+                }
+            );
         }
 
         return subject.ToString();
@@ -55,5 +60,6 @@ internal sealed class NatsAccess : IAccessWriter
         : null;
 
     /// <summary>In MQTT <c>a/#</c> names <c>a</c> too; the server's wildcard names only what is below.</summary>
-    private static IEnumerable<string> Levels(string filter) => filter.EndsWith("/#", StringComparison.Ordinal) ? [filter[..^2], filter] : [filter];
+    private static IEnumerable<string> Levels(string filter) =>
+        filter.EndsWith("/#", StringComparison.Ordinal) ? [filter[..^2], filter] : [filter];
 }

@@ -11,14 +11,19 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
 
     public string Product => "rabbitmq";
 
-    public string Advice => "run it with sh where rabbitmqctl reaches the node, or let --apply do the same over its management plugin; it may be done again, and connected clients may keep former rights until they reconnect";
+    public string Advice =>
+        "run it with sh where rabbitmqctl reaches the node, or let --apply do the same over its management plugin; it may be done again, and connected clients may keep former rights until they reconnect";
 
     public string Write(AccessList list)
     {
-        var text = new StringBuilder("#!/bin/sh\n# FlameEdge: what is not listed is forbidden. A user is its certificate's common name (mqtt.ssl_cert_login, ssl_cert_login_from = common_name).\nset -e\n");
+        var text = new StringBuilder(
+            "#!/bin/sh\n# FlameEdge: what is not listed is forbidden. A user is its certificate's common name (mqtt.ssl_cert_login, ssl_cert_login_from = common_name).\nset -e\n"
+        );
         foreach (var user in list.Users)
         {
-            text.Append($"\nrabbitmqctl -q add_user {user.User} \"$(head -c 32 /dev/urandom | sha256sum | cut -c1-64)\" 2>/dev/null && rabbitmqctl -q clear_password {user.User} || true\n");
+            text.Append(
+                $"\nrabbitmqctl -q add_user {user.User} \"$(head -c 32 /dev/urandom | sha256sum | cut -c1-64)\" 2>/dev/null && rabbitmqctl -q clear_password {user.User} || true\n"
+            );
             var (configure, use) = OwnQueues(user.User);
             text.Append($"rabbitmqctl -q set_permissions {user.User} '{configure}' '{use}' '{use}'\n");
             text.Append($"rabbitmqctl -q set_topic_permissions {user.User} {Exchange} {Quoted(user.Write)} {Quoted(user.Read)}\n");
@@ -39,18 +44,28 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
 
     /// <summary>The filters of an expression that <see cref="Expression"/> has made; of any other, its parts as they stand.</summary>
     internal static IReadOnlyList<string> Filters(string expression) =>
-        expression.StartsWith("^(", StringComparison.Ordinal) && expression.EndsWith(")$", StringComparison.Ordinal) && expression.Length > 4
+        expression.StartsWith("^(", StringComparison.Ordinal)
+        && expression.EndsWith(")$", StringComparison.Ordinal)
+        && expression.Length > 4
             ? [.. Alternatives().Split(expression[2..^2]).Select(Filter)]
-            : expression is "^()$" or "" ? [] : [expression];
+        : expression is "^()$" or "" ? []
+        : [expression];
 
     private static string Quoted(IEnumerable<string> filters) => $"'{Expression(filters).Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
-    private static string Filter(string part) => string.Join('/', part.Split("\\.").Select(level => level switch
-    {
-        "[^.#]+" => "+",
-        ".*" => "#",
-        _ => Unescaped().Replace(level, "${character}"),
-    }));
+    private static string Filter(string part) =>
+        string.Join(
+            '/',
+            part.Split("\\.")
+                .Select(level =>
+                    level switch
+                    {
+                        "[^.#]+" => "+",
+                        ".*" => "#",
+                        _ => Unescaped().Replace(level, "${character}"),
+                    }
+                )
+        );
 
     /// <summary>Between two parts, not within the name of a level.</summary>
     [GeneratedRegex(@"(?<!\\)\|", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
@@ -59,10 +74,18 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
     [GeneratedRegex(@"\\(?<character>.)", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Unescaped();
 
-    private static string Part(string filter) => string.Join("\\.", filter.Split('/').Select(level => level switch
-    {
-        "+" => "[^.#]+",
-        "#" => ".*",
-        _ => Regex.Escape(level),
-    }));
+    private static string Part(string filter) =>
+        string.Join(
+            "\\.",
+            filter
+                .Split('/')
+                .Select(level =>
+                    level switch
+                    {
+                        "+" => "[^.#]+",
+                        "#" => ".*",
+                        _ => Regex.Escape(level),
+                    }
+                )
+        );
 }

@@ -13,7 +13,12 @@ public static class RabbitMqManagement
     /// <param name="cancellationToken">Gives up.</param>
     /// <returns>What was refused, one line each; empty where all is as it should be.</returns>
     /// <exception cref="ChannelException">The plugin cannot be reached, or refuses the administrator.</exception>
-    public static async Task<IReadOnlyList<string>> ApplyAsync(MqttOptions options, string administrator, AccessList list, CancellationToken cancellationToken)
+    public static async Task<IReadOnlyList<string>> ApplyAsync(
+        MqttOptions options,
+        string administrator,
+        AccessList list,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(options);
         ArgumentNullException.ThrowIfNull(list);

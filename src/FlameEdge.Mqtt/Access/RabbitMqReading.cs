@@ -9,17 +9,36 @@ internal static class RabbitMqReading
     private const string Host = "/";
 
     /// <summary>The users listed, and those that hold rights as FlameEdge gives them under this prefix.</summary>
-    public static IReadOnlyList<HeldAccess> Of(JsonDocument users, JsonDocument permissions, JsonDocument topics, AccessList list, string prefix)
+    public static IReadOnlyList<HeldAccess> Of(
+        JsonDocument users,
+        JsonDocument permissions,
+        JsonDocument topics,
+        AccessList list,
+        string prefix
+    )
     {
         var accounts = users.RootElement.EnumerateArray().ToDictionary(user => Text(user, "name"), StringComparer.Ordinal);
-        var queues = permissions.RootElement.EnumerateArray().Where(IsHere).ToDictionary(given => Text(given, "user"), StringComparer.Ordinal);
+        var queues = permissions
+            .RootElement.EnumerateArray()
+            .Where(IsHere)
+            .ToDictionary(given => Text(given, "user"), StringComparer.Ordinal);
         var scheme = new TopicScheme(prefix);
         List<HeldAccess> held = [];
-        foreach (var given in topics.RootElement.EnumerateArray().Where(given => IsHere(given) && Text(given, "exchange") == RabbitMqAccess.Exchange))
+        foreach (
+            var given in topics
+                .RootElement.EnumerateArray()
+                .Where(given => IsHere(given) && Text(given, "exchange") == RabbitMqAccess.Exchange)
+        )
         {
             var wanted = list.Find(Text(given, "user"));
-            var access = new UserAccess(Text(given, "user"), Filters(Text(given, "write"), wanted?.Write), Filters(Text(given, "read"), wanted?.Read));
-            var hasOwnQueues = queues.TryGetValue(access.User, out var queue) && (Text(queue, "configure"), Text(queue, "write"), Text(queue, "read")) == Expected(access.User);
+            var access = new UserAccess(
+                Text(given, "user"),
+                Filters(Text(given, "write"), wanted?.Write),
+                Filters(Text(given, "read"), wanted?.Read)
+            );
+            var hasOwnQueues =
+                queues.TryGetValue(access.User, out var queue)
+                && (Text(queue, "configure"), Text(queue, "write"), Text(queue, "read")) == Expected(access.User);
             if (wanted is not null || (hasOwnQueues && access.Write.Contains(scheme.Alive(new AgentId(access.User)))))
             {
                 held.Add(new HeldAccess(access, hasOwnQueues, ObstacleOf(access.User, accounts)));
@@ -46,10 +65,16 @@ internal static class RabbitMqReading
             : null;
 
     /// <summary>Tags are a list; releases before 3.9 write them as one text.</summary>
-    private static bool HasTags(JsonElement account) => account.TryGetProperty("tags", out var tags)
-        && (tags.ValueKind == JsonValueKind.Array ? tags.EnumerateArray().Any(tag => tag.GetString() is { Length: > 0 }) : tags.GetString() is { Length: > 0 });
+    private static bool HasTags(JsonElement account) =>
+        account.TryGetProperty("tags", out var tags)
+        && (
+            tags.ValueKind == JsonValueKind.Array
+                ? tags.EnumerateArray().Any(tag => tag.GetString() is { Length: > 0 })
+                : tags.GetString() is { Length: > 0 }
+        );
 
     private static bool IsHere(JsonElement given) => Text(given, "vhost") == Host;
 
-    private static string Text(JsonElement item, string key) => item.TryGetProperty(key, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString()! : string.Empty;
+    private static string Text(JsonElement item, string key) =>
+        item.TryGetProperty(key, out var value) && value.ValueKind == JsonValueKind.String ? value.GetString()! : string.Empty;
 }

@@ -14,11 +14,12 @@ internal sealed class RabbitMqStore : IAccessStore
     private readonly string _administrator;
     private readonly HttpClient _client;
 
-    private RabbitMqStore(MqttOptions options, string administrator, HttpClient client) {
-_options = options;
-_administrator = administrator;
-_client = client;
-}
+    private RabbitMqStore(MqttOptions options, string administrator, HttpClient client)
+    {
+        _options = options;
+        _administrator = administrator;
+        _client = client;
+    }
 
     public string? Notice => null;
 
@@ -29,11 +30,18 @@ _client = client;
         try
         {
             var credentials = new Credentials(options, TimeProvider.System);
-            var password = credentials.Password() ?? throw new CredentialsException($"RabbitMQ's management asks {administrator} for a password: name its file with --password-file");
+            var password = credentials.Password()
+                ?? throw new CredentialsException(
+                    $"RabbitMQ's management asks {administrator} for a password: name its file with --password-file"
+                );
             var handler = new SocketsHttpHandler();
             if (credentials.Authorities() is { } authorities)
             {
-                handler.SslOptions.CertificateChainPolicy = new X509ChainPolicy { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+                handler.SslOptions.CertificateChainPolicy = new X509ChainPolicy
+                {
+                    TrustMode = X509ChainTrustMode.CustomRootTrust,
+                    RevocationMode = X509RevocationMode.NoCheck,
+                };
                 handler.SslOptions.CertificateChainPolicy.CustomTrustStore.AddRange(authorities);
             }
 
@@ -42,7 +50,10 @@ _client = client;
                 BaseAddress = new Uri($"{options.Broker.GetLeftPart(UriPartial.Authority)}/api/"),
                 Timeout = options.StartTimeout,
             };
-            client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes($"{administrator}:{password}")));
+            client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue(
+                "Basic",
+                Convert.ToBase64String(Encoding.UTF8.GetBytes($"{administrator}:{password}"))
+            );
             return new RabbitMqStore(options, administrator, client);
         }
         catch (CredentialsException exception)
@@ -51,40 +62,52 @@ _client = client;
         }
     }
 
-    public Task<IReadOnlyList<HeldAccess>> ReadAsync(AccessList list, CancellationToken cancellationToken) => GuardAsync(async () =>
-    {
-        using var users = await ListAsync("users", cancellationToken);
-        using var permissions = await ListAsync("permissions/", cancellationToken);
-        using var topics = await ListAsync("topic-permissions", cancellationToken);
-        return RabbitMqReading.Of(users, permissions, topics, list, _options.Prefix);
-    }, cancellationToken);
-
-    public Task<IReadOnlyList<string>> GiveAsync(IReadOnlyList<UserAccess> users, CancellationToken cancellationToken) => GuardAsync(async () =>
-    {
-        List<string> refusals = [];
-        foreach (var user in users)
-        {
-            await GiveAsync(user, refusals, cancellationToken);
-        }
-
-        return (IReadOnlyList<string>)refusals;
-    }, cancellationToken);
-
-    public Task<IReadOnlyList<string>> DeleteAsync(IReadOnlyList<string> users, CancellationToken cancellationToken) => GuardAsync(async () =>
-    {
-        List<string> refusals = [];
-        foreach (var user in users)
-        {
-            // The node closes the connections of a deleted user by itself.
-            using var answer = await _client.DeleteAsync($"users/{user}", cancellationToken);
-            if (answer.StatusCode != HttpStatusCode.NotFound)
+    public Task<IReadOnlyList<HeldAccess>> ReadAsync(AccessList list, CancellationToken cancellationToken) =>
+        GuardAsync(
+            async () =>
             {
-                Note($"users/{user}", answer, refusals);
-            }
-        }
+                using var users = await ListAsync("users", cancellationToken);
+                using var permissions = await ListAsync("permissions/", cancellationToken);
+                using var topics = await ListAsync("topic-permissions", cancellationToken);
+                return RabbitMqReading.Of(users, permissions, topics, list, _options.Prefix);
+            },
+            cancellationToken
+        );
 
-        return (IReadOnlyList<string>)refusals;
-    }, cancellationToken);
+    public Task<IReadOnlyList<string>> GiveAsync(IReadOnlyList<UserAccess> users, CancellationToken cancellationToken) =>
+        GuardAsync(
+            async () =>
+            {
+                List<string> refusals = [];
+                foreach (var user in users)
+                {
+                    await GiveAsync(user, refusals, cancellationToken);
+                }
+
+                return (IReadOnlyList<string>)refusals;
+            },
+            cancellationToken
+        );
+
+    public Task<IReadOnlyList<string>> DeleteAsync(IReadOnlyList<string> users, CancellationToken cancellationToken) =>
+        GuardAsync(
+            async () =>
+            {
+                List<string> refusals = [];
+                foreach (var user in users)
+                {
+                    // The node closes the connections of a deleted user by itself.
+                    using var answer = await _client.DeleteAsync($"users/{user}", cancellationToken);
+                    if (answer.StatusCode != HttpStatusCode.NotFound)
+                    {
+                        Note($"users/{user}", answer, refusals);
+                    }
+                }
+
+                return (IReadOnlyList<string>)refusals;
+            },
+            cancellationToken
+        );
 
     public ValueTask DisposeAsync()
     {
@@ -139,7 +162,12 @@ _client = client;
 
         var own = RabbitMqAccess.OwnQueues(user.User);
         await PutAsync($"permissions/%2F/{user.User}", ("configure", own.Configure), ("write", own.Use), ("read", own.Use));
-        await PutAsync($"topic-permissions/%2F/{user.User}", ("exchange", RabbitMqAccess.Exchange), ("write", RabbitMqAccess.Expression(user.Write)), ("read", RabbitMqAccess.Expression(user.Read)));
+        await PutAsync(
+            $"topic-permissions/%2F/{user.User}",
+            ("exchange", RabbitMqAccess.Exchange),
+            ("write", RabbitMqAccess.Expression(user.Write)),
+            ("read", RabbitMqAccess.Expression(user.Read))
+        );
 
         async Task PutAsync(string path, params (string Name, string Value)[] fields)
         {
@@ -156,12 +184,18 @@ _client = client;
         {
             return await step();
         }
-        catch (Exception exception) when (exception is HttpRequestException or JsonException or OperationCanceledException && !cancellationToken.IsCancellationRequested)
+        catch (Exception exception)
+            when (exception is HttpRequestException or JsonException or OperationCanceledException
+                && !cancellationToken.IsCancellationRequested
+            )
         {
             var why = exception is HttpRequestException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden }
                 ? $"it does not accept {_administrator}: use a user with the tag administrator, and its password file"
                 : $"{exception.Message.TrimEnd('.')}; enable the plugin rabbitmq_management and check its address";
-            throw new ChannelException($"RabbitMQ's management at {_options.Broker} gives no rights ({why})", exception) { Fault = ChannelFault.BrokerUnreachable };
+            throw new ChannelException($"RabbitMQ's management at {_options.Broker} gives no rights ({why})", exception)
+            {
+                Fault = ChannelFault.BrokerUnreachable,
+            };
         }
     }
 }

@@ -9,18 +9,24 @@ internal static class RetiredUser
 {
     /// <summary>The file without the user; null where the user is not in it.</summary>
     /// <exception cref="TopologyException">It is no such file.</exception>
-    public static string? TakeFrom(string text, string product, string user) => product switch
-    {
-        "mosquitto" => Without(text, line => IsOfMosquitto(line, user), BeginsOfMosquitto),
-        "nats" => Without(text, line => line.Contains($"user: \"CN={user}\"", StringComparison.Ordinal), static line => line.Contains("user: ", StringComparison.Ordinal) || line.Trim() == "]"),
-        "emqx" => Without(text, line => line.Contains($"{{username, \"{user}\"}}", StringComparison.Ordinal), static _ => true),
-        "hivemq" => OfHiveMq(text, user),
-        "embedded" => OfEmbedded(text, user),
-        _ => throw new TopologyException($"the rights of {product} stand in no file; take them away with --apply ADMIN"),
-    };
+    public static string? TakeFrom(string text, string product, string user) =>
+        product switch
+        {
+            "mosquitto" => Without(text, line => IsOfMosquitto(line, user), BeginsOfMosquitto),
+            "nats" => Without(
+                text,
+                line => line.Contains($"user: \"CN={user}\"", StringComparison.Ordinal),
+                static line => line.Contains("user: ", StringComparison.Ordinal) || line.Trim() == "]"
+            ),
+            "emqx" => Without(text, line => line.Contains($"{{username, \"{user}\"}}", StringComparison.Ordinal), static _ => true),
+            "hivemq" => OfHiveMq(text, user),
+            "embedded" => OfEmbedded(text, user),
+            _ => throw new TopologyException($"the rights of {product} stand in no file; take them away with --apply ADMIN"),
+        };
 
     /// <summary>The lines of a user's part of mosquitto's <c>acl_file</c>; none where the user is not in it.</summary>
-    public static IReadOnlyList<string> PartOfMosquitto(string text, string user) => Split(text, line => IsOfMosquitto(line, user), BeginsOfMosquitto).Part;
+    public static IReadOnlyList<string> PartOfMosquitto(string text, string user) =>
+        Split(text, line => IsOfMosquitto(line, user), BeginsOfMosquitto).Part;
 
     /// <summary>Who has a part in mosquitto's <c>acl_file</c>.</summary>
     public static IReadOnlySet<string> NamesOfMosquitto(string text) =>
@@ -37,7 +43,7 @@ internal static class RetiredUser
     private static (List<string> Part, List<string> Others) Split(string text, Predicate<string> begins, Predicate<string> ends)
     {
         var part = new List<string>();
-var rest = new List<string>();
+        var rest = new List<string>();
         var isUsers = false;
         foreach (var line in text.Split('\n'))
         {
@@ -53,7 +59,10 @@ var rest = new List<string>();
         try
         {
             var file = XDocument.Parse(text, LoadOptions.PreserveWhitespace);
-            var found = file.Descendants("user").Where(entry => entry.Element("name")?.Value == user).Concat(file.Descendants("role").Where(role => role.Element("id")?.Value == user)).ToList();
+            var found = file.Descendants("user")
+                .Where(entry => entry.Element("name")?.Value == user)
+                .Concat(file.Descendants("role").Where(role => role.Element("id")?.Value == user))
+                .ToList();
             found.ForEach(entry => entry.Remove());
             return found.Count == 0 ? null : $"{file.Declaration}\n{file}\n";
         }

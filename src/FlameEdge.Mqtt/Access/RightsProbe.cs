@@ -18,7 +18,11 @@ internal static class RightsProbe
         try
         {
             await Deadline.TryAsync(
-                timeout, session.Time, async token => isRefused = await TryAsync(session, timeout, token), cancellationToken);
+                timeout,
+                session.Time,
+                async token => isRefused = await TryAsync(session, timeout, token),
+                cancellationToken
+            );
         }
         catch (Exception error) when (ConnectionTrouble.Is(error) && !cancellationToken.IsCancellationRequested)
         {
@@ -31,12 +35,21 @@ internal static class RightsProbe
     private static async Task<bool?> TryAsync(MqttSession session, TimeSpan timeout, CancellationToken cancellationToken)
     {
         var options = session.Options;
-var name = session.Agent.Value;
+        var name = session.Agent.Value;
         var forbidden = Topic(options.Prefix);
-var own = $"{options.Prefix}/fleet/{name}/probe/rights";
+        var own = $"{options.Prefix}/fleet/{name}/probe/rights";
         var version = options.Versions.First(options.ProtocolWanted);
         await using var client = await ProbeClient.ConnectAsync(
-            options, name, $"{name}_rights", version, will: null, isLasting: false, TimeSpan.Zero, session.Time, cancellationToken);
+            options,
+            name,
+            $"{name}_rights",
+            version,
+            will: null,
+            isLasting: false,
+            TimeSpan.Zero,
+            session.Time,
+            cancellationToken
+        );
         var refusals = await client.Connection.TrySubscribeAsync([forbidden, own], cancellationToken);
         try
         {
@@ -46,11 +59,15 @@ var own = $"{options.Prefix}/fleet/{name}/probe/rights";
         }
         catch (Exception error) when (ConnectionTrouble.Is(error) && !cancellationToken.IsCancellationRequested)
         {
-            return client.CountOf(forbidden) > 0 ? false : error is MqttRefusedException { IsTemporary: true } ? null : true;
+            return client.CountOf(forbidden) > 0 ? false
+                : error is MqttRefusedException { IsTemporary: true } ? null
+                : true;
         }
 
         var isBack = refusals.Count == 0 && await client.HasAsync(own, 1, timeout, cancellationToken);
         await client.Connection.CloseAsync(timeout);
-        return client.CountOf(forbidden) > 0 ? false : isBack ? true : null;
+        return client.CountOf(forbidden) > 0 ? false
+            : isBack ? true
+            : null;
     }
 }

@@ -10,13 +10,20 @@ namespace FlameEdge.Mqtt.Connecting;
 internal sealed record ConnectionEnd(LossKind Kind, string Reason)
 {
     /// <summary>What the client library knows of an end.</summary>
-    public static ConnectionEnd Of(MqttClientDisconnectedEventArgs ended) => ended switch
-    {
-        { Reason: MqttClientDisconnectReason.SessionTakenOver } => new(LossKind.NameTaken, "another client connected with the same name"),
-        { Exception: { } exception } => Of(exception),
-        { Reason: MqttClientDisconnectReason.NormalDisconnection or MqttClientDisconnectReason.UnspecifiedError } => new(LossKind.Broker, "the broker closed it"),
-        _ => new(LossKind.Broker, $"the broker closed it: {ended.Reason}"),
-    };
+    public static ConnectionEnd Of(MqttClientDisconnectedEventArgs ended) =>
+        ended switch
+        {
+            { Reason: MqttClientDisconnectReason.SessionTakenOver } => new(
+                LossKind.NameTaken,
+                "another client connected with the same name"
+            ),
+            { Exception: { } exception } => Of(exception),
+            { Reason: MqttClientDisconnectReason.NormalDisconnection or MqttClientDisconnectReason.UnspecifiedError } => new(
+                LossKind.Broker,
+                "the broker closed it"
+            ),
+            _ => new(LossKind.Broker, $"the broker closed it: {ended.Reason}"),
+        };
 
     /// <summary>What an error says of the end.</summary>
     public static ConnectionEnd Of(Exception exception)
@@ -30,7 +37,8 @@ internal sealed record ConnectionEnd(LossKind Kind, string Reason)
         return cause switch
         {
             // A broker that is killed resets its connections.
-            SocketException { SocketErrorCode: SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown } => new(LossKind.Broker, "the broker closed it"),
+            SocketException { SocketErrorCode: SocketError.ConnectionReset or SocketError.ConnectionAborted or SocketError.Shutdown } =>
+                new(LossKind.Broker, "the broker closed it"),
             SocketException => new(LossKind.Line, cause.Message.TrimEnd('.')),
             MqttProtocolViolationException => new(LossKind.Broker, cause.Message.TrimEnd('.')),
             _ => new(LossKind.Line, cause.Message.TrimEnd('.')),

@@ -27,7 +27,8 @@ internal sealed partial class ConnectionKeeper(
     RefusedTopics refusedTopics,
     TimeProvider time,
     ILogger logger,
-    TaskGroup tasks)
+    TaskGroup tasks
+)
 {
     private const int LoggedFactor = 10;
 
@@ -55,8 +56,11 @@ internal sealed partial class ConnectionKeeper(
         Exception? last = null;
         try
         {
-            var connection = await Retries(_policy.AtStart, ConnectionTrouble.Is).ExecuteAsync(
-                async token => await ConnectOrRefuseAsync(exception => last = MoreTelling(last, exception), token), deadline.Token);
+            var connection = await Retries(_policy.AtStart, ConnectionTrouble.Is)
+                .ExecuteAsync(
+                    async token => await ConnectOrRefuseAsync(exception => last = MoreTelling(last, exception), token),
+                    deadline.Token
+                );
             tasks.Add(stopping => RunAsync(connection, stopping));
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception))
@@ -67,12 +71,14 @@ internal sealed partial class ConnectionKeeper(
 
     private ResiliencePipeline Retries(Func<TimeSpan> pause, Func<Exception, bool> isRetried) =>
         new ResiliencePipelineBuilder { TimeProvider = time, Name = $"reconnect {clientId}" }
-            .AddRetry(new RetryStrategyOptions
-            {
-                ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is { } exception && isRetried(exception)),
-                MaxRetryAttempts = int.MaxValue,
-                DelayGenerator = _ => ValueTask.FromResult<TimeSpan?>(pause()),
-            })
+            .AddRetry(
+                new RetryStrategyOptions
+                {
+                    ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is { } exception && isRetried(exception)),
+                    MaxRetryAttempts = int.MaxValue,
+                    DelayGenerator = _ => ValueTask.FromResult<TimeSpan?>(pause()),
+                }
+            )
             .AddTimeout(options.ConnectTimeout)
             .Build();
 
@@ -86,7 +92,8 @@ internal sealed partial class ConnectionKeeper(
         {
             return await connector.ConnectAsync(failed, cancellationToken);
         }
-        catch (Exception exception) when (exception is MqttRefusedException { IsTemporary: false } or CredentialsException { IsCertain: true })
+        catch (Exception exception)
+            when (exception is MqttRefusedException { IsTemporary: false } or CredentialsException { IsCertain: true })
         {
             throw ConnectFault.Refused(exception, clientId, options);
         }
@@ -124,8 +131,8 @@ internal sealed partial class ConnectionKeeper(
 
             connection = await retries.ExecuteAsync(async token => await ReconnectAsync(token), stopping);
             _failures = 0;
-_nextLogged = 1;
-LastFailure = null;
+            _nextLogged = 1;
+            LastFailure = null;
             LogBack(clientId, At, connection.Number);
         }
     }
@@ -201,20 +208,30 @@ LastFailure = null;
         return pause;
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The broker connection {Client} was lost ({Reason}). Connecting again in {Seconds:0.#} s.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The broker connection {Client} was lost ({Reason}). Connecting again in {Seconds:0.#} s."
+    )]
     private partial void LogLost(string client, string reason, double seconds);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Attempt {Attempt} to connect {Client} again has failed ({Reason}). It keeps trying, and logs attempt {Next} next.")]
+        Message = "Attempt {Attempt} to connect {Client} again has failed ({Reason}). It keeps trying, and logs attempt {Next} next."
+    )]
     private partial void LogFailure(string client, long attempt, string? reason, long next);
 
-    [LoggerMessage(Level = LogLevel.Debug, Message = "The broker ended the connection {Client} over a message that it refused. Connecting again.")]
+    [LoggerMessage(
+        Level = LogLevel.Debug,
+        Message = "The broker ended the connection {Client} over a message that it refused. Connecting again."
+    )]
     private partial void LogEndedOverRefusal(string client);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The broker connection {Client} is back{At}: connection {Number} of this run.")]
     private partial void LogBack(string client, string at, int number);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "Another client uses the name {Client} at the broker. Two agents share a name, or an older run is still there: give each a name of its own, or stop one. Trying again in {Seconds:0.#} s, and then about once a minute.")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "Another client uses the name {Client} at the broker. Two agents share a name, or an older run is still there: give each a name of its own, or stop one. Trying again in {Seconds:0.#} s, and then about once a minute."
+    )]
     private partial void LogTakenOver(string client, double seconds);
 }

@@ -10,6 +10,18 @@ internal static class ConnectionTrouble
 {
     /// <summary>Whether an error is the network's or the broker's, rather than ours.</summary>
     public static bool Is(Exception exception) =>
-        exception is MqttRefusedException or CredentialsException or MqttCommunicationException or MqttProtocolViolationException or MqttClientNotConnectedException or SocketException or WebSocketException or IOException
-            or OperationCanceledException or TimeoutException or TimeoutRejectedException or ObjectDisposedException or InvalidOperationException;
+        exception
+            is MqttRefusedException
+                or CredentialsException
+                or MqttCommunicationException
+                or MqttProtocolViolationException
+                or MqttClientNotConnectedException
+                or SocketException
+                or WebSocketException
+                or IOException
+                or OperationCanceledException
+                or TimeoutException
+                or TimeoutRejectedException
+                or ObjectDisposedException
+                or InvalidOperationException;
 }

@@ -48,16 +48,18 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     }
 
     /// <summary>A large packet begins.</summary>
-    public void BeginsLarge() {
-_largeSince = time.GetTimestamp();
-IsReceiving = true;
-}
+    public void BeginsLarge()
+    {
+        _largeSince = time.GetTimestamp();
+        IsReceiving = true;
+    }
 
     /// <summary>A large packet has ended, or its connection has.</summary>
-    public void EndsLarge() {
-PacketTime = time.GetElapsedTime(_largeSince);
-IsReceiving = false;
-}
+    public void EndsLarge()
+    {
+        PacketTime = time.GetElapsedTime(_largeSince);
+        IsReceiving = false;
+    }
 
     /// <summary>A message has come, or a part of one.</summary>
     public void Progressed()
@@ -111,7 +113,7 @@ IsReceiving = false;
     public string? Look(out bool mustAsk)
     {
         var quiet = Interlocked.Increment(ref _looksSinceHeard);
-var unsent = Interlocked.Increment(ref _looksSinceSent);
+        var unsent = Interlocked.Increment(ref _looksSinceSent);
         mustAsk = KeepAlive > TimeSpan.Zero && (quiet == AskAfter || unsent >= AskAfter);
         if (KeepAlive > TimeSpan.Zero && quiet >= 2 * LooksPerPeriod)
         {

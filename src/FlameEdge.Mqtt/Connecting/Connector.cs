@@ -17,7 +17,8 @@ internal sealed partial class Connector(
     Func<int, MqttProtocolVersion, ConnectAttempt> configure,
     Func<int, MqttConnection> create,
     Func<MqttConnection, CancellationToken, Task> prepare,
-    ILogger logger)
+    ILogger logger
+)
 {
     // The next node may be there. If none answers so soon, the line is slow, and later passes wait longer.
     private static readonly TimeSpan s_openInFirstPass = TimeSpan.FromSeconds(2);
@@ -83,7 +84,11 @@ internal sealed partial class Connector(
         }
     }
 
-    private async Task<MqttConnection> ConnectAsync(MqttProtocolVersion version, Action<Exception> failed, CancellationToken cancellationToken)
+    private async Task<MqttConnection> ConnectAsync(
+        MqttProtocolVersion version,
+        Action<Exception> failed,
+        CancellationToken cancellationToken
+    )
     {
         var connection = create(++_count);
         try

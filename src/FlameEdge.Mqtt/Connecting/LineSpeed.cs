@@ -54,9 +54,9 @@ internal sealed class LineSpeed(TimeProvider time)
             if (bytes == 0 || _acknowledged < LeastSample)
             {
                 if (bytes > 0 && _underWay == 0)
-{
-RoundTrip = elapsed;
-}
+                {
+                    RoundTrip = elapsed;
+                }
 
                 return;
             }
@@ -70,8 +70,9 @@ RoundTrip = elapsed;
         }
     }
 
-    private void Begin() {
-_acknowledged = 0;
-_since = time.GetTimestamp();
-}
+    private void Begin()
+    {
+        _acknowledged = 0;
+        _since = time.GetTimestamp();
+    }
 }

@@ -52,7 +52,12 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
             return Within((TimeSpan.Zero, s_nextNode.Most));
         }
 
-        return Within(kind == LossKind.NameTaken ? s_longest : _unproved > 0 ? Doubled() : kind == LossKind.Line ? s_lineFailed : s_thrownOut);
+        return Within(
+            kind == LossKind.NameTaken ? s_longest
+            : _unproved > 0 ? Doubled()
+            : kind == LossKind.Line ? s_lineFailed
+            : s_thrownOut
+        );
     }
 
     /// <summary>The pause after an attempt to connect has failed.</summary>
@@ -74,7 +79,7 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     {
         var factor = 1 << Math.Clamp(_unproved - 1, 0, 3);
         var least = s_further.Least * factor;
-var most = s_further.Most * factor;
+        var most = s_further.Most * factor;
         return most < s_longest.Most ? (least, most) : s_longest;
     }
 

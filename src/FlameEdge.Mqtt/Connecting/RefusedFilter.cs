@@ -8,15 +8,20 @@ namespace FlameEdge.Mqtt.Connecting;
 internal sealed record RefusedFilter(string Filter, MqttClientSubscribeResultCode Code)
 {
     /// <summary>True if the broker may accept it later. A cluster refuses subscriptions while one of its nodes is away.</summary>
-    public bool IsTemporary => Code is not (MqttClientSubscribeResultCode.NotAuthorized
-        or MqttClientSubscribeResultCode.TopicFilterInvalid
-        or MqttClientSubscribeResultCode.SharedSubscriptionsNotSupported
-        or MqttClientSubscribeResultCode.WildcardSubscriptionsNotSupported);
+    public bool IsTemporary =>
+        Code
+            is not (
+                MqttClientSubscribeResultCode.NotAuthorized
+                or MqttClientSubscribeResultCode.TopicFilterInvalid
+                or MqttClientSubscribeResultCode.SharedSubscriptionsNotSupported
+                or MqttClientSubscribeResultCode.WildcardSubscriptionsNotSupported
+            );
 
     /// <summary>The refusal as an error, with its remedy.</summary>
-    public MqttRefusedException ToException() => new($"a subscription to {Filter} ({Code})")
-    {
-        IsTemporary = IsTemporary,
-        HasNoReason = Code == MqttClientSubscribeResultCode.UnspecifiedError,
-    };
+    public MqttRefusedException ToException() =>
+        new($"a subscription to {Filter} ({Code})")
+        {
+            IsTemporary = IsTemporary,
+            HasNoReason = Code == MqttClientSubscribeResultCode.UnspecifiedError,
+        };
 }

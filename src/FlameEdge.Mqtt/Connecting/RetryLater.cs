@@ -9,7 +9,12 @@ namespace FlameEdge.Mqtt.Connecting;
 /// <param name="time">The clock.</param>
 /// <param name="tasks">Owns the attempts, and gets their failures.</param>
 internal sealed class RetryLater(
-    TimeSpan first, TimeSpan atMost, Func<string, CancellationToken, Task<bool>> attempt, TimeProvider time, TaskGroup tasks)
+    TimeSpan first,
+    TimeSpan atMost,
+    Func<string, CancellationToken, Task<bool>> attempt,
+    TimeProvider time,
+    TaskGroup tasks
+)
 {
     private readonly Lock _gate = new();
     private readonly HashSet<string> _refused = [];

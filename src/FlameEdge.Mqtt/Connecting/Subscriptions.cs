@@ -33,8 +33,20 @@ internal sealed partial class Subscriptions
         _current = current;
         _time = time;
         _logger = logger;
-        _soon = new RetryLater(s_firstPause, s_filterAgain, (filter, token) => TryAgainAsync(filter, isTemporary: true, token), time, tasks);
-        _seldom = new RetryLater(s_filterAgain, s_filterAgain, (filter, token) => TryAgainAsync(filter, isTemporary: false, token), time, tasks);
+        _soon = new RetryLater(
+            s_firstPause,
+            s_filterAgain,
+            (filter, token) => TryAgainAsync(filter, isTemporary: true, token),
+            time,
+            tasks
+        );
+        _seldom = new RetryLater(
+            s_filterAgain,
+            s_filterAgain,
+            (filter, token) => TryAgainAsync(filter, isTemporary: false, token),
+            time,
+            tasks
+        );
     }
 
     /// <summary>Called when the broker begins to refuse a held filter.</summary>
@@ -206,12 +218,14 @@ internal sealed partial class Subscriptions
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "The broker refuses client {Client} a subscription to {Filter} ({Code}). Trying again after 1 s, then less often. "
-            + "If this lasts, {Remedy}.")]
+            + "If this lasts, {Remedy}."
+    )]
     private partial void LogRefusedForNow(string client, string filter, MqttClientSubscribeResultCode code, string remedy);
 
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "The broker refuses client {Client} a subscription to {Filter} ({Code}). Check its access rights. "
-            + "Everything else goes on; trying again every {Minutes:0} min.")]
+            + "Everything else goes on; trying again every {Minutes:0} min."
+    )]
     private partial void LogFilterRefused(string client, string filter, MqttClientSubscribeResultCode code, double minutes);
 }

@@ -24,22 +24,27 @@ internal static class WebRefusal
     }
 
     // The exception has the status only in its text, whose words differ in a program that is compiled ahead of time.
-    private static int? StatusOf(Exception cause) => cause switch
-    {
-        HttpRequestException { StatusCode: { } status } => (int)status,
-        WebSocketException { WebSocketErrorCode: WebSocketError.NotAWebSocket } => cause.Message.Split(['\'', ',', ' '])
-            .Select(static word => int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var code) ? code : (int?)null)
-            .FirstOrDefault(static number => number is >= 100 and < 600 and not SwitchingProtocols),
-        _ => null,
-    };
+    private static int? StatusOf(Exception cause) =>
+        cause switch
+        {
+            HttpRequestException { StatusCode: { } status } => (int)status,
+            WebSocketException { WebSocketErrorCode: WebSocketError.NotAWebSocket } => cause
+                .Message.Split(['\'', ',', ' '])
+                .Select(static word =>
+                    int.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out var code) ? code : (int?)null
+                )
+                .FirstOrDefault(static number => number is >= 100 and < 600 and not SwitchingProtocols),
+            _ => null,
+        };
 
-    private static string Remedy(int status) => status switch
-    {
-        401 or 403 => "it asks for a login, and FlameEdge logs in only at the broker. Let the proxy pass this path without one",
-        407 => "the proxy asks for a login. Put user and password into its address in HTTPS_PROXY or HTTP_PROXY",
-        404 => "check the path in the broker's address, often /mqtt",
-        >= 300 and < 400 => "it redirects to another address. Use that one, often with wss:// in place of ws://",
-        >= 500 => $"check {Upgrade}, and that it reaches the broker's WebSocket listener",
-        _ => $"check {Upgrade}, and the path in the broker's address",
-    };
+    private static string Remedy(int status) =>
+        status switch
+        {
+            401 or 403 => "it asks for a login, and FlameEdge logs in only at the broker. Let the proxy pass this path without one",
+            407 => "the proxy asks for a login. Put user and password into its address in HTTPS_PROXY or HTTP_PROXY",
+            404 => "check the path in the broker's address, often /mqtt",
+            >= 300 and < 400 => "it redirects to another address. Use that one, often with wss:// in place of ws://",
+            >= 500 => $"check {Upgrade}, and that it reaches the broker's WebSocket listener",
+            _ => $"check {Upgrade}, and the path in the broker's address",
+        };
 }

@@ -32,7 +32,19 @@ internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint
 
             // Where so much waits already that it is dropped, its receivers will ask for it.
             copy ??= session.Direct.Copy(packet, isBulk);
-            if (copy is not null && !session.Direct.TrySend(agent.Key, note, new QueuedPacket(session.Topics.Data(endpoint, to), [.. agent.Select(worker => session.Topics.Data(endpoint, worker))], copy, isBulk)))
+            if (
+                copy is not null
+                && !session.Direct.TrySend(
+                    agent.Key,
+                    note,
+                    new QueuedPacket(
+                        session.Topics.Data(endpoint, to),
+                        [.. agent.Select(worker => session.Topics.Data(endpoint, worker))],
+                        copy,
+                        isBulk
+                    )
+                )
+            )
             {
                 left.AddRange(agent.Select(worker => (WorkerId?)worker));
             }
@@ -42,5 +54,6 @@ internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint
         return to is null && left.Count > 1 && left.Count == addressees.Count ? s_everybody : left;
     }
 
-    private DataTopic Topic(WorkerId? to) => new(endpoint.Job, endpoint.Channel, endpoint.Group, endpoint.Agent, endpoint.Self, to?.Value ?? endpoint.OtherRole.Value);
+    private DataTopic Topic(WorkerId? to) =>
+        new(endpoint.Job, endpoint.Channel, endpoint.Group, endpoint.Agent, endpoint.Self, to?.Value ?? endpoint.OtherRole.Value);
 }

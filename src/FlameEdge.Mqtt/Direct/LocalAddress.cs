@@ -12,7 +12,9 @@ internal static class LocalAddress
     /// <exception cref="SocketException">The host has no address, or there is no way to it.</exception>
     public static async Task<IPAddress> TowardsAsync(string host, CancellationToken cancellationToken)
     {
-        var there = IPAddress.TryParse(host, out var literal) ? literal : (await Dns.GetHostAddressesAsync(host, cancellationToken)).OrderBy(address => address.AddressFamily).First();
+        var there = IPAddress.TryParse(host, out var literal)
+            ? literal
+            : (await Dns.GetHostAddressesAsync(host, cancellationToken)).OrderBy(address => address.AddressFamily).First();
         using var socket = new Socket(there.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
         await socket.ConnectAsync(there, AnyPort, cancellationToken);
         return ((IPEndPoint)socket.LocalEndPoint!).Address; // It has one once connected.

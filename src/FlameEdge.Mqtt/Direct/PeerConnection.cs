@@ -7,7 +7,8 @@ using FlameEdge.Topology;
 namespace FlameEdge.Mqtt.Direct;
 
 /// <summary>One TLS connection to an agent. One at a time writes, one at a time reads.</summary>
-internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId agent, string session, bool isDialed, TimeProvider time) : IDisposable
+internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId agent, string session, bool isDialed, TimeProvider time)
+    : IDisposable
 {
     // What is written at once: on the slowest link it is through before it is taken for stuck.
     private const int PieceBytes = 64 * 1024;
@@ -27,7 +28,8 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
 
     /// <summary>True where nothing has come, or could be written, for so long.</summary>
     public bool IsStuck(TimeSpan atMost) =>
-        time.GetElapsedTime(Interlocked.Read(ref _heardAt)) > atMost || (Interlocked.Read(ref _writingSince) is var since and not 0 && time.GetElapsedTime(since) > atMost);
+        time.GetElapsedTime(Interlocked.Read(ref _heardAt)) > atMost
+        || (Interlocked.Read(ref _writingSince) is var since and not 0 && time.GetElapsedTime(since) > atMost);
 
     /// <summary>Writes a packet; completes when it has left for the network.</summary>
     public async Task WriteAsync(string topic, ReadOnlyMemory<byte> packet, CancellationToken cancellationToken)

@@ -12,12 +12,20 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Mqtt.Direct;
 
 /// <summary>How two agents come to know each other: mutual TLS, then each says its name and the run of its process with the life sign it also posts at the broker.</summary>
-internal sealed class PeerHandshake(AgentId self, string session, TopicScheme topics, PeerTrust trust, DirectOptions options, TimeProvider time)
+internal sealed class PeerHandshake(
+    AgentId self,
+    string session,
+    TopicScheme topics,
+    PeerTrust trust,
+    DirectOptions options,
+    TimeProvider time
+)
 {
     private readonly string _aliveTopic = topics.Alive(self);
 
     /// <summary>What a side says first, and now and then.</summary>
-    public byte[] Greeting { get; } = JsonSerializer.SerializeToUtf8Bytes(new AliveNote(session, 1, AliveNote.Online), PresenceJson.Default.AliveNote);
+    public byte[] Greeting { get; } =
+        JsonSerializer.SerializeToUtf8Bytes(new AliveNote(session, 1, AliveNote.Online), PresenceJson.Default.AliveNote);
 
     /// <summary>The topic of <see cref="Greeting"/>.</summary>
     public string GreetingTopic => _aliveTopic;
@@ -47,9 +55,11 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
                         CertificateChainPolicy = FleetCertificates.Offline(),
                         AllowTlsResume = false,
                         EnabledSslProtocols = SslProtocols.None, // The system knows what is still safe.
-                        RemoteCertificateValidationCallback = (_, shown, _, _) => (fault = trust.Fault(shown as X509Certificate2, agent, address.Fingerprint)) is null,
+                        RemoteCertificateValidationCallback = (_, shown, _, _) =>
+                            (fault = trust.Fault(shown as X509Certificate2, agent, address.Fingerprint)) is null,
                     },
-                    deadline.Token);
+                    deadline.Token
+                );
             }
             catch (AuthenticationException exception) when (fault is not null)
             {
@@ -59,7 +69,9 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
             var connection = new PeerConnection(socket, stream, agent, note.Session, isDialed: true, time);
             await connection.WriteAsync(_aliveTopic, Greeting, deadline.Token);
             var greeted = await GreetingAsync(connection, deadline.Token);
-            return greeted == (agent, note.Session) ? connection : throw new ChannelException($"{greeted.Agent}, or another run of it, answers there");
+            return greeted == (agent, note.Session)
+                ? connection
+                : throw new ChannelException($"{greeted.Agent}, or another run of it, answers there");
         }
         catch
         {
@@ -72,7 +84,11 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
     /// <param name="socket">The connection; disposed where it fails.</param>
     /// <param name="judge">Why an agent of that name, run and certificate is not believed; null where it is.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    public async Task<PeerConnection> AcceptAsync(Socket socket, Func<AgentId, string, X509Certificate2, CancellationToken, Task<string?>> judge, CancellationToken cancellationToken)
+    public async Task<PeerConnection> AcceptAsync(
+        Socket socket,
+        Func<AgentId, string, X509Certificate2, CancellationToken, Task<string?>> judge,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -90,7 +106,8 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
                     EnabledSslProtocols = SslProtocols.None, // The system knows what is still safe.
                     RemoteCertificateValidationCallback = (_, shown, _, _) => trust.MayBeOfFleet(shown as X509Certificate2),
                 },
-                deadline.Token);
+                deadline.Token
+            );
             var stranger = new PeerConnection(socket, stream, self, string.Empty, isDialed: false, time);
             var (agent, run) = await GreetingAsync(stranger, deadline.Token);
             var shown = (X509Certificate2)stream.RemoteCertificate!; // Without one the validation has failed.
@@ -115,8 +132,18 @@ internal sealed class PeerHandshake(AgentId self, string session, TopicScheme to
         (AgentId, string)? greeted = null;
         var hasCome = await connection.ReadAsync(
             PeerFrame.LongestGreeting,
-            (topic, packet) => greeted = topics.Read(topic) is AliveTopic alive && PresenceJson.ReadAlive(packet.Span) is { } note ? (alive.Agent, note.Session) : null,
-            cancellationToken);
-        return greeted ?? throw new ChannelException(hasCome ? "it does not answer like an agent of this fleet" : "it closed the connection: it does not accept this agent, or not yet");
+            (topic, packet) =>
+                greeted =
+                    topics.Read(topic) is AliveTopic alive && PresenceJson.ReadAlive(packet.Span) is { } note
+                        ? (alive.Agent, note.Session)
+                        : null,
+            cancellationToken
+        );
+        return greeted
+            ?? throw new ChannelException(
+                hasCome
+                    ? "it does not answer like an agent of this fleet"
+                    : "it closed the connection: it does not accept this agent, or not yet"
+            );
     }
 }

@@ -57,27 +57,31 @@ internal sealed partial class PeerLink : IAsyncDisposable
         Action<int> sent,
         DirectOptions options,
         TimeProvider time,
-        ILogger logger)
+        ILogger logger
+    )
     {
         _self = self;
-_agent = agent;
-_handshake = handshake;
-_received = received;
-_relay = relay;
-_sent = sent;
-_options = options;
-_logger = logger;
+        _agent = agent;
+        _handshake = handshake;
+        _received = received;
+        _relay = relay;
+        _sent = sent;
+        _options = options;
+        _logger = logger;
         _queue = new PacketQueue(options.QueueBytes);
         _redial = new ResiliencePipelineBuilder { TimeProvider = time, Name = $"dial {agent}" }
-            .AddRetry(new RetryStrategyOptions
-            {
-                ShouldHandle = static attempt => ValueTask.FromResult(attempt.Outcome.Exception is { } exception && PeerTrouble.Is(exception)),
-                MaxRetryAttempts = MaximumAttempts,
-                BackoffType = DelayBackoffType.Exponential,
-                UseJitter = true,
-                Delay = options.RetryAfter,
-                MaxDelay = options.RetryAtMost,
-            })
+            .AddRetry(
+                new RetryStrategyOptions
+                {
+                    ShouldHandle = static attempt =>
+                        ValueTask.FromResult(attempt.Outcome.Exception is { } exception && PeerTrouble.Is(exception)),
+                    MaxRetryAttempts = MaximumAttempts,
+                    BackoffType = DelayBackoffType.Exponential,
+                    UseJitter = true,
+                    Delay = options.RetryAfter,
+                    MaxDelay = options.RetryAtMost,
+                }
+            )
             .Build();
         _tasks = new TaskGroup(FailureLog.Of(logger, $"The direct connection with {agent}"));
         _tasks.StartAndRestart(options.RetryAfter, time, WriteAllAsync);
@@ -128,7 +132,7 @@ _logger = logger;
             Choose();
             surplus = _open.Count > MaximumConnections ? _open.First(other => other != _best) : null;
             isNews = _isUnreachable;
-_isUnreachable = false;
+            _isUnreachable = false;
             _reached.TrySetResult();
         }
 
@@ -329,7 +333,11 @@ _isUnreachable = false;
 
         if (isNews)
         {
-            LogUnreachable(_agent, present.Peer is { } address ? $"{address.Host}:{address.Port}" : "no address", PeerTrouble.Of(exception));
+            LogUnreachable(
+                _agent,
+                present.Peer is { } address ? $"{address.Host}:{address.Port}" : "no address",
+                PeerTrouble.Of(exception)
+            );
         }
     }
 
@@ -380,7 +388,10 @@ _isUnreachable = false;
         _best = ofRun.LastOrDefault(connection => connection.IsDialed == doesDial) ?? ofRun.LastOrDefault();
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Agent} cannot be reached directly at {Address} ({Cause}): messages go through the broker until it can.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Agent} cannot be reached directly at {Address} ({Cause}): messages go through the broker until it can."
+    )]
     private partial void LogUnreachable(AgentId agent, string address, string cause);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Agent} can be reached directly again.")]

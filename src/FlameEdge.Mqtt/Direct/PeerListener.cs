@@ -10,10 +10,11 @@ internal sealed class PeerListener : IDisposable
 {
     private readonly TcpListener _listener;
 
-    private PeerListener(TcpListener listener, PeerAddress address) {
-_listener = listener;
-Address = address;
-}
+    private PeerListener(TcpListener listener, PeerAddress address)
+    {
+        _listener = listener;
+        Address = address;
+    }
 
     /// <summary>What is announced.</summary>
     public PeerAddress Address { get; }
@@ -24,7 +25,12 @@ Address = address;
     /// <param name="fingerprint">Of the certificate shown; null where an authority vouches for it.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="SocketException">No port of the range is free, or the address is not this machine's.</exception>
-    public static async Task<PeerListener> StartAsync(DirectOptions options, string broker, string? fingerprint, CancellationToken cancellationToken)
+    public static async Task<PeerListener> StartAsync(
+        DirectOptions options,
+        string broker,
+        string? fingerprint,
+        CancellationToken cancellationToken
+    )
     {
         var address = options.Listen ?? await LocalAddress.TowardsAsync(broker, cancellationToken);
         var listener = Start(address, options);
@@ -61,7 +67,10 @@ Address = address;
     {
         // A colon more is an address of IPv6.
         var colon = announce.IndexOf(':', StringComparison.Ordinal);
-        return colon > 0 && colon == announce.LastIndexOf(':') && int.TryParse(announce.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var forwarded)
+        return
+            colon > 0
+            && colon == announce.LastIndexOf(':')
+            && int.TryParse(announce.AsSpan(colon + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var forwarded)
             ? new PeerAddress(announce[..colon], forwarded, fingerprint)
             : new PeerAddress(announce, port, fingerprint);
     }

@@ -116,7 +116,17 @@ internal sealed partial class PeerNode : IAsyncDisposable
 
             if (!_links.TryGetValue(agent, out var link))
             {
-                _links[agent] = link = new PeerLink(_session.Agent, agent, _handshake, Take, RelayAsync, Sent, _options, _session.Time, _logger);
+                _links[agent] = link = new PeerLink(
+                    _session.Agent,
+                    agent,
+                    _handshake,
+                    Take,
+                    RelayAsync,
+                    Sent,
+                    _options,
+                    _session.Time,
+                    _logger
+                );
             }
 
             return link;
@@ -231,7 +241,8 @@ internal sealed partial class PeerNode : IAsyncDisposable
         using var timer = new PeriodicTimer(_options.HeartbeatEvery, _session.Time);
         while (await timer.WaitForNextTickAsync(stopping))
         {
-            PeerLink[] left, kept;
+            PeerLink[] left,
+                kept;
             lock (_gate)
             {
                 left = [.. _links.Values.Where(link => !_session.DirectChannels.Any(channel => channel.NotesOf(link.Agent).Count > 0))];
@@ -268,9 +279,15 @@ internal sealed partial class PeerNode : IAsyncDisposable
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "No other agent can connect to this one directly ({Cause}). Messages go through the broker where it cannot connect itself. Set peer.listen, peer.announce and peer.ports.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "No other agent can connect to this one directly ({Cause}). Messages go through the broker where it cannot connect itself. Set peer.listen, peer.announce and peer.ports."
+    )]
     private partial void LogDeaf(string cause);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A connection from {From} was refused: {Why}. Further ones of this kind are not logged.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "A connection from {From} was refused: {Why}. Further ones of this kind are not logged."
+    )]
     private partial void LogTurnedAway(string from, string why);
 }

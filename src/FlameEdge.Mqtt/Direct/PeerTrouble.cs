@@ -9,13 +9,15 @@ namespace FlameEdge.Mqtt.Direct;
 internal static class PeerTrouble
 {
     public static bool Is(Exception exception) =>
-        exception is AuthenticationException or CryptographicException or PayloadException or ChannelException || ConnectionTrouble.Is(exception);
+        exception is AuthenticationException or CryptographicException or PayloadException or ChannelException
+        || ConnectionTrouble.Is(exception);
 
     /// <summary>What to tell of it: of TLS's errors the inner one says more.</summary>
-    public static string Of(Exception exception) => exception switch
-    {
-        OperationCanceledException or TimeoutException => "no answer in time",
-        AuthenticationException { InnerException: { } inner } => inner.Message,
-        _ => exception.Message,
-    };
+    public static string Of(Exception exception) =>
+        exception switch
+        {
+            OperationCanceledException or TimeoutException => "no answer in time",
+            AuthenticationException { InnerException: { } inner } => inner.Message,
+            _ => exception.Message,
+        };
 }

@@ -50,8 +50,9 @@ internal sealed class PeerTrust : IDisposable
         if (_own is not null)
         {
             return announced is null
-                ? "it sent a certificate of an authority, but this agent has no file of authorities to check it with: give it broker.caFile, certificateFile and keyFile"
-                : announced.Equals(FingerprintOf(shown), StringComparison.OrdinalIgnoreCase) ? null : "its certificate is not the one that it announced";
+                    ? "it sent a certificate of an authority, but this agent has no file of authorities to check it with: give it broker.caFile, certificateFile and keyFile"
+                : announced.Equals(FingerprintOf(shown), StringComparison.OrdinalIgnoreCase) ? null
+                : "its certificate is not the one that it announced";
         }
 
         if (!IsIssued(shown))
@@ -70,7 +71,10 @@ internal sealed class PeerTrust : IDisposable
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var now = time.GetUtcNow();
-        using var made = new CertificateRequest($"CN={agent.Value}", key, HashAlgorithmName.SHA256).CreateSelfSigned(now - s_lifetime, now + s_lifetime);
+        using var made = new CertificateRequest($"CN={agent.Value}", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            now - s_lifetime,
+            now + s_lifetime
+        );
 
         // By way of PKCS#12: TLS on Windows cannot use a key that exists in memory alone.
         return X509CertificateLoader.LoadPkcs12(made.Export(X509ContentType.Pkcs12), password: null);

@@ -9,7 +9,13 @@ internal static class FleetCertificates
     private static readonly Oid s_clientAuthentication = new("1.3.6.1.5.5.7.3.2");
 
     /// <summary>How a certificate is looked at: without fetching anything that a stranger's certificate points to.</summary>
-    public static X509ChainPolicy Offline() => new() { RevocationMode = X509RevocationMode.NoCheck, DisableCertificateDownloads = true, TrustMode = X509ChainTrustMode.CustomRootTrust };
+    public static X509ChainPolicy Offline() =>
+        new()
+        {
+            RevocationMode = X509RevocationMode.NoCheck,
+            DisableCertificateDownloads = true,
+            TrustMode = X509ChainTrustMode.CustomRootTrust,
+        };
 
     /// <summary>True where one of these authorities has issued it, for a client, and it is valid now.</summary>
     public static bool IsIssued(X509Certificate2 shown, X509Certificate2Collection authorities, TimeProvider time) =>

@@ -36,9 +36,13 @@ internal sealed class IdentityFolder(string path)
         {
             return X509Certificate2.CreateFromPemFile(AuthorityCertificate, AuthorityKey);
         }
-        catch (Exception exception) when (exception is CryptographicException or ArgumentException or IOException or UnauthorizedAccessException)
+        catch (Exception exception)
+            when (exception is CryptographicException or ArgumentException or IOException or UnauthorizedAccessException)
         {
-            throw new StateException($"the authority in {path} cannot be used: {exception.Message}; it needs its ca.pem and the ca.key that belongs to it", exception);
+            throw new StateException(
+                $"the authority in {path} cannot be used: {exception.Message}; it needs its ca.pem and the ca.key that belongs to it",
+                exception
+            );
         }
     }
 
@@ -152,7 +156,9 @@ internal sealed class IdentityFolder(string path)
         try
         {
             using var certificate = X509CertificateLoader.LoadCertificateFromFile(file);
-            var uses = certificate.Extensions.OfType<X509EnhancedKeyUsageExtension>().SelectMany(extension => extension.EnhancedKeyUsages.Cast<Oid>());
+            var uses = certificate
+                .Extensions.OfType<X509EnhancedKeyUsageExtension>()
+                .SelectMany(extension => extension.EnhancedKeyUsages.Cast<Oid>());
             return new IssuedIdentity(
                 name,
                 certificate.SerialNumber,
@@ -161,7 +167,8 @@ internal sealed class IdentityFolder(string path)
                 uses.Any(use => use.Value == ServerAuthentication),
                 FleetCertificates.HostsIn(certificate),
                 file,
-                keyFile);
+                keyFile
+            );
         }
         catch (CryptographicException exception)
         {

@@ -25,9 +25,18 @@ public sealed record IdentityRequest(string Name)
     internal CertificateRequest ToRequest(PublicKey key)
     {
         var request = new CertificateRequest(new X500DistinguishedName($"CN={Name}"), key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(certificateAuthority: false, hasPathLengthConstraint: false, pathLengthConstraint: 0, critical: true));
+        request.CertificateExtensions.Add(
+            new X509BasicConstraintsExtension(
+                certificateAuthority: false,
+                hasPathLengthConstraint: false,
+                pathLengthConstraint: 0,
+                critical: true
+            )
+        );
         request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true));
-        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([IsServer ? s_serverAuthentication : s_clientAuthentication], critical: false));
+        request.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension([IsServer ? s_serverAuthentication : s_clientAuthentication], critical: false)
+        );
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         var hosts = IsServer && Hosts.Count == 0 ? [Name] : Hosts;
         if (hosts.Count > 0)

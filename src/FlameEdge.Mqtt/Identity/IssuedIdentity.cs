@@ -17,4 +17,5 @@ public sealed record IssuedIdentity(
     bool IsServer,
     IReadOnlyList<string> Hosts,
     string CertificateFile,
-    string? KeyFile);
+    string? KeyFile
+);

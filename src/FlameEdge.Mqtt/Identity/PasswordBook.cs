@@ -33,7 +33,11 @@ public sealed class PasswordBook(string path)
         var known = Read().GetValueOrDefault(user);
         var entry = known ?? s_nobody;
         var mark = HMACSHA256.HashData(_key, password);
-        if (_right.TryGetValue(user, out var before) && before.Hash.AsSpan().SequenceEqual(entry.Hash) && CryptographicOperations.FixedTimeEquals(before.Mark, mark))
+        if (
+            _right.TryGetValue(user, out var before)
+            && before.Hash.AsSpan().SequenceEqual(entry.Hash)
+            && CryptographicOperations.FixedTimeEquals(before.Mark, mark)
+        )
         {
             return known is not null;
         }
@@ -54,13 +58,24 @@ public sealed class PasswordBook(string path)
     {
         if (!SafeName.IsSafe(user) || string.IsNullOrEmpty(password))
         {
-            throw new StateException($"'{user}' is not valid as a user: it needs 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and its password is not empty");
+            throw new StateException(
+                $"'{user}' is not valid as a user: it needs 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and its password is not empty"
+            );
         }
 
         var salt = RandomNumberGenerator.GetBytes(SaltBytes);
         var users = File.Exists(path) ? Read() : new(StringComparer.Ordinal);
-        users[user] = new Entry(Iterations, salt, Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(password), salt, Iterations, HashAlgorithmName.SHA512, HashBytes));
-        IdentityFolder.Put(path, string.Join('\n', users.Select(pair => $"{pair.Key}:{pair.Value}")), UnixFileMode.UserRead | UnixFileMode.UserWrite, overwrite: true);
+        users[user] = new Entry(
+            Iterations,
+            salt,
+            Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(password), salt, Iterations, HashAlgorithmName.SHA512, HashBytes)
+        );
+        IdentityFolder.Put(
+            path,
+            string.Join('\n', users.Select(pair => $"{pair.Key}:{pair.Value}")),
+            UnixFileMode.UserRead | UnixFileMode.UserWrite,
+            overwrite: true
+        );
     }
 
     /// <summary>Throws what a question would throw.</summary>
@@ -72,12 +87,17 @@ public sealed class PasswordBook(string path)
         try
         {
             var users = new SortedDictionary<string, Entry>(StringComparer.Ordinal);
-            foreach (var (line, number) in File.ReadLines(path).Select((line, index) => (line, index + 1)).Where(entry => entry.line.Length > 0))
+            foreach (
+                var (line, number) in File.ReadLines(path).Select((line, index) => (line, index + 1)).Where(entry => entry.line.Length > 0)
+            )
             {
                 var name = line[..Math.Max(0, line.IndexOf(':', StringComparison.Ordinal))];
-                users[name] = name.Length > 0 && Entry.Read(line[(name.Length + 1)..]) is { } entry
-                    ? entry
-                    : throw new StateException($"{path}:{number} is no NAME:$7$ITERATIONS$SALT$HASH; write it with 'flame-edge identity password NAME'");
+                users[name] =
+                    name.Length > 0 && Entry.Read(line[(name.Length + 1)..]) is { } entry
+                        ? entry
+                        : throw new StateException(
+                            $"{path}:{number} is no NAME:$7$ITERATIONS$SALT$HASH; write it with 'flame-edge identity password NAME'"
+                        );
             }
 
             return users;
@@ -92,15 +112,20 @@ public sealed class PasswordBook(string path)
     {
         public static Entry? Read(string text)
         {
-            if (text.Split('$') is not ["", "7", var count, var salt, var hash]
-                || !int.TryParse(count, NumberStyles.None, CultureInfo.InvariantCulture, out var iterations) || iterations is < 1 or > MostIterations)
+            if (
+                text.Split('$') is not ["", "7", var count, var salt, var hash]
+                || !int.TryParse(count, NumberStyles.None, CultureInfo.InvariantCulture, out var iterations)
+                || iterations is < 1 or > MostIterations
+            )
             {
                 return null;
             }
 
             try
             {
-                return Convert.FromBase64String(hash) is { Length: HashBytes } bytes ? new Entry(iterations, Convert.FromBase64String(salt), bytes) : null;
+                return Convert.FromBase64String(hash) is { Length: HashBytes } bytes
+                    ? new Entry(iterations, Convert.FromBase64String(salt), bytes)
+                    : null;
             }
             catch (FormatException)
             {
@@ -108,6 +133,7 @@ public sealed class PasswordBook(string path)
             }
         }
 
-        public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"$7${Iterations}${Convert.ToBase64String(Salt)}${Convert.ToBase64String(Hash)}");
+        public override string ToString() =>
+            string.Create(CultureInfo.InvariantCulture, $"$7${Iterations}${Convert.ToBase64String(Salt)}${Convert.ToBase64String(Hash)}");
     }
 }

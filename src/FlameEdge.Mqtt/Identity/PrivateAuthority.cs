@@ -36,13 +36,24 @@ public sealed class PrivateAuthority
         var folder = new IdentityFolder(path);
         if (folder.HasAuthority)
         {
-            throw new StateException($"{folder.AuthorityCertificate} exists: an authority is never overwritten, because all certificates of its fleet depend on it; choose another folder");
+            throw new StateException(
+                $"{folder.AuthorityCertificate} exists: an authority is never overwritten, because all certificates of its fleet depend on it; choose another folder"
+            );
         }
 
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=FlameEdge private authority", key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(certificateAuthority: true, hasPathLengthConstraint: true, pathLengthConstraint: 0, critical: true));
-        request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true));
+        request.CertificateExtensions.Add(
+            new X509BasicConstraintsExtension(
+                certificateAuthority: true,
+                hasPathLengthConstraint: true,
+                pathLengthConstraint: 0,
+                critical: true
+            )
+        );
+        request.CertificateExtensions.Add(
+            new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true)
+        );
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         var now = time.GetUtcNow();
         using var certificate = request.CreateSelfSigned(now - CertificateLife.ClockSlack, now + Longest);
@@ -72,7 +83,9 @@ public sealed class PrivateAuthority
         RequireSafe(wanted.Name);
         if (_folder.Find(wanted.Name) is { } present && present.Expires > _time.GetUtcNow())
         {
-            throw new StateException($"{wanted.Name} has a certificate until {present.Expires.UtcDateTime:u}; replace it with 'flame-edge identity rotate {wanted.Name}'");
+            throw new StateException(
+                $"{wanted.Name} has a certificate until {present.Expires.UtcDateTime:u}; replace it with 'flame-edge identity rotate {wanted.Name}'"
+            );
         }
 
         RequireNotRetired(wanted.Name);
@@ -83,9 +96,15 @@ public sealed class PrivateAuthority
     /// <exception cref="StateException">It is such a name.</exception>
     internal void RequireNotRetired(string name)
     {
-        if (IsRetired(name) && _folder.All().Where(former => former.Name == name).Max(former => former.Expires) is var until && until > _time.GetUtcNow())
+        if (
+            IsRetired(name)
+            && _folder.All().Where(former => former.Name == name).Max(former => former.Expires) is var until
+            && until > _time.GetUtcNow()
+        )
         {
-            throw new StateException($"{name} was retired, and its certificate is valid until {until.UtcDateTime:u}: use another name until then, or take the device back with 'flame-edge fleet forget {name} --undo --folder DIR'");
+            throw new StateException(
+                $"{name} was retired, and its certificate is valid until {until.UtcDateTime:u}: use another name until then, or take the device back with 'flame-edge fleet forget {name} --undo --folder DIR'"
+            );
         }
     }
 
@@ -117,12 +136,21 @@ public sealed class PrivateAuthority
     public IssuedIdentity Rotate(string name, TimeSpan lifetime)
     {
         RequireSafe(name);
-        var present = _folder.Find(name) ?? throw new StateException($"{name} has no certificate here; give it one with 'flame-edge identity issue {name}'");
-        return Write(new IdentityRequest(name) { IsServer = present.IsServer, Hosts = present.Hosts, Lifetime = lifetime });
+        var present = _folder.Find(name)
+            ?? throw new StateException($"{name} has no certificate here; give it one with 'flame-edge identity issue {name}'");
+        return Write(
+            new IdentityRequest(name)
+            {
+                IsServer = present.IsServer,
+                Hosts = present.Hosts,
+                Lifetime = lifetime,
+            }
+        );
     }
 
     /// <summary>Every certificate issued, the former ones too, by name and then the newest first.</summary>
-    public IReadOnlyList<IssuedIdentity> List() => [.. _folder.All().OrderBy(identity => identity.Name, StringComparer.Ordinal).ThenByDescending(identity => identity.Expires)];
+    public IReadOnlyList<IssuedIdentity> List() =>
+        [.. _folder.All().OrderBy(identity => identity.Name, StringComparer.Ordinal).ThenByDescending(identity => identity.Expires)];
 
     /// <summary>Approves a signing request: the key stays on the device.</summary>
     /// <param name="wanted">The name that the operator expects, and the length of life.</param>
@@ -169,14 +197,17 @@ public sealed class PrivateAuthority
         if (!SafeName.IsSafe(name))
         {
             var nearest = SafeName.From(name) is { } safe ? $"; '{safe}' would fit" : string.Empty;
-            throw new TopologyException($"'{name}' cannot be an agent's name: use 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}{nearest}");
+            throw new TopologyException(
+                $"'{name}' cannot be an agent's name: use 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}{nearest}"
+            );
         }
     }
 
     // RFC 5280, 4.2.1.1. Strict clients, such as Python 3.13, refuse a certificate without it.
     private static X509AuthorityKeyIdentifierExtension KeyIdentifierOf(X509Certificate2 authority) =>
         X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier(
-            authority.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() ?? new(authority.PublicKey, critical: false));
+            authority.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() ?? new(authority.PublicKey, critical: false)
+        );
 
     private IssuedIdentity Write(IdentityRequest wanted)
     {
@@ -189,7 +220,9 @@ public sealed class PrivateAuthority
     {
         if (wanted.Lifetime <= TimeSpan.Zero || wanted.Lifetime > Longest)
         {
-            throw new TopologyException($"a certificate is valid for at most {Longest.TotalDays:0} days, not {wanted.Lifetime.TotalDays:0.##} days");
+            throw new TopologyException(
+                $"a certificate is valid for at most {Longest.TotalDays:0} days, not {wanted.Lifetime.TotalDays:0.##} days"
+            );
         }
 
         using var authority = _folder.ReadAuthority();
@@ -197,10 +230,12 @@ public sealed class PrivateAuthority
 
         // Never outside the authority's own life, which the slack may be.
         var first = new DateTimeOffset(authority.NotBefore.ToUniversalTime(), TimeSpan.Zero);
-var last = new DateTimeOffset(authority.NotAfter.ToUniversalTime(), TimeSpan.Zero);
+        var last = new DateTimeOffset(authority.NotAfter.ToUniversalTime(), TimeSpan.Zero);
         if (now < first || now >= last)
         {
-            throw new StateException($"the authority is valid from {first.UtcDateTime:u} to {last.UtcDateTime:u}, which is not now: check this machine's clock, or make a new authority in another folder");
+            throw new StateException(
+                $"the authority is valid from {first.UtcDateTime:u} to {last.UtcDateTime:u}, which is not now: check this machine's clock, or make a new authority in another folder"
+            );
         }
 
         var from = now - CertificateLife.ClockSlack < first ? first : now - CertificateLife.ClockSlack;

@@ -24,7 +24,7 @@ public sealed class BrokerRelay : IAsyncDisposable
     private BrokerRelay(Uri broker, string prefix)
     {
         _broker = broker;
-_topics = new TopicScheme(prefix);
+        _topics = new TopicScheme(prefix);
         _listener.Start();
 
         // The relay has no log. A failure closes its connection at once, and DisposeAsync throws it.
@@ -52,7 +52,11 @@ _topics = new TopicScheme(prefix);
     /// <param name="prefix">The first level of the topics.</param>
     /// <exception cref="ChannelException">The address is encrypted.</exception>
     public static BrokerRelay Start(Uri broker, string prefix = "flameedge") =>
-        broker.Scheme == "mqtt" ? new BrokerRelay(broker, prefix) : throw new ChannelException($"{broker}: bytes can be counted without TLS only; name the broker's plain port, mqtt://host:port");
+        broker.Scheme == "mqtt"
+            ? new BrokerRelay(broker, prefix)
+            : throw new ChannelException(
+                $"{broker}: bytes can be counted without TLS only; name the broker's plain port, mqtt://host:port"
+            );
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -89,7 +93,10 @@ _topics = new TopicScheme(prefix);
             var clientStream = client.GetStream();
             var serverStream = server.GetStream();
             await TaskGroup.RunAsync(
-                stopping, token => PumpAsync(clientStream, serverStream, token), token => PumpAsync(serverStream, clientStream, token));
+                stopping,
+                token => PumpAsync(clientStream, serverStream, token),
+                token => PumpAsync(serverStream, clientStream, token)
+            );
         }
         catch (Exception error) when (error is IOException or SocketException or MqttProtocolViolationException)
         {

@@ -6,8 +6,16 @@ namespace FlameEdge.Mqtt.Metering;
 /// <summary>The metrics of connections: how they begin and end, and the bytes that messages take.</summary>
 internal static class NetworkMetrics
 {
-    private static readonly Counter<long> s_bytes = FlameEdgeMeter.Meter.CreateCounter<long>("flameedge.network.io", "By", "Size of the messages that were sent and received.");
-    private static readonly Counter<long> s_connections = FlameEdgeMeter.Meter.CreateCounter<long>("flameedge.connections", "{connection}", "Connections to the broker, by what became of them.");
+    private static readonly Counter<long> s_bytes = FlameEdgeMeter.Meter.CreateCounter<long>(
+        "flameedge.network.io",
+        "By",
+        "Size of the messages that were sent and received."
+    );
+    private static readonly Counter<long> s_connections = FlameEdgeMeter.Meter.CreateCounter<long>(
+        "flameedge.connections",
+        "{connection}",
+        "Connections to the broker, by what became of them."
+    );
 
     /// <summary>A message was sent, or a packet of one.</summary>
     /// <param name="bytes">Its size.</param>
@@ -19,7 +27,8 @@ internal static class NetworkMetrics
 
     /// <summary>A connection was opened, refused or lost, or could not be opened.</summary>
     /// <param name="outcome"><c>connected</c>, <c>refused</c>, <c>failed</c> or <c>lost</c>.</param>
-    public static void Connection(string outcome) => s_connections.Add(1, new KeyValuePair<string, object?>("flameedge.connection.outcome", outcome));
+    public static void Connection(string outcome) =>
+        s_connections.Add(1, new KeyValuePair<string, object?>("flameedge.connection.outcome", outcome));
 
     private static void Add(long bytes, string direction, bool isDirect) =>
         s_bytes.Add(bytes, new("network.io.direction", direction), new("flameedge.network.transport", isDirect ? "direct" : "broker"));

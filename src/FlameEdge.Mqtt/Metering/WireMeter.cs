@@ -34,7 +34,7 @@ internal sealed class WireMeter(TopicScheme topics, Action<WireKind, int> tally)
             if (Head() is { } packet)
             {
                 _kind = packet.Kind;
-_rest = packet.Bytes - _head.Count;
+                _rest = packet.Bytes - _head.Count;
                 tally(_kind, _head.Count);
                 _head.Clear();
             }
@@ -81,11 +81,12 @@ _rest = packet.Bytes - _head.Count;
         return body.Length < length + 2 ? null : (Of(topics.Read(Encoding.UTF8.GetString(body.Slice(2, length)))), total);
     }
 
-    private static WireKind Of(ReceivedTopic? topic) => topic switch
-    {
-        DataTopic data => new("data", data.Channel.Value),
-        HereTopic here => new("here", here.Channel.Value),
-        NoticeTopic or AliveTopic => new("notice"),
-        _ => WireKind.Other,
-    };
+    private static WireKind Of(ReceivedTopic? topic) =>
+        topic switch
+        {
+            DataTopic data => new("data", data.Channel.Value),
+            HereTopic here => new("here", here.Channel.Value),
+            NoticeTopic or AliveTopic => new("notice"),
+            _ => WireKind.Other,
+        };
 }

@@ -72,10 +72,16 @@ public sealed record BrokerFindings
     public required double MegabytesPerSecond { get; init; }
 
     /// <summary>As the profile file has it.</summary>
-    public string ToJson() => Encoding.UTF8.GetString(JsonSerializer.SerializeToUtf8Bytes(this, FindingsJson.Default.BrokerFindings)) + "\n";
+    public string ToJson() =>
+        Encoding.UTF8.GetString(JsonSerializer.SerializeToUtf8Bytes(this, FindingsJson.Default.BrokerFindings)) + "\n";
 }
 
 /// <summary>JSON of findings, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, WriteIndented = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    WriteIndented = true
+)]
 [JsonSerializable(typeof(BrokerFindings))]
 internal sealed partial class FindingsJson : JsonSerializerContext;

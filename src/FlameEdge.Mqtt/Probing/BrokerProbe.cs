@@ -34,7 +34,9 @@ public sealed class BrokerProbe
         var user = name ?? options.User ?? $"probe-{Guid.NewGuid():n}"[..18];
         if (!SafeName.IsSafe(user))
         {
-            throw new ChannelException($"'{user}' cannot be a topic level: name the probe with --name, 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
+            throw new ChannelException(
+                $"'{user}' cannot be a topic level: name the probe with --name, 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes"
+            );
         }
 
         var cluster = new ClusterProbe(options, user);
@@ -44,8 +46,8 @@ public sealed class BrokerProbe
             await cluster.RunAsync(cancellationToken);
             options = options.Copy();
             options.Broker = cluster.Reached ?? options.Broker;
-options.OtherBrokers = [];
-options.IsCluster = true;
+            options.OtherBrokers = [];
+            options.IsCluster = true;
         }
 
         using var deadline = new Deadline(s_bound, TimeProvider.System, cancellationToken);
@@ -68,9 +70,9 @@ options.IsCluster = true;
         await using var sender = await _desk.FirstAsync(cancellationToken);
         await RequireRightsAsync(sender, cancellationToken);
         var retained = new RetainedProbe(_desk, sender);
-var sessions = new SessionProbe(_desk, sender);
-var subscriptions = new SubscriptionProbe(_desk, sender);
-var flow = new FlowProbe(_desk, sender);
+        var sessions = new SessionProbe(_desk, sender);
+        var subscriptions = new SubscriptionProbe(_desk, sender);
+        var flow = new FlowProbe(_desk, sender);
         var answer = sender.Connection.Answer!; // It is connected.
         int? announced = answer.MaximumPacketSize is > 0 and < int.MaxValue and var bytes ? (int)bytes : null;
         var byTopic = await retained.ByTopicAsync(cancellationToken);
@@ -123,7 +125,9 @@ var flow = new FlowProbe(_desk, sender);
         }
 
         throw new ChannelException(
-            $"the broker at {_options.Host}:{_options.Port} does not let '{_desk.Name}' write and read {_desk.Root}/#: probe as an operator of its access list (--name), whom 'flame-edge topology acl' gives this right", refusal)
+            $"the broker at {_options.Host}:{_options.Port} does not let '{_desk.Name}' write and read {_desk.Root}/#: probe as an operator of its access list (--name), whom 'flame-edge topology acl' gives this right",
+            refusal
+        )
         {
             Fault = ChannelFault.BrokerUnreachable,
         };

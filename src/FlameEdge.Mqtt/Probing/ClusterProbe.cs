@@ -49,7 +49,8 @@ internal sealed class ClusterProbe(MqttOptions options, string name)
             await UseAsync(
                 (reader, token) => ReadAsync(reader, writer, first, token),
                 options.ConnectTimeout + (2 * ProbeClients.Patience),
-                cancellationToken);
+                cancellationToken
+            );
         }
 
         await writer.PublishAsync(Kept, [], retain: true).WaitAsync(options.ConnectTimeout, cancellationToken);
@@ -67,8 +68,10 @@ internal sealed class ClusterProbe(MqttOptions options, string name)
         }
         else if (!await ComesAsync(reader, Kept, () => reader.SubscribeAsync(Kept, cancellationToken), cancellationToken))
         {
-            _faults.Add($"a message retained at {first} is missing at {second}, as with RabbitMQ: programs on different nodes "
-                + "do not find each other. Put a load balancer with one active node in front, and use its address with --cluster");
+            _faults.Add(
+                $"a message retained at {first} is missing at {second}, as with RabbitMQ: programs on different nodes "
+                    + "do not find each other. Put a load balancer with one active node in front, and use its address with --cluster"
+            );
         }
     }
 

@@ -80,10 +80,11 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
     public async Task<(int Bytes, bool IsLimit)> LargestAsync(int? announced, double bytesPerSecond, CancellationToken cancellationToken)
     {
         var start = TimeProvider.System.GetTimestamp();
-        var tried = (int)Math.Clamp(bytesPerSecond * s_longestPacket.TotalSeconds, 2 * LeastBytes, Math.Min(announced ?? MostBytes, MostBytes));
+        var tried = (int)
+            Math.Clamp(bytesPerSecond * s_longestPacket.TotalSeconds, 2 * LeastBytes, Math.Min(announced ?? MostBytes, MostBytes));
         var arrived = LeastBytes;
-var failed = int.MaxValue;
-var isLimit = false;
+        var failed = int.MaxValue;
+        var isLimit = false;
 
         // Down in halves to one that arrives, then between the two to a sixteenth.
         while (failed - arrived > arrived / 16 && tried > LeastBytes && TimeProvider.System.GetElapsedTime(start) < s_bisectionBound)
@@ -100,7 +101,7 @@ var isLimit = false;
             else
             {
                 failed = tried;
-isLimit = fate == Fate.Refused;
+                isLimit = fate == Fate.Refused;
             }
 
             tried = arrived > LeastBytes ? arrived + ((failed - arrived) / 2) : tried / 2;
@@ -128,7 +129,9 @@ isLimit = fate == Fate.Refused;
             // A connection for each: too large a packet ends it.
             await using var client = await desk.NextAsync(cancellationToken);
             await client.SubscribeAsync(topic, cancellationToken);
-            await client.PublishAsync(topic, new byte[bytes - Overhead]).WaitAsync(ProbeClients.Patience + s_longestPacket, TimeProvider.System, cancellationToken);
+            await client
+                .PublishAsync(topic, new byte[bytes - Overhead])
+                .WaitAsync(ProbeClients.Patience + s_longestPacket, TimeProvider.System, cancellationToken);
             return await client.HasAsync(topic, 1, s_delivery, cancellationToken) ? Fate.Arrived : Fate.Refused;
         }
         catch (TimeoutException)

@@ -27,8 +27,16 @@ internal sealed class ProbeClient : IAsyncDisposable
     public int Count => _received.Count;
 
     public static async Task<ProbeClient> ConnectAsync(
-        MqttOptions options, string user, string id, MqttProtocolVersion version, string? will, bool isLasting, TimeSpan willDelay,
-        TimeProvider time, CancellationToken cancellationToken)
+        MqttOptions options,
+        string user,
+        string id,
+        MqttProtocolVersion version,
+        string? will,
+        bool isLasting,
+        TimeSpan willDelay,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         var client = new ProbeClient(time);
         try
@@ -38,7 +46,7 @@ internal sealed class ProbeClient : IAsyncDisposable
             if (will is null)
             {
                 attempt.Options.WillTopic = null;
-attempt.Options.WillPayload = null;
+                attempt.Options.WillPayload = null;
             }
 
             attempt.Options.WillRetain = false;
@@ -53,7 +61,8 @@ attempt.Options.WillPayload = null;
         }
     }
 
-    public Task SubscribeAsync(string filter, CancellationToken cancellationToken) => Connection.SubscribeAsync([filter], cancellationToken);
+    public Task SubscribeAsync(string filter, CancellationToken cancellationToken) =>
+        Connection.SubscribeAsync([filter], cancellationToken);
 
     public Task PublishAsync(string topic, byte[] payload, bool retain = false) =>
         PublishAsync(MqttLink.ToMessage(topic, new(payload), retain));

@@ -42,10 +42,12 @@ internal sealed class ProbeClients(MqttOptions options, string name)
     }
 
     /// <summary>A client that nobody knows yet, without a session.</summary>
-    public Task<ProbeClient> NextAsync(CancellationToken cancellationToken) => ConnectAsync($"{name}_{++_clients}", will: null, isLasting: false, TimeSpan.Zero, cancellationToken);
+    public Task<ProbeClient> NextAsync(CancellationToken cancellationToken) =>
+        ConnectAsync($"{name}_{++_clients}", will: null, isLasting: false, TimeSpan.Zero, cancellationToken);
 
     /// <summary>A client with a session under an id of its own, and where one is named with a last will, which the broker may hold back.</summary>
-    public Task<ProbeClient> LastingAsync(string id, string? will, TimeSpan willDelay, CancellationToken cancellationToken) => ConnectAsync($"{name}_{id}", will, isLasting: true, willDelay, cancellationToken);
+    public Task<ProbeClient> LastingAsync(string id, string? will, TimeSpan willDelay, CancellationToken cancellationToken) =>
+        ConnectAsync($"{name}_{id}", will, isLasting: true, willDelay, cancellationToken);
 
     /// <summary>Takes such a client's session away again.</summary>
     public async Task ForgetAsync(string id, CancellationToken cancellationToken)
@@ -53,6 +55,11 @@ internal sealed class ProbeClients(MqttOptions options, string name)
         await using var last = await ConnectAsync($"{name}_{id}", will: null, isLasting: false, TimeSpan.Zero, cancellationToken);
     }
 
-    private Task<ProbeClient> ConnectAsync(string id, string? will, bool isLasting, TimeSpan willDelay, CancellationToken cancellationToken) =>
-        ProbeClient.ConnectAsync(options, name, id, Version, will, isLasting, willDelay, TimeProvider.System, cancellationToken);
+    private Task<ProbeClient> ConnectAsync(
+        string id,
+        string? will,
+        bool isLasting,
+        TimeSpan willDelay,
+        CancellationToken cancellationToken
+    ) => ProbeClient.ConnectAsync(options, name, id, Version, will, isLasting, willDelay, TimeProvider.System, cancellationToken);
 }

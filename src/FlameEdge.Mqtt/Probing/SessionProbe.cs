@@ -29,14 +29,20 @@ internal sealed class SessionProbe(ProbeClients desk, ProbeClient sender)
     }
 
     /// <summary>True where a last will is posted when a connection breaks.</summary>
-    public Task<bool> SpeaksWillsAsync(CancellationToken cancellationToken) => DiesAsync("will", TimeSpan.Zero, topic => sender.HasAsync(topic, 1, ProbeClients.Patience, cancellationToken), cancellationToken);
+    public Task<bool> SpeaksWillsAsync(CancellationToken cancellationToken) =>
+        DiesAsync("will", TimeSpan.Zero, topic => sender.HasAsync(topic, 1, ProbeClients.Patience, cancellationToken), cancellationToken);
 
     /// <summary>True where a will is held back as long as it asks for, and posted then; never in MQTT 3.1.1, which cannot ask.</summary>
-    public async Task<bool> DelaysWillsAsync(CancellationToken cancellationToken) => desk.IsNew && await DiesAsync(
-        "delayed",
-        s_delay,
-        async topic => !await sender.HasAsync(topic, 1, s_delay / 2, cancellationToken) && await sender.HasAsync(topic, 1, s_delay + ProbeClients.Patience, cancellationToken),
-        cancellationToken);
+    public async Task<bool> DelaysWillsAsync(CancellationToken cancellationToken) =>
+        desk.IsNew
+        && await DiesAsync(
+            "delayed",
+            s_delay,
+            async topic =>
+                !await sender.HasAsync(topic, 1, s_delay / 2, cancellationToken)
+                && await sender.HasAsync(topic, 1, s_delay + ProbeClients.Patience, cancellationToken),
+            cancellationToken
+        );
 
     private async Task<bool> DiesAsync(string id, TimeSpan delay, Func<string, Task<bool>> judge, CancellationToken cancellationToken)
     {

@@ -16,11 +16,13 @@ internal sealed class SubscriptionProbe(ProbeClients desk, ProbeClient sender)
             {
                 while (taken < most)
                 {
-                    await many.SubscribeAsync($"{desk.Root}/many/{taken}", cancellationToken).WaitAsync(ProbeClients.Patience, TimeProvider.System, cancellationToken);
+                    await many.SubscribeAsync($"{desk.Root}/many/{taken}", cancellationToken)
+                        .WaitAsync(ProbeClients.Patience, TimeProvider.System, cancellationToken);
                     taken++;
                 }
             },
-            cancellationToken);
+            cancellationToken
+        );
         return taken;
     }
 
@@ -43,11 +45,14 @@ internal sealed class SubscriptionProbe(ProbeClients desk, ProbeClient sender)
             {
                 // A client of its own: some brokers end the connection.
                 await using var client = await desk.NextAsync(cancellationToken);
-                await client.SubscribeAsync(topic, cancellationToken).WaitAsync(ProbeClients.Patience, TimeProvider.System, cancellationToken);
+                await client
+                    .SubscribeAsync(topic, cancellationToken)
+                    .WaitAsync(ProbeClients.Patience, TimeProvider.System, cancellationToken);
                 await client.PublishAsync(topic, "long").WaitAsync(ProbeClients.Patience, TimeProvider.System, cancellationToken);
                 hasCome = await client.HasAsync(topic, 1, ProbeClients.Patience, cancellationToken);
             },
-            cancellationToken);
+            cancellationToken
+        );
         return hasCome;
     }
 
@@ -77,7 +82,8 @@ internal sealed class SubscriptionProbe(ProbeClients desk, ProbeClient sender)
 
                 areShared = one.Count + other.Count == Packets && one.Count > 0 && other.Count > 0;
             },
-            cancellationToken);
+            cancellationToken
+        );
         return areShared;
     }
 

@@ -56,11 +56,13 @@ internal sealed class CertificateBoard(MqttSession session)
 
     /// <summary>Sends an answer. It is retained, for a member that is away.</summary>
     /// <exception cref="ChannelException">The broker refuses it.</exception>
-    public Task SendAsync(string member, CertificateAnswer answer, CancellationToken cancellationToken) => session.PublishAsync(
-        _topics.Of(session.Agent.Value, member),
-        JsonSerializer.SerializeToUtf8Bytes(answer, RenewalJson.Default.CertificateAnswer),
-        retain: true,
-        cancellationToken);
+    public Task SendAsync(string member, CertificateAnswer answer, CancellationToken cancellationToken) =>
+        session.PublishAsync(
+            _topics.Of(session.Agent.Value, member),
+            JsonSerializer.SerializeToUtf8Bytes(answer, RenewalJson.Default.CertificateAnswer),
+            retain: true,
+            cancellationToken
+        );
 
     private async Task ReadFiltersAsync(string[] filters, TimeSpan limit, CancellationToken cancellationToken)
     {

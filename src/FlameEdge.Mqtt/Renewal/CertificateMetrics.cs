@@ -18,12 +18,14 @@ internal sealed class CertificateMetrics : IDisposable
             "flameedge.certificate.ending",
             static () => Measure(static (members, now) => members.Count(member => member.Life.EndsSoon(now))),
             "{certificate}",
-            "Certificates of agents and controllers that are in the last quarter of their life, or have ended.");
+            "Certificates of agents and controllers that are in the last quarter of their life, or have ended."
+        );
         FlameEdgeMeter.Meter.CreateObservableGauge(
             "flameedge.certificate.remaining",
             static () => Measure(static (members, now) => (members[0].Life.Until - now).TotalSeconds),
             "s",
-            "Time until the first certificate of an agent or a controller ends.");
+            "Time until the first certificate of an agent or a controller ends."
+        );
     }
 
     public CertificateMetrics(CertificateBoard board, TimeProvider time)

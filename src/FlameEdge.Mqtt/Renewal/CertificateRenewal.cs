@@ -49,8 +49,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
         do
         {
             await Task.Delay(session.Options.CredentialsCheck, _time, cancellationToken);
-        }
-        while (credentials.Stamp() == stamp);
+        } while (credentials.Stamp() == stamp);
     }
 
     private async Task KeepAsync(CancellationToken cancellationToken)
@@ -61,7 +60,10 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
             var untilDue = life?.UntilRenewal(_time.GetUtcNow()) ?? s_longestPause;
             var isDue = untilDue <= TimeSpan.Zero;
             var wanted = life is not null && isDue ? life.Length / RepeatsPerLife : untilDue;
-            var pause = wanted < s_shortestPause ? s_shortestPause : wanted > s_longestPause ? s_longestPause : wanted;
+            var pause =
+                wanted < s_shortestPause ? s_shortestPause
+                : wanted > s_longestPause ? s_longestPause
+                : wanted;
             await Deadline.TryAsync(pause, _time, token => TurnAsync(life, isDue, token), cancellationToken);
         }
     }
@@ -127,9 +129,9 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
         await PostAsync(note, cancellationToken);
         await session.Short.ListenAsync("cert", [_topics.To(_name)], _ => echo.Send(), EchoAsync, cancellationToken);
         if (_mayRead)
-{
-_problem = null;
-}
+        {
+            _problem = null;
+        }
 
         return _mayRead;
 
@@ -185,7 +187,12 @@ _problem = null;
     private byte[] MessageOf(CertificateNote note)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(
-            note with { Problem = _problem is null ? null : RenewalJson.Plain(_problem) }, RenewalJson.Default.CertificateNote);
+            note with
+            {
+                Problem = _problem is null ? null : RenewalJson.Plain(_problem),
+            },
+            RenewalJson.Default.CertificateNote
+        );
         return note.Request is null ? json : signer.Sign(CertificateTopics.PlaceOf(_name), json) ?? json;
     }
 

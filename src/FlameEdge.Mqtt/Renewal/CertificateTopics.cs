@@ -28,8 +28,10 @@ internal sealed class CertificateTopics(string prefix)
 
     /// <summary>The names in a topic; null for another topic.</summary>
     public (string Sender, string Member)? Read(string topic) =>
-        topic.StartsWith(_start, StringComparison.Ordinal) && topic[_start.Length..].Split('/') is [var sender, var member]
-        && SafeName.IsSafe(sender) && SafeName.IsSafe(member)
+        topic.StartsWith(_start, StringComparison.Ordinal)
+        && topic[_start.Length..].Split('/') is [var sender, var member]
+        && SafeName.IsSafe(sender)
+        && SafeName.IsSafe(member)
             ? (sender, member)
             : null;
 }

@@ -8,7 +8,10 @@ namespace FlameEdge.Mqtt.Renewal;
 /// <param name="authority">The authority; null if it stays with the operator.</param>
 /// <param name="isRetired">Asks the controller whether a member was retired.</param>
 internal sealed partial class FleetRenewals(
-    MqttSession session, RenewalAuthority? authority, Func<string, CancellationToken, Task<bool>> isRetired)
+    MqttSession session,
+    RenewalAuthority? authority,
+    Func<string, CancellationToken, Task<bool>> isRetired
+)
 {
     // Members repeat their requests. The last answer to each is logged once.
     private readonly Dictionary<string, CertificateAnswer> _logged = new(StringComparer.Ordinal);

@@ -58,7 +58,10 @@ internal sealed class RenewalAuthority
         {
             using var present = X509CertificateLoader.LoadCertificate(Convert.FromBase64String(signature.Header.X5c[0]));
             return isRetired || _authority.IsRetired(member)
-                ? answer with { Refusal = $"{member} was retired; 'flame-edge fleet forget {member} --undo' takes it back" }
+                ? answer with
+                {
+                    Refusal = $"{member} was retired; 'flame-edge fleet forget {member} --undo' takes it back",
+                }
                 : Renew(answer, member, present, request.Key);
         }
         catch (Exception exception) when (exception is FlameEdgeException or IOException or UnauthorizedAccessException)

@@ -12,7 +12,8 @@ namespace FlameEdge.Mqtt.Renewal;
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     AllowDuplicateProperties = false,
     RespectNullableAnnotations = true,
-    RespectRequiredConstructorParameters = true)]
+    RespectRequiredConstructorParameters = true
+)]
 [JsonSerializable(typeof(CertificateNote))]
 [JsonSerializable(typeof(CertificateAnswer))]
 internal sealed partial class RenewalJson : JsonSerializerContext

@@ -9,7 +9,14 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <param name="book">What should stand at the broker.</param>
 /// <param name="options">How long the broker has to answer.</param>
 /// <param name="time">The clock.</param>
-internal sealed class FormerRuns(MqttLink control, TopicScheme topics, string ownSign, RetainedOriginals book, MqttOptions options, TimeProvider time)
+internal sealed class FormerRuns(
+    MqttLink control,
+    TopicScheme topics,
+    string ownSign,
+    RetainedOriginals book,
+    MqttOptions options,
+    TimeProvider time
+)
 {
     // Retained messages may come behind live ones. Brokers that do not repeat them for a known subscription must not delay a start by more than this.
     private static readonly TimeSpan s_retainedBehind = TimeSpan.FromMilliseconds(500);

@@ -46,6 +46,7 @@ internal sealed partial class HeldRequests(ILogger logger)
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "More than {Most} answers and commands came while no monitor listened. The later ones are dropped; send them again.")]
+        Message = "More than {Most} answers and commands came while no monitor listened. The later ones are dropped; send them again."
+    )]
     private partial void LogFull(int most);
 }

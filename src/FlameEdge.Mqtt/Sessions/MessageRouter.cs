@@ -19,7 +19,17 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <param name="own">Takes all of FlameEdge's topics.</param>
 /// <param name="feed">Takes topics that are not FlameEdge's.</param>
 internal sealed class MessageRouter(
-    AgentId agent, TopicScheme topics, ListeningChannels channels, OwnPresence presence, RunSigns runs, FormerRuns former, MqttBulletin board, MqttLiveBoard live, MqttTopicFeed own, MqttTopicFeed feed)
+    AgentId agent,
+    TopicScheme topics,
+    ListeningChannels channels,
+    OwnPresence presence,
+    RunSigns runs,
+    FormerRuns former,
+    MqttBulletin board,
+    MqttLiveBoard live,
+    MqttTopicFeed own,
+    MqttTopicFeed feed
+)
 {
     /// <summary>Called with every message; quick.</summary>
     public void Take(MqttApplicationMessage message)

@@ -15,7 +15,16 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <param name="book">What should stand at the broker.</param>
 /// <param name="poster">Posts it again.</param>
 /// <param name="logger">Where a newer run is logged.</param>
-internal sealed partial class OwnPresence(string topic, string session, MqttOptions options, NameClaim name, RunSigns runs, RetainedOriginals book, RetainedPoster poster, ILogger logger)
+internal sealed partial class OwnPresence(
+    string topic,
+    string session,
+    MqttOptions options,
+    NameClaim name,
+    RunSigns runs,
+    RetainedOriginals book,
+    RetainedPoster poster,
+    ILogger logger
+)
 {
     /// <summary>Called when the last will of an earlier connection has come in the place of the life sign.</summary>
     public Action? FoundOwnWill { get; set; }
@@ -24,7 +33,10 @@ internal sealed partial class OwnPresence(string topic, string session, MqttOpti
     /// <param name="connection">Counts the connections of this run from 1.</param>
     /// <param name="state">A state of <see cref="AliveNote"/>.</param>
     public byte[] SignOf(int connection, string state) =>
-        JsonSerializer.SerializeToUtf8Bytes(new AliveNote(session, connection, state) { Run = options.Run }, PresenceJson.Default.AliveNote);
+        JsonSerializer.SerializeToUtf8Bytes(
+            new AliveNote(session, connection, state) { Run = options.Run },
+            PresenceJson.Default.AliveNote
+        );
 
     /// <summary>Posts everything that is retained on a new connection, the life sign first.</summary>
     public Task AnnounceAsync(MqttConnection connection)
@@ -60,10 +72,12 @@ internal sealed partial class OwnPresence(string topic, string session, MqttOpti
     /// <summary>A note stands in the place of one of our workers' notes.</summary>
     public void FoundNote(string where, byte[] found)
     {
-        if (book.Find(where) is { } ours
+        if (
+            book.Find(where) is { } ours
             && PresenceJson.ReadHere(found) is { } other
             && PresenceJson.ReadHere(ours) is { } own
-            && other.Incarnation > own.Incarnation)
+            && other.Incarnation > own.Incarnation
+        )
         {
             // A newer run of the worker stands there: this one must not push it aside.
             LogFenced(where);
@@ -108,6 +122,9 @@ internal sealed partial class OwnPresence(string topic, string session, MqttOpti
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "A newer run of the worker is announced on {Topic}: this run has been replaced. Stop it.")]
+    [LoggerMessage(
+        Level = LogLevel.Error,
+        Message = "A newer run of the worker is announced on {Topic}: this run has been replaced. Stop it."
+    )]
     private partial void LogFenced(string topic);
 }

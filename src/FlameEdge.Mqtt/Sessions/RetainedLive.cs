@@ -16,7 +16,10 @@ internal static class RetainedLive
     /// <param name="discoveryPrefixes">Where it may have announced devices.</param>
     /// <param name="cancellationToken">Gives up.</param>
     public static async Task<IReadOnlyList<LiveMessage>> FindAsync(
-        MqttSession session, IReadOnlyCollection<string> discoveryPrefixes, CancellationToken cancellationToken)
+        MqttSession session,
+        IReadOnlyCollection<string> discoveryPrefixes,
+        CancellationToken cancellationToken
+    )
     {
         var found = new ConcurrentQueue<LiveMessage>();
         var aliveTopic = Encoding.UTF8.GetBytes($"\"{session.Topics.Alive(session.Agent)}\"");

@@ -36,7 +36,8 @@ internal sealed partial class RetainedPoster
         Func<string, byte[], CancellationToken, Task<bool>> publish,
         TimeProvider time,
         ILogger logger,
-        TaskGroup tasks)
+        TaskGroup tasks
+    )
     {
         _book = book;
         _publish = publish;
@@ -160,17 +161,27 @@ internal sealed partial class RetainedPoster
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The broker accepts nothing on {Topic} ({Cause}). Check the access rights; the next connection tries it again.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The broker accepts nothing on {Topic} ({Cause}). Check the access rights; the next connection tries it again."
+    )]
     private partial void LogNotAnnounced(string topic, string cause);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "The broker refuses the message on {Topic} for now. Trying again in {Seconds:0} s, then less often.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The broker refuses the message on {Topic} for now. Trying again in {Seconds:0} s, then less often."
+    )]
     private partial void LogRefusedForNow(string topic, double seconds);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Another program changed the retained message on {Topic}; the agent sends its own again.")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "Another program changed the retained message on {Topic}; the agent sends its own again."
+    )]
     private partial void LogRepeat(string topic);
 
     [LoggerMessage(
         Level = LogLevel.Debug,
-        Message = "The broker sent the agent's own last will or an older life sign on {Topic}; the agent sends its present one again.")]
+        Message = "The broker sent the agent's own last will or an older life sign on {Topic}; the agent sends its present one again."
+    )]
     private partial void LogOwnWill(string topic);
 }

@@ -13,10 +13,11 @@ internal sealed class SessionObstacles(MqttLink control, MqttLink bulk, Listenin
     public string? OfWorkers => BulkAway ?? RefusalOf(filter => channels.All.Any(channel => channel.Needs(filter)));
 
     // While both connections are away, the broker shows the agent as lost, and workers with data of their own go on training.
-    private string? BulkAway => control.IsConnected && control.Lasted >= s_lasting && !bulk.IsConnected && bulk.Lasted >= s_lasting
-        ? $"the connection for models and sensors is down ({bulk.LastFailure ?? bulk.LastLoss?.Reason}); "
-            + "check the broker's log and its limit of connections"
-        : null;
+    private string? BulkAway =>
+        control.IsConnected && control.Lasted >= s_lasting && !bulk.IsConnected && bulk.Lasted >= s_lasting
+            ? $"the connection for models and sensors is down ({bulk.LastFailure ?? bulk.LastLoss?.Reason}); "
+                + "check the broker's log and its limit of connections"
+            : null;
 
     private string? RefusalOf(Func<string, bool> matters) => bulk.RefusalOf(s_lasting, matters) ?? control.RefusalOf(s_lasting, matters);
 }

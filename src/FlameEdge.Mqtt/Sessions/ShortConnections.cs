@@ -14,7 +14,11 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <param name="controlId">The client id of the session's control connection.</param>
 /// <param name="version">The version of MQTT that the broker accepts.</param>
 internal sealed class ShortConnections(
-    MqttOptions options, ClientOptionsBuilder connects, string controlId, Func<MqttProtocolVersion> version)
+    MqttOptions options,
+    ClientOptionsBuilder connects,
+    string controlId,
+    Func<MqttProtocolVersion> version
+)
 {
     // A broker sends what it has kept in one go; silence of this length is the end.
     private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
@@ -27,8 +31,7 @@ internal sealed class ShortConnections(
     /// <param name="filters">The most important first.</param>
     /// <param name="received">Gets each message; it must be quick.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    public Task ReadRetainedAsync(
-        IReadOnlyList<string> filters, Action<TopicMessage> received, CancellationToken cancellationToken)
+    public Task ReadRetainedAsync(IReadOnlyList<string> filters, Action<TopicMessage> received, CancellationToken cancellationToken)
     {
         var heard = new Wakeup();
         return ListenAsync(filters, Take, token => UntilQuietAsync(heard, token), cancellationToken);
@@ -52,7 +55,8 @@ internal sealed class ShortConnections(
         IReadOnlyList<string> filters,
         Action<TopicMessage> received,
         Func<CancellationToken, Task> wait,
-        CancellationToken cancellationToken) => ListenAsync("look", filters, received, wait, cancellationToken);
+        CancellationToken cancellationToken
+    ) => ListenAsync("look", filters, received, wait, cancellationToken);
 
     /// <summary>The same with another end of the client id, for a connection that may be open at the same time.</summary>
     public Task ListenAsync(
@@ -60,7 +64,8 @@ internal sealed class ShortConnections(
         IReadOnlyList<string> filters,
         Action<TopicMessage> received,
         Func<CancellationToken, Task> wait,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
         return UseAsync(() => connects.Passing($"{controlId}_{use}", version()), Take, SubscribeAsync, s_longest, cancellationToken);
 
@@ -96,7 +101,8 @@ internal sealed class ShortConnections(
                 static _ => { },
                 static (_, _) => Task.CompletedTask,
                 s_longestAtStart,
-                cancellationToken);
+                cancellationToken
+            );
         }
 
         void Take(MqttApplicationMessage message)
@@ -125,7 +131,8 @@ internal sealed class ShortConnections(
         Action<MqttApplicationMessage> received,
         Func<MqttConnection, CancellationToken, Task> work,
         TimeSpan limit,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
         await using var connection = new MqttConnection(1, received, static () => { }, new MqttTrafficCounter());
         using var deadline = new Deadline(limit, TimeProvider.System, cancellationToken);

@@ -16,6 +16,7 @@ internal sealed record StoredRequest(string Dataset, string Device, bool IsAnswe
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     RespectNullableAnnotations = true,
-    RespectRequiredConstructorParameters = true)]
+    RespectRequiredConstructorParameters = true
+)]
 [JsonSerializable(typeof(StoredRequest))]
 internal sealed partial class StoredRequestJson : JsonSerializerContext;

@@ -125,11 +125,13 @@ internal sealed partial class StoredRequests(string folder, ILogger logger)
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Path} cannot be read ({Cause}). Check that the last answers and commands before this start have taken effect.")]
+        Message = "{Path} cannot be read ({Cause}). Check that the last answers and commands before this start have taken effect."
+    )]
     private partial void LogUnread(string path, string cause);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Answers and commands cannot be stored in {Folder} ({Cause}), so a restart may lose some. Free space there.")]
+        Message = "Answers and commands cannot be stored in {Folder} ({Cause}), so a restart may lose some. Free space there."
+    )]
     private partial void LogUnwritten(string folder, string cause);
 }

@@ -54,14 +54,20 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
 
             _number = Math.Max(_number + 1, time.GetUtcNow().ToUnixTimeMilliseconds());
             var signature = key.SignData(SignedText.Input(place, _number, body), HashAlgorithmName.SHA256);
-            return SignedText.Join(body, new(SignedText.Protected, new(_number, [Convert.ToBase64String(_own!.RawData)]), Base64Url.EncodeToString(signature))); // not null: it has a key
+            return SignedText.Join(
+                body,
+                new(SignedText.Protected, new(_number, [Convert.ToBase64String(_own!.RawData)]), Base64Url.EncodeToString(signature))
+            ); // not null: it has a key
         }
     }
 
     /// <summary>A notice without its signature, and what that says. Only the text that was checked goes on.</summary>
     public Bulletin Read(BulletinTopic topic, string place, byte[] message)
     {
-        if (topic.Kind is not (BulletinKind.Task or BulletinKind.Desired or BulletinKind.Config or BulletinKind.Birth) || SignedText.Split(message) is not var (body, signature))
+        if (
+            topic.Kind is not (BulletinKind.Task or BulletinKind.Desired or BulletinKind.Config or BulletinKind.Birth)
+            || SignedText.Split(message) is not var (body, signature)
+        )
         {
             return new(topic, message);
         }
@@ -78,7 +84,15 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
             Report(place, fault);
         }
 
-        return new(topic, body) { Signature = new(fault is null ? signer : null, signature?.Header.Number ?? 0, Convert.ToHexStringLower(SHA256.HashData(message)), fault) };
+        return new(topic, body)
+        {
+            Signature = new(
+                fault is null ? signer : null,
+                signature?.Header.Number ?? 0,
+                Convert.ToHexStringLower(SHA256.HashData(message)),
+                fault
+            ),
+        };
     }
 
     /// <summary>True if a certificate's key can sign.</summary>
@@ -90,7 +104,13 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
 
     /// <summary>What is wrong with a signature; null if it is valid.</summary>
     public static string? Fault(
-        string place, byte[] body, SignedMember signature, X509Certificate2Collection trusted, TimeProvider time, out string? signer)
+        string place,
+        byte[] body,
+        SignedMember signature,
+        X509Certificate2Collection trusted,
+        TimeProvider time,
+        out string? signer
+    )
     {
         signer = null;
         try
@@ -102,13 +122,21 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
 
             using var certificate = X509CertificateLoader.LoadCertificate(Convert.FromBase64String(text));
             using var key = certificate.GetECDsaPublicKey();
-            if (key?.VerifyData(SignedText.Input(place, signature.Header.Number, body), Base64Url.DecodeFromChars(signature.Signature), HashAlgorithmName.SHA256) != true)
+            if (
+                key?.VerifyData(
+                    SignedText.Input(place, signature.Header.Number, body),
+                    Base64Url.DecodeFromChars(signature.Signature),
+                    HashAlgorithmName.SHA256
+                ) != true
+            )
             {
                 return "its signature belongs to another text or topic";
             }
 
             signer = FleetCertificates.NameIn(certificate);
-            return FleetCertificates.IsIssued(certificate, trusted, time) ? null : $"the certificate of '{signer}' that it was signed with is not issued by this fleet's authority, or not valid now";
+            return FleetCertificates.IsIssued(certificate, trusted, time)
+                ? null
+                : $"the certificate of '{signer}' that it was signed with is not issued by this fleet's authority, or not valid now";
         }
         catch (Exception exception) when (exception is FormatException or CryptographicException)
         {
@@ -131,12 +159,13 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
     }
 
     // Of births only a controller's: they claim an epoch, and an agent's needs all its room.
-    private static bool IsSigned(BulletinTopic topic, ReadOnlySpan<byte> json) => topic.Kind switch
-    {
-        BulletinKind.Task or BulletinKind.Desired or BulletinKind.Config => true,
-        BulletinKind.Birth => FleetJson.Read(json, FleetJson.Default.ControllerBirth) is not null,
-        _ => false,
-    };
+    private static bool IsSigned(BulletinTopic topic, ReadOnlySpan<byte> json) =>
+        topic.Kind switch
+        {
+            BulletinKind.Task or BulletinKind.Desired or BulletinKind.Config => true,
+            BulletinKind.Birth => FleetJson.Read(json, FleetJson.Default.ControllerBirth) is not null,
+            _ => false,
+        };
 
     // Null where no file names them: then nobody's signature can be judged.
     private X509Certificate2Collection? Authorities()
@@ -161,7 +190,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
             var renewed = credentials.Certificate();
             _own?.Dispose();
             _own = renewed;
-_stamp = found;
+            _stamp = found;
             if (renewed is not null && renewed.PublicKey.Oid.Value != "1.2.840.10045.2.1")
             {
                 LogNoKey(FleetCertificates.NameIn(renewed));
@@ -176,9 +205,15 @@ _stamp = found;
     [LoggerMessage(Level = LogLevel.Warning, Message = "The signature of a message on {Place} is not valid: {Fault}.")]
     private partial void LogFault(string place, string fault);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Place} is sent unsigned: with its signature it would exceed what a retained message may hold.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Place} is sent unsigned: with its signature it would exceed what a retained message may hold."
+    )]
     private partial void LogTooLong(string place);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Tasks, requests and configuration are sent unsigned: the key of {Name} is not on the curve P-256. 'flame-edge identity' issues such keys.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Tasks, requests and configuration are sent unsigned: the key of {Name} is not on the curve P-256. 'flame-edge identity' issues such keys."
+    )]
     private partial void LogNoKey(string name);
 }

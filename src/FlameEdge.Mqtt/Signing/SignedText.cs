@@ -33,12 +33,7 @@ internal static class SignedText
 
     /// <summary>Puts a signature at the end of a text that <see cref="Body"/> made.</summary>
     public static byte[] Join(ReadOnlySpan<byte> body, SignedMember signature) =>
-    [
-        .. body[..^1],
-        .. body.Length > 2 ? ","u8 : [],
-        .. Encoding.ASCII.GetBytes(Text(signature)),
-        (byte)'}',
-    ];
+        [.. body[..^1], .. body.Length > 2 ? ","u8 : [], .. Encoding.ASCII.GetBytes(Text(signature)), (byte)'}'];
 
     /// <summary>Takes a message apart; null where its last member is no signature.</summary>
     public static (byte[] Body, SignedMember? Signature)? Split(ReadOnlySpan<byte> message)
@@ -60,11 +55,15 @@ internal static class SignedText
     }
 
     // By hand: the library writes the + of base64 as six letters, and each counts in a retained message.
-    private static string Text(SignedMember signature) => string.Create(
-        CultureInfo.InvariantCulture,
-        $$$"""
-        "signed":{"protected":"{{{signature.Protected}}}","header":{"number":{{{signature.Header.Number}}},"x5c":["{{{signature.Header.X5c[0]}}}"]},"signature":"{{{signature.Signature}}}"}
-        """);
+    private static string Text(SignedMember signature) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $$$"""
+            "signed":{"protected":"{{{signature.Protected}}}","header":{"number":{{{signature.Header.Number}}},"x5c":["{{{signature.Header.X5c[
+                0
+            ]}}}"]},"signature":"{{{signature.Signature}}}"}
+            """
+        );
 
     private static SignedMember? Read(ReadOnlySpan<byte> json)
     {
@@ -107,7 +106,7 @@ internal static class SignedText
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
             var isOurs = reader.ValueTextEquals(Member);
-var name = (int)reader.TokenStartIndex;
+            var name = (int)reader.TokenStartIndex;
             reader.Read();
             var value = (int)reader.TokenStartIndex;
             reader.Skip();
@@ -125,6 +124,11 @@ internal sealed record SignedMember(string Protected, SignedHeader Header, strin
 internal sealed record SignedHeader(long Number, IReadOnlyList<string> X5c);
 
 /// <summary>JSON of signatures, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true
+)]
 [JsonSerializable(typeof(SignedMember))]
 internal sealed partial class SigningJson : JsonSerializerContext;

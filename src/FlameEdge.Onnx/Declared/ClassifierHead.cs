@@ -13,10 +13,15 @@ internal static class ClassifierHead
     /// <summary>Makes the logits the output of <paramref name="graph"/> where another one is computed from them, and drops what is not needed then.</summary>
     public static void Remove(GraphProto graph)
     {
-        var makers = graph.Node.SelectMany(node => node.Output.Select(output => (output, node))).DistinctBy(pair => pair.output)
+        var makers = graph
+            .Node.SelectMany(node => node.Output.Select(output => (output, node)))
+            .DistinctBy(pair => pair.output)
             .ToDictionary(pair => pair.output, pair => pair.node, StringComparer.Ordinal);
         var scores = graph.Output.Where(output => !IsLabel(output)).ToList();
-        if (scores is not [{ Name: not "logits" } score] || (LogitsOf(score.Name, makers) ?? (graph.Output.Count > 1 ? score.Name : null)) is not { } logits)
+        if (
+            scores is not [{ Name: not "logits" } score]
+            || (LogitsOf(score.Name, makers) ?? (graph.Output.Count > 1 ? score.Name : null)) is not { } logits
+        )
         {
             return;
         }
@@ -66,7 +71,9 @@ internal static class ClassifierHead
 
     // scikit-learn's two classes: 1 - p and p.
     private static bool IsOneMinus(string negative, string positive, Dictionary<string, NodeProto> makers) =>
-        makers.GetValueOrDefault(positive) is { OpType: "Sigmoid" } && makers.GetValueOrDefault(negative) is { OpType: "Sub", Input: [_, var p] } && p == positive;
+        makers.GetValueOrDefault(positive) is { OpType: "Sigmoid" }
+        && makers.GetValueOrDefault(negative) is { OpType: "Sub", Input: [_, var p] }
+        && p == positive;
 
     private static void DropUnread(GraphProto graph)
     {

@@ -16,7 +16,8 @@ internal sealed record ClassifierModel(
     IReadOnlyList<int> SampleShape,
     string Logits,
     IReadOnlyList<string> Trainables,
-    FirstParameters Start)
+    FirstParameters Start
+)
 {
     /// <summary>What people should know about how it is trained; null where nothing is special.</summary>
     public string? Notice { get; init; }

@@ -20,7 +20,9 @@ internal static class ClassifierModels
         {
             _ when DeclaredModel.IsDeclared(spec) => LayerGraph.Of(DeclaredModel.Of(spec, sampleShape, classCount)),
             "onnx" => FileModel.Open(spec, sampleShape, classCount),
-            "torch" => throw new ModelMismatchException($"the module '{spec.Module}' is a program of the torch runtime; set training.runtime to torch, or choose another model.kind"),
+            "torch" => throw new ModelMismatchException(
+                $"the module '{spec.Module}' is a program of the torch runtime; set training.runtime to torch, or choose another model.kind"
+            ),
             _ => throw new ModelMismatchException($"there is no model of kind '{spec.Kind}'; write softmax, mlp, lenet or onnx"),
         };
     }

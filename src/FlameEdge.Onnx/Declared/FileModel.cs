@@ -39,13 +39,19 @@ internal static class FileModel
 
         CheckLogits(graph, logits, classCount);
         StateOutputs(graph);
-        return new ClassifierModel(graph, input.Name, shape, logits, trainables, Starts.Stored(graph)) { Notice = UntrainedLayers.NoticeOf(graph) };
+        return new ClassifierModel(graph, input.Name, shape, logits, trainables, Starts.Stored(graph))
+        {
+            Notice = UntrainedLayers.NoticeOf(graph),
+        };
     }
 
     // A constant that a job names to be frozen is that already.
     private static ModelSpec WithoutConstants(ModelSpec spec, ForwardGraph graph)
     {
-        var constants = graph.Graph.Node.Where(node => node.OpType == "Constant").Select(node => node.Output[0]).ToHashSet(StringComparer.Ordinal);
+        var constants = graph
+            .Graph.Node.Where(node => node.OpType == "Constant")
+            .Select(node => node.Output[0])
+            .ToHashSet(StringComparer.Ordinal);
         return constants.Overlaps(spec.Freeze) ? spec with { Freeze = [.. spec.Freeze.Where(name => !constants.Contains(name))] } : spec;
     }
 
@@ -53,14 +59,18 @@ internal static class FileModel
     {
         if (graph.Graph.Input.Count != 1)
         {
-            throw new ModelMismatchException($"{graph.Name} must have one input, not {graph.Graph.Input.Count}: {Names(graph.Graph.Input)}; export it with the samples as its only input");
+            throw new ModelMismatchException(
+                $"{graph.Name} must have one input, not {graph.Graph.Input.Count}: {Names(graph.Graph.Input)}; export it with the samples as its only input"
+            );
         }
 
         var input = graph.Graph.Input[0];
         var type = (DataType)(input.Type?.TensorType?.ElemType ?? 0);
         return type == DataType.Float
             ? input
-            : throw new ModelMismatchException($"{graph.Name}: samples are float32, but the input '{input.Name}' is {type}; export the model for float32 samples");
+            : throw new ModelMismatchException(
+                $"{graph.Name}: samples are float32, but the input '{input.Name}' is {type}; export the model for float32 samples"
+            );
     }
 
     private static List<int> FitInput(ForwardGraph graph, ValueInfoProto input, IReadOnlyList<int> sampleShape)
@@ -70,7 +80,9 @@ internal static class FileModel
         if (shape is null)
         {
             var text = string.Join(", ", stated!.Select(size => size.HasDimValue ? $"{size.DimValue}" : "?"));
-            throw new ModelMismatchException($"{graph.Name}: samples are [{string.Join(", ", sampleShape)}], but the input '{input.Name}' takes [{text}]; export the model for such samples, or choose the dataset's features to fit");
+            throw new ModelMismatchException(
+                $"{graph.Name}: samples are [{string.Join(", ", sampleShape)}], but the input '{input.Name}' takes [{text}]; export the model for such samples, or choose the dataset's features to fit"
+            );
         }
 
         input.Type = GraphWriter.ValueInfo(input.Name, DataType.Float, ["N", .. shape.Cast<object>()]).Type;
@@ -84,13 +96,17 @@ internal static class FileModel
     }
 
     private static bool Fits(List<TensorShapeProto.Types.Dimension> stated, IReadOnlyList<int> sampleShape) =>
-        stated.Count == sampleShape.Count && stated.Zip(sampleShape, (size, own) => !size.HasDimValue || size.DimValue == own).All(fits => fits);
+        stated.Count == sampleShape.Count
+        && stated.Zip(sampleShape, (size, own) => !size.HasDimValue || size.DimValue == own).All(fits => fits);
 
     // A flat row and an image of as many values are the same numbers in the same order, and so is a grey image whose channel comes last.
     private static List<int>? Reinterpreted(List<TensorShapeProto.Types.Dimension> stated, IReadOnlyList<int> sampleShape)
     {
         var sizes = stated.Select(size => size.HasDimValue && size.DimValue <= int.MaxValue ? (int)size.DimValue : 0).ToList();
-        var isSameOrder = sizes.Count == 1 || sampleShape.Count == 1 || sizes.Where(size => size != 1).SequenceEqual(sampleShape.Where(size => size != 1));
+        var isSameOrder =
+            sizes.Count == 1
+            || sampleShape.Count == 1
+            || sizes.Where(size => size != 1).SequenceEqual(sampleShape.Where(size => size != 1));
         return isSameOrder && sizes.Count > 0 && sizes.All(size => size > 0) && Count(sizes) == Count(sampleShape) ? sizes : null;
     }
 
@@ -101,25 +117,35 @@ internal static class FileModel
         var outputs = graph.Answers;
         return outputs.Count == 1 || outputs.Any(output => output.Name == "logits")
             ? outputs.FirstOrDefault(output => output.Name == "logits", outputs[0]).Name
-            : throw new ModelMismatchException($"{graph.Name} must have one output, or one named 'logits', not {Names(outputs)}; export it with its logits alone, or call them 'logits'");
+            : throw new ModelMismatchException(
+                $"{graph.Name} must have one output, or one named 'logits', not {Names(outputs)}; export it with its logits alone, or call them 'logits'"
+            );
     }
 
     private static void CheckLogits(ForwardGraph graph, string logits, int classCount)
     {
         if (MakerOf(logits, graph) is { OpType: "Softmax" })
         {
-            throw new ModelMismatchException($"{graph.Name}: '{logits}' are probabilities; export the model without its last Softmax, or with one output alone");
+            throw new ModelMismatchException(
+                $"{graph.Name}: '{logits}' are probabilities; export the model without its last Softmax, or with one output alone"
+            );
         }
 
         switch (graph.Types.Of(logits))
         {
             case { Dimensions: [>= 0 and var rows, _] }:
-                throw new ModelMismatchException($"{graph.Name} only works for batches of {rows} rows; export it with an open batch axis (in PyTorch dynamic_shapes or dynamic_axes)");
+                throw new ModelMismatchException(
+                    $"{graph.Name} only works for batches of {rows} rows; export it with an open batch axis (in PyTorch dynamic_shapes or dynamic_axes)"
+                );
             case { Dimensions: [_, var width] } when width == classCount:
                 return;
             case var other:
-                var text = other is null ? "of unknown shape" : $"[{string.Join(", ", other.Dimensions.Select(size => size < 0 ? "N" : $"{size}"))}]";
-                throw new ModelMismatchException($"{graph.Name}: the output '{logits}' must be [N, {classCount}], one logit per class, but is {text}; give the model's last layer {classCount} outputs, or correct the job's classes");
+                var text = other is null
+                    ? "of unknown shape"
+                    : $"[{string.Join(", ", other.Dimensions.Select(size => size < 0 ? "N" : $"{size}"))}]";
+                throw new ModelMismatchException(
+                    $"{graph.Name}: the output '{logits}' must be [N, {classCount}], one logit per class, but is {text}; give the model's last layer {classCount} outputs, or correct the job's classes"
+                );
         }
     }
 
@@ -129,7 +155,18 @@ internal static class FileModel
         foreach (var output in graph.Graph.Output)
         {
             output.Type = graph.Types.Of(output.Name) is { } type
-                ? GraphWriter.ValueInfo(output.Name, (DataType)type.Type, type.Dimensions.Select((size, axis) => size >= 0 ? size : axis == 0 ? (object)"N" : type.Symbols[axis])).Type
+                ? GraphWriter
+                    .ValueInfo(
+                        output.Name,
+                        (DataType)type.Type,
+                        type.Dimensions.Select(
+                            (size, axis) =>
+                                size >= 0 ? size
+                                : axis == 0 ? (object)"N"
+                                : type.Symbols[axis]
+                        )
+                    )
+                    .Type
                 : null;
         }
     }
@@ -138,7 +175,9 @@ internal static class FileModel
     private static NodeProto? MakerOf(string value, ForwardGraph graph)
     {
         var maker = graph.Graph.Node.LastOrDefault(node => node.Output.Contains(value));
-        return maker is { OpType: "Reshape", Input: [var shaped, ..] } ? graph.Graph.Node.LastOrDefault(node => node.Output.Contains(shaped)) : maker;
+        return maker is { OpType: "Reshape", Input: [var shaped, ..] }
+            ? graph.Graph.Node.LastOrDefault(node => node.Output.Contains(shaped))
+            : maker;
     }
 
     private static string Names(IEnumerable<ValueInfoProto> values) => string.Join(", ", values.Select(value => $"'{value.Name}'"));

@@ -15,7 +15,8 @@ internal sealed class LayerFinder
 
     public LayerFinder(GraphProto graph)
     {
-        _readers = graph.Node.SelectMany(node => node.Input.Select((input, index) => (Tensor: input, Reader: (node, index))))
+        _readers = graph
+            .Node.SelectMany(node => node.Input.Select((input, index) => (Tensor: input, Reader: (node, index))))
             .ToLookup(pair => pair.Tensor, pair => pair.Reader, StringComparer.Ordinal);
         foreach (var (output, node) in graph.Node.SelectMany(node => node.Output.Select(output => (output, node))))
         {
@@ -30,10 +31,12 @@ internal sealed class LayerFinder
     /// <summary>The weights that are read at several places.</summary>
     public IReadOnlyList<TensorProto> SharedTensors { get; }
 
-    private HashSet<string> Matrices => field ??= _weights.Where(tensor => !IsUniform(tensor)).Select(tensor => tensor.Name).ToHashSet(StringComparer.Ordinal);
+    private HashSet<string> Matrices =>
+        field ??= _weights.Where(tensor => !IsUniform(tensor)).Select(tensor => tensor.Name).ToHashSet(StringComparer.Ordinal);
 
     /// <summary>True where all values of <paramref name="tensor"/> are the same.</summary>
-    public static bool IsUniform(TensorProto tensor) => Tensors.Floats(tensor) is [var first, ..] values && !values.AsSpan().ContainsAnyExcept(first);
+    public static bool IsUniform(TensorProto tensor) =>
+        Tensors.Floats(tensor) is [var first, ..] values && !values.AsSpan().ContainsAnyExcept(first);
 
     /// <summary>The layers that read <paramref name="tensor"/>; the one it is named after comes first.</summary>
     public IReadOnlyList<LayerReaders> ReadersOf(TensorProto tensor)
@@ -46,7 +49,8 @@ internal sealed class LayerFinder
 
         return
         [
-            .. _readers[tensor.Name].GroupBy(reader => KeyOf(reader, isUniform), StringComparer.Ordinal)
+            .. _readers[tensor.Name]
+                .GroupBy(reader => KeyOf(reader, isUniform), StringComparer.Ordinal)
                 .Select(group => new LayerReaders(ModuleOf(group.First().Node), [.. group]))
                 .OrderByDescending(layer => layer.Module is { } module && tensor.Name.StartsWith($"{module}.", StringComparison.Ordinal))
                 .ThenBy(layer => layer.IsAlias),
@@ -54,9 +58,12 @@ internal sealed class LayerFinder
     }
 
     // A table of embeddings may be the last matrix too, under another name.
-    private bool IsTable(string tensor) => _readers[tensor]
-        .Concat(_readers[tensor].Where(reader => reader.Node.OpType == "Identity").SelectMany(reader => _readers[reader.Node.Output[0]]))
-        .Any(reader => reader is { Node.OpType: "Gather", Index: 0 });
+    private bool IsTable(string tensor) =>
+        _readers[tensor]
+            .Concat(
+                _readers[tensor].Where(reader => reader.Node.OpType == "Identity").SelectMany(reader => _readers[reader.Node.Output[0]])
+            )
+            .Any(reader => reader is { Node.OpType: "Gather", Index: 0 });
 
     private string KeyOf((NodeProto Node, int Index) reader, bool isUniform)
     {
@@ -77,9 +84,10 @@ internal sealed class LayerFinder
     }
 
     // Those of the node itself; a bias may be added by a node of its own.
-    private IEnumerable<string> MatricesAt(NodeProto node) => node.Input.Any(Matrices.Contains)
-        ? node.Input.Where(Matrices.Contains)
-        : node.Input.SelectMany(input => _makers.GetValueOrDefault(input)?.Input.Where(Matrices.Contains) ?? []);
+    private IEnumerable<string> MatricesAt(NodeProto node) =>
+        node.Input.Any(Matrices.Contains)
+            ? node.Input.Where(Matrices.Contains)
+            : node.Input.SelectMany(input => _makers.GetValueOrDefault(input)?.Input.Where(Matrices.Contains) ?? []);
 
     private static string? ModuleOf(NodeProto node)
     {

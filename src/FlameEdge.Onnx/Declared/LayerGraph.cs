@@ -30,10 +30,12 @@ internal sealed class LayerGraph
 
     /// <summary>Builds the graph of <paramref name="model"/>.</summary>
     /// <exception cref="ModelMismatchException">It is too large for an ONNX file.</exception>
-    public static ClassifierModel Of(DeclaredModel model) => model.Tensors.Length <= MostValues
-        ? new LayerGraph(model).Build()
-        : throw new ModelMismatchException(
-            $"the model has {model.Tensors.Length} parameters, and an ONNX file holds at most {MostValues}; make it smaller");
+    public static ClassifierModel Of(DeclaredModel model) =>
+        model.Tensors.Length <= MostValues
+            ? new LayerGraph(model).Build()
+            : throw new ModelMismatchException(
+                $"the model has {model.Tensors.Length} parameters, and an ONNX file holds at most {MostValues}; make it smaller"
+            );
 
     private ClassifierModel Build()
     {
@@ -45,33 +47,47 @@ internal sealed class LayerGraph
 
         _graph.Node[^1].Output[0] = LogitsName;
         _graph.Output.Add(GraphWriter.ValueInfo(LogitsName, DataType.Float, ["N", .. _model.Layers[^1].Shape.Cast<object>()]));
-        var model = new ModelProto { IrVersion = 8, ProducerName = "FlameEdge", Graph = _graph };
+        var model = new ModelProto
+        {
+            IrVersion = 8,
+            ProducerName = "FlameEdge",
+            Graph = _graph,
+        };
         model.OpsetImport.Add(new OperatorSetIdProto { Version = 17 });
         var trainables = _model.Layout.Entries.Select(entry => entry.Name).ToList();
         return new ClassifierModel(
-            new ForwardGraph(model, _model.Kind), InputName, _model.SampleShape, LogitsName, trainables, (seed, _, parameters) => _model.Initialize(seed, parameters));
+            new ForwardGraph(model, _model.Kind),
+            InputName,
+            _model.SampleShape,
+            LogitsName,
+            trainables,
+            (seed, _, parameters) => _model.Initialize(seed, parameters)
+        );
     }
 
-    private Value Append(Layer layer, Value value) => layer switch
-    {
-        FlattenLayer => _writer.Op("Flatten", [value], Attributes.Of("axis", 1)),
-        LinearLayer linear => _writer.Op("Gemm", [value, .. Tensors(linear.Name)], Attributes.Of("transB", 1)),
-        ConvolutionLayer convolution => _writer.Op(
-            "Conv",
-            [value, .. Tensors(convolution.Name)],
-            Attributes.Of("kernel_shape", [convolution.Window, convolution.Window]),
-            Attributes.Of("pads", Enumerable.Repeat((long)convolution.Padding, 4))),
-        MaxPoolLayer => _writer.Op("MaxPool", [value], Attributes.Of("kernel_shape", [2, 2]), Attributes.Of("strides", [2, 2])),
-        ActivationLayer activation => _writer.Op(OperatorOf(activation.Function), value),
-        _ => throw new ModelMismatchException($"the onnx runtime has no layer {layer.GetType().Name}"),
-    };
+    private Value Append(Layer layer, Value value) =>
+        layer switch
+        {
+            FlattenLayer => _writer.Op("Flatten", [value], Attributes.Of("axis", 1)),
+            LinearLayer linear => _writer.Op("Gemm", [value, .. Tensors(linear.Name)], Attributes.Of("transB", 1)),
+            ConvolutionLayer convolution => _writer.Op(
+                "Conv",
+                [value, .. Tensors(convolution.Name)],
+                Attributes.Of("kernel_shape", [convolution.Window, convolution.Window]),
+                Attributes.Of("pads", Enumerable.Repeat((long)convolution.Padding, 4))
+            ),
+            MaxPoolLayer => _writer.Op("MaxPool", [value], Attributes.Of("kernel_shape", [2, 2]), Attributes.Of("strides", [2, 2])),
+            ActivationLayer activation => _writer.Op(OperatorOf(activation.Function), value),
+            _ => throw new ModelMismatchException($"the onnx runtime has no layer {layer.GetType().Name}"),
+        };
 
-    private static string OperatorOf(string function) => function switch
-    {
-        "relu" => "Relu",
-        "tanh" => "Tanh",
-        _ => "Sigmoid",
-    };
+    private static string OperatorOf(string function) =>
+        function switch
+        {
+            "relu" => "Relu",
+            "tanh" => "Tanh",
+            _ => "Sigmoid",
+        };
 
     private Value[] Tensors(string layer) => [Tensor($"{layer}.weight"), Tensor($"{layer}.bias")];
 

@@ -14,10 +14,15 @@ internal static class LiftedConstants
     /// <summary>Makes Constant nodes of the tensors in <paramref name="graph"/> that stand at places of weights, but are none.</summary>
     public static void Restore(GraphProto graph)
     {
-        var kinds = graph.ValueInfo.DistinctBy(value => value.Name).Where(value => KindOf(value) is not null).ToDictionary(value => value.Name, KindOf, StringComparer.Ordinal);
+        var kinds = graph
+            .ValueInfo.DistinctBy(value => value.Name)
+            .Where(value => KindOf(value) is not null)
+            .ToDictionary(value => value.Name, KindOf, StringComparer.Ordinal);
         var weights = WeightPlaces.Of(graph);
         var factors = WeightPlaces.OfProducts(graph);
-        var constants = graph.Initializer.ToLookup(tensor => weights.Contains(tensor.Name) && TrainableTensors.CanLearn(tensor) && !IsParameter(tensor));
+        var constants = graph.Initializer.ToLookup(tensor =>
+            weights.Contains(tensor.Name) && TrainableTensors.CanLearn(tensor) && !IsParameter(tensor)
+        );
         if (!constants.Contains(true))
         {
             return;
@@ -33,13 +38,20 @@ internal static class LiftedConstants
         bool IsParameter(TensorProto tensor) => IsMeant(tensor.Name) && Array.TrueForAll(Tensors.Floats(tensor), float.IsFinite);
 
         // What an exporter computed beforehand has lost its mark: the factor of a product was a weight, all else a constant.
-        bool IsMeant(string name) => kinds.TryGetValue(name, out var kind) ? kind == "PARAMETER"
-            : factors.Contains(name) || (kinds.Count == 0 && !IsNameOfConstant(name));
+        bool IsMeant(string name) =>
+            kinds.TryGetValue(name, out var kind)
+                ? kind == "PARAMETER"
+                : factors.Contains(name) || (kinds.Count == 0 && !IsNameOfConstant(name));
     }
 
     private static NodeProto Constant(TensorProto tensor)
     {
-        var node = new NodeProto { OpType = "Constant", Name = tensor.Name, Output = { tensor.Name } };
+        var node = new NodeProto
+        {
+            OpType = "Constant",
+            Name = tensor.Name,
+            Output = { tensor.Name },
+        };
         node.Attribute.Add(Attributes.Of("value", tensor));
         return node;
     }

@@ -35,10 +35,14 @@ internal sealed class MergedTensors
             return;
         }
 
-        var copies = layers.SharedTensors.SelectMany(tensor => layers.ReadersOf(tensor).Skip(1).Select(layer => (Tensor: tensor, Layer: layer))).ToList();
+        var copies = layers
+            .SharedTensors.SelectMany(tensor => layers.ReadersOf(tensor).Skip(1).Select(layer => (Tensor: tensor, Layer: layer)))
+            .ToList();
         if (copies.Sum(copy => Count(copy.Tensor)) > SizeLimits.MaxValuesPerSample)
         {
-            throw new ModelMismatchException($"{where}: {copies.Count + 1} layers share '{copies[0].Tensor.Name}' and others, which makes more than {SizeLimits.MaxValuesPerSample} values; export the model without merging equal tensors");
+            throw new ModelMismatchException(
+                $"{where}: {copies.Count + 1} layers share '{copies[0].Tensor.Name}' and others, which makes more than {SizeLimits.MaxValuesPerSample} values; export the model without merging equal tensors"
+            );
         }
 
         var merged = new MergedTensors(graph);
@@ -62,7 +66,9 @@ internal sealed class MergedTensors
         }
         else
         {
-            copy.Name = _writer.Fresh(layer.Module is { Length: > 0 } module ? $"{module}.{tensor.Name[(tensor.Name.LastIndexOf('.') + 1)..]}" : tensor.Name);
+            copy.Name = _writer.Fresh(
+                layer.Module is { Length: > 0 } module ? $"{module}.{tensor.Name[(tensor.Name.LastIndexOf('.') + 1)..]}" : tensor.Name
+            );
             foreach (var (node, index) in layer.Readers)
             {
                 node.Input[index] = copy.Name;

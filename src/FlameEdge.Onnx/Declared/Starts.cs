@@ -6,11 +6,12 @@ namespace FlameEdge.Onnx.Declared;
 internal static class Starts
 {
     /// <summary>What the model file stores.</summary>
-    public static FirstParameters Stored(ForwardGraph graph) => (_, layout, parameters) =>
-    {
-        foreach (var entry in layout.Entries)
+    public static FirstParameters Stored(ForwardGraph graph) =>
+        (_, layout, parameters) =>
         {
-            Tensors.Floats(graph.Initializers[entry.Name]).CopyTo(parameters[entry.Offset..]);
-        }
-    };
+            foreach (var entry in layout.Entries)
+            {
+                Tensors.Floats(graph.Initializers[entry.Name]).CopyTo(parameters[entry.Offset..]);
+            }
+        };
 }

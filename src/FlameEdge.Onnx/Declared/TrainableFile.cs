@@ -16,7 +16,7 @@ internal static class TrainableFile
     public static ForwardGraph Read(DataFolder folder, string path)
     {
         var model = ModelFile.Read(folder, path);
-var name = Path.GetFileName(path);
+        var name = Path.GetFileName(path);
         ClassifierHead.Remove(model.Graph);
         MergedTensors.Separate(model.Graph, name);
         LiftedConstants.Restore(model.Graph);

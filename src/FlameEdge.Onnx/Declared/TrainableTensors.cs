@@ -14,15 +14,18 @@ internal static class TrainableTensors
         var weights = WeightPlaces.Of(graph.Graph);
         return
         [
-            .. graph.Graph.Node.SelectMany(node => node.Input).Distinct()
+            .. graph
+                .Graph.Node.SelectMany(node => node.Input)
+                .Distinct()
                 .Where(name => weights.Contains(name) && graph.Initializers.TryGetValue(name, out var tensor) && CanLearn(tensor)),
         ];
     }
 
     /// <summary>The message for a model that has no such tensor.</summary>
-    public static string WhyNone(ForwardGraph graph) => graph.Graph.Node.Any(node => node.OpType == TreeChecks.Operator)
-        ? $"{graph.Name} holds boosted trees, which predict but have no gradients. To grow trees, use model: {{ kind: trees }}"
-        : $"{graph.Name} stores no float32 weights that could be trained; export it with its parameters, as float32";
+    public static string WhyNone(ForwardGraph graph) =>
+        graph.Graph.Node.Any(node => node.OpType == TreeChecks.Operator)
+            ? $"{graph.Name} holds boosted trees, which predict but have no gradients. To grow trees, use model: {{ kind: trees }}"
+            : $"{graph.Name} stores no float32 weights that could be trained; export it with its parameters, as float32";
 
     /// <summary>True for float32 tensors with an axis.</summary>
     public static bool CanLearn(TensorProto tensor) => tensor.DataType == (int)DataType.Float && tensor.Dims.Count > 0;

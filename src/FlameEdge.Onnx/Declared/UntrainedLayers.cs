@@ -9,9 +9,15 @@ internal static class UntrainedLayers
     /// <summary>One line that names them; null where there are none.</summary>
     public static string? NoticeOf(ForwardGraph graph)
     {
-        var layers = graph.Graph.Node
-            .Where(node => GradientRules.Find(node.OpType) is null && node.Input.Any(input => graph.Initializers.TryGetValue(input, out var tensor) && TrainableTensors.CanLearn(tensor)))
-            .Select(node => $"{node.OpType} '{node.Name}'").ToList();
-        return layers.Count == 0 ? null : $"{graph.Name}: {string.Join(", ", layers)} cannot be trained and {(layers.Count == 1 ? "keeps its" : "keep their")} stored weights; only the other layers learn";
+        var layers = graph
+            .Graph.Node.Where(node =>
+                GradientRules.Find(node.OpType) is null
+                && node.Input.Any(input => graph.Initializers.TryGetValue(input, out var tensor) && TrainableTensors.CanLearn(tensor))
+            )
+            .Select(node => $"{node.OpType} '{node.Name}'")
+            .ToList();
+        return layers.Count == 0
+            ? null
+            : $"{graph.Name}: {string.Join(", ", layers)} cannot be trained and {(layers.Count == 1 ? "keeps its" : "keep their")} stored weights; only the other layers learn";
     }
 }

@@ -8,10 +8,25 @@ internal static class WeightPlaces
 {
     private static readonly HashSet<string> s_views = new(StringComparer.Ordinal)
     {
-        "Identity", "Transpose", "Reshape", "Squeeze", "Unsqueeze", "Flatten", "Expand", "Slice", "Split",
+        "Identity",
+        "Transpose",
+        "Reshape",
+        "Squeeze",
+        "Unsqueeze",
+        "Flatten",
+        "Expand",
+        "Slice",
+        "Split",
     };
 
-    private static readonly HashSet<string> s_products = new(StringComparer.Ordinal) { "Gemm", "MatMul", "Conv", "ConvTranspose", "Einsum" };
+    private static readonly HashSet<string> s_products = new(StringComparer.Ordinal)
+    {
+        "Gemm",
+        "MatMul",
+        "Conv",
+        "ConvTranspose",
+        "Einsum",
+    };
 
     /// <summary>The names of the values, computed ones among them.</summary>
     public static HashSet<string> Of(GraphProto graph) => Of(graph, _ => true);
@@ -25,8 +40,10 @@ internal static class WeightPlaces
         foreach (var node in graph.Node.Reverse())
         {
             // A weight may be turned or copied on its way to where it is used.
-            var positions = s_views.Contains(node.OpType) && node.Output.Any(weights.Contains) ? [0]
-                : isMeant(node.OpType) ? GradientRules.Find(node.OpType)?.Weights ?? [] : [];
+            var positions =
+                s_views.Contains(node.OpType) && node.Output.Any(weights.Contains) ? [0]
+                : isMeant(node.OpType) ? GradientRules.Find(node.OpType)?.Weights ?? []
+                : [];
             weights.UnionWith(positions.Where(position => position < node.Input.Count).Select(position => node.Input[position]));
         }
 

@@ -56,11 +56,13 @@ internal sealed class Scorer : IDisposable
         using var samples = OrtValue.CreateTensorValueFromMemory(
             OrtMemoryInfo.DefaultInstance,
             features,
-            [count, .. _model.SampleShape.Select(size => (long)size)]);
+            [count, .. _model.SampleShape.Select(size => (long)size)]
+        );
         using var logits = OrtValue.CreateTensorValueFromMemory(
             OrtMemoryInfo.DefaultInstance,
             _logits.AsMemory(0, count * _classCount),
-            [count, _classCount]);
+            [count, _classCount]
+        );
         _session.BindInput(_model.Input, samples);
         _session.BindOutput(_model.Logits, logits);
         _session.Run();

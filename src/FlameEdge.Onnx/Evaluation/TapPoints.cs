@@ -26,13 +26,16 @@ internal static class TapPoints
         var types = new ForwardGraph(fixedBatch, model.Graph.Name).Types;
         return
         [
-            .. fixedBatch.Graph.Node
-                .SelectMany(node => node.Output.Where(name => name.Length > 0).Select(name => (node.OpType, Name: name, Type: types.Of(name))))
+            .. fixedBatch
+                .Graph.Node.SelectMany(node =>
+                    node.Output.Where(name => name.Length > 0).Select(name => (node.OpType, Name: name, Type: types.Of(name)))
+                )
                 .Where(value => value.Type is not null && IsPerSample(value.Type))
                 .Select(value => new TapPoint(value.Name, value.OpType, [.. value.Type!.Dimensions.Skip(1)])),
         ];
     }
 
     private static bool IsPerSample(TensorInfo type) =>
-        type is { Type: TensorElementType.Float, Dimensions: [Batch, ..] } && type.Dimensions.Skip(1).All(size => size >= 0 && (size == 0 || size % Batch != 0));
+        type is { Type: TensorElementType.Float, Dimensions: [Batch, ..] }
+        && type.Dimensions.Skip(1).All(size => size >= 0 && (size == 0 || size % Batch != 0));
 }

@@ -29,14 +29,16 @@ internal static class Broadcasting
         var leading = output.Dimensions.Count - target.Dimensions.Count;
         if (leading < 0)
         {
-            throw new UnsupportedNodeException($"a value of {target.Dimensions.Count} dimensions is not broadcast to {output.Dimensions.Count}");
+            throw new UnsupportedNodeException(
+                $"a value of {target.Dimensions.Count} dimensions is not broadcast to {output.Dimensions.Count}"
+            );
         }
 
         var axes = Enumerable.Range(0, leading).Select(axis => (long)axis).ToList();
         for (var axis = 0; axis < target.Dimensions.Count; axis++)
         {
             var own = target.Dimensions[axis];
-var whole = output.Dimensions[axis + leading];
+            var whole = output.Dimensions[axis + leading];
             if (own == 1 && whole != 1)
             {
                 axes.Add(axis + leading);
@@ -56,7 +58,7 @@ var whole = output.Dimensions[axis + leading];
     {
         var graph = target.Graph;
         var whole = gradient.Shape();
-var own = target.Shape();
+        var own = target.Shape();
         var one = Tensors.Of("", [1], [1L]);
         var ones = graph.Op("ConstantOfShape", [whole.Shape() - own.Shape()], Attributes.Of("value", one));
         var padded = graph.Op("Concat", [ones, own], Attributes.Of("axis", 0));

@@ -8,7 +8,8 @@ namespace FlameEdge.Onnx.Gradients;
 internal sealed class GradientPath
 {
     /// <summary>What to do about nodes that no gradient passes.</summary>
-    public const string Remedy = "export the model with other operators there, or keep the tensors before them as they are with model.freeze";
+    public const string Remedy =
+        "export the model with other operators there, or keep the tensors before them as they are with model.freeze";
 
     private readonly HashSet<string> _active;
 
@@ -19,7 +20,13 @@ internal sealed class GradientPath
     /// <param name="outputs">The values that the loss reads.</param>
     /// <param name="wanted">Further values whose gradient is asked for, wherever they lie.</param>
     /// <exception cref="ModelMismatchException">Operators without a rule are in the way; all of them are listed.</exception>
-    public GradientPath(GraphProto graph, string model, IEnumerable<string> trainables, IEnumerable<string> outputs, IEnumerable<string> wanted)
+    public GradientPath(
+        GraphProto graph,
+        string model,
+        IEnumerable<string> trainables,
+        IEnumerable<string> outputs,
+        IEnumerable<string> wanted
+    )
     {
         _active = ReachedFrom(trainables.Concat(wanted), graph);
         Nodes = LeadingTo(outputs, graph);
@@ -62,7 +69,10 @@ internal sealed class GradientPath
 
     private void RefuseWithoutRule(string model)
     {
-        var missing = Nodes.Reverse().Where(node => node.Domain is not ("" or "ai.onnx") || GradientRules.Find(node.OpType) is null).ToList();
+        var missing = Nodes
+            .Reverse()
+            .Where(node => node.Domain is not ("" or "ai.onnx") || GradientRules.Find(node.OpType) is null)
+            .ToList();
         if (missing.Count > 0)
         {
             var list = string.Join(", ", missing.Select(node => $"{node.OpType} '{(node.Name.Length > 0 ? node.Name : node.Output[0])}'"));

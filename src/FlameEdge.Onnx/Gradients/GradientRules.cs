@@ -20,7 +20,9 @@ internal static class GradientRules
         IndexingRules.All,
         NormalizationRules.All,
         OpaqueRules.All,
-    }.SelectMany(family => family).ToFrozenDictionary(rule => rule.Operator, StringComparer.Ordinal);
+    }
+        .SelectMany(family => family)
+        .ToFrozenDictionary(rule => rule.Operator, StringComparer.Ordinal);
 
     /// <summary>The rule of an operator, or null where there is none.</summary>
     public static GradientRule? Find(string type) => s_rules.GetValueOrDefault(type);

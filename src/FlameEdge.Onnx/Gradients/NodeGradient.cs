@@ -58,19 +58,21 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
     public void GiveBroadcast(int index, Value gradient)
     {
         var own = TypeOf(Input(index));
-var whole = TypeOf(Output());
-        Give(index, own?.Dimensions.Count > whole?.Dimensions.Count
-            ? throw Refusal($"its input {index} has more axes than its output")
-            : Broadcasting.Undo(gradient, whole, Input(index), own));
+        var whole = TypeOf(Output());
+        Give(
+            index,
+            own?.Dimensions.Count > whole?.Dimensions.Count
+                ? throw Refusal($"its input {index} has more axes than its output")
+                : Broadcasting.Undo(gradient, whole, Input(index), own)
+        );
     }
 
     /// <summary>Adds a gradient that only has another shape than the input.</summary>
     public void GiveReshaped(int index, Value gradient) => Give(index, gradient.Reshape(ShapeOf(Input(index))));
 
     /// <summary>The shape of <paramref name="value"/>: a constant where it is known, else computed when it runs.</summary>
-    public Value ShapeOf(Value value) => TypeOf(value) is { IsStatic: true } type
-        ? Graph.Integers([.. type.Dimensions.Select(size => (long)size)])
-        : value.Shape();
+    public Value ShapeOf(Value value) =>
+        TypeOf(value) is { IsStatic: true } type ? Graph.Integers([.. type.Dimensions.Select(size => (long)size)]) : value.Shape();
 
     /// <summary>The reason why this very node cannot be differentiated, to be thrown.</summary>
     public UnsupportedNodeException Refusal(string reason) => new($"{node.OpType} '{node.Name}': {reason}");

@@ -7,14 +7,37 @@ namespace FlameEdge.Onnx.Graphs;
 /// <summary>Reads and writes the attributes of nodes.</summary>
 internal static class Attributes
 {
-    public static AttributeProto Of(string name, long value) => new() { Name = name, Type = AttributeType.Int, I = value };
+    public static AttributeProto Of(string name, long value) =>
+        new()
+        {
+            Name = name,
+            Type = AttributeType.Int,
+            I = value,
+        };
 
-    public static AttributeProto Of(string name, float value) => new() { Name = name, Type = AttributeType.Float, F = value };
+    public static AttributeProto Of(string name, float value) =>
+        new()
+        {
+            Name = name,
+            Type = AttributeType.Float,
+            F = value,
+        };
 
     public static AttributeProto Of(string name, string value) =>
-        new() { Name = name, Type = AttributeType.String, S = ByteString.CopyFromUtf8(value) };
+        new()
+        {
+            Name = name,
+            Type = AttributeType.String,
+            S = ByteString.CopyFromUtf8(value),
+        };
 
-    public static AttributeProto Of(string name, TensorProto value) => new() { Name = name, Type = AttributeType.Tensor, T = value };
+    public static AttributeProto Of(string name, TensorProto value) =>
+        new()
+        {
+            Name = name,
+            Type = AttributeType.Tensor,
+            T = value,
+        };
 
     public static AttributeProto Of(string name, IEnumerable<long> values)
     {

@@ -9,7 +9,9 @@ internal static class ComputedShapes
     /// <summary>Settles what <paramref name="types"/> suffice for; true where something changed, and more may follow from it.</summary>
     public static bool Settle(ForwardGraph forward, ValueTypes types)
     {
-        var computed = forward.Graph.Node.Where(node => node.OpType == "Reshape" && node.Input.Count == 2 && forward.ConstantOf(node.Input[1]) is null).ToList();
+        var computed = forward
+            .Graph.Node.Where(node => node.OpType == "Reshape" && node.Input.Count == 2 && forward.ConstantOf(node.Input[1]) is null)
+            .ToList();
         if (computed.Count == 0)
         {
             return false;
@@ -33,12 +35,19 @@ internal static class ComputedShapes
     private static long[]? Constant(NodeProto node, string?[] target, TensorInfo? input)
     {
         var keeps = node.Int("allowzero", 0) == 0;
-        long[] shape = [.. target.Select((size, axis) => size switch
-        {
-            not null when long.TryParse(size, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) => number,
-            not null when keeps && axis < input?.Symbols.Count && input.Symbols[axis] == size => 0,
-            _ => -1,
-        })];
+        long[] shape =
+        [
+            .. target.Select(
+                (size, axis) =>
+                    size switch
+                    {
+                        not null when long.TryParse(size, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) =>
+                            number,
+                        not null when keeps && axis < input?.Symbols.Count && input.Symbols[axis] == size => 0,
+                        _ => -1,
+                    }
+            ),
+        ];
         return shape.Count(size => size == -1) <= 1 ? shape : null;
     }
 }

@@ -44,7 +44,16 @@ internal static class EvaluationForm
 
             if (next.Length > 0 && graph.Node.Any(reader => reader.Input.Contains(next)))
             {
-                graph.Node.Insert(0, new NodeProto { OpType = "Identity", Name = next, Input = { node.Input[index + 2] }, Output = { next } });
+                graph.Node.Insert(
+                    0,
+                    new NodeProto
+                    {
+                        OpType = "Identity",
+                        Name = next,
+                        Input = { node.Input[index + 2] },
+                        Output = { next },
+                    }
+                );
             }
         }
     }

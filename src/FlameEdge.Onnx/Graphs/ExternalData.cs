@@ -45,13 +45,17 @@ internal static class ExternalData
     {
         if (location is "" or "." or ".." || location.AsSpan().ContainsAny('/', '\\', '\0'))
         {
-            throw new ModelMismatchException($"{where}: the values of '{tensor.Name}' lie in '{location}'; only files in the model's own folder are read: export it again with its data beside it");
+            throw new ModelMismatchException(
+                $"{where}: the values of '{tensor.Name}' lie in '{location}'; only files in the model's own folder are read: export it again with its data beside it"
+            );
         }
 
         var path = Path.Combine(folder, location);
         return File.Exists(path)
             ? path
-            : throw new ModelMismatchException($"{where}: the values of '{tensor.Name}' lie in '{location}', which is not in the model's folder; copy both files together");
+            : throw new ModelMismatchException(
+                $"{where}: the values of '{tensor.Name}' lie in '{location}', which is not in the model's folder; copy both files together"
+            );
     }
 
     private static (long Offset, long Length) RangeOf(TensorProto tensor, string where)
@@ -59,11 +63,19 @@ internal static class ExternalData
         var length = Tensors.BytesClaimed(tensor, where);
         return Number("offset") is var offset and >= 0 && (Number("length") ?? length) == length
             ? (offset.Value, length)
-            : throw ModelFile.Damaged(where, $"'{tensor.Name}' claims [{string.Join(", ", tensor.Dims)}], {length} bytes, but its place in '{LocationOf(tensor)}' is '{Find(tensor, "offset")}' with a length of '{Find(tensor, "length")}'");
+            : throw ModelFile.Damaged(
+                where,
+                $"'{tensor.Name}' claims [{string.Join(", ", tensor.Dims)}], {length} bytes, but its place in '{LocationOf(tensor)}' is '{Find(tensor, "offset")}' with a length of '{Find(tensor, "length")}'"
+            );
 
-        long? Number(string key) => Find(tensor, key) is not { } text
-            ? key == "offset" ? 0 : null
-            : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
+        long? Number(string key) =>
+            Find(tensor, key) is not { } text
+                ? key == "offset"
+                    ? 0
+                    : null
+                : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+                    ? number
+                    : -1;
     }
 
     // Before anything is allocated. Tensors do not overlap, so together they are no larger than their file.
@@ -74,7 +86,9 @@ internal static class ExternalData
         {
             if (length > size - offset || length > size - total)
             {
-                throw new ModelMismatchException($"{where} has {size} bytes, too few for '{tensor.Name}': it is cut short or belongs to another model; copy both files again");
+                throw new ModelMismatchException(
+                    $"{where} has {size} bytes, too few for '{tensor.Name}': it is cut short or belongs to another model; copy both files again"
+                );
             }
 
             total += length;
@@ -83,14 +97,21 @@ internal static class ExternalData
         left -= total;
         if (left < 0)
         {
-            throw new ModelMismatchException($"{where}: a model can have {MostBytes / 1_000_000} MB of values at most; use a smaller model");
+            throw new ModelMismatchException(
+                $"{where}: a model can have {MostBytes / 1_000_000} MB of values at most; use a smaller model"
+            );
         }
     }
 
-    private static void Read(Microsoft.Win32.SafeHandles.SafeFileHandle content, TensorProto tensor, (long Offset, long Length) range, string where)
+    private static void Read(
+        Microsoft.Win32.SafeHandles.SafeFileHandle content,
+        TensorProto tensor,
+        (long Offset, long Length) range,
+        string where
+    )
     {
         var bytes = new byte[range.Length];
-        for (var done = 0; done < bytes.Length;)
+        for (var done = 0; done < bytes.Length; )
         {
             var count = RandomAccess.Read(content, bytes.AsSpan(done), range.Offset + done);
             done += count > 0 ? count : throw new ModelMismatchException($"{where} ends within '{tensor.Name}'; copy both files again");

@@ -19,7 +19,8 @@ internal sealed class ForwardGraph
         Model = model;
         Name = name;
         _initializers = Index(model.Graph, name);
-        _constants = model.Graph.Node.Where(node => node.OpType == "Constant" && node.Output.Count == 1)
+        _constants = model
+            .Graph.Node.Where(node => node.OpType == "Constant" && node.Output.Count == 1)
             .DistinctBy(node => node.Output[0], StringComparer.Ordinal)
             .ToDictionary(node => node.Output[0], StringComparer.Ordinal);
 
@@ -51,7 +52,10 @@ internal sealed class ForwardGraph
     {
         get
         {
-            var statistics = Graph.Node.Where(node => node.OpType == "BatchNormalization").SelectMany(node => node.Output.Skip(1)).ToHashSet(StringComparer.Ordinal);
+            var statistics = Graph
+                .Node.Where(node => node.OpType == "BatchNormalization")
+                .SelectMany(node => node.Output.Skip(1))
+                .ToHashSet(StringComparer.Ordinal);
             return [.. Graph.Output.Where(output => !statistics.Contains(output.Name))];
         }
     }
@@ -61,8 +65,8 @@ internal sealed class ForwardGraph
     public ValueTypes Types => field ??= Infer();
 
     /// <summary>The value of <paramref name="name"/> where the model states it, as an initializer or a Constant node; else null.</summary>
-    public TensorProto? ConstantOf(string name) => Initializers.GetValueOrDefault(name)
-        ?? (_constants.GetValueOrDefault(name) is { } node ? Tensors.Of(node) : null);
+    public TensorProto? ConstantOf(string name) =>
+        Initializers.GetValueOrDefault(name) ?? (_constants.GetValueOrDefault(name) is { } node ? Tensors.Of(node) : null);
 
     /// <summary>A copy of the model in which the tensors named in <paramref name="names"/> are inputs instead of constants.</summary>
     /// <remarks>As inputs they may change from run to run, and the runtime cannot fold them into anything.</remarks>
@@ -72,7 +76,9 @@ internal sealed class ForwardGraph
         foreach (var tensor in model.Graph.Initializer.Where(tensor => names.Contains(tensor.Name)).ToList())
         {
             model.Graph.Initializer.Remove(tensor);
-            model.Graph.Input.Add(GraphWriter.ValueInfo(tensor.Name, (TensorProto.Types.DataType)tensor.DataType, tensor.Dims.Cast<object>()));
+            model.Graph.Input.Add(
+                GraphWriter.ValueInfo(tensor.Name, (TensorProto.Types.DataType)tensor.DataType, tensor.Dims.Cast<object>())
+            );
         }
 
         return model;
@@ -125,9 +131,12 @@ internal sealed class ForwardGraph
         {
             foreach (var input in node.Input.Where(input => input.Length > 0 && !known.Contains(input)))
             {
-                throw ModelFile.Damaged(Name, later.Contains(input)
-                    ? $"{node.OpType} '{node.Name}' reads '{input}', which a later node makes"
-                    : $"{node.OpType} '{node.Name}' reads '{input}', which no node makes");
+                throw ModelFile.Damaged(
+                    Name,
+                    later.Contains(input)
+                        ? $"{node.OpType} '{node.Name}' reads '{input}', which a later node makes"
+                        : $"{node.OpType} '{node.Name}' reads '{input}', which no node makes"
+                );
             }
 
             foreach (var output in node.Output.Where(output => output.Length > 0))

@@ -15,7 +15,8 @@ internal sealed class GraphWriter
     public GraphWriter(GraphProto graph)
     {
         _graph = graph;
-        _names = graph.Initializer.Select(tensor => tensor.Name)
+        _names = graph
+            .Initializer.Select(tensor => tensor.Name)
             .Concat(graph.Input.Select(input => input.Name))
             .Concat(graph.Node.SelectMany(node => node.Output.Append(node.Name)))
             .ToHashSet(StringComparer.Ordinal);
@@ -64,9 +65,10 @@ internal sealed class GraphWriter
     public DataType Precision { get; set; } = DataType.Float;
 
     /// <summary>A scalar of the present precision, stored once however often it is asked for.</summary>
-    public Value Scalar(float value) => Constant(
-        string.Create(CultureInfo.InvariantCulture, $"{Precision} {value:R}"),
-        name => Tensors.OfType(Precision, name, [], [value]));
+    public Value Scalar(float value) =>
+        Constant(string.Create(CultureInfo.InvariantCulture, $"{Precision} {value:R}"), name =>
+            Tensors.OfType(Precision, name, [], [value])
+        );
 
     /// <summary>A list of int64, [count], stored once however often it is asked for.</summary>
     public Value Integers(params long[] values) =>
@@ -139,19 +141,33 @@ internal sealed class GraphWriter
         var shape = new TensorShapeProto();
         foreach (var dimension in dimensions)
         {
-            shape.Dim.Add(dimension is string symbol
-                ? new TensorShapeProto.Types.Dimension { DimParam = symbol }
-                : new TensorShapeProto.Types.Dimension { DimValue = Convert.ToInt64(dimension, CultureInfo.InvariantCulture) });
+            shape.Dim.Add(
+                dimension is string symbol
+                    ? new TensorShapeProto.Types.Dimension { DimParam = symbol }
+                    : new TensorShapeProto.Types.Dimension { DimValue = Convert.ToInt64(dimension, CultureInfo.InvariantCulture) }
+            );
         }
 
         var tensor = new TypeProto.Types.Tensor { ElemType = (int)type, Shape = shape };
-        return new ValueInfoProto { Name = name, Type = new TypeProto { TensorType = tensor } };
+        return new ValueInfoProto
+        {
+            Name = name,
+            Type = new TypeProto { TensorType = tensor },
+        };
     }
 
     private string Copy(Value value, string wish)
     {
         var name = Fresh(wish);
-        _graph.Node.Add(new NodeProto { OpType = "Identity", Name = name, Input = { value.Name }, Output = { name } });
+        _graph.Node.Add(
+            new NodeProto
+            {
+                OpType = "Identity",
+                Name = name,
+                Input = { value.Name },
+                Output = { name },
+            }
+        );
         return name;
     }
 

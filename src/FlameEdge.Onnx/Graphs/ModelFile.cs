@@ -69,7 +69,8 @@ internal static class ModelFile
     public static ModelProto Parse(ReadOnlySpan<byte> bytes, string where) => Understand(Decode(bytes, where), where);
 
     /// <summary>The refusal of a file that no program would write; <paramref name="where"/> is what messages call it.</summary>
-    public static ModelMismatchException Damaged(string where, string fault) => new($"{where}: {fault}; the file is damaged: copy or export it again");
+    public static ModelMismatchException Damaged(string where, string fault) =>
+        new($"{where}: {fault}; the file is damaged: copy or export it again");
 
     private static ModelProto Understand(ModelProto model, string where)
     {
@@ -80,12 +81,16 @@ internal static class ModelFile
 
         if (model.Functions.Count > 0 || model.Graph.SparseInitializer.Count > 0)
         {
-            throw new ModelMismatchException($"{where}: local functions and sparse tensors are not supported; export the model without them (in PyTorch 2.5 or later: torch.onnx.export with dynamo=True)");
+            throw new ModelMismatchException(
+                $"{where}: local functions and sparse tensors are not supported; export the model without them (in PyTorch 2.5 or later: torch.onnx.export with dynamo=True)"
+            );
         }
 
         if (model.Graph.Node.Count > SizeLimits.MaxNodes)
         {
-            throw new ModelMismatchException($"{where}: {model.Graph.Node.Count} nodes are more than the {SizeLimits.MaxNodes} that are allowed; use a smaller model");
+            throw new ModelMismatchException(
+                $"{where}: {model.Graph.Node.Count} nodes are more than the {SizeLimits.MaxNodes} that are allowed; use a smaller model"
+            );
         }
 
         SizeLimits.CheckAxes(model.Graph, where);
@@ -105,9 +110,10 @@ internal static class ModelFile
 
     private static string FolderOf(string path) => Path.GetDirectoryName(Path.GetFullPath(path))!; // A file has a folder.
 
-    private static ModelMismatchException Unreadable(string path, Exception exception) => exception is FileNotFoundException or DirectoryNotFoundException
-        ? new($"the model file '{path}' does not exist; correct its path", exception)
-        : new($"the model file '{path}' cannot be read: {exception.Message}", exception);
+    private static ModelMismatchException Unreadable(string path, Exception exception) =>
+        exception is FileNotFoundException or DirectoryNotFoundException
+            ? new($"the model file '{path}' does not exist; correct its path", exception)
+            : new($"the model file '{path}' cannot be read: {exception.Message}", exception);
 
     private static ModelProto Decode(ReadOnlySpan<byte> bytes, string where)
     {
@@ -117,7 +123,10 @@ internal static class ModelFile
         }
         catch (InvalidProtocolBufferException exception)
         {
-            throw new ModelMismatchException($"{where}: this is not an ONNX file, or it is cut short ({exception.Message.TrimEnd('.')}); copy or export it again", exception);
+            throw new ModelMismatchException(
+                $"{where}: this is not an ONNX file, or it is cut short ({exception.Message.TrimEnd('.')}); copy or export it again",
+                exception
+            );
         }
     }
 
@@ -126,7 +135,9 @@ internal static class ModelFile
         var opset = Opset(model);
         if (opset is null || opset.Version is < OldestOpset or > NewestOpset)
         {
-            throw new ModelMismatchException($"{where}: operator set {opset?.Version ?? 0} is not between {OldestOpset} and {NewestOpset}; export again with opset 18");
+            throw new ModelMismatchException(
+                $"{where}: operator set {opset?.Version ?? 0} is not between {OldestOpset} and {NewestOpset}; export again with opset 18"
+            );
         }
 
         if (opset.Version < WorkingOpset)
@@ -139,13 +150,15 @@ internal static class ModelFile
         model.IrVersion = Math.Max(model.IrVersion, IrVersionOf(opset.Version));
     }
 
-    private static OperatorSetIdProto? Opset(ModelProto model) => model.OpsetImport.FirstOrDefault(import => import.Domain is "" or "ai.onnx");
+    private static OperatorSetIdProto? Opset(ModelProto model) =>
+        model.OpsetImport.FirstOrDefault(import => import.Domain is "" or "ai.onnx");
 
     // The versions that were released together; a runtime may refuse an operator set newer than the file's own version.
-    private static long IrVersionOf(long opset) => opset switch
-    {
-        <= 18 => 8,
-        <= 20 => 9,
-        _ => 10,
-    };
+    private static long IrVersionOf(long opset) =>
+        opset switch
+        {
+            <= 18 => 8,
+            <= 20 => 9,
+            _ => 10,
+        };
 }

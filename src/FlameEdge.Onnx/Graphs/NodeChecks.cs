@@ -11,10 +11,24 @@ internal static class NodeChecks
     // Steps, windows and groups are divided by.
     private static readonly HashSet<string> s_counts = new(StringComparer.Ordinal)
     {
-        "strides", "dilations", "kernel_shape", "group", "num_groups", "blocksize", "num_outputs",
+        "strides",
+        "dilations",
+        "kernel_shape",
+        "group",
+        "num_groups",
+        "blocksize",
+        "num_outputs",
     };
 
-    private static readonly HashSet<string> s_lists = new(StringComparer.Ordinal) { "strides", "dilations", "kernel_shape", "pads", "perm", "axes" };
+    private static readonly HashSet<string> s_lists = new(StringComparer.Ordinal)
+    {
+        "strides",
+        "dilations",
+        "kernel_shape",
+        "pads",
+        "perm",
+        "axes",
+    };
 
     /// <summary>Refuses a node that cannot be meant; <paramref name="where"/> is what messages call the model.</summary>
     /// <exception cref="ModelMismatchException">The node cannot be trusted.</exception>
@@ -27,9 +41,16 @@ internal static class NodeChecks
 
         foreach (var attribute in node.Attribute)
         {
-            if (attribute.G is not null || attribute.Graphs.Count > 0 || attribute.SparseTensor is not null || attribute.SparseTensors.Count > 0)
+            if (
+                attribute.G is not null
+                || attribute.Graphs.Count > 0
+                || attribute.SparseTensor is not null
+                || attribute.SparseTensors.Count > 0
+            )
             {
-                throw new ModelMismatchException($"{where}: {node.OpType} '{node.Name}' holds a graph or a sparse tensor of its own, which is not supported; export the model without branches and loops");
+                throw new ModelMismatchException(
+                    $"{where}: {node.OpType} '{node.Name}' holds a graph or a sparse tensor of its own, which is not supported; export the model without branches and loops"
+                );
             }
 
             CheckNumbers(attribute, node, where);

@@ -10,55 +10,55 @@ internal static class OlderOpsets
     /// <summary>Rewrites the nodes of <paramref name="graph"/>; initializers and wiring stay.</summary>
     /// <exception cref="ModelMismatchException">A node says something that later operator sets have no words for.</exception>
     public static void Raise(GraphProto graph, long opset, string where) => Rewriting.Of(graph, (node, writer) =>
-    {
-        switch (node.OpType)
         {
-            case "Squeeze" or "Unsqueeze" or "ReduceSum" when opset < 13:
-                MoveToInputs(node, writer, "axes");
-                break;
-            case "Split" when opset < 13:
-                MoveToInputs(node, writer, "split");
-                break;
-            case "Softmax" or "LogSoftmax" or "Hardmax" when opset < 13:
-                return Flattened(node, writer);
-            case "Dropout" when opset < 12:
-                // Before 12 it says its ratio, but always keeps everything.
-                Forget(node, "ratio");
-                KeepOutputs(node, 1);
-                break;
-            case "Clip" when opset < 11:
-                MoveNumbers(node, writer, "min", "max");
-                break;
-            case "Pad" when opset < 11:
-                MoveToInputs(node, writer, "pads");
-                MoveNumbers(node, writer, "value");
-                break;
-            case "Resize" when opset < 11 && node.Input.Count < 2:
-                throw Refusal(node, where, "it lacks its scales; export the model again");
-            case "Resize" when opset < 11:
-                return Resized(node, writer, graph);
-            case "Scatter" when opset < 11:
-                node.OpType = "ScatterElements";
-                break;
-            case "Slice" when opset < 10:
-                MoveToInputs(node, writer, "starts", "ends", "axes");
-                break;
-            case "TopK" when opset < 10:
-                node.Input.Add(writer.Integers(node.Int("k", 1)).Name);
-                Forget(node, "k");
-                break;
-            case "BatchNormalization" when opset < 14:
-                Normalize(node, where);
-                break;
-            case "Upsample":
-                throw Refusal(node, where, "it is not supported; export again with operator set 11 or later, which has Resize instead");
-            case "RoiAlign" when opset < 16:
-                node.Attribute.Add(Attributes.Of("coordinate_transformation_mode", "output_half_pixel"));
-                break;
-        }
+            switch (node.OpType)
+            {
+                case "Squeeze" or "Unsqueeze" or "ReduceSum" when opset < 13:
+                    MoveToInputs(node, writer, "axes");
+                    break;
+                case "Split" when opset < 13:
+                    MoveToInputs(node, writer, "split");
+                    break;
+                case "Softmax" or "LogSoftmax" or "Hardmax" when opset < 13:
+                    return Flattened(node, writer);
+                case "Dropout" when opset < 12:
+                    // Before 12 it says its ratio, but always keeps everything.
+                    Forget(node, "ratio");
+                    KeepOutputs(node, 1);
+                    break;
+                case "Clip" when opset < 11:
+                    MoveNumbers(node, writer, "min", "max");
+                    break;
+                case "Pad" when opset < 11:
+                    MoveToInputs(node, writer, "pads");
+                    MoveNumbers(node, writer, "value");
+                    break;
+                case "Resize" when opset < 11 && node.Input.Count < 2:
+                    throw Refusal(node, where, "it lacks its scales; export the model again");
+                case "Resize" when opset < 11:
+                    return Resized(node, writer, graph);
+                case "Scatter" when opset < 11:
+                    node.OpType = "ScatterElements";
+                    break;
+                case "Slice" when opset < 10:
+                    MoveToInputs(node, writer, "starts", "ends", "axes");
+                    break;
+                case "TopK" when opset < 10:
+                    node.Input.Add(writer.Integers(node.Int("k", 1)).Name);
+                    Forget(node, "k");
+                    break;
+                case "BatchNormalization" when opset < 14:
+                    Normalize(node, where);
+                    break;
+                case "Upsample":
+                    throw Refusal(node, where, "it is not supported; export again with operator set 11 or later, which has Resize instead");
+                case "RoiAlign" when opset < 16:
+                    node.Attribute.Add(Attributes.Of("coordinate_transformation_mode", "output_half_pixel"));
+                    break;
+            }
 
-        return null;
-    });
+            return null;
+        });
 
     // Up to 12 the axis, 1 by default, divided the dimensions into rows and columns, and the function went over whole rows.
     private static Value? Flattened(NodeProto node, GraphWriter writer)
@@ -82,8 +82,20 @@ internal static class OlderOpsets
         var isShrinking = factors.Any(factor => factor < 1);
         if (node.Text("mode", "nearest") == "nearest" && isShrinking && factors.Any(factor => factor > 1))
         {
-            var grown = writer.Op("Resize", [writer.Existing(node.Input[0]), default, writer.Tensor([factors.Length], [.. factors.Select(factor => Math.Max(factor, 1))])], [.. node.Attribute, Attributes.Of("nearest_mode", "floor")]);
-            return writer.Op("Resize", [grown, default, writer.Tensor([factors.Length], [.. factors.Select(factor => Math.Min(factor, 1))])], [.. node.Attribute, Attributes.Of("nearest_mode", "ceil")]);
+            var grown = writer.Op(
+                "Resize",
+                [
+                    writer.Existing(node.Input[0]),
+                    default,
+                    writer.Tensor([factors.Length], [.. factors.Select(factor => Math.Max(factor, 1))]),
+                ],
+                [.. node.Attribute, Attributes.Of("nearest_mode", "floor")]
+            );
+            return writer.Op(
+                "Resize",
+                [grown, default, writer.Tensor([factors.Length], [.. factors.Select(factor => Math.Min(factor, 1))])],
+                [.. node.Attribute, Attributes.Of("nearest_mode", "ceil")]
+            );
         }
 
         node.Input.Insert(1, "");

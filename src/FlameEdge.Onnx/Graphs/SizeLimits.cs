@@ -16,7 +16,13 @@ internal static class SizeLimits
     // Their outputs are as large as the numbers in their inputs say.
     private static readonly HashSet<string> s_growing = new(StringComparer.Ordinal)
     {
-        "ConstantOfShape", "Expand", "Tile", "Range", "Resize", "Pad", "OneHot",
+        "ConstantOfShape",
+        "Expand",
+        "Tile",
+        "Range",
+        "Resize",
+        "Pad",
+        "OneHot",
     };
 
     /// <summary>Checks every value of <paramref name="forward"/>.</summary>
@@ -66,26 +72,39 @@ internal static class SizeLimits
         }
     }
 
-    private static string?[]? Sizes(TensorInfo? type) =>
-        type is null ? null : [.. type.Dimensions.Zip(type.Symbols, (size, symbol) => size >= 0 ? Text(size) : symbol.Length > 0 ? symbol : null)];
+    private static string?[]? Sizes(TensorInfo? type) => type is null ? null : [.. type.Dimensions.Zip(type.Symbols, (size, symbol) => size
+                    >= 0
+                        ? Text(size)
+                    : symbol.Length > 0 ? symbol
+                    : null)];
 
-    private static string?[]? Stated(NodeProto node, SizeArithmetic sizes) => node.OpType switch
-    {
-        "ConstantOfShape" => sizes.Of(node.Input[0]),
-        "Expand" => sizes.Of(node.Input[1]),
-        "Range" => sizes.Of(node.Input[0]) is ["0"] && sizes.Of(node.Input[2]) is ["1"] && sizes.Of(node.Input[1]) is [{ } limit] ? [limit] : null,
-        _ => null,
-    };
+    private static string?[]? Stated(NodeProto node, SizeArithmetic sizes) =>
+        node.OpType switch
+        {
+            "ConstantOfShape" => sizes.Of(node.Input[0]),
+            "Expand" => sizes.Of(node.Input[1]),
+            "Range" => sizes.Of(node.Input[0]) is ["0"] && sizes.Of(node.Input[2]) is ["1"] && sizes.Of(node.Input[1]) is [{ } limit]
+                ? [limit]
+                : null,
+            _ => null,
+        };
 
     // Open sizes count once: they are the batch.
-    private static double Count(string?[]? sizes) => sizes?.Aggregate(1.0, (product, size) =>
-        double.TryParse(size, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) ? product * Math.Abs(number) : product) ?? 0;
+    private static double Count(string?[]? sizes) =>
+        sizes?.Aggregate(1.0, (product, size) =>
+            double.TryParse(size, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+                ? product * Math.Abs(number)
+                : product
+        )
+        ?? 0;
 
     private static void RefuseAbove(double count, NodeProto node, string output, ForwardGraph forward)
     {
         if (count > MaxValuesPerSample)
         {
-            throw new ModelMismatchException($"{forward.Name}: {node.OpType} '{node.Name}' makes '{output}' with {count:0} values per sample; at most {MaxValuesPerSample} are allowed: use smaller samples or layers");
+            throw new ModelMismatchException(
+                $"{forward.Name}: {node.OpType} '{node.Name}' makes '{output}' with {count:0} values per sample; at most {MaxValuesPerSample} are allowed: use smaller samples or layers"
+            );
         }
     }
 
@@ -95,7 +114,9 @@ internal static class SizeLimits
         var open = stated?.Count(size => size is null || size.StartsWith('-')) ?? int.MaxValue;
         if (open > (isConstant ? 0 : 1))
         {
-            throw new ModelMismatchException($"{forward.Name}: the size of what {node.OpType} '{node.Name}' makes is only known when it runs; export the model for samples of a fixed size");
+            throw new ModelMismatchException(
+                $"{forward.Name}: the size of what {node.OpType} '{node.Name}' makes is only known when it runs; export the model for samples of a fixed size"
+            );
         }
     }
 

@@ -64,19 +64,28 @@ internal sealed class TrainingForm
             throw TrainingModes.Refusal(node, forward, "its mask needs float32 values of a known size per sample");
         }
 
-        object batch = type.Dimensions[0] >= 0 ? type.Dimensions[0] : type.Symbols[0].Length > 0 ? type.Symbols[0] : "N";
+        object batch =
+            type.Dimensions[0] >= 0 ? type.Dimensions[0]
+            : type.Symbols[0].Length > 0 ? type.Symbols[0]
+            : "N";
         var mask = writer.Input($"{node.Output[0]}.mask", DataType.Float, [batch, .. type.Dimensions.Skip(1).Cast<object>()]);
         _masks.Add(new DropoutMask(mask.Name, [.. type.Dimensions.Skip(1)], ratio));
 
         if (node.Output.Count > 1 && node.Output[1].Length > 0)
         {
-            var kept = new NodeProto { OpType = "Cast", Name = writer.Fresh($"{node.Output[1]}.kept"), Input = { mask.Name }, Output = { node.Output[1] } };
+            var kept = new NodeProto
+            {
+                OpType = "Cast",
+                Name = writer.Fresh($"{node.Output[1]}.kept"),
+                Input = { mask.Name },
+                Output = { node.Output[1] },
+            };
             kept.Attribute.Add(Attributes.Of("to", (long)DataType.Bool));
             graph.Node.Insert(graph.Node.IndexOf(node) + 1, kept);
         }
 
         var x = node.Input[0];
-var y = node.Output[0];
+        var y = node.Output[0];
         node.OpType = "Mul";
         node.Input.Clear();
         node.Input.Add([x, mask.Name]);
@@ -106,9 +115,9 @@ var y = node.Output[0];
             }
 
             if (!(node.Output[index].Length > 0))
-{
-node.Output[index] = writer.Fresh($"{node.Output[0]}.next{index}");
-}
+            {
+                node.Output[index] = writer.Fresh($"{node.Output[0]}.next{index}");
+            }
 
             _buffers.Add(new StateBuffer(statistic, node.Output[index]));
         }

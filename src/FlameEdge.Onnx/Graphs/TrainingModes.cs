@@ -8,12 +8,13 @@ internal static class TrainingModes
 {
     /// <summary>True for a Dropout or BatchNormalization that the file says is in training mode.</summary>
     /// <exception cref="ModelMismatchException">The mode is only known when the model runs.</exception>
-    public static bool IsOn(NodeProto node, ForwardGraph graph) => node.OpType switch
-    {
-        "BatchNormalization" => node.Int("training_mode", 0) != 0,
-        "Dropout" => node.Input.Count > 2 && node.Input[2].Length > 0 && IsTrue(node, graph),
-        _ => false,
-    };
+    public static bool IsOn(NodeProto node, ForwardGraph graph) =>
+        node.OpType switch
+        {
+            "BatchNormalization" => node.Int("training_mode", 0) != 0,
+            "Dropout" => node.Input.Count > 2 && node.Input[2].Length > 0 && IsTrue(node, graph),
+            _ => false,
+        };
 
     /// <summary>The share of values that a Dropout drops.</summary>
     /// <exception cref="ModelMismatchException">It is no constant, or not in [0, 1).</exception>

@@ -58,7 +58,8 @@ internal readonly record struct Value(GraphWriter Graph, string Name)
 
     public Value Transpose(params long[] order) => Graph.Op("Transpose", [this], Attributes.Of("perm", order));
 
-    public Value Sum(long[] axes, bool keep) => Graph.Op("ReduceSum", [this, Graph.Integers(axes)], Attributes.Of("keepdims", keep ? 1L : 0L));
+    public Value Sum(long[] axes, bool keep) =>
+        Graph.Op("ReduceSum", [this, Graph.Integers(axes)], Attributes.Of("keepdims", keep ? 1L : 0L));
 
     public Value Expand(Value shape) => Graph.Op("Expand", this, shape);
 

@@ -29,7 +29,8 @@ internal sealed class ValueTypes
     {
         _forward = forward;
         using var session = Sessions.Open(WithAllValuesAsOutputs(forward.Model), forward.Name, GraphOptimizationLevel.ORT_DISABLE_ALL);
-        _values = session.OutputMetadata.Concat(session.InputMetadata)
+        _values = session
+            .OutputMetadata.Concat(session.InputMetadata)
             .DistinctBy(pair => pair.Key, StringComparer.Ordinal)
             .ToFrozenDictionary(StringComparer.Ordinal);
     }
@@ -50,9 +51,10 @@ internal sealed class ValueTypes
     }
 
     /// <summary>The type of the elements of <paramref name="value"/>.</summary>
-    public TensorElementType ElementsOf(string value) => _forward.Initializers.TryGetValue(value, out var tensor)
-        ? (TensorElementType)tensor.DataType
-        : _values.TryGetValue(value, out var type) && type.IsTensor ? type.ElementDataType : TensorElementType.DataTypeMax;
+    public TensorElementType ElementsOf(string value) =>
+        _forward.Initializers.TryGetValue(value, out var tensor) ? (TensorElementType)tensor.DataType
+        : _values.TryGetValue(value, out var type) && type.IsTensor ? type.ElementDataType
+        : TensorElementType.DataTypeMax;
 
     /// <summary>The integers of <paramref name="value"/> where it is a constant of the model, else null.</summary>
     public long[]? ConstantOf(string value)

@@ -18,7 +18,9 @@ internal sealed class CheckRun : IDisposable
     {
         _name = name;
         _session = Sessions.Open(model.ToByteArray(), name, GraphOptimizationLevel.ORT_ENABLE_ALL);
-        _inputs = inputs.Where(input => _session.InputMetadata.ContainsKey(input.Name)).ToDictionary(input => input.Name, input => input.Value, StringComparer.Ordinal);
+        _inputs = inputs
+            .Where(input => _session.InputMetadata.ContainsKey(input.Name))
+            .ToDictionary(input => input.Name, input => input.Value, StringComparer.Ordinal);
     }
 
     /// <summary>The values of an input, to be changed in place.</summary>
@@ -37,14 +39,20 @@ internal sealed class CheckRun : IDisposable
         try
         {
             using var results = _session.Run(_options, _inputs, _session.OutputNames);
-            return _session.OutputNames.Zip(results).ToDictionary(
-                pair => pair.First,
-                pair => (pair.Second.GetTensorTypeAndShape().Shape, pair.Second.GetTensorDataAsSpan<float>().ToArray()),
-                StringComparer.Ordinal);
+            return _session
+                .OutputNames.Zip(results)
+                .ToDictionary(
+                    pair => pair.First,
+                    pair => (pair.Second.GetTensorTypeAndShape().Shape, pair.Second.GetTensorDataAsSpan<float>().ToArray()),
+                    StringComparer.Ordinal
+                );
         }
         catch (OnnxRuntimeException exception)
         {
-            throw new ModelMismatchException($"{_name}: it cannot be run on drawn values: {exception.Message.ReplaceLineEndings(" ")} Give the sizes of its inputs with --input", exception);
+            throw new ModelMismatchException(
+                $"{_name}: it cannot be run on drawn values: {exception.Message.ReplaceLineEndings(" ")} Give the sizes of its inputs with --input",
+                exception
+            );
         }
     }
 

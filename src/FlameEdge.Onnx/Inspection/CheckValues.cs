@@ -9,7 +9,12 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 namespace FlameEdge.Onnx.Inspection;
 
 /// <summary>Values for every input of a graph: stored ones where the model has them, else drawn.</summary>
-internal sealed class CheckValues(ForwardGraph graph, IReadOnlyDictionary<string, IReadOnlyList<long>> shapes, PortableRandom random, IReadOnlySet<string> except)
+internal sealed class CheckValues(
+    ForwardGraph graph,
+    IReadOnlyDictionary<string, IReadOnlyList<long>> shapes,
+    PortableRandom random,
+    IReadOnlySet<string> except
+)
 {
     private const long Rows = 4;
     private const long OpenSize = 8;
@@ -22,7 +27,9 @@ internal sealed class CheckValues(ForwardGraph graph, IReadOnlyDictionary<string
     {
         foreach (var unknown in shapes.Keys.Except(graph.Graph.Input.Select(input => input.Name)))
         {
-            throw new ModelMismatchException($"{graph.Name} has no input '{unknown}'; it takes {string.Join(", ", graph.Graph.Input.Select(input => input.Name))}");
+            throw new ModelMismatchException(
+                $"{graph.Name} has no input '{unknown}'; it takes {string.Join(", ", graph.Graph.Input.Select(input => input.Name))}"
+            );
         }
 
         return model.Graph.Input.Where(input => !except.Contains(input.Name)).Select(input => (input.Name, ValueOf(input)));
@@ -79,7 +86,9 @@ internal sealed class CheckValues(ForwardGraph graph, IReadOnlyDictionary<string
         var count = shape.Aggregate(1.0, (product, size) => product * size);
         if (count is < 0 or > MostValues)
         {
-            throw new ModelMismatchException($"{graph.Name}: the input '{input.Name}' [{string.Join(", ", shape)}] is too large to be checked; give a smaller shape with --input");
+            throw new ModelMismatchException(
+                $"{graph.Name}: the input '{input.Name}' [{string.Join(", ", shape)}] is too large to be checked; give a smaller shape with --input"
+            );
         }
 
         var length = (int)count;
@@ -96,7 +105,12 @@ internal sealed class CheckValues(ForwardGraph graph, IReadOnlyDictionary<string
                 return (type, shape, System.Runtime.InteropServices.MemoryMarshal.AsBytes<float>(floats).ToArray());
             case DataType.Int64 or DataType.Int32 or DataType.Bool:
                 // 0 and 1 are tokens, indices and truth values of every model.
-                var width = type switch { DataType.Int64 => 8, DataType.Int32 => 4, _ => 1 };
+                var width = type switch
+                {
+                    DataType.Int64 => 8,
+                    DataType.Int32 => 4,
+                    _ => 1,
+                };
                 var bytes = new byte[length * width];
                 for (var i = 0; i < length; i++)
                 {
@@ -105,7 +119,9 @@ internal sealed class CheckValues(ForwardGraph graph, IReadOnlyDictionary<string
 
                 return (type, shape, bytes);
             default:
-                throw new ModelMismatchException($"{graph.Name}: the input '{input.Name}' is {type}; only float32, integers and truth values can be drawn");
+                throw new ModelMismatchException(
+                    $"{graph.Name}: the input '{input.Name}' is {type}; only float32, integers and truth values can be drawn"
+                );
         }
     }
 
@@ -114,13 +130,23 @@ internal sealed class CheckValues(ForwardGraph graph, IReadOnlyDictionary<string
         var stated = input.Type?.TensorType?.Shape?.Dim.ToList() ?? [];
         if (!shapes.TryGetValue(input.Name, out var wished))
         {
-            return [.. stated.Select((size, axis) => size.HasDimValue ? size.DimValue : axis == 0 ? Rows : OpenSize)];
+            return
+            [
+                .. stated.Select(
+                    (size, axis) =>
+                        size.HasDimValue ? size.DimValue
+                        : axis == 0 ? Rows
+                        : OpenSize
+                ),
+            ];
         }
 
-        return wished.Count == stated.Count && stated.Zip(wished, (size, wish) => !size.HasDimValue || size.DimValue == wish).All(fits => fits)
+        return
+            wished.Count == stated.Count && stated.Zip(wished, (size, wish) => !size.HasDimValue || size.DimValue == wish).All(fits => fits)
             ? [.. wished]
             : throw new ModelMismatchException(
-                $"{graph.Name}: the input '{input.Name}' takes [{string.Join(", ", stated.Select(size => size.HasDimValue ? $"{size.DimValue}" : "?"))}], not [{string.Join(", ", wished)}]");
+                $"{graph.Name}: the input '{input.Name}' takes [{string.Join(", ", stated.Select(size => size.HasDimValue ? $"{size.DimValue}" : "?"))}], not [{string.Join(", ", wished)}]"
+            );
     }
 
     private static void Fill(PortableRandom random, Span<float> values)

@@ -43,7 +43,10 @@ public sealed class GradientCheck : IDisposable
             throw new ModelMismatchException(TrainableTensors.WhyNone(graph));
         }
 
-        _outputs = [.. graph.Answers.Select(output => output.Name).Where(output => graph.Types.ElementsOf(output) == TensorElementType.Float)];
+        _outputs =
+        [
+            .. graph.Answers.Select(output => output.Name).Where(output => graph.Types.ElementsOf(output) == TensorElementType.Float),
+        ];
         var seeds = _outputs.Select(output => (output, WeightOf(output))).ToList();
         var backward = new BackwardGraph(graph, _trainables, new ProjectionLoss(seeds));
         var forward = Only(_outputs, backward.Model);
@@ -72,7 +75,11 @@ public sealed class GradientCheck : IDisposable
             _weights.Add(weight, CheckValues.Normal(_random, shapesOut[output].Shape));
         }
 
-        _backward = new CheckRun(backward.Model, graph.Name, values.For(backward.Model).Concat(_weights.Select(pair => (pair.Key, pair.Value))));
+        _backward = new CheckRun(
+            backward.Model,
+            graph.Name,
+            values.For(backward.Model).Concat(_weights.Select(pair => (pair.Key, pair.Value)))
+        );
     }
 
     /// <summary>Checks the file at <paramref name="path"/>.</summary>
@@ -131,12 +138,16 @@ public sealed class GradientCheck : IDisposable
         {
             var gradient = gradients[output].Values;
             var direction = Direction(gradient);
-            slopes.Add((name, PortableSums.Dot(gradient, direction), [.. s_distances.Select(distance => SlopeAlong(name, direction, distance))]));
+            slopes.Add(
+                (name, PortableSums.Dot(gradient, direction), [.. s_distances.Select(distance => SlopeAlong(name, direction, distance))])
+            );
         }
 
         if (slopes.FirstOrDefault(slope => !double.IsFinite(slope.Computed)).Name is { } broken)
         {
-            throw new ModelMismatchException($"{_name}: the gradient of '{broken}' is not finite on drawn values; the model is made for others");
+            throw new ModelMismatchException(
+                $"{_name}: the gradient of '{broken}' is not finite on drawn values; the model is made for others"
+            );
         }
 
         // As a share of the steepest slope: where nothing moves, rounding is all there is to measure.
@@ -147,7 +158,11 @@ public sealed class GradientCheck : IDisposable
             var error = Math.Abs(best - slope.Computed) / Math.Max(Math.Max(Math.Abs(slope.Computed), floor), 1e-12);
             return new SlopeReport(slope.Name, slope.Computed, best, error);
         });
-        return [.. reports, .. _trainables.Except(_gradients.Select(gradient => gradient.Name)).Select(name => new SlopeReport(name, 0, 0, 0))];
+        return
+        [
+            .. reports,
+            .. _trainables.Except(_gradients.Select(gradient => gradient.Name)).Select(name => new SlopeReport(name, 0, 0, 0)),
+        ];
     }
 
     // Along the gradient and, as far again, along chance: an error across it shows as well.
@@ -192,7 +207,7 @@ public sealed class GradientCheck : IDisposable
         {
             var weights = _weights[WeightOf(output)].GetTensorDataAsSpan<float>();
             var high = above[output].Values;
-var low = below[output].Values;
+            var low = below[output].Values;
             for (var i = 0; i < high.Length; i++)
             {
                 difference += weights[i] * ((double)high[i] - low[i]);

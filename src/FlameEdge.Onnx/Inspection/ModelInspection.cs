@@ -29,7 +29,14 @@ public static class ModelInspection
             Producer = graph.Model.ProducerName,
             Opset = ModelFile.OpsetOf(path),
             Inputs = [.. graph.Graph.Input.Select(ValueOf)],
-            Outputs = [.. graph.Graph.Output.Select(output => types?.Of(output.Name) is { } type ? new ValueReport(output.Name, $"{type.Type}".ToLowerInvariant(), Text(type)) : ValueOf(output))],
+            Outputs =
+            [
+                .. graph.Graph.Output.Select(output =>
+                    types?.Of(output.Name) is { } type
+                        ? new ValueReport(output.Name, $"{type.Type}".ToLowerInvariant(), Text(type))
+                        : ValueOf(output)
+                ),
+            ],
             Window = ModelMetadata.WindowOf(graph.Model),
             Nodes = nodes,
             Trainable = Count(nodes, TensorUse.Trained),
@@ -49,7 +56,11 @@ public static class ModelInspection
 
         try
         {
-            _ = new BackwardGraph(graph, trainables, new ProjectionLoss([.. graph.Answers.Select(output => (output.Name, output.Name + ".weight"))]));
+            _ = new BackwardGraph(
+                graph,
+                trainables,
+                new ProjectionLoss([.. graph.Answers.Select(output => (output.Name, output.Name + ".weight"))])
+            );
             return null;
         }
         catch (ModelMismatchException refusal)
@@ -80,42 +91,55 @@ public static class ModelInspection
         var reports = new List<NodeReport>();
         foreach (var node in graph.Graph.Node)
         {
-            var tensors = node.Input.Where(input => graph.Initializers.ContainsKey(input) && seen.Add(input)).Select(input => graph.Initializers[input]);
+            var tensors = node
+                .Input.Where(input => graph.Initializers.ContainsKey(input) && seen.Add(input))
+                .Select(input => graph.Initializers[input]);
             var gradient = SupportOf(node, reached);
             if (gradient is GradientSupport.Yes or GradientSupport.Missing)
             {
                 reached.UnionWith(node.Output);
             }
 
-            reports.Add(new NodeReport(
-                node.Name.Length > 0 ? node.Name : node.Output[0],
-                node.OpType,
-                types?.Of(node.Output[0]) is { } type ? Text(type) : null,
-                [.. tensors.Select(tensor => new TensorReport(tensor.Name, [.. tensor.Dims], UseOf(tensor, learned, buffers)))],
-                gradient));
+            reports.Add(
+                new NodeReport(
+                    node.Name.Length > 0 ? node.Name : node.Output[0],
+                    node.OpType,
+                    types?.Of(node.Output[0]) is { } type ? Text(type) : null,
+                    [.. tensors.Select(tensor => new TensorReport(tensor.Name, [.. tensor.Dims], UseOf(tensor, learned, buffers)))],
+                    gradient
+                )
+            );
         }
 
         return reports;
     }
 
-    private static GradientSupport SupportOf(NodeProto node, HashSet<string> reached) => GradientRules.Find(node.OpType) switch
-    {
-        _ when !node.Input.Any(reached.Contains) => GradientSupport.NotNeeded,
-        null => GradientSupport.Missing,
-        { Differentiate: null } => GradientSupport.Stops,
-        _ => GradientSupport.Yes,
-    };
+    private static GradientSupport SupportOf(NodeProto node, HashSet<string> reached) =>
+        GradientRules.Find(node.OpType) switch
+        {
+            _ when !node.Input.Any(reached.Contains) => GradientSupport.NotNeeded,
+            null => GradientSupport.Missing,
+            { Differentiate: null } => GradientSupport.Stops,
+            _ => GradientSupport.Yes,
+        };
 
     private static TensorUse UseOf(TensorProto tensor, HashSet<string> learned, HashSet<string> buffers) =>
-        learned.Contains(tensor.Name) ? TensorUse.Trained : buffers.Contains(tensor.Name) ? TensorUse.Buffer : TensorUse.Constant;
+        learned.Contains(tensor.Name) ? TensorUse.Trained
+        : buffers.Contains(tensor.Name) ? TensorUse.Buffer
+        : TensorUse.Constant;
 
     private static HashSet<string> Buffers(ForwardGraph graph) =>
-    [
-        .. graph.Graph.Node.Where(node => node.OpType == "BatchNormalization" && node.Int("training_mode", 0) != 0).SelectMany(node => node.Input.Skip(3)),
-    ];
+        [
+            .. graph
+                .Graph.Node.Where(node => node.OpType == "BatchNormalization" && node.Int("training_mode", 0) != 0)
+                .SelectMany(node => node.Input.Skip(3)),
+        ];
 
     private static long Count(List<NodeReport> nodes, TensorUse use) =>
-        nodes.SelectMany(node => node.Tensors).Where(tensor => tensor.Use == use).Sum(tensor => tensor.Shape.Aggregate(1L, (product, size) => product * size));
+        nodes
+            .SelectMany(node => node.Tensors)
+            .Where(tensor => tensor.Use == use)
+            .Sum(tensor => tensor.Shape.Aggregate(1L, (product, size) => product * size));
 
     private static ValueReport ValueOf(ValueInfoProto value)
     {
@@ -123,8 +147,23 @@ public static class ModelInspection
         return new ValueReport(
             value.Name,
             type is null ? "?" : $"{(DataType)type.ElemType}".ToLowerInvariant(),
-            [.. type?.Shape?.Dim.Select(size => size.HasDimValue ? $"{size.DimValue}" : size.HasDimParam && size.DimParam.Length > 0 ? size.DimParam : "?") ?? []]);
+            [
+                .. type?.Shape?.Dim.Select(size =>
+                    size.HasDimValue ? $"{size.DimValue}"
+                    : size.HasDimParam && size.DimParam.Length > 0 ? size.DimParam
+                    : "?"
+                ) ?? [],
+            ]
+        );
     }
 
-    private static List<string> Text(TensorInfo type) => [.. type.Dimensions.Select((size, axis) => size >= 0 ? $"{size}" : type.Symbols[axis] is { Length: > 0 } symbol ? symbol : "?")];
+    private static List<string> Text(TensorInfo type) =>
+        [
+            .. type.Dimensions.Select(
+                (size, axis) =>
+                    size >= 0 ? $"{size}"
+                    : type.Symbols[axis] is { Length: > 0 } symbol ? symbol
+                    : "?"
+            ),
+        ];
 }

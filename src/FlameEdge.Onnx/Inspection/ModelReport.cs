@@ -54,7 +54,13 @@ public sealed record ValueReport(string Name, string Type, IReadOnlyList<string>
 /// <param name="Shape">Sizes of its first output, <c>?</c> where one is open; null where nothing is known.</param>
 /// <param name="Tensors">The stored tensors that it is the first to use.</param>
 /// <param name="Gradient">Whether a gradient passes.</param>
-public sealed record NodeReport(string Name, string Operator, IReadOnlyList<string>? Shape, IReadOnlyList<TensorReport> Tensors, GradientSupport Gradient);
+public sealed record NodeReport(
+    string Name,
+    string Operator,
+    IReadOnlyList<string>? Shape,
+    IReadOnlyList<TensorReport> Tensors,
+    GradientSupport Gradient
+);
 
 /// <summary>A stored tensor.</summary>
 /// <param name="Name">Its name.</param>

@@ -20,7 +20,7 @@ internal sealed class DistillationLoss(string logits, string labels, string teac
         var t = Target.Values(teacher).Append(graph, types, logits);
         var rows = z.Size(0).ToFloat().Reshape([]);
         var logP = Softened(z);
-var logQ = Softened(t);
+        var logQ = Softened(t);
         var q = logQ.Exp();
 
         // d(T² KL)/dz = T (p - q) / N.
@@ -28,7 +28,8 @@ var logQ = Softened(t);
         var pull = (logP.Exp() - q) / rows;
         return new LossTerms(
             (alpha * temperature * temperature * divergence) + ((1 - alpha) * plain),
-            [(logits, (alpha * temperature * pull) + ((1 - alpha) * seeds[0].Gradient))]);
+            [(logits, (alpha * temperature * pull) + ((1 - alpha) * seeds[0].Gradient))]
+        );
     }
 
     private Value Softened(Value values) => values.Graph.Op("LogSoftmax", [(1 / temperature) * values], Attributes.Of("axis", 1));

@@ -10,7 +10,9 @@ internal sealed class ProjectionLoss(IReadOnlyList<(string Output, string Weight
 
     public LossTerms Append(GraphWriter graph, ValueTypes types)
     {
-        var seeds = terms.Select(term => (term.Output, graph.Input(term.Weight, DataType.Float, Dimensions(types.Of(term.Output))))).ToList();
+        var seeds = terms
+            .Select(term => (term.Output, graph.Input(term.Weight, DataType.Float, Dimensions(types.Of(term.Output)))))
+            .ToList();
         var loss = seeds
             .Select(seed => graph.Op("ReduceSum", [graph.Existing(seed.Output) * seed.Item2], Attributes.Of("keepdims", 0)))
             .Aggregate((left, right) => left + right);

@@ -9,10 +9,11 @@ internal sealed class Target
 {
     private readonly string _input;
 
-    private Target(string input, bool isClass) {
-_input = input;
-IsClass = isClass;
-}
+    private Target(string input, bool isClass)
+    {
+        _input = input;
+        IsClass = isClass;
+    }
 
     /// <summary>True where the target of a row is one for its class and zero for the others.</summary>
     public bool IsClass { get; }
@@ -46,12 +47,13 @@ IsClass = isClass;
         return graph.Op("OneHot", label, graph.Integer(classes), graph.Tensor([2], [0, 1]));
     }
 
-    private static object Size(TensorInfo type, int axis) => (type.Dimensions[axis], type.Symbols[axis]) switch
-    {
-        ( >= 0 and var size, _) => size,
-        (_, { Length: > 0 } symbol) => symbol,
-        _ => axis == 0 ? "rows" : $"size{axis}",
-    };
+    private static object Size(TensorInfo type, int axis) =>
+        (type.Dimensions[axis], type.Symbols[axis]) switch
+        {
+            (>= 0 and var size, _) => size,
+            (_, { Length: > 0 } symbol) => symbol,
+            _ => axis == 0 ? "rows" : $"size{axis}",
+        };
 
     private static string Text(TensorInfo type) => $"[{string.Join(", ", type.Dimensions.Select(size => size < 0 ? "?" : $"{size}"))}]";
 }

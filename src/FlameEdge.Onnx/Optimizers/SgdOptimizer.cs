@@ -28,9 +28,7 @@ internal sealed class SgdOptimizer(double rate, double momentum, bool isNesterov
         }
 
         var decayed = decay > 0 ? gradient.PlusMultiple((float)(-rate * decay), parameter) : gradient;
-        var velocity = isNesterov
-            ? ((float)momentum * slots[0]) + decayed
-            : decayed.PlusMultiple((float)momentum, slots[0]);
+        var velocity = isNesterov ? ((float)momentum * slots[0]) + decayed : decayed.PlusMultiple((float)momentum, slots[0]);
         var step = isNesterov ? decayed + ((float)momentum * velocity) : velocity;
         return new OptimizerStep(parameter + step, [velocity]);
     }

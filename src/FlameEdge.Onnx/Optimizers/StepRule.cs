@@ -10,11 +10,19 @@ namespace FlameEdge.Onnx.Optimizers;
 internal sealed record StepRule(IOptimizer Optimizer, float Proximal = 0, float? ClipNorm = null, bool IsCorrected = false)
 {
     /// <summary>The rule that a job states.</summary>
-    public static StepRule Of(TrainingSpec training) => new(
-        training.Optimizer == OptimizerKind.Sgd
-            ? new SgdOptimizer(training.LearningRate, training.Momentum, training.Nesterov, training.WeightDecay)
-            : new AdamOptimizer(
-                training.LearningRate, training.Beta1, training.Beta2, training.Epsilon, training.WeightDecay, training.Optimizer == OptimizerKind.AdamW),
-        (float)training.Proximal,
-        (float?)training.ClipNorm);
+    public static StepRule Of(TrainingSpec training) =>
+        new(
+            training.Optimizer == OptimizerKind.Sgd
+                ? new SgdOptimizer(training.LearningRate, training.Momentum, training.Nesterov, training.WeightDecay)
+                : new AdamOptimizer(
+                    training.LearningRate,
+                    training.Beta1,
+                    training.Beta2,
+                    training.Epsilon,
+                    training.WeightDecay,
+                    training.Optimizer == OptimizerKind.AdamW
+                ),
+            (float)training.Proximal,
+            (float?)training.ClipNorm
+        );
 }

@@ -40,7 +40,10 @@ internal sealed class ColumnFeatures
     /// <summary>Double [rows, features], in the model's order; NaN where a value is missing.</summary>
     public Value Append()
     {
-        var features = _description.Features.Zip(PlacesOf(_description.Features)).Where(feature => feature.First.Width > 0).ToLookup(feature => feature.First.Kind);
+        var features = _description
+            .Features.Zip(PlacesOf(_description.Features))
+            .Where(feature => feature.First.Width > 0)
+            .ToLookup(feature => feature.First.Kind);
         AppendNumbers([.. features["value"], .. features["lag"]], Values);
         AppendNumbers([.. features["cycle"]], Cycles);
         foreach (var (feature, place) in features["compass"].Concat(features["category"]))
@@ -87,15 +90,28 @@ internal sealed class ColumnFeatures
     {
         // The last row stands for whatever is no compass point.
         var points = CompassPoints.Names.Count;
-        double[] table = [.. Enumerable.Range(0, points).Select(point => Math.SinCos(2 * Math.PI * point / points)).SelectMany(turn => new[] { turn.Sin, turn.Cos }), double.NaN, double.NaN];
+        double[] table =
+        [
+            .. Enumerable
+                .Range(0, points)
+                .Select(point => Math.SinCos(2 * Math.PI * point / points))
+                .SelectMany(turn => new[] { turn.Sin, turn.Cos }),
+            double.NaN,
+            double.NaN,
+        ];
         var point = _writer.Op("Squeeze", Code(feature, CompassPoints.Names), _writer.Integers(1));
-        return _writer.Scaled(_writer.Op("Gather", [_writer.Store([points + 1, 2], table), point], Attributes.Of("axis", 0L)), _description.Scale);
+        return _writer.Scaled(
+            _writer.Op("Gather", [_writer.Store([points + 1, 2], table), point], Attributes.Of("axis", 0L)),
+            _description.Scale
+        );
     }
 
     private Value Category(DescribedFeature feature)
     {
         var values = feature.Values ?? [];
-        return _writer.Op("Equal", Code(feature, values), _writer.Integers([.. Enumerable.Range(0, values.Count).Select(value => (long)value)])).ToFloat();
+        return _writer
+            .Op("Equal", Code(feature, values), _writer.Integers([.. Enumerable.Range(0, values.Count).Select(value => (long)value)]))
+            .ToFloat();
     }
 
     // The index of each text, int64 [rows, 1]; for any other text their number.
@@ -106,7 +122,8 @@ internal sealed class ColumnFeatures
             [_texts[feature.Column]],
             Attributes.Of("keys_strings", texts),
             Attributes.Of("values_int64s", Enumerable.Range(0, texts.Count).Select(index => (long)index)),
-            Attributes.Of("default_int64", (long)texts.Count));
+            Attributes.Of("default_int64", (long)texts.Count)
+        );
         _graph.Node[^1].Domain = PredictorGraph.MlDomain;
         return code;
     }
@@ -115,10 +132,12 @@ internal sealed class ColumnFeatures
     private Value Columns(DescribedFeature[] features, int times)
     {
         var index = _columns.Numbers.Index().ToDictionary(column => column.Item, column => column.Index, StringComparer.Ordinal);
-        return Select(_numbers, _columns.Numbers.Count, [.. features.SelectMany(feature => Enumerable.Repeat(index[feature.Input], times))]).ToFloat();
+        return Select(_numbers, _columns.Numbers.Count, [.. features.SelectMany(feature => Enumerable.Repeat(index[feature.Input], times))])
+            .ToFloat();
     }
 
-    private Value Select(Value columns, int width, int[] indices) => indices.SequenceEqual(Enumerable.Range(0, width))
-        ? columns
-        : _writer.Op("Gather", [columns, _writer.Integers([.. indices.Select(index => (long)index)])], Attributes.Of("axis", 1L));
+    private Value Select(Value columns, int width, int[] indices) =>
+        indices.SequenceEqual(Enumerable.Range(0, width))
+            ? columns
+            : _writer.Op("Gather", [columns, _writer.Integers([.. indices.Select(index => (long)index)])], Attributes.Of("axis", 1L));
 }

@@ -9,8 +9,10 @@ internal static class Doubles
     public static Value Store(this GraphWriter writer, double[] values) => writer.Store([values.Length], values);
 
     /// <summary>Stores a tensor; <paramref name="values"/> row-major.</summary>
-    public static Value Store(this GraphWriter writer, long[] shape, double[] values) => writer.Add(Tensors.Of(writer.Fresh("constant"), shape, values));
+    public static Value Store(this GraphWriter writer, long[] shape, double[] values) =>
+        writer.Add(Tensors.Of(writer.Fresh("constant"), shape, values));
 
     /// <summary>Multiplies by <paramref name="scale"/>, where it is not 1.</summary>
-    public static Value Scaled(this GraphWriter writer, Value features, double scale) => scale == 1 ? features : features * writer.Store([scale]);
+    public static Value Scaled(this GraphWriter writer, Value features, double scale) =>
+        scale == 1 ? features : features * writer.Store([scale]);
 }

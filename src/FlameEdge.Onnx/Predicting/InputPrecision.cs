@@ -11,13 +11,19 @@ public static class InputPrecision
 
     /// <summary>A line for each such column; none as a rule.</summary>
     public static IReadOnlyList<string> Warnings(DataDescription description) =>
-        [.. description.Features.Where(feature => ErrorOf(feature) > Tolerable).Select(feature =>
-            $"column '{feature.Input}' is around {feature.Mean?[0] / description.Scale ?? feature.Offset:G3}: predictor.onnx reads float32, which loses its small changes. Subtract a constant from the column before learning.")];
+        [
+            .. description
+                .Features.Where(feature => ErrorOf(feature) > Tolerable)
+                .Select(feature =>
+                    $"column '{feature.Input}' is around {feature.Mean?[0] / description.Scale ?? feature.Offset:G3}: predictor.onnx reads float32, which loses its small changes. Subtract a constant from the column before learning."
+                ),
+        ];
 
-    private static double ErrorOf(DescribedFeature feature) => feature switch
-    {
-        { Kind: "value" or "lag", Mean: [var mean], Deviation: [var deviation] } => RelativeError * Math.Abs(mean) / deviation,
-        { Kind: "cycle", Offset: { } offset, Period: { } period } => RelativeError * 2 * Math.PI * Math.Abs(offset) / period,
-        _ => 0,
-    };
+    private static double ErrorOf(DescribedFeature feature) =>
+        feature switch
+        {
+            { Kind: "value" or "lag", Mean: [var mean], Deviation: [var deviation] } => RelativeError * Math.Abs(mean) / deviation,
+            { Kind: "cycle", Offset: { } offset, Period: { } period } => RelativeError * 2 * Math.PI * Math.Abs(offset) / period,
+            _ => 0,
+        };
 }

@@ -15,7 +15,7 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
     private LiveClassifier(Predictor predictor, int[] places)
     {
         _predictor = predictor;
-_places = places;
+        _places = places;
         _row = new float[places.Length];
     }
 
@@ -64,15 +64,19 @@ _places = places;
     {
         if (description.Window is not { Columns: { } columns, Features: { } features } window)
         {
-            return new($"{name} needs {string.Join(", ", missing)}, which the dataset's windows do not have; "
-                + $"they have {string.Join(", ", values)}");
+            return new(
+                $"{name} needs {string.Join(", ", missing)}, which the dataset's windows do not have; "
+                    + $"they have {string.Join(", ", values)}"
+            );
         }
 
         // Such a model has hundreds of inputs, and three settings make them all.
         var places = ColumnPlaces.Of(columns, WindowNames.FieldsOf(values));
         var fields = places.Contains(-1) ? $"\"fields\": {Listed(columns)}, " : string.Empty;
-        return new($"{name} needs {missing[0]}, which the dataset's windows do not have; write {fields}"
-            + $"\"window\": {{ \"samples\": {window.Samples} }}, \"features\": {Listed(features)} in the dataset");
+        return new(
+            $"{name} needs {missing[0]}, which the dataset's windows do not have; write {fields}"
+                + $"\"window\": {{ \"samples\": {window.Samples} }}, \"features\": {Listed(features)} in the dataset"
+        );
 
         static string Listed(IEnumerable<string> names) => $"[{string.Join(", ", names.Select(static one => $"\"{one}\""))}]";
     }

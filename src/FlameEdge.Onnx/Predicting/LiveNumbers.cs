@@ -19,9 +19,16 @@ internal sealed class LiveNumbers : INumberModel, IWindowedModel
     public LiveNumbers(Predictor predictor, string name, IReadOnlyList<string> values)
     {
         var description = predictor.Description;
-var columns = predictor.Columns;
+        var columns = predictor.Columns;
         DescribedFeature[] older = [.. description.Features.Where(static feature => feature.Kind == "lag")];
-        _places = [.. columns.Numbers.Select(column => Array.FindIndex(older, feature => feature.Input == column) is >= 0 and var at && PlaceOf(older[at].Column, values) >= 0 ? values.Count + at : PlaceOf(column, values))];
+        _places =
+        [
+            .. columns.Numbers.Select(column =>
+                Array.FindIndex(older, feature => feature.Input == column) is >= 0 and var at && PlaceOf(older[at].Column, values) >= 0
+                    ? values.Count + at
+                    : PlaceOf(column, values)
+            ),
+        ];
         string[] missing = [.. columns.Numbers.Where((_, index) => _places[index] < 0), .. columns.Texts];
         if (missing.Length > 0)
         {
@@ -52,7 +59,10 @@ var columns = predictor.Columns;
     public bool NeedsScale => _predictor.Description.Standardize == "local";
 
     /// <inheritdoc/>
-    public void ScaleBy(IReadOnlyList<float[]> windows) => _predictor.StandardizeBy([RowsOf([.. windows.Select(window => (float[])[.. window, .. Older.Select(older => window[older.Place])])])]);
+    public void ScaleBy(IReadOnlyList<float[]> windows) =>
+        _predictor.StandardizeBy([
+            RowsOf([.. windows.Select(window => (float[])[.. window, .. Older.Select(older => window[older.Place])])]),
+        ]);
 
     /// <inheritdoc/>
     public float[] Predict(IReadOnlyList<float[]> windows) => _predictor.ForMeasuredRows().PredictNumbers(RowsOf(windows));
@@ -60,7 +70,8 @@ var columns = predictor.Columns;
     /// <inheritdoc/>
     public void Dispose() => _predictor.Dispose();
 
-    private MeasuredRows RowsOf(IReadOnlyList<float[]> windows) => new(windows.Count, [.. windows.SelectMany(window => _places.Select(place => window[place]))], []);
+    private MeasuredRows RowsOf(IReadOnlyList<float[]> windows) =>
+        new(windows.Count, [.. windows.SelectMany(window => _places.Select(place => window[place]))], []);
 
     // A file has the value itself, a window its mean.
     private static int PlaceOf(string column, IReadOnlyList<string> values) =>

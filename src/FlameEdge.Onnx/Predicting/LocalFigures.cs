@@ -13,7 +13,11 @@ internal static class LocalFigures
     /// <summary>Goes over the rows once.</summary>
     public static StandardFigures Of(DataDescription description, IEnumerable<MeasuredRows> rows)
     {
-        using var session = Sessions.Open(Graph(description).ToByteArray(), "the preparation of rows", GraphOptimizationLevel.ORT_ENABLE_ALL);
+        using var session = Sessions.Open(
+            Graph(description).ToByteArray(),
+            "the preparation of rows",
+            GraphOptimizationLevel.ORT_ENABLE_ALL
+        );
         using var options = new RunOptions();
         var inputs = new RowInputs(session.InputNames, description);
         var moments = new Moments(description.Width);
@@ -60,8 +64,10 @@ internal static class LocalFigures
             }
         }
 
-        public StandardFigures Figures(Func<int, bool> isNeutral) => new(
-            [.. _mean.Select((mean, feature) => isNeutral(feature) ? 0 : mean)],
-            [.. _squares.Select((squares, feature) => isNeutral(feature) || squares == 0 ? 1 : Math.Sqrt(squares / _count[feature]))]);
+        public StandardFigures Figures(Func<int, bool> isNeutral) =>
+            new(
+                [.. _mean.Select((mean, feature) => isNeutral(feature) ? 0 : mean)],
+                [.. _squares.Select((squares, feature) => isNeutral(feature) || squares == 0 ? 1 : Math.Sqrt(squares / _count[feature]))]
+            );
     }
 }

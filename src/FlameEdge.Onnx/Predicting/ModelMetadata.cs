@@ -87,11 +87,17 @@ internal static class ModelMetadata
 
     /// <summary>A list that <see cref="Write"/> wrote.</summary>
     /// <exception cref="JsonException">It is none.</exception>
-    public static IReadOnlyList<string> ListOf(string json) => JsonSerializer.Deserialize(json, MetadataJson.Readable.IReadOnlyListString) ?? throw new JsonException("null is no list");
+    public static IReadOnlyList<string> ListOf(string json) =>
+        JsonSerializer.Deserialize(json, MetadataJson.Readable.IReadOnlyListString) ?? throw new JsonException("null is no list");
 
     // A job may ask for more classes than have names: those are called by their number.
     private static IReadOnlyList<string> ClassesOf(DataDescription description) =>
-        [.. description.Classes, .. Enumerable.Range(description.Classes.Count, Math.Max(0, (description.ClassCount ?? 0) - description.Classes.Count)).Select(number => $"{number}")];
+        [
+            .. description.Classes,
+            .. Enumerable
+                .Range(description.Classes.Count, Math.Max(0, (description.ClassCount ?? 0) - description.Classes.Count))
+                .Select(number => $"{number}"),
+        ];
 
     private static string JsonOf(IReadOnlyList<string> names) => JsonSerializer.Serialize(names, MetadataJson.Readable.IReadOnlyListString);
 

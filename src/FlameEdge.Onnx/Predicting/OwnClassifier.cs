@@ -20,21 +20,31 @@ internal sealed class OwnClassifier : IWindowClassifier
     {
         if (classes.Count == 0)
         {
-            throw new ModelMismatchException($"{name} does not name its classes; give the dataset 'classes' in the order of the model's outputs");
+            throw new ModelMismatchException(
+                $"{name} does not name its classes; give the dataset 'classes' in the order of the model's outputs"
+            );
         }
 
         _name = name;
-Classes = classes;
-_probabilities = new float[classes.Count];
+        Classes = classes;
+        _probabilities = new float[classes.Count];
         _session = Sessions.Open(content, name, GraphOptimizationLevel.ORT_ENABLE_ALL);
         try
         {
-            var outputs = _session.OutputMetadata.Where(output => output.Value is { IsTensor: true } && output.Value.ElementType == typeof(float)).Select(output => output.Key).ToList();
-            _output = outputs.Find(output => output.Contains("prob", StringComparison.OrdinalIgnoreCase)) ?? outputs.FirstOrDefault()
-                ?? throw new ModelMismatchException($"{name} has no output of float numbers; export it with a tensor of probabilities or logits (in skl2onnx: zipmap=False)");
+            var outputs = _session
+                .OutputMetadata.Where(output => output.Value is { IsTensor: true } && output.Value.ElementType == typeof(float))
+                .Select(output => output.Key)
+                .ToList();
+            _output = outputs.Find(output => output.Contains("prob", StringComparison.OrdinalIgnoreCase))
+                ?? outputs.FirstOrDefault()
+                ?? throw new ModelMismatchException(
+                    $"{name} has no output of float numbers; export it with a tensor of probabilities or logits (in skl2onnx: zipmap=False)"
+                );
             if (_session.InputMetadata.Count != 1)
             {
-                throw new ModelMismatchException($"{name} has {_session.InputMetadata.Count} inputs ({string.Join(", ", _session.InputNames)}); export it with one that takes rows of {valueCount} float numbers");
+                throw new ModelMismatchException(
+                    $"{name} has {_session.InputMetadata.Count} inputs ({string.Join(", ", _session.InputNames)}); export it with one that takes rows of {valueCount} float numbers"
+                );
             }
 
             Classify(new float[valueCount]);
@@ -59,14 +69,19 @@ _probabilities = new float[classes.Count];
             var found = outputs[0].GetTensorDataAsSpan<float>();
             if (found.Length != Classes.Count)
             {
-                throw new ModelMismatchException($"{_name} has {found.Length} outputs, the dataset {Classes.Count} classes; name as many, in the order of the outputs");
+                throw new ModelMismatchException(
+                    $"{_name} has {found.Length} outputs, the dataset {Classes.Count} classes; name as many, in the order of the outputs"
+                );
             }
 
             found.CopyTo(_probabilities);
         }
         catch (OnnxRuntimeException exception)
         {
-            throw new ModelMismatchException($"{_name} does not take rows of {window.Length} float numbers: {exception.Message.TrimEnd('.', '\n', ' ')}", exception);
+            throw new ModelMismatchException(
+                $"{_name} does not take rows of {window.Length} float numbers: {exception.Message.TrimEnd('.', '\n', ' ')}",
+                exception
+            );
         }
 
         if (!IsDistribution(_probabilities))
@@ -86,5 +101,6 @@ _probabilities = new float[classes.Count];
     }
 
     // Else they are logits.
-    private static bool IsDistribution(float[] values) => Array.TrueForAll(values, static value => value is >= 0 and <= 1) && Math.Abs(values.Sum() - 1) < 1e-3;
+    private static bool IsDistribution(float[] values) =>
+        Array.TrueForAll(values, static value => value is >= 0 and <= 1) && Math.Abs(values.Sum() - 1) < 1e-3;
 }

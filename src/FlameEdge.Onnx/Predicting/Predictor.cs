@@ -19,9 +19,9 @@ public sealed class Predictor : IDisposable
     private Predictor(PredictorFile file, string name)
     {
         Content = file.Content;
-Description = file.Description;
-Classes = file.Classes;
-Origin = file.Origin;
+        Description = file.Description;
+        Classes = file.Classes;
+        Origin = file.Origin;
         _name = name;
         _session = Sessions.Open(file.Content, name, GraphOptimizationLevel.ORT_ENABLE_ALL);
         _inputs = new RowInputs(_session.InputNames, Description);
@@ -62,9 +62,11 @@ Origin = file.Origin;
 
     /// <summary>Takes mean and deviation from these rows, for models that learned with <c>standardize: local</c>.</summary>
     /// <exception cref="InvalidOperationException">The model's devices standardized otherwise; it has the figures itself.</exception>
-    public void StandardizeBy(IEnumerable<MeasuredRows> rows) => _figures = Description.Standardize == "local"
-        ? LocalFigures.Of(Description, rows)
-        : throw new InvalidOperationException("the model has its own mean and deviation");
+    public void StandardizeBy(IEnumerable<MeasuredRows> rows) =>
+        _figures =
+            Description.Standardize == "local"
+                ? LocalFigures.Of(Description, rows)
+                : throw new InvalidOperationException("the model has its own mean and deviation");
 
     /// <summary>Predicts the class of each row.</summary>
     /// <exception cref="ArgumentException">The rows do not have the model's columns.</exception>
@@ -98,7 +100,10 @@ Origin = file.Origin;
     /// <exception cref="ArgumentException">The rows do not have the model's columns.</exception>
     /// <exception cref="ModelMismatchException">The file is damaged: it cannot run, or names other values than it has outputs.</exception>
     /// <exception cref="InvalidOperationException">The model gives classes: <see cref="Predict(MeasuredRows)"/>.</exception>
-    public float[] PredictNumbers(MeasuredRows rows) => Labels.Count > 0 ? Run(rows, PredictorGraph.Values, Labels.Count) : throw new InvalidOperationException("the model gives classes, not measured values");
+    public float[] PredictNumbers(MeasuredRows rows) =>
+        Labels.Count > 0
+            ? Run(rows, PredictorGraph.Values, Labels.Count)
+            : throw new InvalidOperationException("the model gives classes, not measured values");
 
     /// <inheritdoc/>
     public void Dispose()
@@ -109,9 +114,10 @@ Origin = file.Origin;
 
     /// <summary>This predictor, for callers whose rows are always as measured.</summary>
     /// <exception cref="InvalidOperationException">It lacks mean and deviation.</exception>
-    internal Predictor ForMeasuredRows() => NeedsMeanAndDeviation
-        ? throw new InvalidOperationException("the model needs 'mean' and 'deviation' of this machine; call ScaleBy first")
-        : this;
+    internal Predictor ForMeasuredRows() =>
+        NeedsMeanAndDeviation
+            ? throw new InvalidOperationException("the model needs 'mean' and 'deviation' of this machine; call ScaleBy first")
+            : this;
 
     private float[] Run(MeasuredRows rows, string output, int width)
     {
@@ -132,8 +138,11 @@ Origin = file.Origin;
             throw ModelFile.Damaged(_name, $"ONNX Runtime cannot run it ({error.Message.ReplaceLineEndings(" ").TrimEnd('.', ' ')})");
         }
 
-        return values.Length == (long)rows.Count * width ? values
-            : throw new ModelMismatchException($"the model has {values.Length / rows.Count} outputs and names {width} of them; the file is damaged, fetch it again");
+        return values.Length == (long)rows.Count * width
+            ? values
+            : throw new ModelMismatchException(
+                $"the model has {values.Length / rows.Count} outputs and names {width} of them; the file is damaged, fetch it again"
+            );
     }
 
     private Prediction PredictionOf(ReadOnlySpan<float> probabilities)

@@ -51,11 +51,27 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
                 content,
                 description,
                 description.Measured is null ? ModelMetadata.ListOf(properties[ModelMetadata.Classes].First()) : [],
-                new(properties[ModelMetadata.Job].First(), int.Parse(properties[ModelMetadata.Round].First(), CultureInfo.InvariantCulture), properties[ModelMetadata.Model].First()));
+                new(
+                    properties[ModelMetadata.Job].First(),
+                    int.Parse(properties[ModelMetadata.Round].First(), CultureInfo.InvariantCulture),
+                    properties[ModelMetadata.Model].First()
+                )
+            );
         }
-        catch (Exception error) when (error is InvalidProtocolBufferException or InvalidOperationException or JsonException or PayloadException or FormatException or OverflowException)
+        catch (Exception error)
+            when (error
+                    is InvalidProtocolBufferException
+                        or InvalidOperationException
+                        or JsonException
+                        or PayloadException
+                        or FormatException
+                        or OverflowException
+            )
         {
-            throw new ModelMismatchException($"{name} is no predictor of a FlameEdge job, or it is damaged ({error.Message.TrimEnd('.')}). Give the predictor.onnx that a run leaves.", error);
+            throw new ModelMismatchException(
+                $"{name} is no predictor of a FlameEdge job, or it is damaged ({error.Message.TrimEnd('.')}). Give the predictor.onnx that a run leaves.",
+                error
+            );
         }
     }
 
@@ -68,7 +84,9 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
 
         if (rows.Value != ModelMetadata.Measured)
         {
-            throw new ModelMismatchException($"{name} takes rows that are prepared already. Give the predictor.onnx beside it, which prepares them itself.");
+            throw new ModelMismatchException(
+                $"{name} takes rows that are prepared already. Give the predictor.onnx beside it, which prepares them itself."
+            );
         }
 
         // The runtime would open whatever file a tensor names.

@@ -44,7 +44,8 @@ internal sealed class PredictorGraph
 
     /// <summary>The predictor of a network that this engine exported; the network stays as it is.</summary>
     /// <exception cref="ModelMismatchException">The network takes other rows than those that the description makes.</exception>
-    public static ModelProto Of(ModelProto network, DataDescription description, LossKind loss) => new PredictorGraph(network, description).Build(loss);
+    public static ModelProto Of(ModelProto network, DataDescription description, LossKind loss) =>
+        new PredictorGraph(network, description).Build(loss);
 
     private ModelProto Build(LossKind loss)
     {
@@ -60,7 +61,12 @@ internal sealed class PredictorGraph
             AppendProbabilities(loss);
         }
 
-        var model = new ModelProto { IrVersion = _network.IrVersion, ProducerName = "FlameEdge", Graph = _graph };
+        var model = new ModelProto
+        {
+            IrVersion = _network.IrVersion,
+            ProducerName = "FlameEdge",
+            Graph = _graph,
+        };
         model.OpsetImport.AddRange(_network.OpsetImport.Where(import => import.Domain != MlDomain));
         model.OpsetImport.AddRange(TextImport());
         return model;
@@ -71,7 +77,9 @@ internal sealed class PredictorGraph
     {
         var outputs = _writer.Op("Cast", [_writer.Existing(Logits)], Attributes.Of("to", (long)DataType.Double));
         _writer.Precision = DataType.Double;
-        var values = (outputs * _writer.Store([.. labels.Select(static label => label.Deviation)])) + _writer.Store([.. labels.Select(static label => label.Mean)]);
+        var values =
+            (outputs * _writer.Store([.. labels.Select(static label => label.Deviation)]))
+            + _writer.Store([.. labels.Select(static label => label.Mean)]);
         _writer.Op("Cast", [values], Attributes.Of("to", (long)DataType.Float));
         _graph.Node[^1].Output[0] = Values;
         _graph.Output.Add(GraphWriter.ValueInfo(Values, DataType.Float, [Preparation.Rows, "labels"]));
@@ -101,10 +109,14 @@ internal sealed class PredictorGraph
         long[] sizes = [.. (_input.Type.TensorType.Shape?.Dim ?? []).Skip(1).Select(size => size.DimValue)];
         if (sizes.Aggregate(1.0, (product, size) => product * size) != _description.Width)
         {
-            throw new ModelMismatchException($"the model takes rows of [{string.Join(", ", sizes)}], but the job's data description makes {_description.Width} features");
+            throw new ModelMismatchException(
+                $"the model takes rows of [{string.Join(", ", sizes)}], but the job's data description makes {_description.Width} features"
+            );
         }
 
-        return sizes.SequenceEqual(_description.Shape?.Select(size => (long)size) ?? [_description.Width]) ? rows : rows.Reshape([0, .. sizes]);
+        return sizes.SequenceEqual(_description.Shape?.Select(size => (long)size) ?? [_description.Width])
+            ? rows
+            : rows.Reshape([0, .. sizes]);
     }
 
     // Names of the network may be those of a column: such values are renamed.

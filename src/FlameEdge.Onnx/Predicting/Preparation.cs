@@ -35,10 +35,12 @@ internal sealed class Preparation
     }
 
     /// <summary>Writes the inputs and all steps into a graph; the rows as a model learns from them, float32 [rows, …].</summary>
-    public static Value Append(GraphProto graph, GraphWriter writer, DataDescription description) => new Preparation(graph, writer, description).Standardized();
+    public static Value Append(GraphProto graph, GraphWriter writer, DataDescription description) =>
+        new Preparation(graph, writer, description).Standardized();
 
     /// <summary>The same up to the standardization; double [rows, …], NaN where a value is missing.</summary>
-    public static Value AppendMeasured(GraphProto graph, GraphWriter writer, DataDescription description) => new Preparation(graph, writer, description).Measured();
+    public static Value AppendMeasured(GraphProto graph, GraphWriter writer, DataDescription description) =>
+        new Preparation(graph, writer, description).Measured();
 
     private Value Standardized()
     {
@@ -54,9 +56,10 @@ internal sealed class Preparation
         return _writer.Op("Cast", [features], Attributes.Of("to", (long)DataType.Float));
     }
 
-    private Value Measured() => _description.Shape is null
-        ? new ColumnFeatures(_graph, _writer, _description).Append()
-        : _writer.Scaled(_writer.Input(Numbers, DataType.Float, [Rows, .. _shape.Cast<object>()]).ToFloat(), _description.Scale);
+    private Value Measured() =>
+        _description.Shape is null
+            ? new ColumnFeatures(_graph, _writer, _description).Append()
+            : _writer.Scaled(_writer.Input(Numbers, DataType.Float, [Rows, .. _shape.Cast<object>()]).ToFloat(), _description.Scale);
 
     private (Value Mean, Value Deviation)? Figures()
     {

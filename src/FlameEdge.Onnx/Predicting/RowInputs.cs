@@ -17,7 +17,11 @@ internal sealed class RowInputs(IReadOnlyList<string> names, DataDescription des
     {
         var sample = description.Shape ?? [_columns.Numbers.Count];
         var width = sample.Aggregate(1, (product, size) => product * size);
-        if (rows.Numbers.Length != (long)rows.Count * width || rows.Texts.Count != _columns.Texts.Count || rows.Texts.Any(column => column.Length != rows.Count))
+        if (
+            rows.Numbers.Length != (long)rows.Count * width
+            || rows.Texts.Count != _columns.Texts.Count
+            || rows.Texts.Any(column => column.Length != rows.Count)
+        )
         {
             throw new ArgumentException($"{rows.Count} rows need {width} numbers and {_columns.Texts.Count} texts each", nameof(rows));
         }

@@ -19,7 +19,8 @@ internal sealed record StandardFigures(double[] Mean, double[] Deviation)
 
         return new(
             [.. description.Features.SelectMany(feature => FigureOf(feature, feature.Mean, 0))],
-            [.. description.Features.SelectMany(feature => FigureOf(feature, feature.Deviation, 1))]);
+            [.. description.Features.SelectMany(feature => FigureOf(feature, feature.Deviation, 1))]
+        );
     }
 
     private static IEnumerable<double> FigureOf(DescribedFeature feature, IReadOnlyList<double>? figure, double neutral) =>

@@ -31,7 +31,12 @@ internal sealed class TreeGraph
         graph.Node[^1].Output[0] = Logits;
         graph.Output.Add(GraphWriter.ValueInfo(Logits, DataType.Float, ["N", trees.Shape.Outputs]));
 
-        var model = new ModelProto { IrVersion = FormatVersion, ProducerName = "FlameEdge", Graph = graph };
+        var model = new ModelProto
+        {
+            IrVersion = FormatVersion,
+            ProducerName = "FlameEdge",
+            Graph = graph,
+        };
         model.OpsetImport.Add(new OperatorSetIdProto { Version = Opset });
         model.OpsetImport.Add(new OperatorSetIdProto { Domain = PredictorGraph.MlDomain, Version = TreeOpset });
         return model;
@@ -60,7 +65,6 @@ internal sealed class TreeGraph
             Attributes.OfFloats("nodes_values", _nodes.Select(node => node.Limit)),
             Attributes.Of("nodes_truenodeids", _nodes.Select(node => (long)node.Left)),
             Attributes.Of("nodes_falsenodeids", _nodes.Select(node => (long)node.Right)),
-
             // A missing value goes the way of the mean, which is zero.
             Attributes.Of("nodes_missing_value_tracks_true", _nodes.Select(node => node.Limit > 0 ? 1L : 0)),
             Attributes.Of("target_treeids", _weights.Select(weight => (long)_nodes[weight.Node].Tree)),

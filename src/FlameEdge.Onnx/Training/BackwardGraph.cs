@@ -26,7 +26,8 @@ internal sealed class BackwardGraph
         ILoss loss,
         IReadOnlyList<string>? wanted = null,
         float scale = 1,
-        bool isEvaluation = false)
+        bool isEvaluation = false
+    )
     {
         foreach (var name in trainables)
         {

@@ -34,12 +34,18 @@ internal abstract class BatchFeed(Dataset data) : IDisposable
         (string Samples, string Labels) inputs,
         IReadOnlyList<int> sampleShape,
         Dataset data,
-        int? batchSize) => batchSize is { } size && size < data.Count
-        ? new ShuffledFeed(session, inputs, sampleShape, data, size)
-        : new WholeFeed(session, inputs, sampleShape, data);
+        int? batchSize
+    ) =>
+        batchSize is { } size && size < data.Count
+            ? new ShuffledFeed(session, inputs, sampleShape, data, size)
+            : new WholeFeed(session, inputs, sampleShape, data);
 
     /// <summary>A tensor over memory of ours; samples first.</summary>
     protected static OrtValue Tensor<T>(Memory<T> memory, int rows, IReadOnlyList<int>? sampleShape = null)
         where T : unmanaged =>
-        OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, memory, [rows, .. (sampleShape ?? []).Select(size => (long)size)]);
+        OrtValue.CreateTensorValueFromMemory(
+            OrtMemoryInfo.DefaultInstance,
+            memory,
+            [rows, .. (sampleShape ?? []).Select(size => (long)size)]
+        );
 }

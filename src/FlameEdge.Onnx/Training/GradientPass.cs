@@ -35,13 +35,20 @@ internal sealed class GradientPass : IGradientPass
     private int _rows;
 
     /// <summary>Opens passes that watch <paramref name="taps"/>; <paramref name="rule"/> tells the trainer's present one.</summary>
-    public GradientPass(ClassifierModel model, StateBuffers state, int classCount, IReadOnlyList<TapPoint> taps, Func<StepRule> rule, int threads)
+    public GradientPass(
+        ClassifierModel model,
+        StateBuffers state,
+        int classCount,
+        IReadOnlyList<TapPoint> taps,
+        Func<StepRule> rule,
+        int threads
+    )
     {
         _model = model;
-_state = state;
-_rule = rule;
-_threads = threads;
-_classCount = classCount;
+        _state = state;
+        _rule = rule;
+        _threads = threads;
+        _classCount = classCount;
         _featureCount = model.SampleShape.Aggregate(1, (product, size) => product * size);
         _samples = new RowTensor(model.SampleShape);
         _logits = new RowTensor([classCount]);
@@ -90,7 +97,10 @@ _classCount = classCount;
         var rows = samples.Length / _featureCount;
         if (rows == 0 || rows * _featureCount != samples.Length || logits.Length != rows * _classCount)
         {
-            throw new ArgumentException($"{samples.Length} values are not rows of {_featureCount}, or {logits.Length} logits not {_classCount} for each of them", nameof(samples));
+            throw new ArgumentException(
+                $"{samples.Length} values are not rows of {_featureCount}, or {logits.Length} logits not {_classCount} for each of them",
+                nameof(samples)
+            );
         }
 
         Fit(rows);
@@ -184,7 +194,10 @@ _classCount = classCount;
 
         if (logitGradients.Length != _seeds.Values.Length)
         {
-            throw new ArgumentException($"the last forward pass made {_seeds.Values.Length} logits, not {logitGradients.Length}", nameof(logitGradients));
+            throw new ArgumentException(
+                $"the last forward pass made {_seeds.Values.Length} logits, not {logitGradients.Length}",
+                nameof(logitGradients)
+            );
         }
 
         logitGradients.CopyTo(_seeds.Values);

@@ -33,7 +33,11 @@ internal sealed class RowTensor(IReadOnlyList<int> shape) : IDisposable
         _rows = rows;
         Values.Clear();
         _tensor?.Dispose();
-        _tensor = OrtValue.CreateTensorValueFromMemory(OrtMemoryInfo.DefaultInstance, _values.AsMemory(0, length), [rows, .. shape.Select(size => (long)size)]);
+        _tensor = OrtValue.CreateTensorValueFromMemory(
+            OrtMemoryInfo.DefaultInstance,
+            _values.AsMemory(0, length),
+            [rows, .. shape.Select(size => (long)size)]
+        );
         return true;
     }
 

@@ -16,16 +16,11 @@ internal sealed class ShuffledFeed : BatchFeed
     private readonly (OrtValue Samples, OrtValue Labels)? _rest;
     private int _bound;
 
-    public ShuffledFeed(
-        StepSession session,
-        (string Samples, string Labels) inputs,
-        IReadOnlyList<int> sampleShape,
-        Dataset data,
-        int size)
+    public ShuffledFeed(StepSession session, (string Samples, string Labels) inputs, IReadOnlyList<int> sampleShape, Dataset data, int size)
         : base(data)
     {
         _session = session;
-_inputs = inputs;
+        _inputs = inputs;
         _order = new BatchOrder(data.Count, size);
         _features = new float[size * data.FeatureCount];
         _classes = new long[data.HasNumbers ? 0 : size];
@@ -88,7 +83,11 @@ _inputs = inputs;
         _bound = rows;
     }
 
-    private (OrtValue Samples, OrtValue Labels) Tensors(int rows, IReadOnlyList<int> sampleShape) => (
-        Tensor(_features.AsMemory(0, rows * Data.FeatureCount), rows, sampleShape),
-        _targets.Length == 0 ? Tensor(_classes.AsMemory(0, rows), rows) : Tensor(_targets.AsMemory(0, rows * Data.ClassCount), rows, [Data.ClassCount]));
+    private (OrtValue Samples, OrtValue Labels) Tensors(int rows, IReadOnlyList<int> sampleShape) =>
+        (
+            Tensor(_features.AsMemory(0, rows * Data.FeatureCount), rows, sampleShape),
+            _targets.Length == 0
+                ? Tensor(_classes.AsMemory(0, rows), rows)
+                : Tensor(_targets.AsMemory(0, rows * Data.ClassCount), rows, [Data.ClassCount])
+        );
 }

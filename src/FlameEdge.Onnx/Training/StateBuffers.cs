@@ -8,7 +8,11 @@ namespace FlameEdge.Onnx.Training;
 /// <remarks>There are two sets: each step reads one and writes the other, and no value is copied. One would not do: the runtime may write the next weights before the backward pass has read the present ones.</remarks>
 internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDisposable
 {
-    private readonly StepState[] _sides = [new StepState(layout, rule.Optimizer.Slots.Count), new StepState(layout, rule.Optimizer.Slots.Count)];
+    private readonly StepState[] _sides =
+    [
+        new StepState(layout, rule.Optimizer.Slots.Count),
+        new StepState(layout, rule.Optimizer.Slots.Count),
+    ];
 
     /// <summary>Names, shapes and offsets within <see cref="Parameters"/>.</summary>
     public ParameterLayout Layout => layout;

@@ -64,13 +64,15 @@ internal sealed class StateSession : IDisposable
     private void CheckFits(string input, OrtTensorTypeAndShapeInfo value)
     {
         var takes = _session.InputMetadata.GetValueOrDefault(input) ?? throw new DatasetException($"the model has no input '{input}'");
-        var fits = takes.ElementDataType == value.ElementDataType
+        var fits =
+            takes.ElementDataType == value.ElementDataType
             && takes.Dimensions.Length == value.Shape.Length
             && takes.Dimensions.Zip(value.Shape, (open, size) => open < 0 || open == size).All(same => same);
         if (!fits)
         {
             throw new DatasetException(
-                $"the input '{input}' takes {takes.ElementDataType} [{string.Join(", ", takes.Dimensions)}], not {value.ElementDataType} [{string.Join(", ", value.Shape)}]");
+                $"the input '{input}' takes {takes.ElementDataType} [{string.Join(", ", takes.Dimensions)}], not {value.ElementDataType} [{string.Join(", ", value.Shape)}]"
+            );
         }
     }
 }

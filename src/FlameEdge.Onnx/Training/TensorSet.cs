@@ -13,10 +13,16 @@ internal sealed class TensorSet : IDisposable
     public TensorSet(ParameterLayout layout)
     {
         _values = GC.AllocateArray<float>(layout.Length, pinned: true);
-        _tensors = [.. layout.Entries.Select(entry => OrtValue.CreateTensorValueFromMemory(
-            OrtMemoryInfo.DefaultInstance,
-            _values.AsMemory(entry.Offset, entry.Length),
-            [.. entry.Shape.Select(size => (long)size)]))];
+        _tensors =
+        [
+            .. layout.Entries.Select(entry =>
+                OrtValue.CreateTensorValueFromMemory(
+                    OrtMemoryInfo.DefaultInstance,
+                    _values.AsMemory(entry.Offset, entry.Length),
+                    [.. entry.Shape.Select(size => (long)size)]
+                )
+            ),
+        ];
     }
 
     /// <summary>The whole buffer, in the order of the layout.</summary>

@@ -25,7 +25,8 @@ internal sealed class TrainingGraph
         _backward = new BackwardGraph(forward, trainables, loss, scale: rule.Optimizer.GradientScale, isEvaluation: isEvaluation);
         Data =
         [
-            .. Model.Graph.Input.Select(input => input.Name)
+            .. Model
+                .Graph.Input.Select(input => input.Name)
                 .Except(trainables)
                 .Except(_backward.Buffers.Select(buffer => buffer.Name))
                 .Except(Masks.Select(mask => mask.Input)),
@@ -68,11 +69,13 @@ internal sealed class TrainingGraph
     private GraphWriter Writer => _backward.Writer;
 
     /// <summary>The flat buffer that holds <see cref="State"/>, in its order.</summary>
-    public ParameterLayout ToLayout() => ParameterLayout.Of(
-        Entries(Parameters, ParameterKind.Trainable).Concat(Entries(Buffers, ParameterKind.Buffer)));
+    public ParameterLayout ToLayout() =>
+        ParameterLayout.Of(Entries(Parameters, ParameterKind.Trainable).Concat(Entries(Buffers, ParameterKind.Buffer)));
 
-    private static IEnumerable<(string, IReadOnlyList<int>, ParameterKind)> Entries(IReadOnlyList<TrainedTensor> tensors, ParameterKind kind) =>
-        tensors.Select(tensor => (tensor.Name, (IReadOnlyList<int>)[.. tensor.Shape.Select(size => checked((int)size))], kind));
+    private static IEnumerable<(string, IReadOnlyList<int>, ParameterKind)> Entries(
+        IReadOnlyList<TrainedTensor> tensors,
+        ParameterKind kind
+    ) => tensors.Select(tensor => (tensor.Name, (IReadOnlyList<int>)[.. tensor.Shape.Select(size => checked((int)size))], kind));
 
     // What the optimizer gets for each tensor that a path connects with the loss.
     private Dictionary<string, Slope> Slopes()
@@ -120,13 +123,16 @@ internal sealed class TrainingGraph
         return slope;
     }
 
-    private Value Input(TensorProto tensor, string what) => Writer.Input($"{tensor.Name}.{what}", DataType.Float, tensor.Dims.Cast<object>());
+    private Value Input(TensorProto tensor, string what) =>
+        Writer.Input($"{tensor.Name}.{what}", DataType.Float, tensor.Dims.Cast<object>());
 
-    private TrainedTensor Append(StateBuffer buffer) => new(
-        buffer.Name,
-        [.. _backward.Form.Graph.Initializers[buffer.Name].Dims],
-        Writer.Output(Writer.Existing(buffer.Next), $"{buffer.Name}.next"),
-        []);
+    private TrainedTensor Append(StateBuffer buffer) =>
+        new(
+            buffer.Name,
+            [.. _backward.Form.Graph.Initializers[buffer.Name].Dims],
+            Writer.Output(Writer.Existing(buffer.Next), $"{buffer.Name}.next"),
+            []
+        );
 
     private TrainedTensor Append(TensorProto tensor, Slope? slope, Value[] scalars)
     {
@@ -141,7 +147,8 @@ internal sealed class TrainingGraph
             Writer.Output(next.Parameter, $"{tensor.Name}.next"),
             [.. slots.Zip(next.Slots, (slot, after) => (slot.Name, Writer.Output(after, $"{slot.Name}.next")))],
             slope?.Anchor,
-            slope?.Correction);
+            slope?.Correction
+        );
     }
 
     private sealed record Slope(Value Gradient, string? Anchor, string? Correction);
@@ -155,4 +162,10 @@ internal sealed class TrainingGraph
 /// <param name="Anchor">The input with the value it is pulled towards, or null.</param>
 /// <param name="Correction">The input with what is added to its gradient, or null.</param>
 internal sealed record TrainedTensor(
-    string Name, long[] Shape, string Next, IReadOnlyList<(string Name, string Next)> Slots, string? Anchor = null, string? Correction = null);
+    string Name,
+    long[] Shape,
+    string Next,
+    IReadOnlyList<(string Name, string Next)> Slots,
+    string? Anchor = null,
+    string? Correction = null
+);

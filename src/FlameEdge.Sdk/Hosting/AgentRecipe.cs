@@ -41,12 +41,41 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
     }
 
     // One core stays with the host's own work.
-    private static ConfigLayer Defaults(string name) => ConfigLayer.OfHost("host", [("state", HostedState.FolderOf(name), "state"), ("limits.threads", Math.Max(1, Environment.ProcessorCount - 1).ToString(CultureInfo.InvariantCulture), "limits.threads")]);
+    private static ConfigLayer Defaults(string name) =>
+        ConfigLayer.OfHost(
+            "host",
+            [
+                ("state", HostedState.FolderOf(name), "state"),
+                ("limits.threads", Math.Max(1, Environment.ProcessorCount - 1).ToString(CultureInfo.InvariantCulture), "limits.threads"),
+            ]
+        );
 
     private ConfigLayer OfCode(IReadOnlyList<ConfigLayer> below)
     {
-        (string Key, string? Value)[] own = [("name", options.Name), ("state", options.State), ("data", options.Data), .. options.Settings.Select(static setting => (setting.Key, (string?)setting.Value))];
-        var layer = ConfigLayer.OfHost("code", [.. own.Where(static value => value.Value is not null).Select(static value => (value.Key, value.Value!, Code))]); // not null: just asked
-        return parts.Monitors.Count == 0 ? layer : layer.With([new("monitors", MonitorList.With(below.Append(layer).Select(static other => other.Values.GetValueOrDefault("monitors")).LastOrDefault(static value => value is not null), parts.Monitors))]);
+        (string Key, string? Value)[] own =
+        [
+            ("name", options.Name),
+            ("state", options.State),
+            ("data", options.Data),
+            .. options.Settings.Select(static setting => (setting.Key, (string?)setting.Value)),
+        ];
+        var layer = ConfigLayer.OfHost(
+            "code",
+            [.. own.Where(static value => value.Value is not null).Select(static value => (value.Key, value.Value!, Code))]
+        ); // not null: just asked
+        return parts.Monitors.Count == 0
+            ? layer
+            : layer.With([
+                new(
+                    "monitors",
+                    MonitorList.With(
+                        below
+                            .Append(layer)
+                            .Select(static other => other.Values.GetValueOrDefault("monitors"))
+                            .LastOrDefault(static value => value is not null),
+                        parts.Monitors
+                    )
+                ),
+            ]);
     }
 }

@@ -17,11 +17,15 @@ internal sealed class ControllerRecipe(HostedParts parts, Action<ControllerOptio
         parts.Configuration.ReadController(options);
         configure?.Invoke(options);
         if (!(options.State.Length > 0))
-{
-options.State = HostedState.FolderOf(options.Name);
-}
+        {
+            options.State = HostedState.FolderOf(options.Name);
+        }
 
-        return SafeName.IsSafe(options.Name) ? options : throw new InvalidOperationException($"the controller's name '{options.Name}' cannot be a topic level: write 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes");
+        return SafeName.IsSafe(options.Name)
+            ? options
+            : throw new InvalidOperationException(
+                $"the controller's name '{options.Name}' cannot be a topic level: write 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes"
+            );
     }
 
     /// <inheritdoc/>

@@ -34,7 +34,10 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     /// <param name="wait">Takes a sentence whenever the broker was not there; the next attempt follows.</param>
     /// <param name="cancellationToken">Stops it.</param>
     public async Task RunAsync(
-        Func<Controller, MqttSession, Task<IAsyncDisposable?>> started, Func<string, Task> wait, CancellationToken cancellationToken)
+        Func<Controller, MqttSession, Task<IAsyncDisposable?>> started,
+        Func<string, Task> wait,
+        CancellationToken cancellationToken
+    )
     {
         while (true)
         {
@@ -52,13 +55,18 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
     }
 
     private async Task RunOnceAsync(
-        Func<Controller, MqttSession, Task<IAsyncDisposable?>> started, Func<string, Task> wait, CancellationToken cancellationToken)
+        Func<Controller, MqttSession, Task<IAsyncDisposable?>> started,
+        Func<string, Task> wait,
+        CancellationToken cancellationToken
+    )
     {
         var folder = Path.GetFullPath(options.State);
         var policy = options.Policy is { } file ? AgentPolicy.ReadOfFleet(file) : new();
         if (!policy.Senders.MayControl(options.Name))
         {
-            throw new TopologyException($"{options.Policy} does not list the controller '{options.Name}'; add it to 'controllers' there and on the devices, or start it under a listed name");
+            throw new TopologyException(
+                $"{options.Policy} does not list the controller '{options.Name}'; add it to 'controllers' there and on the devices, or start it under a listed name"
+            );
         }
 
         var webhooks = Webhooks();
@@ -104,13 +112,15 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         }
     }
 
-    private WebhookSettings[] Webhooks() => options.NotifyFile switch
-    {
-        null or "" => [],
-        var path when WebhookSettings.IsAddress(path) => throw new TopologyException(
-            "the controller's notify file is an address; write the address into a file, because it is a secret, and name that file"),
-        var path => [new(Path.GetFullPath(HomeFolder.Resolve(path)))],
-    };
+    private WebhookSettings[] Webhooks() =>
+        options.NotifyFile switch
+        {
+            null or "" => [],
+            var path when WebhookSettings.IsAddress(path) => throw new TopologyException(
+                "the controller's notify file is an address; write the address into a file, because it is a secret, and name that file"
+            ),
+            var path => [new(Path.GetFullPath(HomeFolder.Resolve(path)))],
+        };
 
     // Waits for a broker that is not there for as long as it takes.
     private async Task<MqttSession> ConnectAsync(Func<string, Task> wait, CancellationToken cancellationToken)
@@ -120,8 +130,11 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             static error => error.Fault == ChannelFault.BrokerUnreachable,
             mqtt.ReconnectAtMost,
             time,
-            error => wait($"{error.Message} Trying again."));
+            error => wait($"{error.Message} Trying again.")
+        );
         return await retry.ExecuteAsync(
-            async token => await MqttSession.ConnectAsync(mqtt, new AgentId(options.Name), time, loggers, token), cancellationToken);
+            async token => await MqttSession.ConnectAsync(mqtt, new AgentId(options.Name), time, loggers, token),
+            cancellationToken
+        );
     }
 }

@@ -16,7 +16,12 @@ internal static class HostFaults
         catch (Exception exception) when (exception is InvalidOperationException or FlameEdgeException)
         {
             // The binder keeps the reason in the inner exception.
-            return [exception.InnerException is { } inner && exception is not FlameEdgeException ? $"{exception.Message} {inner.Message}" : exception.Message];
+            return
+            [
+                exception.InnerException is { } inner && exception is not FlameEdgeException
+                    ? $"{exception.Message} {inner.Message}"
+                    : exception.Message,
+            ];
         }
     }
 }

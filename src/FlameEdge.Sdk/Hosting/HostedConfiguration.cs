@@ -34,13 +34,16 @@ internal sealed class HostedConfiguration(IConfiguration section)
 
         if (broker["Address"] is { } text)
         {
-            options.Address = IPAddress.TryParse(text, out var address) ? address : throw new InvalidOperationException($"{broker.Path}:Address is '{text}'; write an IP address such as 127.0.0.1");
+            options.Address = IPAddress.TryParse(text, out var address)
+                ? address
+                : throw new InvalidOperationException($"{broker.Path}:Address is '{text}'; write an IP address such as 127.0.0.1");
         }
     }
 
     /// <summary>The controller's section.</summary>
     /// <exception cref="InvalidOperationException">As above.</exception>
-    public void ReadController(ControllerOptions options) => section.GetSection("Controller").Bind(options, static binding => binding.ErrorOnUnknownConfiguration = true);
+    public void ReadController(ControllerOptions options) =>
+        section.GetSection("Controller").Bind(options, static binding => binding.ErrorOnUnknownConfiguration = true);
 
     /// <summary>The client's section, whose own <c>Mqtt</c> stands above that of all services.</summary>
     /// <exception cref="InvalidOperationException">As above.</exception>
@@ -79,7 +82,10 @@ internal sealed class HostedConfiguration(IConfiguration section)
             ("KeepAlive", "broker.keepAliveSeconds", Seconds("KeepAlive", options.KeepAlive)),
             ("SessionExpiry", "broker.sessionExpirySeconds", Seconds("SessionExpiry", options.SessionExpiry)),
         ];
-        return ConfigLayer.OfHost("Mqtt", [.. all.Where(static value => value.Value is not null).Select(value => (value.Key, value.Value!, $"{Mqtt.Path}:{value.Name}"))]); // not null: just asked
+        return ConfigLayer.OfHost(
+            "Mqtt",
+            [.. all.Where(static value => value.Value is not null).Select(value => (value.Key, value.Value!, $"{Mqtt.Path}:{value.Name}"))]
+        ); // not null: just asked
     }
 
     // The binder reads one address for each key.
@@ -100,5 +106,6 @@ internal sealed class HostedConfiguration(IConfiguration section)
     }
 
     // The agent's firmware profile has a say where the host has none.
-    private string? Seconds(string name, TimeSpan value) => Mqtt[name] is null ? null : Math.Ceiling(value.TotalSeconds).ToString(CultureInfo.InvariantCulture);
+    private string? Seconds(string name, TimeSpan value) =>
+        Mqtt[name] is null ? null : Math.Ceiling(value.TotalSeconds).ToString(CultureInfo.InvariantCulture);
 }

@@ -48,7 +48,8 @@ internal sealed partial class HostedController : BackgroundService
                     LogWaiting(why);
                     return Task.CompletedTask;
                 },
-                stoppingToken);
+                stoppingToken
+            );
         }
         catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
         {

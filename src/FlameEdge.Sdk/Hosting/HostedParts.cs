@@ -20,7 +20,11 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
     public HostedConfiguration Configuration => configuration;
 
     /// <summary>The host's services, once it starts.</summary>
-    public IServiceProvider Services { get => field ?? throw new InvalidOperationException("the host has not started"); set; }
+    public IServiceProvider Services
+    {
+        get => field ?? throw new InvalidOperationException("the host has not started");
+        set;
+    }
 
     /// <summary>Engines besides ONNX Runtime.</summary>
     public List<IEngine> Engines { get; } = [];
@@ -41,7 +45,15 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
     public HostParts Program => _program ??= HostParts.With(roles, [.. Engines]);
 
     /// <summary>Datasets that the host's code brings, written as in a job file.</summary>
-    public SpecSequence Datasets => new(new("AddDataset"), [.. _datasets.Select(static (name, index) => new SpecMapping(new("AddDataset"), [Entry("name", name), Entry("format", FormatOf(index))]))]);
+    public SpecSequence Datasets =>
+        new(
+            new("AddDataset"),
+            [
+                .. _datasets.Select(
+                    static (name, index) => new SpecMapping(new("AddDataset"), [Entry("name", name), Entry("format", FormatOf(index))])
+                ),
+            ]
+        );
 
     /// <summary>How the services of the host reach the broker: by default the embedded one, which has an address once it runs.</summary>
     /// <exception cref="InvalidOperationException">The section <c>FlameEdge:Mqtt</c> cannot be read; the message names the key.</exception>
@@ -49,9 +61,9 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
     {
         var options = configuration.ReadMqtt();
         if (!configuration.NamesBroker)
-{
-options.Broker = EmbeddedBroker ?? options.Broker;
-}
+        {
+            options.Broker = EmbeddedBroker ?? options.Broker;
+        }
 
         return options;
     }
@@ -62,7 +74,10 @@ options.Broker = EmbeddedBroker ?? options.Broker;
     {
         if (!SafeName.IsSafe(name) || _datasets.Contains(name))
         {
-            throw new ArgumentException($"'{name}' cannot name a dataset: it is taken, or is not 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes", nameof(name));
+            throw new ArgumentException(
+                $"'{name}' cannot name a dataset: it is taken, or is not 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes",
+                nameof(name)
+            );
         }
 
         Func<CancellationToken, Task<Dataset>> fetch = token => rows(Services)(token);
@@ -72,5 +87,6 @@ options.Broker = EmbeddedBroker ?? options.Broker;
 
     private static string FormatOf(int index) => string.Create(CultureInfo.InvariantCulture, $"host-rows-{index + 1}");
 
-    private static SpecEntry Entry(string key, string value) => new(new SpecScalar(new("AddDataset"), key), new SpecScalar(new("AddDataset"), value));
+    private static SpecEntry Entry(string key, string value) =>
+        new(new SpecScalar(new("AddDataset"), key), new SpecScalar(new("AddDataset"), value));
 }

@@ -10,6 +10,11 @@ internal static class HostedState
         var data = Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData);
 
         // A user without a home has no application data.
-        return Path.Combine(!string.IsNullOrEmpty(given) ? given : data.Length > 0 ? Path.Combine(data, "flameedge") : Path.Combine(AppContext.BaseDirectory, "flameedge-state"), name.Length > 0 ? name : "agent");
+        return Path.Combine(
+            !string.IsNullOrEmpty(given) ? given
+                : data.Length > 0 ? Path.Combine(data, "flameedge")
+                : Path.Combine(AppContext.BaseDirectory, "flameedge-state"),
+            name.Length > 0 ? name : "agent"
+        );
     }
 }

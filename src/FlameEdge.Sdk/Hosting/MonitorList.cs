@@ -13,12 +13,22 @@ internal static class MonitorList
     /// <param name="added">What the code adds.</param>
     public static ConfigValue With(ConfigValue? configured, IEnumerable<MonitorSettings> added)
     {
-        var items = added.Select(static monitor => JsonSpecReader.Read(JsonSerializer.SerializeToUtf8Bytes(monitor, HostedMonitorJson.Default.MonitorSettings), "AddMonitor", new SpecProblems())!); // not null: it was just written
+        var items = added.Select(static monitor =>
+            JsonSpecReader.Read(
+                JsonSerializer.SerializeToUtf8Bytes(monitor, HostedMonitorJson.Default.MonitorSettings),
+                "AddMonitor",
+                new SpecProblems()
+            )!
+        ); // not null: it was just written
         return new(new SpecSequence(default, [.. configured?.Node is SpecSequence list ? list.Items : [], .. items]), "code", "AddMonitor");
     }
 }
 
 /// <summary>JSON of monitors, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(MonitorSettings))]
 internal sealed partial class HostedMonitorJson : JsonSerializerContext;

@@ -11,6 +11,13 @@ internal sealed class ServiceHealth(HostedParts parts, bool isReady) : IHealthCh
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         HostedSigns[] failing = [.. parts.Running.Where(service => isReady ? !service.IsReady : !service.IsLive)];
-        return Task.FromResult(failing.Length == 0 ? HealthCheckResult.Healthy() : new HealthCheckResult(context.Registration.FailureStatus, string.Join("; ", failing.Select(static service => service.Text))));
+        return Task.FromResult(
+            failing.Length == 0
+                ? HealthCheckResult.Healthy()
+                : new HealthCheckResult(
+                    context.Registration.FailureStatus,
+                    string.Join("; ", failing.Select(static service => service.Text))
+                )
+        );
     }
 }

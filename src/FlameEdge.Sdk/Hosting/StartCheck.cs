@@ -12,11 +12,20 @@ internal sealed class StartCheck(HostedParts parts) : IHostedLifecycleService
         List<string> faults = [.. parts.Checked.SelectMany(static service => service.Faults()).Distinct()];
         if (faults.Count == 0)
         {
-            var twice = parts.Checked.SelectMany(static service => service.Claims()).CountBy(static claim => claim).Where(static claim => claim.Value > 1);
-            faults.AddRange(twice.Select(static claim => $"{claim.Value} services of this host have {claim.Key.What} '{claim.Key.Value}'; give each one of its own"));
+            var twice = parts
+                .Checked.SelectMany(static service => service.Claims())
+                .CountBy(static claim => claim)
+                .Where(static claim => claim.Value > 1);
+            faults.AddRange(
+                twice.Select(static claim =>
+                    $"{claim.Value} services of this host have {claim.Key.What} '{claim.Key.Value}'; give each one of its own"
+                )
+            );
         }
 
-        return faults.Count == 0 ? Task.CompletedTask : throw new OptionsValidationException(nameof(FlameEdge), typeof(FlameEdgeBuilder), faults);
+        return faults.Count == 0
+            ? Task.CompletedTask
+            : throw new OptionsValidationException(nameof(FlameEdge), typeof(FlameEdgeBuilder), faults);
     }
 
     /// <inheritdoc/>

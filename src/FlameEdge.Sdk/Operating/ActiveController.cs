@@ -16,7 +16,11 @@ internal static class ActiveController
 
     /// <summary>The one with the highest epoch; the usual name if the broker shows this client no other.</summary>
     public static async Task<AgentId> FindAsync(
-        MqttSession session, SenderRules senders, TimeSpan timeout, CancellationToken cancellationToken)
+        MqttSession session,
+        SenderRules senders,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
     {
         var gate = new Lock();
         ControllerBirth? highest = null;
@@ -35,17 +39,19 @@ internal static class ActiveController
 
         void Take(TopicMessage message)
         {
-            if (FleetJson.Read(message.Payload.Span, FleetJson.Default.ControllerBirth) is { Epoch: > 0 } birth
+            if (
+                FleetJson.Read(message.Payload.Span, FleetJson.Default.ControllerBirth) is { Epoch: > 0 } birth
                 && (message.Topic == active || birth.Controller == s_usual.Value)
                 && SafeName.IsSafe(birth.Controller)
-                && senders.MayControl(birth.Controller))
+                && senders.MayControl(birth.Controller)
+            )
             {
                 lock (gate)
                 {
                     if (!(highest?.Epoch >= birth.Epoch))
-{
-highest = birth;
-}
+                    {
+                        highest = birth;
+                    }
                 }
             }
         }

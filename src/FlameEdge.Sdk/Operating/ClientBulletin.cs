@@ -8,11 +8,15 @@ internal sealed class ClientBulletin(ClientConnection connection) : IBulletin
 {
     /// <inheritdoc/>
     public async Task PostAsync(BulletinTopic topic, ReadOnlyMemory<byte> json, CancellationToken cancellationToken) =>
-        await (await connection.OpenAsync(cancellationToken).ConfigureAwait(false)).Bulletin.PostAsync(topic, json, cancellationToken).ConfigureAwait(false);
+        await (await connection.OpenAsync(cancellationToken).ConfigureAwait(false))
+            .Bulletin.PostAsync(topic, json, cancellationToken)
+            .ConfigureAwait(false);
 
     /// <inheritdoc/>
     public async Task ClearAsync(BulletinTopic topic, CancellationToken cancellationToken) =>
-        await (await connection.OpenAsync(cancellationToken).ConfigureAwait(false)).Bulletin.ClearAsync(topic, cancellationToken).ConfigureAwait(false);
+        await (await connection.OpenAsync(cancellationToken).ConfigureAwait(false))
+            .Bulletin.ClearAsync(topic, cancellationToken)
+            .ConfigureAwait(false);
 
     /// <inheritdoc/>
     public async IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -26,5 +30,7 @@ internal sealed class ClientBulletin(ClientConnection connection) : IBulletin
 
     /// <inheritdoc/>
     public async Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) =>
-        await (await connection.OpenAsync(cancellationToken).ConfigureAwait(false)).Bulletin.ReadAsync(topic, bound, cancellationToken).ConfigureAwait(false);
+        await (await connection.OpenAsync(cancellationToken).ConfigureAwait(false))
+            .Bulletin.ReadAsync(topic, bound, cancellationToken)
+            .ConfigureAwait(false);
 }

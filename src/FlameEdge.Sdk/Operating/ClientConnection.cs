@@ -50,7 +50,8 @@ internal sealed class ClientConnection(FlameEdgeClientOptions options, ILoggerFa
         using var held = await _gate.EnterAsync(cancellationToken).ConfigureAwait(false);
         if (_active is not { } known || time.GetElapsedTime(known.At) > s_activeStays)
         {
-            var found = await ActiveController.FindAsync(session, SenderRules.Open, options.Timeout, cancellationToken)
+            var found = await ActiveController
+                .FindAsync(session, SenderRules.Open, options.Timeout, cancellationToken)
                 .ConfigureAwait(false);
             _active = known = (found, time.GetTimestamp());
         }

@@ -12,11 +12,16 @@ internal sealed class ControllerConfigs
     private readonly OperatorSession _session;
     private readonly IReadOnlyDictionary<BulletinTopic, ControllerConfig> _known;
 
-    private ControllerConfigs(OperatorSession session, IReadOnlyDictionary<BulletinTopic, ControllerConfig> known, IReadOnlyList<string> agents) {
-_session = session;
-_known = known;
-Agents = agents;
-}
+    private ControllerConfigs(
+        OperatorSession session,
+        IReadOnlyDictionary<BulletinTopic, ControllerConfig> known,
+        IReadOnlyList<string> agents
+    )
+    {
+        _session = session;
+        _known = known;
+        Agents = agents;
+    }
 
     /// <summary>Agents that have announced themselves.</summary>
     public IReadOnlyList<string> Agents { get; }
@@ -33,12 +38,20 @@ Agents = agents;
     /// <exception cref="TopologyException">There has never been such a controller.</exception>
     public static async Task<ControllerConfigs> ReadAsync(OperatorSession session, CancellationToken cancellationToken)
     {
-        List<BulletinTopic> topics = [.. (session.Senders.Controllers ?? []).Append(session.Controller.Value).Distinct(StringComparer.Ordinal).Select(name => BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Config))];
+        List<BulletinTopic> topics =
+        [
+            .. (session.Senders.Controllers ?? [])
+                .Append(session.Controller.Value)
+                .Distinct(StringComparer.Ordinal)
+                .Select(name => BulletinTopic.OfFleet(new AgentId(name), BulletinKind.Config)),
+        ];
         var birth = BulletinTopic.OfFleet(session.Controller, BulletinKind.Birth);
         var notices = await session.ReadAsync([.. topics, birth, .. FleetReading.Topics], cancellationToken);
         if (!notices.ContainsKey(birth))
         {
-            throw new TopologyException($"controller '{session.Controller}' has never connected to this broker with this {session.Names.Prefix}; {session.Names.Controller} names another one");
+            throw new TopologyException(
+                $"controller '{session.Controller}' has never connected to this broker with this {session.Names.Prefix}; {session.Names.Controller} names another one"
+            );
         }
 
         // A standby has the active controller's state, so it gets that one's configuration.
@@ -57,7 +70,8 @@ Agents = agents;
     /// <param name="notices">What stands retained, with all of the fleet's births.</param>
     /// <param name="topic">The controller's <c>config</c>.</param>
     public static ControllerConfig Of(OperatorSession session, IReadOnlyDictionary<BulletinTopic, Bulletin> notices, BulletinTopic topic) =>
-        (notices.TryGetValue(topic, out var notice) ? FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerConfig) : null) ?? new() { Draining = [.. session.Drained.Order(StringComparer.Ordinal)] };
+        (notices.TryGetValue(topic, out var notice) ? FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerConfig) : null)
+        ?? new() { Draining = [.. session.Drained.Order(StringComparer.Ordinal)] };
 
     /// <summary>Refuses a name that neither an agent nor a controller knows.</summary>
     /// <exception cref="TopologyException">There is no such agent.</exception>
@@ -66,7 +80,9 @@ Agents = agents;
         if (!Agents.Contains(agent) && !_known.Values.Any(config => config.Forgotten?.ContainsKey(agent) == true))
         {
             var nearest = NearestName.Of(agent, Agents) is { } near ? $" (did you mean '{near}'?)" : "";
-            throw new TopologyException($"there is no agent '{agent}' at this broker{nearest}; `flame-edge fleet list` shows those that have announced themselves");
+            throw new TopologyException(
+                $"there is no agent '{agent}' at this broker{nearest}; `flame-edge fleet list` shows those that have announced themselves"
+            );
         }
     }
 

@@ -25,13 +25,23 @@ internal sealed record AgentReading(AgentBirth Birth, AgentState? State, AliveNo
     public bool IsUp => !IsSilent && Alive is { State: AliveNote.Online };
 
     /// <summary>In one word: what it says while it is there, what the broker says otherwise.</summary>
-    public string Condition => !IsUp ? State?.State == AgentCondition.Disconnected ? "disconnected" : "lost" : (State?.State ?? AgentCondition.Init).ToString().ToLowerInvariant();
+    public string Condition =>
+        !IsUp
+            ? State?.State == AgentCondition.Disconnected
+                ? "disconnected"
+                : "lost"
+            : (State?.State ?? AgentCondition.Init).ToString().ToLowerInvariant();
 }
 
 /// <summary>Reads a fleet: the one at the broker, or one made up of firmware profiles.</summary>
 internal static class FleetReading
 {
-    public static IReadOnlyList<BulletinTopic> Topics { get; } = [BulletinTopic.AnyOfFleet(BulletinKind.Birth), BulletinTopic.AnyOfFleet(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)];
+    public static IReadOnlyList<BulletinTopic> Topics { get; } =
+    [
+        BulletinTopic.AnyOfFleet(BulletinKind.Birth),
+        BulletinTopic.AnyOfFleet(BulletinKind.State),
+        BulletinTopic.AnyOfFleet(BulletinKind.Alive),
+    ];
 
     /// <summary>The agents at the broker, by name.</summary>
     public static async Task<IReadOnlyList<AgentReading>> ReadAsync(OperatorSession session, CancellationToken cancellationToken)
@@ -39,7 +49,17 @@ internal static class FleetReading
         var config = BulletinTopic.OfFleet(session.Controller, BulletinKind.Config);
         var notices = await session.ReadAsync([.. Topics, config], cancellationToken);
         var drained = ControllerConfigs.Of(session, notices, config).Draining;
-        return [.. Of(notices, session.Senders).Select(agent => agent with { IsSilent = session.Lost.Contains(agent.Birth.Agent), IsDrained = drained.Contains(agent.Birth.Agent) })];
+        return
+        [
+            .. Of(notices, session.Senders)
+                .Select(agent =>
+                    agent with
+                    {
+                        IsSilent = session.Lost.Contains(agent.Birth.Agent),
+                        IsDrained = drained.Contains(agent.Birth.Agent),
+                    }
+                ),
+        ];
     }
 
     /// <summary>The agents in these notices; what an agent says under another's name does not count.</summary>
@@ -47,25 +67,51 @@ internal static class FleetReading
     /// <param name="senders">Who may be what; null for any.</param>
     public static IReadOnlyList<AgentReading> Of(IReadOnlyDictionary<BulletinTopic, Bulletin> notices, SenderRules? senders = null)
     {
-        var births = notices.Values.Where(notice => notice.Topic.Kind == BulletinKind.Birth)
-            .Select(notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth) is { } birth && birth.Agent == notice.Topic.Agent?.Value && SafeName.IsSafe(birth.Agent) && senders?.MayWork(birth.Agent) != false ? birth : null).OfType<AgentBirth>();
-        return [.. births.OrderBy(birth => birth.Agent, StringComparer.Ordinal).Select(birth => new AgentReading(
-            birth,
-            Find(birth, BulletinKind.State) is { } state && FleetJson.Read(state.Json.Span, FleetJson.Default.AgentState) is { } said && said.Agent == birth.Agent ? said : null,
-            Find(birth, BulletinKind.Alive) is { } alive ? PresenceJson.ReadAlive(alive.Json.Span) : null))];
+        var births = notices
+            .Values.Where(notice => notice.Topic.Kind == BulletinKind.Birth)
+            .Select(notice =>
+                FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth) is { } birth
+                && birth.Agent == notice.Topic.Agent?.Value
+                && SafeName.IsSafe(birth.Agent)
+                && senders?.MayWork(birth.Agent) != false
+                    ? birth
+                    : null
+            )
+            .OfType<AgentBirth>();
+        return
+        [
+            .. births
+                .OrderBy(birth => birth.Agent, StringComparer.Ordinal)
+                .Select(birth => new AgentReading(
+                    birth,
+                    Find(birth, BulletinKind.State) is { } state
+                    && FleetJson.Read(state.Json.Span, FleetJson.Default.AgentState) is { } said
+                    && said.Agent == birth.Agent
+                        ? said
+                        : null,
+                    Find(birth, BulletinKind.Alive) is { } alive ? PresenceJson.ReadAlive(alive.Json.Span) : null
+                )),
+        ];
 
-        Bulletin? Find(AgentBirth birth, BulletinKind kind) => notices.GetValueOrDefault(BulletinTopic.OfFleet(new AgentId(birth.Agent), kind));
+        Bulletin? Find(AgentBirth birth, BulletinKind kind) =>
+            notices.GetValueOrDefault(BulletinTopic.OfFleet(new AgentId(birth.Agent), kind));
     }
 
     /// <summary>The names that these notices show as lost: those of agents, controllers and tools.</summary>
     public static IEnumerable<string> Lost(IEnumerable<Bulletin> notices) =>
         from notice in notices
-        where notice.Topic is { Kind: BulletinKind.Alive, Agent: not null } && PresenceJson.ReadAlive(notice.Json.Span) is { State: not AliveNote.Online }
+        where
+            notice.Topic is { Kind: BulletinKind.Alive, Agent: not null }
+            && PresenceJson.ReadAlive(notice.Json.Span) is { State: not AliveNote.Online }
         select notice.Topic.Agent!.Value.Value; // not null: just asked
 
     /// <summary>What the agents that are there have to offer, their present work counted.</summary>
     public static IReadOnlyList<PlacementOffer> Offers(IEnumerable<AgentReading> fleet) =>
-        [.. fleet.Where(agent => agent.IsUp).Select(agent => new PlacementOffer(agent.Birth, agent.State?.WorkCount?.Values.Sum() ?? agent.State?.Work.Count ?? 0))];
+        [
+            .. fleet
+                .Where(agent => agent.IsUp)
+                .Select(agent => new PlacementOffer(agent.Birth, agent.State?.WorkCount?.Values.Sum() ?? agent.State?.Work.Count ?? 0)),
+        ];
 
     /// <summary>Writes a line where agents that are there cannot take part, since they need dataset names of their own.</summary>
     public static void WarnOfSharedNames(IEnumerable<AgentReading> fleet, JsonElement job, TextWriter error)
@@ -77,39 +123,82 @@ internal static class FleetReading
     }
 
     /// <summary>One agent of every class in a folder of firmware profiles, with all the job's data and programs on board.</summary>
-    public static IReadOnlyList<PlacementOffer> OfProfiles(string folder, JobSpec job) => [.. ProfilesIn(folder).Select(profile => new PlacementOffer(Imagined(profile.Name, job) with
-    {
-        Profile = profile.Name,
-        Hardware = new() { Architecture = profile.Architecture, Cores = profile.Threads, MemoryBytes = profile.MemoryBytes, FreeStorageBytes = profile.StorageBytes, Model = profile.Hardware },
-        Limits = new() { MemoryBytes = profile.MemoryBytes, StorageBytes = profile.StorageBytes, Threads = profile.Threads, LargestBatch = profile.LargestBatch, DailyBytes = profile.DailyBytes, Power = profile.Power },
-        Runtimes = profile.Runtimes.ToDictionary(runtime => runtime, _ => "", StringComparer.Ordinal),
-    }))];
+    public static IReadOnlyList<PlacementOffer> OfProfiles(string folder, JobSpec job) =>
+        [
+            .. ProfilesIn(folder)
+                .Select(profile => new PlacementOffer(
+                    Imagined(profile.Name, job) with
+                    {
+                        Profile = profile.Name,
+                        Hardware = new()
+                        {
+                            Architecture = profile.Architecture,
+                            Cores = profile.Threads,
+                            MemoryBytes = profile.MemoryBytes,
+                            FreeStorageBytes = profile.StorageBytes,
+                            Model = profile.Hardware,
+                        },
+                        Limits = new()
+                        {
+                            MemoryBytes = profile.MemoryBytes,
+                            StorageBytes = profile.StorageBytes,
+                            Threads = profile.Threads,
+                            LargestBatch = profile.LargestBatch,
+                            DailyBytes = profile.DailyBytes,
+                            Power = profile.Power,
+                        },
+                        Runtimes = profile.Runtimes.ToDictionary(runtime => runtime, _ => "", StringComparer.Ordinal),
+                    }
+                )),
+        ];
 
     /// <summary>The agents a job names itself, each able to do anything.</summary>
     public static IReadOnlyList<PlacementOffer> OfJob(JobPlan plan) =>
-        [.. plan.Workers.Select(worker => worker.RunsOn.Value).Distinct(StringComparer.Ordinal).Select(name => new PlacementOffer(Imagined(name, plan.Job)))];
+        [
+            .. plan
+                .Workers.Select(worker => worker.RunsOn.Value)
+                .Distinct(StringComparer.Ordinal)
+                .Select(name => new PlacementOffer(Imagined(name, plan.Job))),
+        ];
 
-    private static AgentBirth Imagined(string name, JobSpec job) => new()
-    {
-        Agent = name,
-        Incarnation = 1,
-        Version = "",
-        Hardware = new() { Architecture = "x64", Cores = 1024, MemoryBytes = long.MaxValue, FreeStorageBytes = long.MaxValue },
-        Limits = new(),
-        Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "", ["torch"] = "" },
-        Programs = [.. job.Graph.Roles.Select(role => role.Program).Distinct(StringComparer.Ordinal)],
-        Datasets = [.. job.Datasets.Keys.Select(dataset => new DatasetOnBoard(dataset.Value))],
-    };
+    private static AgentBirth Imagined(string name, JobSpec job) =>
+        new()
+        {
+            Agent = name,
+            Incarnation = 1,
+            Version = "",
+            Hardware = new()
+            {
+                Architecture = "x64",
+                Cores = 1024,
+                MemoryBytes = long.MaxValue,
+                FreeStorageBytes = long.MaxValue,
+            },
+            Limits = new(),
+            Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "", ["torch"] = "" },
+            Programs = [.. job.Graph.Roles.Select(role => role.Program).Distinct(StringComparer.Ordinal)],
+            Datasets = [.. job.Datasets.Keys.Select(dataset => new DatasetOnBoard(dataset.Value))],
+        };
 
     private static List<FirmwareProfile> ProfilesIn(string folder)
     {
         try
         {
-            return [.. Directory.EnumerateFiles(folder, "profile.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal).Where(path => !IsOfSensor(path)).Select(FirmwareProfile.Read)];
+            return
+            [
+                .. Directory
+                    .EnumerateFiles(folder, "profile.json", SearchOption.AllDirectories)
+                    .Order(StringComparer.Ordinal)
+                    .Where(path => !IsOfSensor(path))
+                    .Select(FirmwareProfile.Read),
+            ];
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
-            throw new TopologyException($"{folder} contains no firmware profiles: {error.Message} Give a folder with CLASS/profile.json in it.", error);
+            throw new TopologyException(
+                $"{folder} contains no firmware profiles: {error.Message} Give a folder with CLASS/profile.json in it.",
+                error
+            );
         }
     }
 
@@ -117,6 +206,9 @@ internal static class FleetReading
     private static bool IsOfSensor(string path)
     {
         using var profile = JsonDocument.Parse(File.ReadAllBytes(path));
-        return profile.RootElement.ValueKind == JsonValueKind.Object && profile.RootElement.TryGetProperty("kind", out var kind) && kind.ValueKind == JsonValueKind.String && kind.ValueEquals("sensor");
+        return profile.RootElement.ValueKind == JsonValueKind.Object
+            && profile.RootElement.TryGetProperty("kind", out var kind)
+            && kind.ValueKind == JsonValueKind.String
+            && kind.ValueEquals("sensor");
     }
 }

@@ -61,9 +61,9 @@ internal static class FormerNotices
         bool NoteList(TopicMessage message)
         {
             if (message.Topic == listTopic)
-{
-list = message.Payload;
-}
+            {
+                list = message.Payload;
+            }
 
             return true;
         }
@@ -71,7 +71,11 @@ list = message.Payload;
 
     // Returns the broker's last refusal, or null.
     private static async Task<ChannelException?> ClearAnnouncementsAsync(
-        MqttSession session, AgentId agent, ReadOnlyMemory<byte> list, CancellationToken cancellationToken)
+        MqttSession session,
+        AgentId agent,
+        ReadOnlyMemory<byte> list,
+        CancellationToken cancellationToken
+    )
     {
         var listed = Posted<LiveDeviceList>.Read(list, LiveJson.Default.LiveDeviceList)?.Value.Discovery ?? [];
         var prefixes = listed.Where(static one => one is not null && DiscoveryPrefix.Problem(one) is null).Take(MostPrefixes);
@@ -97,7 +101,11 @@ list = message.Payload;
     }
 
     private static async Task<HashSet<string>> FindAsync(
-        MqttSession session, IReadOnlyList<string> filters, Func<TopicMessage, bool> isWanted, CancellationToken cancellationToken)
+        MqttSession session,
+        IReadOnlyList<string> filters,
+        Func<TopicMessage, bool> isWanted,
+        CancellationToken cancellationToken
+    )
     {
         var found = new HashSet<string>(StringComparer.Ordinal);
         using var silence = new Deadline(s_quiet, TimeProvider.System, cancellationToken);

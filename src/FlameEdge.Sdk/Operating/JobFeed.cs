@@ -29,11 +29,17 @@ internal sealed class JobFeed(OperatorSession session)
         var known = _jobs.GetValueOrDefault(job).Status;
         if (notice.Json.IsEmpty)
         {
-            return known is not null && known.Controller == notice.Topic.Agent?.Value && _jobs.Remove(job) ? [new FleetJob(known) { IsGone = true }] : [];
+            return known is not null && known.Controller == notice.Topic.Agent?.Value && _jobs.Remove(job)
+                ? [new FleetJob(known) { IsGone = true }]
+                : [];
         }
 
         // Of two controllers the one with the higher epoch is in charge.
-        if (StatusReading.StatusOf(notice, session.Senders) is not { } status || status.Job != job.Value || (known is not null && known.Controller != status.Controller && known.Epoch > status.Epoch))
+        if (
+            StatusReading.StatusOf(notice, session.Senders) is not { } status
+            || status.Job != job.Value
+            || (known is not null && known.Controller != status.Controller && known.Epoch > status.Epoch)
+        )
         {
             return [];
         }
@@ -49,9 +55,12 @@ internal sealed class JobFeed(OperatorSession session)
             return [];
         }
 
-        var isChanged = PresenceJson.ReadAlive(notice.Json.Span) is { State: not AliveNote.Online } ? _lost.Add(sender) : _lost.Remove(sender);
+        var isChanged = PresenceJson.ReadAlive(notice.Json.Span) is { State: not AliveNote.Online }
+            ? _lost.Add(sender)
+            : _lost.Remove(sender);
         return isChanged ? [.. _jobs.Values.Where(job => job.Status.Controller == sender).Select(job => Of(job.Status, job.Notice))] : [];
     }
 
-    private FleetJob Of(JobStatus status, Bulletin notice) => JobList.Of(status, notice, _lost.Contains(status.Controller) ? JobList.IsLost : null);
+    private FleetJob Of(JobStatus status, Bulletin notice) =>
+        JobList.Of(status, notice, _lost.Contains(status.Controller) ? JobList.IsLost : null);
 }

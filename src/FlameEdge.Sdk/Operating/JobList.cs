@@ -8,23 +8,35 @@ namespace FlameEdge.Operating;
 internal static class JobList
 {
     /// <summary>Where jobs and lost controllers are reported.</summary>
-    public static IReadOnlyList<BulletinTopic> Topics { get; } = [BulletinTopic.AnyJob(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)];
+    public static IReadOnlyList<BulletinTopic> Topics { get; } =
+    [BulletinTopic.AnyJob(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)];
 
     /// <summary>The jobs in these notices, by name.</summary>
     /// <param name="session">The operator's connection.</param>
     /// <param name="notices">States of jobs, and life signs.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public static async Task<IReadOnlyList<FleetJob>> OfAsync(OperatorSession session, IEnumerable<Bulletin> notices, CancellationToken cancellationToken)
+    public static async Task<IReadOnlyList<FleetJob>> OfAsync(
+        OperatorSession session,
+        IEnumerable<Bulletin> notices,
+        CancellationToken cancellationToken
+    )
     {
         var all = notices.ToList();
-        var jobs = all.Select(notice => (Status: StatusReading.StatusOf(notice, session.Senders)!, Notice: notice)).Where(job => job.Status is not null).OrderBy(job => job.Status.Job, StringComparer.Ordinal).ToList();
+        var jobs = all.Select(notice => (Status: StatusReading.StatusOf(notice, session.Senders)!, Notice: notice))
+            .Where(job => job.Status is not null)
+            .OrderBy(job => job.Status.Job, StringComparer.Ordinal)
+            .ToList();
 
         // A controller that has taken over may not have deleted the former one's state yet.
         var epochs = jobs.ToLookup(static job => (job.Status.Job, job.Status.Generation), static job => job.Status.Epoch);
         jobs.RemoveAll(job => job.Status.Epoch < epochs[(job.Status.Job, job.Status.Generation)].Max());
         var faults = FleetReading.Lost(all).ToDictionary(name => name, _ => IsLost, StringComparer.Ordinal);
         var asked = session.Controller.Value;
-        if (!faults.ContainsKey(asked) && jobs.Exists(job => job.Status.Controller == asked && !new FleetJob(job.Status).HasEnded) && !await session.IsControllerAnsweringAsync(cancellationToken))
+        if (
+            !faults.ContainsKey(asked)
+            && jobs.Exists(job => job.Status.Controller == asked && !new FleetJob(job.Status).HasEnded)
+            && !await session.IsControllerAnsweringAsync(cancellationToken)
+        )
         {
             faults[asked] = "does not answer, and its log says why";
         }
@@ -49,9 +61,12 @@ internal static class JobList
     public static FleetJob Of(JobStatus status, Bulletin notice, string? fault)
     {
         var job = new FleetJob(status);
-        return fault is null || job.HasEnded ? job : job with
-        {
-            Doubt = $"controller '{status.Controller}' {fault}; {(StatusReading.TimeOf(notice) is { } time ? $"at {time.UtcDateTime:u}" : "before that")} the job was {status.State.ToString().ToLowerInvariant()}",
-        };
+        return fault is null || job.HasEnded
+            ? job
+            : job with
+            {
+                Doubt =
+                    $"controller '{status.Controller}' {fault}; {(StatusReading.TimeOf(notice) is { } time ? $"at {time.UtcDateTime:u}" : "before that")} the job was {status.State.ToString().ToLowerInvariant()}",
+            };
     }
 }

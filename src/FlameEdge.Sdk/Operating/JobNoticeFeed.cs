@@ -10,14 +10,21 @@ internal static class JobNoticeFeed
 {
     /// <summary>The job's states and the notices of other topics, until cancelled.</summary>
     public static async IAsyncEnumerable<Bulletin> WatchJobAsync(
-        this OperatorSession session, JobId job, BulletinTopic[] others, [EnumeratorCancellation] CancellationToken cancellationToken)
+        this OperatorSession session,
+        JobId job,
+        BulletinTopic[] others,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var controller = session.Controller;
         JobStatus? last = null;
 
         // Some brokers send no retained message to a wildcard.
         BulletinTopic[] topics =
-            [BulletinTopic.OfJob(job, controller, BulletinKind.State), BulletinTopic.AnyOfJob(job, BulletinKind.State)];
+        [
+            BulletinTopic.OfJob(job, controller, BulletinKind.State),
+            BulletinTopic.AnyOfJob(job, BulletinKind.State),
+        ];
         await foreach (var notice in session.WatchAsync([.. others, .. topics], cancellationToken).ConfigureAwait(false))
         {
             if (notice.Topic is { Job: not null, Kind: BulletinKind.State, Agent: { } sender })
@@ -29,7 +36,7 @@ internal static class JobNoticeFeed
                 }
 
                 controller = sender;
-last = status ?? last;
+                last = status ?? last;
             }
 
             yield return notice;

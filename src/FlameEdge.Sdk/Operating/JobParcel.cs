@@ -15,7 +15,12 @@ namespace FlameEdge.Operating;
 /// <param name="Text">The job, with paths of parcelled files as they will be called on the devices.</param>
 /// <param name="Files">Path in the text to SHA-256.</param>
 /// <param name="Content">SHA-256 to what reads the content here.</param>
-internal sealed record JobParcel(JobId Job, JsonElement Text, IReadOnlyDictionary<string, string> Files, IReadOnlyDictionary<string, Func<byte[]>> Content)
+internal sealed record JobParcel(
+    JobId Job,
+    JsonElement Text,
+    IReadOnlyDictionary<string, string> Files,
+    IReadOnlyDictionary<string, Func<byte[]>> Content
+)
 {
     private const long LargestFile = 512L << 20;
 
@@ -36,7 +41,10 @@ internal sealed record JobParcel(JobId Job, JsonElement Text, IReadOnlyDictionar
     {
         var reading = new JobSource(YamlSpecReader.Read).ReadText(text, name);
         return reading.Plan is not { } plan ? throw new TopologyException(string.Join('\n', reading.Found.All))
-            : plan.Job.Model?.Path is { } file ? throw new TopologyException($"{name} needs the model file '{Path.GetFileName(file)}', which its text cannot bring along. Use 'flame-edge job submit' with the job's folder")
+            : plan.Job.Model?.Path is { } file
+                ? throw new TopologyException(
+                    $"{name} needs the model file '{Path.GetFileName(file)}', which its text cannot bring along. Use 'flame-edge job submit' with the job's folder"
+                )
             : Of(reading, Path.DirectorySeparatorChar.ToString(), isWithData: false);
     }
 
@@ -45,7 +53,10 @@ internal sealed record JobParcel(JobId Job, JsonElement Text, IReadOnlyDictionar
     /// <exception cref="ModelMismatchException">The model's file cannot be read as one.</exception>
     public static JobParcel Of(JobReading reading, string path, bool isWithData)
     {
-        var root = reading.Text ?? throw new TopologyException("a folder in Flame's format cannot be submitted; write the job in our own format (docs/job-file.md)");
+        var root = reading.Text
+            ?? throw new TopologyException(
+                "a folder in Flame's format cannot be submitted; write the job in our own format (docs/job-file.md)"
+            );
         using var written = new StringWriter();
         using (var json = new JsonText(written))
         {
@@ -67,11 +78,20 @@ internal sealed record JobParcel(JobId Job, JsonElement Text, IReadOnlyDictionar
             }
         }
 
-        return new(reading.Plan!.Job.Name, JsonSerializer.SerializeToElement(text, Control.Fleet.FleetJson.Default.JsonObject), files, content); // not null: it has a text
+        return new(
+            reading.Plan!.Job.Name,
+            JsonSerializer.SerializeToElement(text, Control.Fleet.FleetJson.Default.JsonObject),
+            files,
+            content
+        ); // not null: it has a text
 
         void Pack(JsonNode? owner, string key, Func<string, byte[]> read)
         {
-            if (owner is JsonObject mapping && mapping[key] is JsonValue named && !named.ToString().Contains("{device}", StringComparison.Ordinal))
+            if (
+                owner is JsonObject mapping
+                && mapping[key] is JsonValue named
+                && !named.ToString().Contains("{device}", StringComparison.Ordinal)
+            )
             {
                 mapping[key] = JsonValue.Create(Packed(named.ToString(), read));
             }
@@ -80,15 +100,21 @@ internal sealed record JobParcel(JobId Job, JsonElement Text, IReadOnlyDictionar
         string Packed(string file, Func<string, byte[]> read)
         {
             var source = Path.Combine(folder, file);
-            if (!File.Exists(source) || new FileInfo(source).Length > LargestFile || read(source) is not { LongLength: <= LargestFile } bytes)
+            if (
+                !File.Exists(source)
+                || new FileInfo(source).Length > LargestFile
+                || read(source) is not { LongLength: <= LargestFile } bytes
+            )
             {
-                throw new DatasetException($"{source} {(File.Exists(source) ? $"has more than {LargestFile >> 20} MB" : "does not exist")}; correct the path in the job, or copy it to the devices and declare it there");
+                throw new DatasetException(
+                    $"{source} {(File.Exists(source) ? $"has more than {LargestFile >> 20} MB" : "does not exist")}; correct the path in the job, or copy it to the devices and declare it there"
+                );
             }
 
             var hash = ContentExchange.HashOf(bytes);
             var name = $"files/{hash[..12]}/{Path.GetFileName(source)}";
             files[name] = hash;
-content[hash] = () => read(source);
+            content[hash] = () => read(source);
             return name;
         }
     }

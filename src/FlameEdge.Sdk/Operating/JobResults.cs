@@ -18,19 +18,55 @@ internal static class JobResults
 {
     /// <summary>Writes its model; what was written and what was not, a line each.</summary>
     /// <exception cref="DatasetException">The controller has no checkpoint of the job.</exception>
-    public static Task<IReadOnlyList<string>> FetchAsync(OperatorSession session, JobId job, string folder, TimeSpan timeout, CancellationToken cancellationToken) =>
-        UseAsync(session, job, timeout, async (summary, fetch) => await WriteAsync(folder, await DocumentAsync(summary, fetch), await SnapshotAsync(session, summary, fetch), fetch), cancellationToken);
+    public static Task<IReadOnlyList<string>> FetchAsync(
+        OperatorSession session,
+        JobId job,
+        string folder,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    ) =>
+        UseAsync(
+            session,
+            job,
+            timeout,
+            async (summary, fetch) =>
+                await WriteAsync(folder, await DocumentAsync(summary, fetch), await SnapshotAsync(session, summary, fetch), fetch),
+            cancellationToken
+        );
 
     /// <summary>The content of its <c>predictor.onnx</c>.</summary>
     /// <exception cref="DatasetException">The controller has no checkpoint of the job.</exception>
     /// <exception cref="ModelMismatchException">No such file can be made; the message says why.</exception>
-    public static Task<ReadOnlyMemory<byte>> FetchPredictorAsync(OperatorSession session, JobId job, TimeSpan timeout, CancellationToken cancellationToken) =>
-        UseAsync(session, job, timeout, async (summary, fetch) => await LearnedModel.PredictorAsync(await DocumentAsync(summary, fetch), await SnapshotAsync(session, summary, fetch), fetch), cancellationToken);
+    public static Task<ReadOnlyMemory<byte>> FetchPredictorAsync(
+        OperatorSession session,
+        JobId job,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    ) =>
+        UseAsync(
+            session,
+            job,
+            timeout,
+            async (summary, fetch) =>
+                await LearnedModel.PredictorAsync(await DocumentAsync(summary, fetch), await SnapshotAsync(session, summary, fetch), fetch),
+            cancellationToken
+        );
 
     /// <summary>The records of its rounds.</summary>
     /// <exception cref="DatasetException">The controller has no checkpoint of the job.</exception>
-    public static Task<IReadOnlyList<RoundResult>> ReadRoundsAsync(OperatorSession session, JobId job, TimeSpan timeout, CancellationToken cancellationToken) =>
-        UseAsync(session, job, timeout, async (summary, fetch) => RunSnapshot.RoundsOf(await SnapshotAsync(session, summary, fetch)), cancellationToken);
+    public static Task<IReadOnlyList<RoundResult>> ReadRoundsAsync(
+        OperatorSession session,
+        JobId job,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    ) =>
+        UseAsync(
+            session,
+            job,
+            timeout,
+            async (summary, fetch) => RunSnapshot.RoundsOf(await SnapshotAsync(session, summary, fetch)),
+            cancellationToken
+        );
 
     /// <summary>The job with its workers as they are placed. It needs no checkpoint.</summary>
     /// <exception cref="DatasetException">The controller has not written it down yet.</exception>
@@ -39,12 +75,22 @@ internal static class JobResults
             session,
             job,
             timeout,
-            async (summary, fetch) => await DocumentAsync(summary, fetch) is { } document && PatternFilling.Example(document.Text) is { } spec
-                ? new JobPlan(spec, [.. document.Workers.Select(static worker => worker.ToPlan())])
-                : throw new DatasetException($"controller '{session.Controller}' has no description of '{job}' yet: it writes one when agents get their work"),
-            cancellationToken);
+            async (summary, fetch) =>
+                await DocumentAsync(summary, fetch) is { } document && PatternFilling.Example(document.Text) is { } spec
+                    ? new JobPlan(spec, [.. document.Workers.Select(static worker => worker.ToPlan())])
+                    : throw new DatasetException(
+                        $"controller '{session.Controller}' has no description of '{job}' yet: it writes one when agents get their work"
+                    ),
+            cancellationToken
+        );
 
-    private static async Task<T> UseAsync<T>(OperatorSession session, JobId job, TimeSpan timeout, Func<JobSummary, Func<string, Task<ReadOnlyMemory<byte>>>, Task<T>> use, CancellationToken cancellationToken)
+    private static async Task<T> UseAsync<T>(
+        OperatorSession session,
+        JobId job,
+        TimeSpan timeout,
+        Func<JobSummary, Func<string, Task<ReadOnlyMemory<byte>>>, Task<T>> use,
+        CancellationToken cancellationToken
+    )
     {
         var notices = await session.ReadAsync([BulletinTopic.OfJob(job, session.Controller, BulletinKind.Spec)], cancellationToken);
         var summary = notices.Values.Select(notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.JobSummary)).FirstOrDefault();
@@ -54,23 +100,38 @@ internal static class JobResults
         }
 
         // The controller meets on a job's channel only whom it knows of.
-        await session.Bulletin.PostAsync(BulletinTopic.OfJob(job, session.Self, BulletinKind.Desired), FleetJson.Write(new DesiredJob { State = "read" }, FleetJson.Default.DesiredJob), cancellationToken);
+        await session.Bulletin.PostAsync(
+            BulletinTopic.OfJob(job, session.Self, BulletinKind.Desired),
+            FleetJson.Write(new DesiredJob { State = "read" }, FleetJson.Default.DesiredJob),
+            cancellationToken
+        );
         await using var backend = new MqttChannelBackend(session.Session);
         var channel = await backend.OpenAsync(ContentEndpoint.OfAgent(job, session.Self, session.Controller, 1), cancellationToken);
         await using var exchange = new ContentExchange(channel, TimeProvider.System, static (_, _) => new((ReadOnlyMemory<byte>?)null));
         await exchange.JoinAsync(cancellationToken);
-        return await use(summary, async content => await exchange.FetchAsync(ContentEndpoint.Controller, content, timeout, cancellationToken));
+        return await use(summary, async content =>
+            await exchange.FetchAsync(ContentEndpoint.Controller, content, timeout, cancellationToken)
+        );
     }
 
     private static async Task<JobDocument?> DocumentAsync(JobSummary summary, Func<string, Task<ReadOnlyMemory<byte>>> fetch) =>
         summary.Document is { } name ? FleetJson.Read((await fetch(name)).Span, FleetJson.Default.JobDocument) : null;
 
-    private static Task<ReadOnlyMemory<byte>> SnapshotAsync(OperatorSession session, JobSummary summary, Func<string, Task<ReadOnlyMemory<byte>>> fetch) =>
-        fetch(summary.Checkpoint ?? throw NoCheckpoint(session, summary.Job));
+    private static Task<ReadOnlyMemory<byte>> SnapshotAsync(
+        OperatorSession session,
+        JobSummary summary,
+        Func<string, Task<ReadOnlyMemory<byte>>> fetch
+    ) => fetch(summary.Checkpoint ?? throw NoCheckpoint(session, summary.Job));
 
-    private static DatasetException NoCheckpoint(OperatorSession session, string job) => new($"controller '{session.Controller}' keeps no checkpoint of '{job}' yet: it gets one after the first round");
+    private static DatasetException NoCheckpoint(OperatorSession session, string job) =>
+        new($"controller '{session.Controller}' keeps no checkpoint of '{job}' yet: it gets one after the first round");
 
-    private static async Task<IReadOnlyList<string>> WriteAsync(string folder, JobDocument? document, ReadOnlyMemory<byte> snapshot, Func<string, Task<ReadOnlyMemory<byte>>> fetch)
+    private static async Task<IReadOnlyList<string>> WriteAsync(
+        string folder,
+        JobDocument? document,
+        ReadOnlyMemory<byte> snapshot,
+        Func<string, Task<ReadOnlyMemory<byte>>> fetch
+    )
     {
         try
         {
@@ -78,7 +139,9 @@ internal static class JobResults
             return
             [
                 Write("model.parameters", learned.Parameters),
-                .. new[] { ("model.onnx", learned.Files.Network), ("predictor.onnx", learned.Files.Predictor) }.Where(file => file.Item2 is not null).Select(file => Write(file.Item1, file.Item2)),
+                .. new[] { ("model.onnx", learned.Files.Network), ("predictor.onnx", learned.Files.Predictor) }
+                    .Where(file => file.Item2 is not null)
+                    .Select(file => Write(file.Item1, file.Item2)),
                 .. learned.Files.Notes,
             ];
         }

@@ -14,11 +14,16 @@ internal static class JobStates
     public static bool GoesOn(JobStatus status) => status.Run is not null && (status.NextRun is not null || status.Trial is not null);
 
     /// <summary>True where nothing follows.</summary>
-    public static bool IsOver(JobStatus status) => !GoesOn(status) && status.State is JobPhase.Completed or JobPhase.Stopped or JobPhase.Failed or JobPhase.Refused;
+    public static bool IsOver(JobStatus status) =>
+        !GoesOn(status) && status.State is JobPhase.Completed or JobPhase.Stopped or JobPhase.Failed or JobPhase.Refused;
 
     /// <summary>The job's state, then each change until it is over or deleted.</summary>
     /// <exception cref="TopologyException">The controller has no such job.</exception>
-    public static async IAsyncEnumerable<JobStatus> WatchAsync(OperatorSession session, JobId job, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public static async IAsyncEnumerable<JobStatus> WatchAsync(
+        OperatorSession session,
+        JobId job,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         if (await session.StatusAsync(job, cancellationToken).ConfigureAwait(false) is null)
         {
@@ -47,7 +52,11 @@ internal static class JobStates
     public static async Task<TopologyException> UnknownAsync(OperatorSession session, string name, CancellationToken cancellationToken)
     {
         var found = await session.ReadAsync([BulletinTopic.AnyJob(BulletinKind.State)], cancellationToken).ConfigureAwait(false);
-        var nearest = NearestName.Of(name, found.Keys.Select(topic => topic.Job?.Value).OfType<string>()) is { } near ? $" (did you mean '{near}'?)" : "";
-        return new($"controller '{session.Controller}' has no job '{name}'{nearest}; `flame-edge job list` shows those it has, {session.Names.Controller} names another controller");
+        var nearest = NearestName.Of(name, found.Keys.Select(topic => topic.Job?.Value).OfType<string>()) is { } near
+            ? $" (did you mean '{near}'?)"
+            : "";
+        return new(
+            $"controller '{session.Controller}' has no job '{name}'{nearest}; `flame-edge job list` shows those it has, {session.Names.Controller} names another controller"
+        );
     }
 }

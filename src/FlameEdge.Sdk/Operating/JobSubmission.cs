@@ -13,16 +13,30 @@ internal static class JobSubmission
     public static async Task<JobStatus> SendAsync(OperatorSession session, JobParcel parcel, CancellationToken cancellationToken)
     {
         await using var backend = new MqttChannelBackend(session.Session);
-        await using var serving = parcel.Files.Count == 0 ? null : await ServeAsync(parcel, session, backend, cancellationToken).ConfigureAwait(false);
-        var wish = new DesiredJob { State = "running", Text = parcel.Text, Files = parcel.Files.Count == 0 ? null : parcel.Files };
+        await using var serving =
+            parcel.Files.Count == 0 ? null : await ServeAsync(parcel, session, backend, cancellationToken).ConfigureAwait(false);
+        var wish = new DesiredJob
+        {
+            State = "running",
+            Text = parcel.Text,
+            Files = parcel.Files.Count == 0 ? null : parcel.Files,
+        };
         return (await session.AskAsync(parcel.Job, wish, cancellationToken).ConfigureAwait(false))!; // not null: only a deleted job has none
     }
 
-    private static async Task<ContentExchange> ServeAsync(JobParcel parcel, OperatorSession session, MqttChannelBackend backend, CancellationToken cancellationToken)
+    private static async Task<ContentExchange> ServeAsync(
+        JobParcel parcel,
+        OperatorSession session,
+        MqttChannelBackend backend,
+        CancellationToken cancellationToken
+    )
     {
-        var channel = await backend.OpenAsync(ContentEndpoint.OfAgent(parcel.Job, session.Self, session.Controller, 1), cancellationToken).ConfigureAwait(false);
+        var channel = await backend
+            .OpenAsync(ContentEndpoint.OfAgent(parcel.Job, session.Self, session.Controller, 1), cancellationToken)
+            .ConfigureAwait(false);
         var exchange = new ContentExchange(channel, TimeProvider.System, (hash, _) =>
-            new(parcel.Content.TryGetValue(hash, out var read) ? read() : (ReadOnlyMemory<byte>?)null));
+            new(parcel.Content.TryGetValue(hash, out var read) ? read() : (ReadOnlyMemory<byte>?)null)
+        );
         await exchange.JoinAsync(cancellationToken).ConfigureAwait(false);
         return exchange;
     }

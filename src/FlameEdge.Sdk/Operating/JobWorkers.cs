@@ -13,22 +13,42 @@ internal static class JobWorkers
     /// <param name="lost">Agents that are lost.</param>
     public static IReadOnlyList<JobWorker> Of(JobStatus status, IEnumerable<AgentState> agents, IReadOnlySet<string> lost)
     {
-        List<JobWorker> reported = [.. agents.SelectMany(agent => Of(status, agent, lost.Contains(agent.Agent))).OrderBy(static worker => worker.Name, StringComparer.Ordinal)];
+        List<JobWorker> reported =
+        [
+            .. agents
+                .SelectMany(agent => Of(status, agent, lost.Contains(agent.Agent)))
+                .OrderBy(static worker => worker.Name, StringComparer.Ordinal),
+        ];
         var names = reported.Select(static worker => worker.Name).ToHashSet(StringComparer.Ordinal);
 
         // A device does not report a worker that waits for its next attempt.
-        var missing = (status.Missing ?? []).Where(worker => IsAway(worker) || (worker.Why == "failed" && !names.Contains(worker.Worker))).OrderBy(static worker => !IsAway(worker));
-        return [.. reported, .. missing.Select(static worker => new JobWorker(worker.Worker, worker.Agent, worker.Why) { Reason = worker.Reason, MissingSince = worker.Since })];
+        var missing = (status.Missing ?? [])
+            .Where(worker => IsAway(worker) || (worker.Why == "failed" && !names.Contains(worker.Worker)))
+            .OrderBy(static worker => !IsAway(worker));
+        return
+        [
+            .. reported,
+            .. missing.Select(static worker => new JobWorker(worker.Worker, worker.Agent, worker.Why)
+            {
+                Reason = worker.Reason,
+                MissingSince = worker.Since,
+            }),
+        ];
     }
 
     /// <summary>Reads the workers of a job from the broker.</summary>
     public static async Task<IReadOnlyList<JobWorker>> ReadAsync(
-        OperatorSession session, JobStatus status, CancellationToken cancellationToken)
+        OperatorSession session,
+        JobStatus status,
+        CancellationToken cancellationToken
+    )
     {
         BulletinTopic[] topics = [BulletinTopic.AnyOfFleet(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)];
         var notices = await session.ReadAsync(topics, cancellationToken).ConfigureAwait(false);
-        var states = notices.Values.Where(static notice => notice.Topic.Kind == BulletinKind.State)
-            .Select(static notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState)).OfType<AgentState>();
+        var states = notices
+            .Values.Where(static notice => notice.Topic.Kind == BulletinKind.State)
+            .Select(static notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState))
+            .OfType<AgentState>();
         return Of(status, states, FleetReading.Lost(notices.Values).Concat(session.Lost).ToHashSet(StringComparer.Ordinal));
     }
 
@@ -38,7 +58,10 @@ internal static class JobWorkers
     /// <param name="isLost">True if the agent is lost.</param>
     public static IEnumerable<JobWorker> Of(JobStatus status, AgentState agent, bool isLost) =>
         from work in agent.Work
-        where work.Job == status.Job && work.Generation == status.Generation && status.Missing?.Any(worker => worker.Worker == work.Worker && IsAway(worker)) != true
+        where
+            work.Job == status.Job
+            && work.Generation == status.Generation
+            && status.Missing?.Any(worker => worker.Worker == work.Worker && IsAway(worker)) != true
         select new JobWorker(work.Worker, agent.Agent, isLost && IsUnderWay(work.Phase) ? "lost" : work.Phase.ToString().ToLowerInvariant())
         {
             Attempt = work.Attempt,

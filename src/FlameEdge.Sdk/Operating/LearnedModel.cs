@@ -22,11 +22,17 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
     /// <param name="fetch">Reads a file that the document names.</param>
     /// <exception cref="TopologyException">The job does not say enough of its model.</exception>
     /// <exception cref="ModelMismatchException">The values are another model's.</exception>
-    public static async Task<LearnedModel> OfAsync(JobDocument? document, ReadOnlyMemory<byte> snapshot, Func<string, Task<ReadOnlyMemory<byte>>> fetch)
+    public static async Task<LearnedModel> OfAsync(
+        JobDocument? document,
+        ReadOnlyMemory<byte> snapshot,
+        Func<string, Task<ReadOnlyMemory<byte>>> fetch
+    )
     {
         if (document is null || PatternFilling.Example(document.Text) is not { Model: { } model } job)
         {
-            throw new TopologyException("the controller did not report which model this is; use `flame-edge model export` with the job's file");
+            throw new TopologyException(
+                "the controller did not report which model this is; use `flame-edge model export` with the job's file"
+            );
         }
 
         if (model.Path is not { } path)
@@ -38,7 +44,8 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         try
         {
             // The controller reads paths as if they started at the root.
-            var hash = document.Files.GetValueOrDefault(Path.GetRelativePath("/", path)) ?? throw new TopologyException($"the model's file '{path[1..]}' was not sent with the job: it is on the devices");
+            var hash = document.Files.GetValueOrDefault(Path.GetRelativePath("/", path))
+                ?? throw new TopologyException($"the model's file '{path[1..]}' was not sent with the job: it is on the devices");
             DurableFile.Write(file, new ReadOnlySequence<byte>(await fetch(hash)));
             return Of(job, model with { Path = file }, snapshot);
         }
@@ -50,10 +57,17 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
 
     /// <summary>The file with which devices classify live data.</summary>
     /// <inheritdoc cref="MakeModel"/>
-    public static async Task<ReadOnlyMemory<byte>> PredictorAsync(JobDocument? document, ReadOnlyMemory<byte> snapshot, Func<string, Task<ReadOnlyMemory<byte>>> fetch)
+    public static async Task<ReadOnlyMemory<byte>> PredictorAsync(
+        JobDocument? document,
+        ReadOnlyMemory<byte> snapshot,
+        Func<string, Task<ReadOnlyMemory<byte>>> fetch
+    )
     {
         var files = (await OfAsync(document, snapshot, fetch)).Files;
-        return files.Predictor ?? throw new ModelMismatchException(files.Notes is [var why, ..] ? why : "its workers agreed on no description of their data, so no predictor.onnx can be made");
+        return files.Predictor
+            ?? throw new ModelMismatchException(
+                files.Notes is [var why, ..] ? why : "its workers agreed on no description of their data, so no predictor.onnx can be made"
+            );
     }
 
     private static LearnedModel Of(JobSpec job, ModelSpec model, ReadOnlyMemory<byte> snapshot)
@@ -61,7 +75,9 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         var (round, description) = RunSnapshot.OriginOf(snapshot);
         if ((description?.SampleShape ?? model.Input, description?.Count ?? model.Classes) is not ({ } shape, { } classes))
         {
-            throw new TopologyException($"the job does not say the model's shape, and its data is on the devices: give model.input{(model.Classes is null ? " and model.classes" : "")}, or use `flame-edge model export` with the job's file and data");
+            throw new TopologyException(
+                $"the job does not say the model's shape, and its data is on the devices: give model.input{(model.Classes is null ? " and model.classes" : "")}, or use `flame-edge model export` with the job's file and data"
+            );
         }
 
         using var trainer = Features.OpenWithoutEngine(model, shape, classes, job.Training)
@@ -70,6 +86,15 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         var parameters = new ArrayBufferWriter<byte>();
         UpdateCodec.Plain.Encode(learned.Layout, learned.Values, parameters);
         var network = ForwardModel.Of(job, model, shape, classes, parameters.WrittenMemory);
-        return new(parameters.WrittenMemory, ModelFiles.Of(job, description, network, parameters.WrittenMemory, new ModelOrigin(job.Name.Value, round, learned.ContentHash())));
+        return new(
+            parameters.WrittenMemory,
+            ModelFiles.Of(
+                job,
+                description,
+                network,
+                parameters.WrittenMemory,
+                new ModelOrigin(job.Name.Value, round, learned.ContentHash())
+            )
+        );
     }
 }

@@ -15,10 +15,11 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
     public int SiteCount => Gateways.Count(HasClasses);
 
     /// <summary>A line on gateways that no job takes; null if there is none.</summary>
-    public string? LeftOut => Gateways.Where(agent => !HasClasses(agent)).Select(NameOf).ToList() is { Count: > 0 } names
-        ? $"{List(names)} cannot learn '{dataset}' yet. Give the dataset \"classes\": [\"ok\"] there. "
-            + "An agent of an earlier release needs two classes, and joins with its first label"
-        : null;
+    public string? LeftOut =>
+        Gateways.Where(agent => !HasClasses(agent)).Select(NameOf).ToList() is { Count: > 0 } names
+            ? $"{List(names)} cannot learn '{dataset}' yet. Give the dataset \"classes\": [\"ok\"] there. "
+                + "An agent of an earlier release needs two classes, and joins with its first label"
+            : null;
 
     /// <summary>True if fewer than two classes have rows on all gateways together.</summary>
     public bool LacksClasses =>
@@ -43,14 +44,18 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
         // Another job may learn from the dataset already, and a dataset has one live site.
         if (!Gateways.Any(agent => (agent.Birth.Uses ?? []).Any(model => LearnedModelName.Read(model)?.Job == dataset)))
         {
-            throw new TopologyException($"no monitor has the model '{dataset}', so the job would raise no alarm. "
-                + $"Give each gateway the monitor {{ \"dataset\": \"{dataset}\", \"model\": \"{dataset}\" }}");
+            throw new TopologyException(
+                $"no monitor has the model '{dataset}', so the job would raise no alarm. "
+                    + $"Give each gateway the monitor {{ \"dataset\": \"{dataset}\", \"model\": \"{dataset}\" }}"
+            );
         }
 
         if (!isShared && Gateways.Where(HasClasses).ToList() is [var only])
         {
-            throw new TopologyException($"only {NameOf(only)} can learn '{dataset}', so it has no neighbour to borrow from. "
-                + $"{LeftOut ?? start}. It can also learn alone: flame-edge learn {dataset} --shared");
+            throw new TopologyException(
+                $"only {NameOf(only)} can learn '{dataset}', so it has no neighbour to borrow from. "
+                    + $"{LeftOut ?? start}. It can also learn alone: flame-edge learn {dataset} --shared"
+            );
         }
     }
 

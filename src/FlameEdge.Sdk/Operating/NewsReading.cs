@@ -18,7 +18,12 @@ internal static class NewsReading
     /// <param name="job">The job; null for all.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public static async IAsyncEnumerable<JobNews> WatchAsync(OperatorSession session, JobId? job, TimeProvider time, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public static async IAsyncEnumerable<JobNews> WatchAsync(
+        OperatorSession session,
+        JobId? job,
+        TimeProvider time,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         BulletinTopic[] topics = job is { } one
             ? [BulletinTopic.AnyOfJob(one, BulletinKind.Event), BulletinTopic.AnyOfJob(one, BulletinKind.Round)]
@@ -39,13 +44,23 @@ internal static class NewsReading
     public static JobNews? NewsOf(Bulletin notice, SenderRules senders, DateTimeOffset now)
     {
         // Of a job only its agents and controllers speak.
-        if (notice.Topic is not { Job: { } job, Agent: { } sender } || notice.Json.IsEmpty || (!senders.MayWork(sender.Value) && !senders.MayControl(sender.Value)))
+        if (
+            notice.Topic is not { Job: { } job, Agent: { } sender }
+            || notice.Json.IsEmpty
+            || (!senders.MayWork(sender.Value) && !senders.MayControl(sender.Value))
+        )
         {
             return null;
         }
 
         var news = new JobNews(job.Value, sender.Value, StatusReading.TimeOf(notice) ?? now);
-        news = notice.Topic.Kind == BulletinKind.Round ? news with { Round = Read(notice, NoticeJson.Default.RoundNotice) } : Event(notice, news);
+        news =
+            notice.Topic.Kind == BulletinKind.Round
+                ? news with
+                {
+                    Round = Read(notice, NoticeJson.Default.RoundNotice),
+                }
+                : Event(notice, news);
         return news is { Round: null, Verdicts: null, Change: null, Log: null, Site: null } ? null : news;
     }
 

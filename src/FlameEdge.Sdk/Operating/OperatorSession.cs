@@ -44,12 +44,25 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     /// <param name="loggers">Where logs go.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
-    public static Task<MqttSession> VisitAsync(MqttOptions options, string? name, TimeSpan timeout, TimeProvider time, ILoggerFactory? loggers, CancellationToken cancellationToken)
+    public static Task<MqttSession> VisitAsync(
+        MqttOptions options,
+        string? name,
+        TimeSpan timeout,
+        TimeProvider time,
+        ILoggerFactory? loggers,
+        CancellationToken cancellationToken
+    )
     {
         options.StartTimeout = timeout;
         options.SessionExpiry = TimeSpan.Zero;
         options.IsVisit = true;
-        return MqttSession.ConnectAsync(options, new AgentId(name ?? $"operator-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}"), time, loggers, cancellationToken);
+        return MqttSession.ConnectAsync(
+            options,
+            new AgentId(name ?? $"operator-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}"),
+            time,
+            loggers,
+            cancellationToken
+        );
     }
 
     /// <summary>Agents that the controller counted as lost when it was last asked, whatever their own notices say.</summary>
@@ -59,7 +72,10 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     public IReadOnlySet<string> Drained { get; private set; } = new HashSet<string>(StringComparer.Ordinal);
 
     /// <summary>What stands retained under these topics now, by topic.</summary>
-    public async Task<IReadOnlyDictionary<BulletinTopic, Bulletin>> ReadAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken)
+    public async Task<IReadOnlyDictionary<BulletinTopic, Bulletin>> ReadAsync(
+        IReadOnlyList<BulletinTopic> topics,
+        CancellationToken cancellationToken
+    )
     {
         var found = new Dictionary<BulletinTopic, Bulletin>();
         using var deadline = new Deadline(timeout, TimeProvider.System, cancellationToken);
@@ -79,7 +95,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         }
 
         Lost = watch.Lost;
-Drained = watch.Drained;
+        Drained = watch.Drained;
         return found;
 
         void Listen()
@@ -125,7 +141,12 @@ Drained = watch.Drained;
             return answer?.Refusal is { } why ? throw new TopologyException($"refused by {Controller}: {why}") : answer;
         }
 
-        throw new JobFailedException($"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; is it running on this broker, with the same {Names.Prefix}, and may '{Self}' write to job/{job}/{Self}/desired? ({Names.Controller} names another one)") { IsTimeout = true };
+        throw new JobFailedException(
+            $"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; is it running on this broker, with the same {Names.Prefix}, and may '{Self}' write to job/{job}/{Self}/desired? ({Names.Controller} names another one)"
+        )
+        {
+            IsTimeout = true,
+        };
     }
 
     /// <summary>Asks the controller for a sign of life. False where it keeps silent, though the broker delivers the question: one that cannot write its state waits, and what it posted before grows old.</summary>
@@ -148,7 +169,11 @@ Drained = watch.Drained;
                 {
                     hasAsked = true;
                     deadline.Restart(s_longestSilence);
-                    await session.Bulletin.PostAsync(own, FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion), cancellationToken);
+                    await session.Bulletin.PostAsync(
+                        own,
+                        FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion),
+                        cancellationToken
+                    );
                 }
             }
         }
@@ -172,7 +197,12 @@ Drained = watch.Drained;
             return;
         }
 
-        throw new JobFailedException($"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; is it running on this broker, with the same {Names.Prefix}? ({Names.Controller} names another one)") { IsTimeout = true };
+        throw new JobFailedException(
+            $"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; is it running on this broker, with the same {Names.Prefix}? ({Names.Controller} names another one)"
+        )
+        {
+            IsTimeout = true,
+        };
     }
 
     public ValueTask DisposeAsync() => session.DisposeAsync();
@@ -180,11 +210,20 @@ Drained = watch.Drained;
     // A request is not retained, so it is repeated for a controller that is starting. The controller acts on it once.
     // No repeat follows the answer: it could delete a job that was submitted again.
     private async Task<bool> AskAsync(
-        BulletinTopic question, byte[] json, BulletinTopic answers, Func<Bulletin, bool> isAnswer, CancellationToken cancellationToken)
+        BulletinTopic question,
+        byte[] json,
+        BulletinTopic answers,
+        Func<Bulletin, bool> isAnswer,
+        CancellationToken cancellationToken
+    )
     {
         var isAnswered = false;
         await Deadline.TryAsync(
-            timeout, TimeProvider.System, token => TaskGroup.RunAsync(token, RepeatAsync, ListenAsync), cancellationToken);
+            timeout,
+            TimeProvider.System,
+            token => TaskGroup.RunAsync(token, RepeatAsync, ListenAsync),
+            cancellationToken
+        );
         return isAnswered;
 
         async Task ListenAsync(CancellationToken token) =>

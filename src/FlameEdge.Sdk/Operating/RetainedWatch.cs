@@ -38,14 +38,20 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     /// <param name="topics">What to watch.</param>
     /// <param name="heard">Called when the broker has answered, and after that when a topic speaks for the first time and for each of the controller's answers.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public async IAsyncEnumerable<Bulletin> RunAsync(IReadOnlyList<BulletinTopic> topics, Action heard, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<Bulletin> RunAsync(
+        IReadOnlyList<BulletinTopic> topics,
+        Action heard,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         await using var tasks = new TaskGroup(error => _merged.Writer.TryComplete(error), cancellationToken);
         var open = Start(tasks, topics, heard);
         await foreach (var notice in _merged.Reader.ReadAllAsync(cancellationToken))
         {
-            if (notice.Topic is { Job: null, Kind: BulletinKind.Event }
-                && FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is { } listing)
+            if (
+                notice.Topic is { Job: null, Kind: BulletinKind.Event }
+                && FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is { } listing
+            )
             {
                 Hear();
                 Look(listing, open);
@@ -74,7 +80,8 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     private List<BulletinTopic> Start(TaskGroup tasks, IReadOnlyList<BulletinTopic> topics, Action heard)
     {
         // A controller does not list which agent reports the rounds of a job.
-        var open = topics.Where(static topic => topic is { IsRetained: true, Agent: null, Kind: not BulletinKind.Round })
+        var open = topics
+            .Where(static topic => topic is { IsRetained: true, Agent: null, Kind: not BulletinKind.Round })
             .Where(static topic => topic.Job is null || topic == BulletinTopic.AnyJob(topic.Kind))
             .ToList();
         foreach (var topic in open.Count > 0 ? [.. topics, BulletinTopic.OfFleet(controller, BulletinKind.Event)] : topics)
@@ -121,7 +128,9 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     // The broker acknowledges what was sent after the subscriptions, be it allowed or not.
     private async Task AskAsync(bool hasQuestion, Action heard, CancellationToken cancellationToken)
     {
-        var message = hasQuestion ? FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion) : "{\"event\":\"look\"}"u8.ToArray();
+        var message = hasQuestion
+            ? FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion)
+            : "{\"event\":\"look\"}"u8.ToArray();
         foreach (var pause in hasQuestion ? s_askAfter : s_askAfter[..1])
         {
             await UntilCancelledAsync(
@@ -132,7 +141,8 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
                     await bulletin.PostAsync(BulletinTopic.OfFleet(self, BulletinKind.Event), message, cancellationToken);
                     RoundTrip = TimeProvider.System.GetElapsedTime(start);
                 },
-                cancellationToken);
+                cancellationToken
+            );
             if (!_isAnswered && !cancellationToken.IsCancellationRequested)
             {
                 _isAnswered = true;
@@ -141,28 +151,32 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
         }
     }
 
-    private Task PumpAsync(BulletinTopic topic, CancellationToken cancellationToken) => UntilCancelledAsync(
-        async () =>
-        {
-            await foreach (var notice in bulletin.WatchAsync(topic, cancellationToken))
+    private Task PumpAsync(BulletinTopic topic, CancellationToken cancellationToken) =>
+        UntilCancelledAsync(
+            async () =>
             {
-                await _merged.Writer.WriteAsync(notice, cancellationToken);
-            }
-        },
-        cancellationToken);
-
-    private Task ReadAsync(CancellationToken cancellationToken) => UntilCancelledAsync(
-        async () =>
-        {
-            await foreach (var name in _names.Reader.ReadAllAsync(cancellationToken))
-            {
-                if (await bulletin.ReadAsync(name, s_patience, cancellationToken) is { } notice)
+                await foreach (var notice in bulletin.WatchAsync(topic, cancellationToken))
                 {
                     await _merged.Writer.WriteAsync(notice, cancellationToken);
                 }
-            }
-        },
-        cancellationToken);
+            },
+            cancellationToken
+        );
+
+    private Task ReadAsync(CancellationToken cancellationToken) =>
+        UntilCancelledAsync(
+            async () =>
+            {
+                await foreach (var name in _names.Reader.ReadAllAsync(cancellationToken))
+                {
+                    if (await bulletin.ReadAsync(name, s_patience, cancellationToken) is { } notice)
+                    {
+                        await _merged.Writer.WriteAsync(notice, cancellationToken);
+                    }
+                }
+            },
+            cancellationToken
+        );
 
     // Who may not ask, or not read one name, still sees the rest.
     private static async Task UntilCancelledAsync(Func<Task> work, CancellationToken cancellationToken)
@@ -171,7 +185,8 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
         {
             await work();
         }
-        catch (Exception exception) when (exception is ChannelException || (exception is OperationCanceledException && cancellationToken.IsCancellationRequested))
+        catch (Exception exception)
+            when (exception is ChannelException || (exception is OperationCanceledException && cancellationToken.IsCancellationRequested))
         {
             // Not allowed, or seen enough.
         }

@@ -39,12 +39,19 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
         var agent = notice.Topic.Agent?.Value ?? string.Empty;
         if (notice.Topic.Kind == BulletinKind.Alive)
         {
-            var isChanged = PresenceJson.ReadAlive(notice.Json.Span) is { State: not AliveNote.Online } ? _lost.Add(agent) : _lost.Remove(agent);
+            var isChanged = PresenceJson.ReadAlive(notice.Json.Span) is { State: not AliveNote.Online }
+                ? _lost.Add(agent)
+                : _lost.Remove(agent);
             return isChanged && _agents.ContainsKey(agent) ? Compare() : [];
         }
 
         var before = _agents.GetValueOrDefault(agent);
-        if (FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState) is { } state && state.Agent == agent && session.Senders.MayWork(agent) && state.Work.Any(IsOfJob))
+        if (
+            FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState) is { } state
+            && state.Agent == agent
+            && session.Senders.MayWork(agent)
+            && state.Work.Any(IsOfJob)
+        )
         {
             _agents[agent] = state;
         }
@@ -54,7 +61,11 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
         }
 
         // Most messages report the next round of the same workers.
-        return _status is { } status && before is not null && _agents.TryGetValue(agent, out var now) && now.Work.Select(static work => work.Worker).SequenceEqual(before.Work.Select(static work => work.Worker))
+        return
+            _status is { } status
+            && before is not null
+            && _agents.TryGetValue(agent, out var now)
+            && now.Work.Select(static work => work.Worker).SequenceEqual(before.Work.Select(static work => work.Worker))
             ? Changed(JobWorkers.Of(status, now, _lost.Contains(agent)))
             : Compare();
     }
@@ -77,11 +88,16 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
     private List<JobWorker> Changed(IEnumerable<JobWorker> workers)
     {
         List<JobWorker> changed = [];
-        foreach (var worker in workers.GroupBy(static worker => worker.Name, StringComparer.Ordinal).Select(static group => group.MaxBy(static worker => worker.Attempt ?? int.MaxValue)!)) // not null: no group is empty
+        foreach (
+            var worker in workers
+                .GroupBy(static worker => worker.Name, StringComparer.Ordinal)
+                .Select(static group => group.MaxBy(static worker => worker.Attempt ?? int.MaxValue)!)
+        ) // not null: no group is empty
         {
-            if (_workers.GetValueOrDefault(worker.Name) is not { } known
-                || (!AreSame(known, worker)
-                    && (known.Agent == worker.Agent || (worker.Attempt ?? int.MaxValue) >= (known.Attempt ?? 0))))
+            if (
+                _workers.GetValueOrDefault(worker.Name) is not { } known
+                || (!AreSame(known, worker) && (known.Agent == worker.Agent || (worker.Attempt ?? int.MaxValue) >= (known.Attempt ?? 0)))
+            )
             {
                 _workers[worker.Name] = worker;
                 changed.Add(worker);

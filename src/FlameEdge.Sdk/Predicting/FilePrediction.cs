@@ -32,7 +32,10 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
     public MeasuredFile File => file;
 
     /// <summary>Why rows have no prediction, once all are read; null where each has one.</summary>
-    public string? Gaps => _firstGap is null ? null : $"{_firstGap}; rows without {(IsOfNumbers ? "a value" : "a class")}: {_gaps}. {(_lacksOlder ? "Begin the file that much earlier." : "Fill such cells, or learn the model with 'standardize', which makes a missing value the mean.")}";
+    public string? Gaps =>
+        _firstGap is null
+            ? null
+            : $"{_firstGap}; rows without {(IsOfNumbers ? "a value" : "a class")}: {_gaps}. {(_lacksOlder ? "Begin the file that much earlier." : "Fill such cells, or learn the model with 'standardize', which makes a missing value the mean.")}";
 
     /// <summary>What the rows of each class were taken for; null where the file has no labels that the model knows.</summary>
     public ConfusionMatrix? Matrix => _scored == 0 || IsOfNumbers ? null : _score.ToMatrix().Named(predictor.Classes);
@@ -57,10 +60,11 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
         {
             var known = like is null ? file : MeasuredFile.Read(like, predictor.Description, decimalMark);
             predictor.StandardizeBy(Batches(known).Select(batch => known.Rows(batch.First, batch.Count)));
-            FewRows = like is null && file.Count is > 0 and < LeastForFigures
-                ? $"{file.Name}: the model needs 'mean' and 'deviation' of this machine, and the file has too few rows ({file.Count}). "
-                    + "The predictions may be wrong; name a longer file of the same machine with --like."
-                : null;
+            FewRows =
+                like is null && file.Count is > 0 and < LeastForFigures
+                    ? $"{file.Name}: the model needs 'mean' and 'deviation' of this machine, and the file has too few rows ({file.Count}). "
+                        + "The predictions may be wrong; name a longer file of the same machine with --like."
+                    : null;
         }
         else if (like is not null)
         {
@@ -145,7 +149,13 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
                     _score.Add(label, prediction.Index);
                 }
 
-                yield return new PredictedRow(first + at, cells.Current, prediction, probabilities.AsMemory(at * predictor.Classes.Count, predictor.Classes.Count), []);
+                yield return new PredictedRow(
+                    first + at,
+                    cells.Current,
+                    prediction,
+                    probabilities.AsMemory(at * predictor.Classes.Count, predictor.Classes.Count),
+                    []
+                );
             }
         }
     }
@@ -153,9 +163,11 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
     private string ReasonOf(MeasuredRows rows, int row)
     {
         var numbers = predictor.Columns.Numbers;
-var texts = predictor.Columns.Texts;
-        var odd = numbers.Where((_, at) => !float.IsFinite(rows.Numbers[(row * numbers.Count) + at]))
-            .Concat(texts.Where((_, at) => rows.Texts[at][row].Length == 0)).FirstOrDefault();
+        var texts = predictor.Columns.Texts;
+        var odd = numbers
+            .Where((_, at) => !float.IsFinite(rows.Numbers[(row * numbers.Count) + at]))
+            .Concat(texts.Where((_, at) => rows.Texts[at][row].Length == 0))
+            .FirstOrDefault();
         return odd is null ? "the model gives no number for this row" : $"column '{Excerpt.Of(odd)}' is empty or too large";
     }
 

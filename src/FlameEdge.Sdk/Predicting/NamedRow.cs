@@ -12,7 +12,11 @@ internal static class NamedRow
     public static MeasuredRows Of(DataDescription description, IReadOnlyDictionary<string, object?> row)
     {
         var columns = MeasuredColumns.Of(description);
-        return new(1, [.. columns.Numbers.Select(column => Number(column, Find(column, row)))], [.. columns.Texts.Select(column => (string[])[Text(description, column, Find(column, row))])]);
+        return new(
+            1,
+            [.. columns.Numbers.Select(column => Number(column, Find(column, row)))],
+            [.. columns.Texts.Select(column => (string[])[Text(description, column, Find(column, row))])]
+        );
     }
 
     private static object? Find(string column, IReadOnlyDictionary<string, object?> row)
@@ -37,7 +41,11 @@ internal static class NamedRow
         }
         catch (Exception error) when (error is FormatException or InvalidCastException or OverflowException)
         {
-            throw new ArgumentException($"'{column}' is \"{value}\", but the model learned from numbers. Give a number, or null where it is not known", nameof(value), error);
+            throw new ArgumentException(
+                $"'{column}' is \"{value}\", but the model learned from numbers. Give a number, or null where it is not known",
+                nameof(value),
+                error
+            );
         }
     }
 

@@ -11,10 +11,14 @@ internal sealed class OlderValues(Predictor predictor)
     // Their places in a row.
     private readonly int[] _places =
     [
-        .. predictor.Columns.Numbers.Index().IntersectBy(
-            predictor.Description.Features.Where(static feature => feature.Kind == "lag").Select(static feature => feature.Input),
-            static input => input.Item,
-            StringComparer.Ordinal).Select(static input => input.Index),
+        .. predictor
+            .Columns.Numbers.Index()
+            .IntersectBy(
+                predictor.Description.Features.Where(static feature => feature.Kind == "lag").Select(static feature => feature.Input),
+                static input => input.Item,
+                StringComparer.Ordinal
+            )
+            .Select(static input => input.Index),
     ];
 
     /// <summary>The first that a row lacks; null where it has all.</summary>

@@ -10,7 +10,8 @@ internal static class PredictedColumns
     public static IReadOnlyList<string> Beside(IReadOnlyList<string> columns, Predictor predictor)
     {
         var later = predictor.Ahead is { } ahead ? $" in {Durations.Text(ahead)}" : string.Empty;
-        IEnumerable<string> names = predictor.Labels.Count > 0 ? predictor.Labels.Select(label => label.Column + later) : ["class", "confidence"];
+        IEnumerable<string> names =
+            predictor.Labels.Count > 0 ? predictor.Labels.Select(label => label.Column + later) : ["class", "confidence"];
         return [.. names.Select(name => Free(name, columns))];
     }
 

@@ -8,4 +8,10 @@ namespace FlameEdge.Predicting;
 /// <param name="Prediction">The class that the model gives it.</param>
 /// <param name="Probabilities">The probability of each class; empty for a model of measured values.</param>
 /// <param name="Values">The values that it gives in place of a class, NaN where it has none; empty for a model of classes.</param>
-internal readonly record struct PredictedRow(int Row, IReadOnlyList<string> Cells, Found Prediction, ReadOnlyMemory<float> Probabilities, IReadOnlyList<float> Values);
+internal readonly record struct PredictedRow(
+    int Row,
+    IReadOnlyList<string> Cells,
+    Found Prediction,
+    ReadOnlyMemory<float> Probabilities,
+    IReadOnlyList<float> Values
+);

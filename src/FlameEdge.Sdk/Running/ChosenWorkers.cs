@@ -11,7 +11,9 @@ internal static class ChosenWorkers
 
     /// <summary>Their roles; null for all. Another's program may be on board of another process only.</summary>
     public static IReadOnlySet<RoleName>? RolesOf(IReadOnlyList<string> workers) =>
-        workers.Count == 0 ? null : workers.Select(static worker => new RoleName(worker[..Math.Max(0, worker.LastIndexOf('_'))])).ToHashSet();
+        workers.Count == 0
+            ? null
+            : workers.Select(static worker => new RoleName(worker[..Math.Max(0, worker.LastIndexOf('_'))])).ToHashSet();
 
     /// <summary>What is wrong with the first name that the job does not have; null where it has them all.</summary>
     public static string? Fault(IReadOnlyList<string> workers, JobPlan plan)
@@ -32,7 +34,9 @@ internal static class ChosenWorkers
     {
         if (plan.Job.Datasets.Values.FirstOrDefault(static dataset => dataset.OnBoard is not null) is { } dataset)
         {
-            throw new TopologyException($"dataset '{dataset.Id}' stands for what agents have on board ({dataset.OnBoard}), and run has no agents: submit the job to a controller with `flame-edge job submit`, or name the data's files");
+            throw new TopologyException(
+                $"dataset '{dataset.Id}' stands for what agents have on board ({dataset.OnBoard}), and run has no agents: submit the job to a controller with `flame-edge job submit`, or name the data's files"
+            );
         }
     }
 }

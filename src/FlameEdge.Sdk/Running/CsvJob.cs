@@ -69,42 +69,50 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("datasets", List([Entry(files)])),
             ("model", ModelNode()),
             ("training", Model.IsTrees ? null : Map(("learningRate", Text(learningRate)), ("epochs", Text("2")))),
-            ("rounds", Model.IsTrees ? null : Map(("count", Number(Rounds)))));
+            ("rounds", Model.IsTrees ? null : Map(("count", Number(Rounds))))
+        );
     }
 
-    private SpecMapping Star() => Map(
-        ("roles", List([Map(("name", Text("trainer")), ("isDataConsumer", Text("true"))), Map(("name", Text("aggregator")))])),
-        ("channels", List([Map(("name", Text("param")), ("pair", List([Text("trainer"), Text("aggregator")])))])));
+    private SpecMapping Star() =>
+        Map(
+            ("roles", List([Map(("name", Text("trainer")), ("isDataConsumer", Text("true"))), Map(("name", Text("aggregator")))])),
+            ("channels", List([Map(("name", Text("param")), ("pair", List([Text("trainer"), Text("aggregator")])))]))
+        );
 
-    private SpecMapping Entry(DeviceFiles files) => Map(
-        ("name", Text(Dataset)),
-        ("devices", Devices(files)),
-        ("path", Verbatim("${data}/" + SpecJson.Escaped(SourceReader.DevicePlace + files.Extension))),
-        ("merge", IsMerged ? Text("true") : null),
-        ("label", Text(Label)),
-        ("classes", List(Classes.Select(Text))),
-        ("require", RequiresLabel ? List([Text(Label)]) : null),
-        ("ignore", List(Ignore.Select(Text))),
-        ("window", WindowSamples is null ? null : Map(("samples", Number(WindowSamples)))),
-        ("standardize", Model.IsTrees ? null : Text("pooled")),
-        ("holdOut", Text("20%")));
+    private SpecMapping Entry(DeviceFiles files) =>
+        Map(
+            ("name", Text(Dataset)),
+            ("devices", Devices(files)),
+            ("path", Verbatim("${data}/" + SpecJson.Escaped(SourceReader.DevicePlace + files.Extension))),
+            ("merge", IsMerged ? Text("true") : null),
+            ("label", Text(Label)),
+            ("classes", List(Classes.Select(Text))),
+            ("require", RequiresLabel ? List([Text(Label)]) : null),
+            ("ignore", List(Ignore.Select(Text))),
+            ("window", WindowSamples is null ? null : Map(("samples", Number(WindowSamples)))),
+            ("standardize", Model.IsTrees ? null : Text("pooled")),
+            ("holdOut", Text("20%"))
+        );
 
-    private SpecNode? Devices(DeviceFiles files) => files.OwnNames() is { } names
-        ? Map([.. names.Zip(files.Devices, (name, device) => (name, (SpecNode?)Text(device)))])
-        : List(files.Devices.Select(Text));
+    private SpecNode? Devices(DeviceFiles files) =>
+        files.OwnNames() is { } names
+            ? Map([.. names.Zip(files.Devices, (name, device) => (name, (SpecNode?)Text(device)))])
+            : List(files.Devices.Select(Text));
 
-    private SpecMapping ModelNode() => Map(
-        ("kind", Text(Model.Kind)),
-        ("trees", Number(Model.Trees)),
-        ("depth", Number(Model.Depth)),
-        ("hidden", List(Model.Hidden.Select(width => Number(width)))),
-        ("activation", Model.Activation == "relu" ? null : Text(Model.Activation)),
-        ("input", List((Model.Input ?? []).Select(length => Number(length)))),
-        ("classes", Number(Model.Classes)),
-        ("path", Text(Model.Path)),
-        ("module", Text(Model.Module)),
-        ("freeze", List(Model.Freeze.Select(Text))),
-        ("trainLast", Number(Model.TrainLast)));
+    private SpecMapping ModelNode() =>
+        Map(
+            ("kind", Text(Model.Kind)),
+            ("trees", Number(Model.Trees)),
+            ("depth", Number(Model.Depth)),
+            ("hidden", List(Model.Hidden.Select(width => Number(width)))),
+            ("activation", Model.Activation == "relu" ? null : Text(Model.Activation)),
+            ("input", List((Model.Input ?? []).Select(length => Number(length)))),
+            ("classes", Number(Model.Classes)),
+            ("path", Text(Model.Path)),
+            ("module", Text(Model.Module)),
+            ("freeze", List(Model.Freeze.Select(Text))),
+            ("trainLast", Number(Model.TrainLast))
+        );
 
     // What is null is left out, and so is an empty list.
     private SpecMapping Map(params (string Key, SpecNode? Value)[] entries) =>

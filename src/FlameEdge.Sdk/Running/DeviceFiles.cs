@@ -11,9 +11,9 @@ internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices,
         var folder = CommonFolder(paths);
         var extension = ExtensionOf(paths[0]);
         if (!(!HasPlace(extension) && paths.All(path => ExtensionOf(path) == extension)))
-{
-extension = string.Empty;
-}
+        {
+            extension = string.Empty;
+        }
 
         return new(folder, [.. paths.Select(path => Path.GetRelativePath(folder, path)[..^extension.Length])], extension);
     }

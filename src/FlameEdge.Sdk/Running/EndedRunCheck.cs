@@ -11,7 +11,12 @@ namespace FlameEdge.Running;
 internal static class EndedRunCheck
 {
     /// <summary>Completes with the job's last state when it is that of a run these workers took part in; never completes otherwise, until cancelled.</summary>
-    public static async Task<StateNotice> WaitAsync(IBulletin bulletin, JobPlan plan, IStateStore state, CancellationToken cancellationToken)
+    public static async Task<StateNotice> WaitAsync(
+        IBulletin bulletin,
+        JobPlan plan,
+        IStateStore state,
+        CancellationToken cancellationToken
+    )
     {
         var tops = plan.Workers.Where(plan.IsTop).Select(worker => worker.RunsOn).ToHashSet();
         await foreach (var notice in bulletin.WatchAsync(BulletinTopic.AnyOfJob(plan.Job.Name, BulletinKind.State), cancellationToken))

@@ -27,7 +27,10 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     // The word from above is on its way, and who hears it must still pass it on.
     private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_connectPause = TimeSpan.FromSeconds(5);
-    private readonly List<WorkerId> _workers = request.Workers.Count == 0 ? [.. plan.Workers.Select(worker => worker.Id)] : [.. request.Workers.Select(name => new WorkerId(name))];
+    private readonly List<WorkerId> _workers =
+        request.Workers.Count == 0
+            ? [.. plan.Workers.Select(worker => worker.Id)]
+            : [.. request.Workers.Select(name => new WorkerId(name))];
     private ReplayScript? _replay;
 
     /// <summary>Runs to the end; the results, or null where the top aggregator runs elsewhere.</summary>
@@ -71,7 +74,14 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         return results;
     }
 
-    private async Task RunWorkersAsync(RunFolder folder, MqttFleet fleet, MemoryChannelBackend memory, RunResults results, IJobObserver progress, CancellationToken cancellationToken)
+    private async Task RunWorkersAsync(
+        RunFolder folder,
+        MqttFleet fleet,
+        MemoryChannelBackend memory,
+        RunResults results,
+        IJobObserver progress,
+        CancellationToken cancellationToken
+    )
     {
         var notices = await NoticesAsync(fleet, cancellationToken);
         var events = await EventsAsync(fleet, cancellationToken);
@@ -83,14 +93,24 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             Workers = _workers,
             Roles = parts.Roles,
             Engines = parts.Engines,
-            LoadAsync = (spec, token) => spec.Source is null && telemetry?.Has(spec.Id) is true
-                ? LoadTelemetryAsync(telemetry, spec, token)
-                : loader.ReadAsync(spec, ready => ready.Load(spec), token),
+            LoadAsync = (spec, token) =>
+                spec.Source is null && telemetry?.Has(spec.Id) is true
+                    ? LoadTelemetryAsync(telemetry, spec, token)
+                    : loader.ReadAsync(spec, ready => ready.Load(spec), token),
             Datasets = new TelemetryDatasets(telemetry, plan.Job.Rounds.Patience, new FileDatasets(loader)),
             State = folder.State,
             Backends = request.IsInProcess
-                ? new[] { fleet.Name, fleet.Direct.Name, memory.Name }.ToDictionary(static name => name, IChannelBackend (_) => memory, StringComparer.Ordinal)
-                : new Dictionary<string, IChannelBackend> { [fleet.Name] = fleet, [fleet.Direct.Name] = fleet.Direct, [memory.Name] = memory },
+                ? new[] { fleet.Name, fleet.Direct.Name, memory.Name }.ToDictionary(
+                    static name => name,
+                    IChannelBackend (_) => memory,
+                    StringComparer.Ordinal
+                )
+                : new Dictionary<string, IChannelBackend>
+                {
+                    [fleet.Name] = fleet,
+                    [fleet.Direct.Name] = fleet.Direct,
+                    [memory.Name] = memory,
+                },
             Observer = new ObserverGroup([results, .. notices, .. events, progress]),
             Replay = _replay,
             IsSimulated = request.IsSimulated,
@@ -100,17 +120,22 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         StateNotice? end = null;
         try
         {
-            await TaskGroup.RunAsync(
-                cancellationToken, new JobRunner(setup).RunAsync, async token => end = await WaitForEndAsync(fleet, folder, token));
+            await TaskGroup.RunAsync(cancellationToken, new JobRunner(setup).RunAsync, async token =>
+                end = await WaitForEndAsync(fleet, folder, token)
+            );
             if (end is not null)
             {
                 talk.WriteLine(
-                    $"the run of these workers is over, although they received no message about it: {end.State} after round {end.Round}");
+                    $"the run of these workers is over, although they received no message about it: {end.State} after round {end.Round}"
+                );
             }
         }
         finally
         {
-            await Task.WhenAll([.. events.Select(told => told.DisposeAsync().AsTask()), .. notices.Select(told => told.DisposeAsync().AsTask())]);
+            await Task.WhenAll([
+                .. events.Select(told => told.DisposeAsync().AsTask()),
+                .. notices.Select(told => told.DisposeAsync().AsTask()),
+            ]);
         }
     }
 
@@ -138,18 +163,24 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
 
         if (plan.Servers.Count > 1)
         {
-            throw new TopologyException($"--replay {path}: the job is {plan.Servers.Count} experiments side by side, but a result belongs to one: leave --replay out");
+            throw new TopologyException(
+                $"--replay {path}: the job is {plan.Servers.Count} experiments side by side, but a result belongs to one: leave --replay out"
+            );
         }
 
         var result = JobResult.Read(path);
         if (result.Job == plan.Job.Name.Value && result.Runtime != Runtime())
         {
-            talk.WriteLine($"--replay {path}: it was made by {result.Runtime}, this is {Runtime()}: the same workers are counted, the bits may differ");
+            talk.WriteLine(
+                $"--replay {path}: it was made by {result.Runtime}, this is {Runtime()}: the same workers are counted, the bits may differ"
+            );
         }
 
         return result.Job == plan.Job.Name.Value
             ? new ReplayScript(result)
-            : throw new TopologyException($"--replay {path} is a result of the job '{result.Job}', not of '{plan.Job.Name}': give a result of the same job");
+            : throw new TopologyException(
+                $"--replay {path} is a result of the job '{result.Job}', not of '{plan.Job.Name}': give a result of the same job"
+            );
     }
 
     // The aggregator sends the end of the job. If it has died before, the job's retained state shows the end.
@@ -186,7 +217,18 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         foreach (var top in servers.Count > 0 ? tops : tops.Take(1))
         {
             var isFirst = top.Id == plan.Top!.Id; // not null: there is one here
-            notices.Add(new JobNotices(await fleet.BulletinOfAsync(top.RunsOn, cancellationToken), plan, top.RunsOn, isFirst, isFirst || servers.Contains(top.Id)) { Only = servers.Contains(top.Id) ? top.Id : null });
+            notices.Add(
+                new JobNotices(
+                    await fleet.BulletinOfAsync(top.RunsOn, cancellationToken),
+                    plan,
+                    top.RunsOn,
+                    isFirst,
+                    isFirst || servers.Contains(top.Id)
+                )
+                {
+                    Only = servers.Contains(top.Id) ? top.Id : null,
+                }
+            );
         }
 
         return notices;
@@ -200,7 +242,12 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         }
 
         var settings = TelemetryFile.Read(path);
-        var collector = new TelemetryCollector(await fleet.FeedOfAsync(plan.Find(_workers[0])!.RunsOn, cancellationToken), folder.State, request.Time, talk.WriteLine); // not null: they were checked
+        var collector = new TelemetryCollector(
+            await fleet.FeedOfAsync(plan.Find(_workers[0])!.RunsOn, cancellationToken),
+            folder.State,
+            request.Time,
+            talk.WriteLine
+        ); // not null: they were checked
         await collector.ApplyAsync(settings, cancellationToken);
         return collector;
     }

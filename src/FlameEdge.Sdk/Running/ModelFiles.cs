@@ -17,7 +17,13 @@ internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyL
     /// <param name="network">The network as its engine exported it; null where the engine exports none.</param>
     /// <param name="parameters">The learned values, as <c>model.parameters</c> holds them.</param>
     /// <param name="origin">Where the model comes from.</param>
-    public static ModelFiles Of(JobSpec job, DataDescription? description, byte[]? network, ReadOnlyMemory<byte> parameters, ModelOrigin origin)
+    public static ModelFiles Of(
+        JobSpec job,
+        DataDescription? description,
+        byte[]? network,
+        ReadOnlyMemory<byte> parameters,
+        ModelOrigin origin
+    )
     {
         if (description is null)
         {
@@ -26,11 +32,15 @@ internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyL
 
         try
         {
-            var forward = network ?? (job.Model is { } model ? ForwardModel.Of(job, model, description.SampleShape, description.Count, parameters) : null);
-            return forward is null ? new(null, null, []) : new(
-                PredictorModel.Describe(forward, description, origin),
-                PredictorModel.Of(forward, description, job.Training.Loss, origin),
-                InputPrecision.Warnings(description));
+            var forward = network
+                ?? (job.Model is { } model ? ForwardModel.Of(job, model, description.SampleShape, description.Count, parameters) : null);
+            return forward is null
+                ? new(null, null, [])
+                : new(
+                    PredictorModel.Describe(forward, description, origin),
+                    PredictorModel.Of(forward, description, job.Training.Loss, origin),
+                    InputPrecision.Warnings(description)
+                );
         }
         catch (Exception error) when (error is ModelMismatchException or PayloadException)
         {

@@ -58,18 +58,19 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
         return new(folder, options.Folder is null, record, results.Notes.Count > 0 ? string.Join(' ', results.Notes) : null);
     }
 
-    private RunRequest RequestOf(JobPlan plan, string folder) => new()
-    {
-        Mqtt = options.Mqtt?.Copy() ?? new MqttOptions(),
-        HasBroker = options.Mqtt is not null,
-        IsInProcess = options.Mqtt is null,
-        IsSimulated = options.Simulate,
-        Workers = [.. options.Workers],
-        Out = folder,
-        IsResume = options.Resume,
-        Time = options.Time,
-        Remedies = new("set FlameEdgeJobOptions.Resume", "another FlameEdgeJobOptions.Folder"),
-    };
+    private RunRequest RequestOf(JobPlan plan, string folder) =>
+        new()
+        {
+            Mqtt = options.Mqtt?.Copy() ?? new MqttOptions(),
+            HasBroker = options.Mqtt is not null,
+            IsInProcess = options.Mqtt is null,
+            IsSimulated = options.Simulate,
+            Workers = [.. options.Workers],
+            Out = folder,
+            IsResume = options.Resume,
+            Time = options.Time,
+            Remedies = new("set FlameEdgeJobOptions.Resume", "another FlameEdgeJobOptions.Folder"),
+        };
 
     private void Check(JobPlan plan)
     {
@@ -90,7 +91,10 @@ internal sealed partial class PackageRun(FlameEdgeJobOptions options, IProgress<
 
         if (options is { Workers.Count: > 0, Mqtt: null } && options.Workers.Count < plan.Workers.Count)
         {
-            throw Wrong(options, "Workers leaves some of the job to other programs, and only a broker connects them. Set Mqtt, or leave Workers empty");
+            throw Wrong(
+                options,
+                "Workers leaves some of the job to other programs, and only a broker connects them. Set Mqtt, or leave Workers empty"
+            );
         }
 
         ChosenWorkers.RequireData(plan);

@@ -10,6 +10,11 @@ namespace FlameEdge.Running;
 internal sealed record PersonalResult(string Kind, EvaluationResult? Own, EvaluationResult? Shared);
 
 /// <summary>Its JSON, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, WriteIndented = true, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    WriteIndented = true,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(PersonalResult))]
 internal sealed partial class PersonalJson : JsonSerializerContext;

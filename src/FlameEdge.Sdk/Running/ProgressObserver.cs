@@ -10,7 +10,8 @@ namespace FlameEdge.Running;
 /// <param name="progress">The program's own; null for none.</param>
 /// <param name="logger">Its log.</param>
 /// <param name="stopping">Stops the run where the program's code fails.</param>
-internal sealed partial class ProgressObserver(IProgress<RoundResult>? progress, ILogger logger, CancellationTokenSource stopping) : IJobObserver
+internal sealed partial class ProgressObserver(IProgress<RoundResult>? progress, ILogger logger, CancellationTokenSource stopping)
+    : IJobObserver
 {
     private readonly Lock _gate = new();
 

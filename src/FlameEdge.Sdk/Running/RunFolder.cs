@@ -38,7 +38,9 @@ internal sealed class RunFolder : IAsyncDisposable
         try
         {
             var fingerprint = JobFingerprint.Of(plan);
-            var former = await state.ReadAsync(Collection, Key, cancellationToken) is { } json ? JsonDocument.Parse(json).RootElement : (JsonElement?)null;
+            var former = await state.ReadAsync(Collection, Key, cancellationToken) is { } json
+                ? JsonDocument.Parse(json).RootElement
+                : (JsonElement?)null;
             var isDone = former?.GetProperty("state").GetString() == "completed";
             if (request.IsResume)
             {
@@ -46,9 +48,17 @@ internal sealed class RunFolder : IAsyncDisposable
             }
             else if (former is not null)
             {
-                if (!isDone && (await RunHistory.HasProgressAsync(state, cancellationToken) || await SiteRole.HasProgressAsync(state, cancellationToken)))
+                if (
+                    !isDone
+                    && (
+                        await RunHistory.HasProgressAsync(state, cancellationToken)
+                        || await SiteRole.HasProgressAsync(state, cancellationToken)
+                    )
+                )
                 {
-                    throw new TopologyException($"{path} contains an unfinished run: {request.Remedies.Resume}, or {request.Remedies.Another}");
+                    throw new TopologyException(
+                        $"{path} contains an unfinished run: {request.Remedies.Resume}, or {request.Remedies.Another}"
+                    );
                 }
 
                 await state.DisposeAsync();
@@ -73,7 +83,8 @@ internal sealed class RunFolder : IAsyncDisposable
     }
 
     /// <summary>Notes that nothing is left to resume here.</summary>
-    public Task CompleteAsync(JobPlan plan, CancellationToken cancellationToken) => NoteAsync("completed", JobFingerprint.Of(plan), cancellationToken);
+    public Task CompleteAsync(JobPlan plan, CancellationToken cancellationToken) =>
+        NoteAsync("completed", JobFingerprint.Of(plan), cancellationToken);
 
     /// <summary>A result's path.</summary>
     public string File(string name) => System.IO.Path.Combine(Path, name);
@@ -84,10 +95,22 @@ internal sealed class RunFolder : IAsyncDisposable
     {
         if (former?.GetProperty("fingerprint").GetString() is { } known && known != fingerprint)
         {
-            throw new TopologyException($"the state in {path} belongs to another job or topology: resume with the job it was started with, or {remedies.Another}");
+            throw new TopologyException(
+                $"the state in {path} belongs to another job or topology: resume with the job it was started with, or {remedies.Another}"
+            );
         }
     }
 
     private async Task NoteAsync(string state, string fingerprint, CancellationToken cancellationToken) =>
-        await State.CommitAsync([new StateChange(Collection, Key, Encoding.UTF8.GetBytes($$"""{"state":"{{state}}","fingerprint":"{{fingerprint}}"}"""), IsManifest: true)], cancellationToken);
+        await State.CommitAsync(
+            [
+                new StateChange(
+                    Collection,
+                    Key,
+                    Encoding.UTF8.GetBytes($$"""{"state":"{{state}}","fingerprint":"{{fingerprint}}"}"""),
+                    IsManifest: true
+                ),
+            ],
+            cancellationToken
+        );
 }

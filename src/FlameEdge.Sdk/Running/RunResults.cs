@@ -15,8 +15,11 @@ namespace FlameEdge.Running;
 
 /// <summary>Keeps how the job ended and writes it: <c>result.json</c>, <c>model.parameters</c>, <c>model.onnx</c>, <c>predictor.onnx</c>, and plots where the program has them; of several experiments each into a folder named after its top aggregator.</summary>
 internal sealed class RunResults(
-    string folder, JobPlan plan, Func<string> runtime, Func<JobResult, IEnumerable<(string Name, Action<string> Write)>>? plots)
-    : IJobObserver
+    string folder,
+    JobPlan plan,
+    Func<string> runtime,
+    Func<JobResult, IEnumerable<(string Name, Action<string> Write)>>? plots
+) : IJobObserver
 {
     /// <summary>The file of what workers told, an object a line.</summary>
     public const string EventsFile = "events.jsonl";
@@ -84,9 +87,17 @@ internal sealed class RunResults(
         lock (_gate)
         {
             var files = new List<string>();
-var place = experiment is null ? string.Empty : $"{worker}/";
+            var place = experiment is null ? string.Empty : $"{worker}/";
             Directory.CreateDirectory(Path.Combine(folder, place));
-            WriteModel(end.Model, end.Exporter, end.Description, end.Rounds.Count > 0 ? end.Rounds[^1].Round : 0, $"{place}model", $"{place}predictor", files);
+            WriteModel(
+                end.Model,
+                end.Exporter,
+                end.Description,
+                end.Rounds.Count > 0 ? end.Rounds[^1].Round : 0,
+                $"{place}model",
+                $"{place}predictor",
+                files
+            );
             WriteOrRemove(place + ImportanceFile, null, files);
             foreach (var (name, write) in plots?.Invoke(result) ?? [])
             {
@@ -106,14 +117,26 @@ var place = experiment is null ? string.Empty : $"{worker}/";
         {
             Directory.CreateDirectory(Path.Combine(folder, "personal"));
             var files = new List<string>();
-var name = $"personal/{worker}";
+            var name = $"personal/{worker}";
             WriteModel(end.Model, end.Exporter, end.Description, end.Round, name, $"{name}.predictor", files);
-            Write($"{name}.json", JsonSerializer.SerializeToUtf8Bytes(new PersonalResult(end.Kind, end.Own, end.Shared), PersonalJson.Default.PersonalResult), files);
+            Write(
+                $"{name}.json",
+                JsonSerializer.SerializeToUtf8Bytes(new PersonalResult(end.Kind, end.Own, end.Shared), PersonalJson.Default.PersonalResult),
+                files
+            );
             Files = [.. Files, .. files];
         }
     }
 
-    private void WriteModel(ParameterSet model, IModelExporter? exporter, DataDescription? description, int round, string name, string predictor, List<string> files)
+    private void WriteModel(
+        ParameterSet model,
+        IModelExporter? exporter,
+        DataDescription? description,
+        int round,
+        string name,
+        string predictor,
+        List<string> files
+    )
     {
         var encoded = new ArrayBufferWriter<byte>();
         UpdateCodec.Plain.Encode(model.Layout, model.Values, encoded);
@@ -125,7 +148,13 @@ var name = $"personal/{worker}";
             network = null;
         }
 
-        var made = ModelFiles.Of(plan.Job, description, network, encoded.WrittenMemory, new ModelOrigin(plan.Job.Name.Value, round, model.ContentHash()));
+        var made = ModelFiles.Of(
+            plan.Job,
+            description,
+            network,
+            encoded.WrittenMemory,
+            new ModelOrigin(plan.Job.Name.Value, round, model.ContentHash())
+        );
         WriteOrRemove($"{name}.onnx", made.Network, files);
         WriteOrRemove($"{predictor}.onnx", made.Predictor, files);
         Notes = [.. Notes, .. made.Notes.Except(Notes)];
@@ -156,7 +185,10 @@ var name = $"personal/{worker}";
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw new StateException($"{Path.Combine(folder, name)} cannot be written: {error.Message.TrimEnd('.')}. Free space or choose another folder with --out.", error);
+            throw new StateException(
+                $"{Path.Combine(folder, name)} cannot be written: {error.Message.TrimEnd('.')}. Free space or choose another folder with --out.",
+                error
+            );
         }
         finally
         {

@@ -12,11 +12,16 @@ internal static class RuntimeText
     public static string Of(JobPlan plan, IEnumerable<WorkerId> workers, IReadOnlyList<IEngine> engines)
     {
         var names = workers
-            .Select(worker => plan.Find(worker)!.Role).Distinct() // not null: the runner has run them
-            .Select(role => plan.Job.TrainingOf(role).Runtime ?? engines[0].Name).Distinct()
+            .Select(worker => plan.Find(worker)!.Role)
+            .Distinct() // not null: the runner has run them
+            .Select(role => plan.Job.TrainingOf(role).Runtime ?? engines[0].Name)
+            .Distinct()
             .Select(name => engines.FirstOrDefault(engine => engine.Name == name) is { } engine ? $"{engine.Name} {engine.Version}" : name);
         return $"{RuntimeInformation.FrameworkDescription}; {string.Join(", ", names)}; {RuntimeInformation.ProcessArchitecture} {Vectors}";
     }
 
-    private static string Vectors => Avx512DQ.IsSupported ? "avx512" : Avx2.IsSupported ? "avx2" : "baseline";
+    private static string Vectors =>
+        Avx512DQ.IsSupported ? "avx512"
+        : Avx2.IsSupported ? "avx2"
+        : "baseline";
 }

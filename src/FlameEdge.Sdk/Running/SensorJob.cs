@@ -9,37 +9,37 @@ internal static class SensorJob
 
     private static string Canoe(string dataset) =>
         $$"""
-        # Each gateway learns from its own sensors, and borrows the faults that others know.
-        job: "{{dataset}}"
-        topology:
-          roles:
-            - { name: site, isDataConsumer: true }
-          channels:
-            - { name: metadata, pair: [site, site], funcTags: { site: [announce] } }
-            - { name: packet, pair: [site, site], funcTags: { site: [exchange] } }
-        datasets:
-          - { name: "{{dataset}}", onBoard: "{{dataset}}" }
-        model: { kind: mlp, hidden: [64, 32] }
-        canoe: { live: true, preset: sensors }
+            # Each gateway learns from its own sensors, and borrows the faults that others know.
+            job: "{{dataset}}"
+            topology:
+              roles:
+                - { name: site, isDataConsumer: true }
+              channels:
+                - { name: metadata, pair: [site, site], funcTags: { site: [announce] } }
+                - { name: packet, pair: [site, site], funcTags: { site: [exchange] } }
+            datasets:
+              - { name: "{{dataset}}", onBoard: "{{dataset}}" }
+            model: { kind: mlp, hidden: [64, 32] }
+            canoe: { live: true, preset: sensors }
 
-        """;
+            """;
 
     private static string Shared(string dataset) =>
         $$"""
-        # All gateways train one model from their labelled rows, again every hour.
-        job: "{{dataset}}"
-        topology:
-          roles:
-            - { name: trainer, isDataConsumer: true }
-            - { name: aggregator }
-          channels:
-            - { name: param, pair: [trainer, aggregator] }
-        datasets:
-          - { name: "{{dataset}}", onBoard: "{{dataset}}", standardize: pooled, holdOut: 20% }
-        model: { kind: softmax }
-        training: { learningRate: 0.5, epochs: 2 }
-        rounds: { count: 20 }
-        fleet: { repeat: 1h }
+            # All gateways train one model from their labelled rows, again every hour.
+            job: "{{dataset}}"
+            topology:
+              roles:
+                - { name: trainer, isDataConsumer: true }
+                - { name: aggregator }
+              channels:
+                - { name: param, pair: [trainer, aggregator] }
+            datasets:
+              - { name: "{{dataset}}", onBoard: "{{dataset}}", standardize: pooled, holdOut: 20% }
+            model: { kind: softmax }
+            training: { learningRate: 0.5, epochs: 2 }
+            rounds: { count: 20 }
+            fleet: { repeat: 1h }
 
-        """;
+            """;
 }

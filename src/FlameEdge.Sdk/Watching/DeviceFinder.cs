@@ -104,8 +104,7 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
                         await session.Control.UnsubscribeAsync(held.Dequeue(), cancellationToken);
                     }
                 }
-            }
-            while (await _added.WaitAsync(s_quiet, TimeProvider.System, cancellationToken));
+            } while (await _added.WaitAsync(s_quiet, TimeProvider.System, cancellationToken));
         }
         finally
         {

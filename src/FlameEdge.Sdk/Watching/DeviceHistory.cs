@@ -29,8 +29,14 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     {
         var parts = await GatherAsync(span, cancellationToken).ConfigureAwait(false);
         string[] names = [.. parts[0].GetProperty("values").EnumerateArray().Select(static name => name.GetString()!)]; // Names are texts.
-        var usual = names.Zip(parts[0].GetProperty("usual").EnumerateArray()).Where(static range => range.Second.ValueKind == JsonValueKind.Array)
-            .ToDictionary(static range => range.First, static range => (Number(range.Second[0]), Number(range.Second[1])), StringComparer.Ordinal);
+        var usual = names
+            .Zip(parts[0].GetProperty("usual").EnumerateArray())
+            .Where(static range => range.Second.ValueKind == JsonValueKind.Array)
+            .ToDictionary(
+                static range => range.First,
+                static range => (Number(range.Second[0]), Number(range.Second[1])),
+                StringComparer.Ordinal
+            );
         var states = ListOf(parts, "states", static state => state.Deserialize(LiveJson.Default.LiveEarlierState));
         var labels = ListOf(parts, "labels", static label => label.Deserialize(LiveJson.Default.LiveLabel));
         var classes = ListOf(parts, "classes", static name => name.GetString());
@@ -38,13 +44,19 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         {
             var values = names.Index().ToDictionary(static name => name.Item, name => Number(row[name.Index + 1]), StringComparer.Ordinal);
             var end = DateTimeOffset.Parse(row[0].GetString()!, CultureInfo.InvariantCulture); // A row begins with its time.
-            yield return new(end, values, usual) { States = states, Labels = labels, Classes = classes };
+            yield return new(end, values, usual)
+            {
+                States = states,
+                Labels = labels,
+                Classes = classes,
+            };
         }
     }
 
     // Agents of earlier versions send none.
     private static IReadOnlyList<T> ListOf<T>(IReadOnlyList<JsonElement> parts, string name, Func<JsonElement, T?> read)
-        where T : class => [.. parts.SelectMany(part => part.TryGetProperty(name, out var list) ? list.EnumerateArray().Select(read).OfType<T>() : [])];
+        where T : class =>
+        [.. parts.SelectMany(part => part.TryGetProperty(name, out var list) ? list.EnumerateArray().Select(read).OfType<T>() : [])];
 
     private static double Number(JsonElement value) => value.ValueKind == JsonValueKind.Number ? value.GetDouble() : double.NaN;
 
@@ -116,7 +128,12 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
             if (DeviceId.Of(message.Topic) == device)
             {
                 using var json = JsonDocument.Parse(message.Payload);
-                return json.RootElement.ValueKind == JsonValueKind.Object && json.RootElement.TryGetProperty("id", out var id) && id.ValueEquals(_mark) ? json.RootElement.Clone() : null;
+                return
+                    json.RootElement.ValueKind == JsonValueKind.Object
+                    && json.RootElement.TryGetProperty("id", out var id)
+                    && id.ValueEquals(_mark)
+                    ? json.RootElement.Clone()
+                    : null;
             }
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
@@ -131,7 +148,10 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     private async Task AskAsync(TimeSpan span, CancellationToken cancellationToken)
     {
         var until = Until?.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture);
-        var option = IsBrief ? "brief " : until is null ? string.Empty : $"until {until} ";
+        var option =
+            IsBrief ? "brief "
+            : until is null ? string.Empty
+            : $"until {until} ";
         var text = string.Create(CultureInfo.InvariantCulture, $"history {Math.Ceiling(span.TotalSeconds):0}s {option}{_mark}");
         var command = Encoding.UTF8.GetBytes(text);
         while (true)

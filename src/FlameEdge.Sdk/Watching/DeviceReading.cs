@@ -25,19 +25,24 @@ internal sealed record DeviceReading(DeviceId Id)
     public string Name => State?.Value.Device ?? Id.Device;
 
     /// <summary>How it is, in one word.</summary>
-    public DeviceCondition Condition => this switch
-    {
-        { State: null, Alarm: null, Question: null } => DeviceCondition.Gone,
-        { IsLost: true } => DeviceCondition.Unknown,
-        { Alarm: not null } or { State.Value.Alarm: true } => DeviceCondition.Alarm,
-        { State.Value.Paused: not null } => DeviceCondition.Paused,
-        { State.Value.Silent: true } => DeviceCondition.Silent,
-        _ => DeviceCondition.Ok,
-    };
+    public DeviceCondition Condition =>
+        this switch
+        {
+            { State: null, Alarm: null, Question: null } => DeviceCondition.Gone,
+            { IsLost: true } => DeviceCondition.Unknown,
+            { Alarm: not null } or { State.Value.Alarm: true } => DeviceCondition.Alarm,
+            { State.Value.Paused: not null } => DeviceCondition.Paused,
+            { State.Value.Silent: true } => DeviceCondition.Silent,
+            _ => DeviceCondition.Ok,
+        };
 
     /// <summary>True while it sends without an alarm, and its agent does not yet know what is usual for it.</summary>
     public bool IsLearning => this is { Condition: DeviceCondition.Ok, State.Value.LearningUntil: not null };
 
     /// <summary>The alarm in words, without the device; empty without one.</summary>
-    public string Text => State?.Value is { Text.Length: > 0 } state ? state.Text : Alarm?.Value.Text is not { } text ? string.Empty : text.StartsWith($"{Name}: ", StringComparison.Ordinal) ? text[(Name.Length + 2)..] : text;
+    public string Text =>
+        State?.Value is { Text.Length: > 0 } state ? state.Text
+        : Alarm?.Value.Text is not { } text ? string.Empty
+        : text.StartsWith($"{Name}: ", StringComparison.Ordinal) ? text[(Name.Length + 2)..]
+        : text;
 }

@@ -13,7 +13,12 @@ internal static class DeviceWords
 
     /// <summary>An answer about a time.</summary>
     public static string Label(DateTimeOffset from, DateTimeOffset to, string label) =>
-        new JsonObject { ["from"] = Text(from), ["to"] = Text(to), ["class"] = label }.ToJsonString();
+        new JsonObject
+        {
+            ["from"] = Text(from),
+            ["to"] = Text(to),
+            ["class"] = label,
+        }.ToJsonString();
 
     private static string Text(DateTimeOffset time) => time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 }

@@ -17,7 +17,10 @@ internal sealed class Latest<TKey, T>(Func<T, TKey> keyOf)
     /// <summary>Each item that a source reports, until it ends or is cancelled. Call it once.</summary>
     /// <param name="source">Reports items, several at a time.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public async IAsyncEnumerable<T> WatchAsync(Func<CancellationToken, IAsyncEnumerable<IReadOnlyCollection<T>>> source, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<T> WatchAsync(
+        Func<CancellationToken, IAsyncEnumerable<IReadOnlyCollection<T>>> source,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var filling = FillAsync(source, stopping.Token);
@@ -38,7 +41,10 @@ internal sealed class Latest<TKey, T>(Func<T, TKey> keyOf)
         }
     }
 
-    private async Task FillAsync(Func<CancellationToken, IAsyncEnumerable<IReadOnlyCollection<T>>> source, CancellationToken cancellationToken)
+    private async Task FillAsync(
+        Func<CancellationToken, IAsyncEnumerable<IReadOnlyCollection<T>>> source,
+        CancellationToken cancellationToken
+    )
     {
         try
         {

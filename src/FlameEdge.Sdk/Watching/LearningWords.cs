@@ -14,13 +14,14 @@ internal static class LearningWords
     private const int MostHours = 48;
 
     /// <summary>Such as <c>learns what is usual, 23 h left</c>. A time that has passed is left out.</summary>
-    public static string Text(DateTimeOffset until, DateTimeOffset now) => (until - now) switch
-    {
-        { TotalHours: >= MostHours } left => Left(left.TotalDays, "d"),
-        { TotalHours: >= 1 } left => Left(left.TotalHours, "h"),
-        { TotalMinutes: >= 1 } left => Left(left.TotalMinutes, "min"),
-        _ => Activity,
-    };
+    public static string Text(DateTimeOffset until, DateTimeOffset now) =>
+        (until - now) switch
+        {
+            { TotalHours: >= MostHours } left => Left(left.TotalDays, "d"),
+            { TotalHours: >= 1 } left => Left(left.TotalHours, "h"),
+            { TotalMinutes: >= 1 } left => Left(left.TotalMinutes, "min"),
+            _ => Activity,
+        };
 
     private static string Left(double count, string unit) =>
         string.Create(CultureInfo.InvariantCulture, $"{Activity}, {(long)count} {unit} left");

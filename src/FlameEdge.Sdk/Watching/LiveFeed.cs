@@ -34,7 +34,9 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
 
     /// <summary>All devices at once, and from then on each change, until cancelled. Call it once.</summary>
     /// <exception cref="Diagnostics.ChannelException">The broker does not let this program read.</exception>
-    public async IAsyncEnumerable<IReadOnlyCollection<DeviceReading>> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken)
+    public async IAsyncEnumerable<IReadOnlyCollection<DeviceReading>> WatchAsync(
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         await using var pumps = new TaskGroup(error => _news.Writer.TryComplete(error), cancellationToken);
         pumps.Add(token => PumpAsync(MessagesAsync(token), token));
@@ -94,12 +96,16 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
         return hasAnswered;
     }
 
-    private IReadOnlyList<DeviceReading> Take((LiveMessage? Message, Bulletin? Sign) item) => item switch
-    {
-        { Message: { } message } => IsName(message.Topic) && isShown(message.Topic.Agent) ? Take(message) : [],
-        { Sign: { Topic.Agent: { } agent } sign } => _picture.Take(agent, PresenceJson.ReadAlive(sign.Json.Span) is { State: AliveNote.Lost }),
-        _ => [],
-    };
+    private IReadOnlyList<DeviceReading> Take((LiveMessage? Message, Bulletin? Sign) item) =>
+        item switch
+        {
+            { Message: { } message } => IsName(message.Topic) && isShown(message.Topic.Agent) ? Take(message) : [],
+            { Sign: { Topic.Agent: { } agent } sign } => _picture.Take(
+                agent,
+                PresenceJson.ReadAlive(sign.Json.Span) is { State: AliveNote.Lost }
+            ),
+            _ => [],
+        };
 
     private IReadOnlyList<DeviceReading> Take(LiveMessage message)
     {
@@ -112,7 +118,8 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
     }
 
     // No agent posts under other names.
-    private static bool IsName(LiveTopic topic) => SafeName.IsSafe(topic.Agent.Value) && SafeName.IsSafe(topic.Dataset) && SafeName.IsSafe(topic.Device);
+    private static bool IsName(LiveTopic topic) =>
+        SafeName.IsSafe(topic.Agent.Value) && SafeName.IsSafe(topic.Dataset) && SafeName.IsSafe(topic.Device);
 
     private async IAsyncEnumerable<(LiveMessage?, Bulletin?)> MessagesAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {

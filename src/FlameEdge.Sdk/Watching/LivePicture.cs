@@ -23,13 +23,30 @@ internal sealed class LivePicture
         {
             LiveKind.State when message.Payload.IsEmpty => device with { State = null },
             LiveKind.State when Posted<LiveState>.Read(message.Payload, LiveJson.Default.LiveState) is { Value.Device: not null } state =>
-                device with { State = state, Refusal = HasObeyed(device.State?.Value, state.Value) ? null : device.Refusal },
-            LiveKind.Refusal when Posted<LiveRefusal>.Read(message.Payload, LiveJson.Default.LiveRefusal) is { } refusal =>
-                device with { Refusal = refusal },
+                device with
+                {
+                    State = state,
+                    Refusal = HasObeyed(device.State?.Value, state.Value) ? null : device.Refusal,
+                },
+            LiveKind.Refusal when Posted<LiveRefusal>.Read(message.Payload, LiveJson.Default.LiveRefusal) is { } refusal => device with
+            {
+                Refusal = refusal,
+            },
             LiveKind.Alarm when message.Payload.IsEmpty => device with { Alarm = null },
-            LiveKind.Alarm when Posted<LiveAlarm>.Read(message.Payload, LiveJson.Default.LiveAlarm) is { Value: { Text: not null } } alarm && AreWhole(alarm.Value.Because) => device with { Alarm = alarm },
+            LiveKind.Alarm
+                when Posted<LiveAlarm>.Read(message.Payload, LiveJson.Default.LiveAlarm) is { Value: { Text: not null } } alarm
+                    && AreWhole(alarm.Value.Because) => device with
+            {
+                Alarm = alarm,
+            },
             LiveKind.Question when message.Payload.IsEmpty => device with { Question = null },
-            LiveKind.Question when Posted<LiveQuestion>.Read(message.Payload, LiveJson.Default.LiveQuestion) is { Value: { Id: not null, Guess: not null } } question && AreWhole(question.Value) => device with { Question = question },
+            LiveKind.Question
+                when Posted<LiveQuestion>.Read(message.Payload, LiveJson.Default.LiveQuestion)
+                    is { Value: { Id: not null, Guess: not null } } question
+                    && AreWhole(question.Value) => device with
+            {
+                Question = question,
+            },
             _ => device,
         };
         if (device == known || (known is null && device.Condition == DeviceCondition.Gone))
@@ -57,7 +74,10 @@ internal sealed class LivePicture
             return [];
         }
 
-        List<DeviceReading> changed = [.. _devices.Values.Where(device => device.Id.Agent == agent).Select(device => device with { IsLost = isLost })];
+        List<DeviceReading> changed =
+        [
+            .. _devices.Values.Where(device => device.Id.Agent == agent).Select(device => device with { IsLost = isLost }),
+        ];
         changed.ForEach(device => _devices[device.Id] = device);
         return changed;
     }
@@ -66,7 +86,9 @@ internal sealed class LivePicture
         before?.Answer != now.Answer || (before?.Paused is null) != (now.Paused is null);
 
     // A list may lack what its type promises.
-    private static bool AreWhole(IReadOnlyList<LiveReason>? reasons) => reasons?.All(static reason => reason is { Value: not null }) == true;
+    private static bool AreWhole(IReadOnlyList<LiveReason>? reasons) =>
+        reasons?.All(static reason => reason is { Value: not null }) == true;
 
-    private static bool AreWhole(LiveQuestion question) => question.Classes?.All(static name => name is not null) == true && AreWhole(question.Because);
+    private static bool AreWhole(LiveQuestion question) =>
+        question.Classes?.All(static name => name is not null) == true && AreWhole(question.Because);
 }

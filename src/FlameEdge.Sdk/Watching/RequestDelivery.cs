@@ -44,7 +44,7 @@ internal sealed class RequestDelivery(ILiveBoard live, TimeProvider time)
         var before = NewMark();
         var after = NewMark();
         var isThere = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-var hasArrived = false;
+        var hasArrived = false;
         using var deadline = new Deadline(Patience, time, cancellationToken);
         try
         {

@@ -19,7 +19,11 @@ internal static partial class SpecJson
         {
             case SpecMapping mapping:
                 text.Json.WriteStartObject();
-                foreach (var (key, value) in mapping.Entries.Where(entry => !SpecMapping.IsComment(entry.Key.Text) && !(isRoot && entry.Key.Text == "parameters")))
+                foreach (
+                    var (key, value) in mapping.Entries.Where(entry =>
+                        !SpecMapping.IsComment(entry.Key.Text) && !(isRoot && entry.Key.Text == "parameters")
+                    )
+                )
                 {
                     text.Json.WritePropertyName(key.Text);
                     Write(text, value, isRoot: false);

@@ -20,20 +20,25 @@ internal static class DeclaredNetwork
         }
 
         var learned = model.Layout.Entries.Select(entry => entry.Name).ToHashSet(StringComparer.Ordinal);
-        var spec = new ModelSpec { Kind = model.Kind, Freeze = [.. model.Tensors.Entries.Select(entry => entry.Name).Where(name => !learned.Contains(name))] };
+        var spec = new ModelSpec
+        {
+            Kind = model.Kind,
+            Freeze = [.. model.Tensors.Entries.Select(entry => entry.Name).Where(name => !learned.Contains(name))],
+        };
         return new Network(module, model.SampleShape, model.Layers[^1].Shape[0], FlatTensors.Of(module, spec), model.Initialize);
 
-        (string, nn.Module<Tensor, Tensor>) ModuleOf(Layer layer) => layer switch
-        {
-            LinearLayer linear => (linear.Name, new LinearModule(linear)),
-            ConvolutionLayer convolution => (convolution.Name, new ConvolutionModule(convolution)),
-            MaxPoolLayer => (Numbered("pool"), nn.MaxPool2d(2)),
-            FlattenLayer => (Numbered("flatten"), nn.Flatten()),
-            ActivationLayer { Function: "relu" } => (Numbered("relu"), nn.ReLU()),
-            ActivationLayer { Function: "tanh" } => (Numbered("tanh"), nn.Tanh()),
-            ActivationLayer { Function: "sigmoid" } => (Numbered("sigmoid"), nn.Sigmoid()),
-            _ => throw new InvalidOperationException($"there is no module for {layer}"),
-        };
+        (string, nn.Module<Tensor, Tensor>) ModuleOf(Layer layer) =>
+            layer switch
+            {
+                LinearLayer linear => (linear.Name, new LinearModule(linear)),
+                ConvolutionLayer convolution => (convolution.Name, new ConvolutionModule(convolution)),
+                MaxPoolLayer => (Numbered("pool"), nn.MaxPool2d(2)),
+                FlattenLayer => (Numbered("flatten"), nn.Flatten()),
+                ActivationLayer { Function: "relu" } => (Numbered("relu"), nn.ReLU()),
+                ActivationLayer { Function: "tanh" } => (Numbered("tanh"), nn.Tanh()),
+                ActivationLayer { Function: "sigmoid" } => (Numbered("sigmoid"), nn.Sigmoid()),
+                _ => throw new InvalidOperationException($"there is no module for {layer}"),
+            };
 
         string Numbered(string kind)
         {

@@ -16,7 +16,11 @@ internal sealed class FlatTensors : IDisposable
 
     private FlatTensors(IReadOnlyList<(string Name, Tensor Tensor, ParameterKind Kind)> tensors)
     {
-        Layout = ParameterLayout.Of(tensors.Select(tensor => (tensor.Name, (IReadOnlyList<int>)[.. tensor.Tensor.shape.Select(size => checked((int)size))], tensor.Kind)));
+        Layout = ParameterLayout.Of(
+            tensors.Select(tensor =>
+                (tensor.Name, (IReadOnlyList<int>)[.. tensor.Tensor.shape.Select(size => checked((int)size))], tensor.Kind)
+            )
+        );
         using var _ = no_grad();
         using var scope = NewDisposeScope();
         (_values, _gradients) = scope.Detach(zeros(Layout.Length), zeros(Layout.Length));
@@ -54,7 +58,11 @@ internal sealed class FlatTensors : IDisposable
     /// <exception cref="ModelMismatchException">A tensor is not float32, or nothing is left to learn.</exception>
     public static FlatTensors Of(nn.Module<Tensor, Tensor> module, ModelSpec spec)
     {
-        var learned = module.named_parameters().DistinctBy(pair => pair.parameter.Handle).Where(pair => pair.parameter.requires_grad).ToList();
+        var learned = module
+            .named_parameters()
+            .DistinctBy(pair => pair.parameter.Handle)
+            .Where(pair => pair.parameter.requires_grad)
+            .ToList();
         var frozen = FrozenTensors.Of(spec, [.. learned.Select(pair => pair.name)]);
         foreach (var (_, parameter) in learned.Where(pair => frozen.Contains(pair.name)))
         {
@@ -62,10 +70,12 @@ internal sealed class FlatTensors : IDisposable
         }
 
         // Counters of batches are whole numbers, mean nothing to others, and stay with the module.
-        return new FlatTensors(
-        [
-            .. learned.Where(pair => !frozen.Contains(pair.name)).Select(pair => (pair.name, Checked(pair.name, pair.parameter), ParameterKind.Trainable)),
-            .. module.named_buffers(recurse: true, include_nonpersistent: false)
+        return new FlatTensors([
+            .. learned
+                .Where(pair => !frozen.Contains(pair.name))
+                .Select(pair => (pair.name, Checked(pair.name, pair.parameter), ParameterKind.Trainable)),
+            .. module
+                .named_buffers(recurse: true, include_nonpersistent: false)
                 .Where(pair => pair.buffer.is_floating_point())
                 .Select(pair => (pair.name, Checked(pair.name, pair.buffer), ParameterKind.Buffer)),
         ]);
@@ -81,7 +91,10 @@ internal sealed class FlatTensors : IDisposable
 
     private static Tensor PartOf(Tensor flat, ParameterEntry entry, long[] shape) => flat.narrow(0, entry.Offset, entry.Length).view(shape);
 
-    private static Tensor Checked(string name, Tensor tensor) => tensor.dtype == ScalarType.Float32 && tensor.device_type == TorchSharp.DeviceType.CPU
-        ? tensor
-        : throw new ModelMismatchException($"the module's tensor '{name}' is {tensor.dtype} on {tensor.device_type}; only float32 on the CPU is trained");
+    private static Tensor Checked(string name, Tensor tensor) =>
+        tensor.dtype == ScalarType.Float32 && tensor.device_type == TorchSharp.DeviceType.CPU
+            ? tensor
+            : throw new ModelMismatchException(
+                $"the module's tensor '{name}' is {tensor.dtype} on {tensor.device_type}; only float32 on the CPU is trained"
+            );
 }

@@ -18,7 +18,12 @@ internal static class ModuleNetwork
         {
             Try(module, spec, sampleShape, classCount);
             var tensors = FlatTensors.Of(module, spec);
-            network = new Network(module, sampleShape, classCount, tensors, (seed, values) => Draw(spec, create, sampleShape, classCount, seed, values)) { MayDraw = true };
+            network = new Network(module, sampleShape, classCount, tensors, (seed, values) =>
+                Draw(spec, create, sampleShape, classCount, seed, values)
+            )
+            {
+                MayDraw = true,
+            };
             return network;
         }
         finally
@@ -37,7 +42,14 @@ internal static class ModuleNetwork
     }
 
     // A module draws its start when it is made: another one is made, and gives its values away.
-    private static void Draw(ModelSpec spec, ModuleFactory create, IReadOnlyList<int> sampleShape, int classCount, ulong seed, Span<float> values)
+    private static void Draw(
+        ModelSpec spec,
+        ModuleFactory create,
+        IReadOnlyList<int> sampleShape,
+        int classCount,
+        ulong seed,
+        Span<float> values
+    )
     {
         using var other = Fresh(create, sampleShape, classCount, seed);
         using var tensors = FlatTensors.Of(other, spec);
@@ -57,12 +69,16 @@ internal static class ModuleNetwork
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
             throw new ModelMismatchException(
-                $"the module '{spec.Module}' does not take samples [{string.Join(", ", sampleShape)}]: {exception.Message.Split('\n')[0].Trim()}", exception);
+                $"the module '{spec.Module}' does not take samples [{string.Join(", ", sampleShape)}]: {exception.Message.Split('\n')[0].Trim()}",
+                exception
+            );
         }
 
         if (!logits.shape.AsSpan().SequenceEqual([1, classCount]))
         {
-            throw new ModelMismatchException($"the module '{spec.Module}' must give [1, {classCount}] for one sample, one logit per class, not [{string.Join(", ", logits.shape)}]");
+            throw new ModelMismatchException(
+                $"the module '{spec.Module}' must give [1, {classCount}] for one sample, one logit per class, not [{string.Join(", ", logits.shape)}]"
+            );
         }
     }
 }

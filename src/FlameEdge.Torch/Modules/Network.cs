@@ -8,7 +8,13 @@ namespace FlameEdge.Torch.Modules;
 /// <param name="classCount">Logits per sample.</param>
 /// <param name="tensors">The module's tensors; owned.</param>
 /// <param name="start">Writes the first values, in the order of the layout.</param>
-internal sealed class Network(nn.Module<Tensor, Tensor> module, IReadOnlyList<int> sampleShape, int classCount, FlatTensors tensors, FirstValues start) : IDisposable
+internal sealed class Network(
+    nn.Module<Tensor, Tensor> module,
+    IReadOnlyList<int> sampleShape,
+    int classCount,
+    FlatTensors tensors,
+    FirstValues start
+) : IDisposable
 {
     public nn.Module<Tensor, Tensor> Module => module;
 

@@ -19,26 +19,27 @@ internal sealed record KnownConvolution(int Inputs, int Outputs, int Size, int K
     private int OutputSize => ((Size - Kernel) / Stride) + 1;
 
     /// <summary>True where <paramref name="convolve"/> gives the right output and gradients for every known convolution.</summary>
-    public static bool AreAllRight(Func<KnownConvolution, ConvolutionResult> convolve) => s_all.All(known => convolve(known).IsSameAs(known.ByHand()));
+    public static bool AreAllRight(Func<KnownConvolution, ConvolutionResult> convolve) =>
+        s_all.All(known => convolve(known).IsSameAs(known.ByHand()));
 
     /// <summary>The results by definition: every product of an input, a weight and the output they meet in.</summary>
     public ConvolutionResult ByHand()
     {
         var input = Numbers(Batch * Inputs * Size * Size, 7);
-var weight = Numbers(Outputs * Inputs * Kernel * Kernel, 5);
-var slope = Numbers(Batch * Outputs * OutputSize * OutputSize, 3);
+        var weight = Numbers(Outputs * Inputs * Kernel * Kernel, 5);
+        var slope = Numbers(Batch * Outputs * OutputSize * OutputSize, 3);
         var result = new ConvolutionResult(new float[slope.Length], new float[input.Length], new float[weight.Length]);
         for (var w = 0; w < weight.Length; w++)
         {
             var column = w % Kernel;
-var row = w / Kernel % Kernel;
-var from = w / (Kernel * Kernel) % Inputs;
-var to = w / (Kernel * Kernel * Inputs);
+            var row = w / Kernel % Kernel;
+            var from = w / (Kernel * Kernel) % Inputs;
+            var to = w / (Kernel * Kernel * Inputs);
             for (var place = 0; place < Batch * OutputSize * OutputSize; place++)
             {
                 var x = place % OutputSize;
-var y = place / OutputSize % OutputSize;
-var sample = place / (OutputSize * OutputSize);
+                var y = place / OutputSize % OutputSize;
+                var sample = place / (OutputSize * OutputSize);
                 var i = (((((sample * Inputs) + from) * Size) + (y * Stride) + row) * Size) + (x * Stride) + column;
                 var o = (((((sample * Outputs) + to) * OutputSize) + y) * OutputSize) + x;
                 result.Output[o] += input[i] * weight[w];
@@ -63,7 +64,8 @@ var sample = place / (OutputSize * OutputSize);
     }
 
     // Whole numbers from -2 to 2 without a pattern that a shifted read would repeat.
-    private static float[] Numbers(int count, int factor) => [.. Enumerable.Range(0, count).Select(index => (float)((((long)index * index * factor) + index) % 11 % 5) - 2)];
+    private static float[] Numbers(int count, int factor) =>
+        [.. Enumerable.Range(0, count).Select(index => (float)((((long)index * index * factor) + index) % 11 % 5) - 2)];
 
     private static float[] Floats(Tensor tensor) => tensor.detach().contiguous().data<float>().ToArray();
 }

@@ -20,7 +20,13 @@ internal static partial class NativeLibraries
 
     /// <summary>Where the host looks for native libraries.</summary>
     public static IEnumerable<string> Folders() =>
-        [AppContext.BaseDirectory, .. (AppContext.GetData("NATIVE_DLL_SEARCH_DIRECTORIES") as string ?? "").Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)];
+        [
+            AppContext.BaseDirectory,
+            .. (AppContext.GetData("NATIVE_DLL_SEARCH_DIRECTORIES") as string ?? "").Split(
+                Path.PathSeparator,
+                StringSplitOptions.RemoveEmptyEntries
+            ),
+        ];
 
     /// <summary>Loads the libraries from <paramref name="folders"/>; null, or what stands in the way.</summary>
     public static string? FaultOf(IEnumerable<string> folders)
@@ -58,7 +64,9 @@ internal static partial class NativeLibraries
         Span<byte> header = stackalloc byte[64];
         return file.ReadAtLeast(header, header.Length, throwOnEndOfStream: false) == header.Length
             && header.StartsWith("\u007fELF"u8)
-            && BinaryPrimitives.ReadInt64LittleEndian(header[0x28..]) + (BinaryPrimitives.ReadUInt16LittleEndian(header[0x3A..]) * (long)BinaryPrimitives.ReadUInt16LittleEndian(header[0x3C..])) <= file.Length;
+            && BinaryPrimitives.ReadInt64LittleEndian(header[0x28..])
+                + (BinaryPrimitives.ReadUInt16LittleEndian(header[0x3A..]) * (long)BinaryPrimitives.ReadUInt16LittleEndian(header[0x3C..]))
+                <= file.Length;
     }
 
     private static string Diagnose(string path, string complaint)
@@ -85,7 +93,8 @@ internal static partial class NativeLibraries
             return "an older one";
         }
 
-        var newest = OfferedVersion().Matches(Encoding.Latin1.GetString(File.ReadAllBytes(library)))
+        var newest = OfferedVersion()
+            .Matches(Encoding.Latin1.GetString(File.ReadAllBytes(library)))
             .Select(match => int.Parse(match.Groups["number"].ValueSpan, CultureInfo.InvariantCulture))
             .DefaultIfEmpty(0)
             .Max();

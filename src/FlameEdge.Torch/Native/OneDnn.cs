@@ -12,10 +12,12 @@ internal static class OneDnn
     public static unsafe bool TrySwitchOff()
     {
         // It is loaded already: the loader finds it by its name alone.
-        if (!NativeLibrary.TryLoad("libtorch_cpu.so", out var library)
+        if (
+            !NativeLibrary.TryLoad("libtorch_cpu.so", out var library)
             || !NativeLibrary.TryGetExport(library, "_ZN2at13globalContextEv", out var globalContext)
             || !NativeLibrary.TryGetExport(library, "_ZN2at7Context20setUserEnabledMkldnnEb", out var enableOneDnn)
-            || !NativeLibrary.TryGetExport(library, "_ZN2at7Context20setUserEnabledNNPACKEb", out var enableNnpack))
+            || !NativeLibrary.TryGetExport(library, "_ZN2at7Context20setUserEnabledNNPACKEb", out var enableNnpack)
+        )
         {
             return false;
         }

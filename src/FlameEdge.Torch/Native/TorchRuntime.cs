@@ -61,7 +61,8 @@ internal static partial class TorchRuntime
                 return "libtorch computes wrong convolutions on this processor, with oneDNN and without; train with the onnx runtime here";
             }
 
-            Notice = "oneDNN computes wrong convolutions on this processor; it is switched off, and libtorch computes them by itself: right, but slower";
+            Notice =
+                "oneDNN computes wrong convolutions on this processor; it is switched off, and libtorch computes them by itself: right, but slower";
             return null;
         }
         finally

@@ -19,7 +19,7 @@ internal sealed class GradientPass : IGradientPass
     public GradientPass(Network network, StepRule rule, IReadOnlyList<nn.Module<Tensor, Tensor>> taps)
     {
         _network = network;
-_rule = rule;
+        _rule = rule;
         _activations = new Tensor?[taps.Count];
         _gradients = new Tensor?[taps.Count];
         _removals = [.. taps.Select((module, tap) => (Action)module.register_forward_hook((_, _, output) => Keep(tap, output)).remove)];
@@ -32,7 +32,10 @@ _rule = rule;
         var rows = samples.Length / _network.FeatureCount;
         if (rows * _network.FeatureCount != samples.Length || logits.Length != rows * _network.ClassCount)
         {
-            throw new ArgumentException($"{samples.Length} values are no rows of {_network.FeatureCount} features, or {logits.Length} are not their logits", nameof(samples));
+            throw new ArgumentException(
+                $"{samples.Length} values are no rows of {_network.FeatureCount} features, or {logits.Length} are not their logits",
+                nameof(samples)
+            );
         }
 
         Release();
@@ -67,7 +70,9 @@ _rule = rule;
         for (var tap = 0; tap < _gradients.Length; tap++)
         {
             _gradients[tap]?.Dispose();
-            _gradients[tap] = _activations[tap] is { } activation ? scope.Detach(activation.grad?.contiguous() ?? zeros(activation.shape)) : null;
+            _gradients[tap] = _activations[tap] is { } activation
+                ? scope.Detach(activation.grad?.contiguous() ?? zeros(activation.shape))
+                : null;
         }
     }
 

@@ -12,11 +12,15 @@ internal static class Taps
     {
         var points = new List<TapPoint>();
         var hooks = Candidates(network)
-            .Select(pair => pair.Module.register_forward_hook((module, _, output) =>
-            {
-                points.Add(new TapPoint(pair.Name, module.GetName(), [.. output.shape.Skip(1).Select(size => checked((int)size))]));
-                return output;
-            }))
+            .Select(pair =>
+                pair.Module.register_forward_hook(
+                    (module, _, output) =>
+                    {
+                        points.Add(new TapPoint(pair.Name, module.GetName(), [.. output.shape.Skip(1).Select(size => checked((int)size))]));
+                        return output;
+                    }
+                )
+            )
             .ToList();
 
         using var _ = no_grad();
@@ -34,13 +38,19 @@ internal static class Taps
         var candidates = Candidates(network).ToDictionary(pair => pair.Name, pair => pair.Module, StringComparer.Ordinal);
         return
         [
-            .. names.Select(name => candidates.GetValueOrDefault(name)
-                ?? throw new ArgumentException($"the model has no tap point '{name}'; it has {string.Join(", ", candidates.Keys)}", nameof(names))),
+            .. names.Select(name =>
+                candidates.GetValueOrDefault(name)
+                ?? throw new ArgumentException(
+                    $"the model has no tap point '{name}'; it has {string.Join(", ", candidates.Keys)}",
+                    nameof(names)
+                )
+            ),
         ];
     }
 
     private static IEnumerable<(string Name, nn.Module<Tensor, Tensor> Module)> Candidates(Network network) =>
-        network.Module.named_modules()
+        network
+            .Module.named_modules()
             .Where(pair => pair.module is nn.Module<Tensor, Tensor> && !pair.module.children().Any())
             .Select(pair => (pair.name, (nn.Module<Tensor, Tensor>)pair.module));
 }

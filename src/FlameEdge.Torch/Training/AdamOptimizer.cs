@@ -17,9 +17,12 @@ internal sealed class AdamOptimizer(TrainingSpec training, int count) : IOptimiz
     private readonly Scalar _rest1 = 1 - training.Beta1;
     private readonly Scalar _rest2 = 1 - training.Beta2;
     private readonly Scalar _epsilon = training.Epsilon;
-    private readonly Scalar? _decay = training.WeightDecay > 0
-        ? training.Optimizer == OptimizerKind.AdamW ? 1 - (training.LearningRate * training.WeightDecay) : training.WeightDecay
-        : null;
+    private readonly Scalar? _decay =
+        training.WeightDecay > 0
+            ? training.Optimizer == OptimizerKind.AdamW
+                ? 1 - (training.LearningRate * training.WeightDecay)
+                : training.WeightDecay
+            : null;
 
     private int _steps;
 

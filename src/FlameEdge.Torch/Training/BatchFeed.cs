@@ -16,7 +16,10 @@ internal sealed class BatchFeed : IDisposable
     {
         Data = data;
         _order = new BatchOrder(data.Count, batchSize);
-        _full = (zeros(network.BatchShape(_order.Size)), data.HasNumbers ? zeros([_order.Size, data.ClassCount]) : zeros([_order.Size], ScalarType.Int64));
+        _full = (
+            zeros(network.BatchShape(_order.Size)),
+            data.HasNumbers ? zeros([_order.Size, data.ClassCount]) : zeros([_order.Size], ScalarType.Int64)
+        );
         _rest = _order.Rest > 0 ? (_full.Samples.narrow(0, 0, _order.Rest), _full.Labels.narrow(0, 0, _order.Rest)) : null;
         if (_order.IsWhole)
         {

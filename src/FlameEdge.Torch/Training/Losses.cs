@@ -7,13 +7,15 @@ namespace FlameEdge.Torch.Training;
 internal static class Losses
 {
     /// <summary>The loss of <paramref name="logits"/> against <paramref name="labels"/>, a scalar: [N, classes] against int64 [N], or [N, labels] against float32 of the same shape.</summary>
-    public static Tensor Of(TrainingSpec training, Tensor logits, Tensor labels) => training.Loss switch
-    {
-        LossKind.CrossEntropy => nn.functional.cross_entropy(logits, labels),
-        LossKind.BinaryCrossEntropy => nn.functional.binary_cross_entropy_with_logits(logits, TargetOf(logits, labels)),
-        LossKind.MeanSquared => nn.functional.mse_loss(logits, TargetOf(logits, labels)),
-        _ => nn.functional.huber_loss(logits, TargetOf(logits, labels), training.HuberDelta),
-    };
+    public static Tensor Of(TrainingSpec training, Tensor logits, Tensor labels) =>
+        training.Loss switch
+        {
+            LossKind.CrossEntropy => nn.functional.cross_entropy(logits, labels),
+            LossKind.BinaryCrossEntropy => nn.functional.binary_cross_entropy_with_logits(logits, TargetOf(logits, labels)),
+            LossKind.MeanSquared => nn.functional.mse_loss(logits, TargetOf(logits, labels)),
+            _ => nn.functional.huber_loss(logits, TargetOf(logits, labels), training.HuberDelta),
+        };
 
-    private static Tensor TargetOf(Tensor logits, Tensor labels) => labels.dtype == ScalarType.Float32 ? labels : nn.functional.one_hot(labels, logits.shape[1]).to_type(ScalarType.Float32);
+    private static Tensor TargetOf(Tensor logits, Tensor labels) =>
+        labels.dtype == ScalarType.Float32 ? labels : nn.functional.one_hot(labels, logits.shape[1]).to_type(ScalarType.Float32);
 }

@@ -38,7 +38,8 @@ internal sealed class Scorer(Network network, TrainingSpec training) : IDisposab
 
     private Tensor LogitsOf(Dataset data, int row, int count)
     {
-        data.Features.Span.Slice(row * data.FeatureCount, count * data.FeatureCount).CopyTo(MemoryMarshal.Cast<byte, float>(_samples.bytes));
+        data.Features.Span.Slice(row * data.FeatureCount, count * data.FeatureCount)
+            .CopyTo(MemoryMarshal.Cast<byte, float>(_samples.bytes));
         return network.Module.call(count == RowsPerRun ? _samples : _samples.narrow(0, 0, count)).contiguous();
     }
 }

@@ -42,7 +42,7 @@ internal sealed class StepRule : IDisposable
     {
         using var _ = no_grad();
         var parameters = _tensors.Parameters;
-var gradients = _tensors.Gradients;
+        var gradients = _tensors.Gradients;
         if (_anchor is not null)
         {
             using var way = parameters - _anchor;

@@ -15,7 +15,11 @@ internal sealed class AgentBoard(FlameEdgeClient client, TimeProvider time) : Ba
     public const int Most = 5000;
 
     private static readonly BulletinTopic[] s_topics =
-        [.. FleetReading.Topics, BulletinTopic.AnyOfFleet(BulletinKind.Event), BulletinTopic.AnyJob(BulletinKind.Event)];
+    [
+        .. FleetReading.Topics,
+        BulletinTopic.AnyOfFleet(BulletinKind.Event),
+        BulletinTopic.AnyJob(BulletinKind.Event),
+    ];
 
     private readonly ConcurrentDictionary<string, AgentNotices> _senders = new(StringComparer.Ordinal);
     private long _version;

@@ -7,6 +7,7 @@ namespace FlameEdge.View.Agents;
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
-    Converters = [typeof(UtcTime), typeof(FiniteNumber)])]
+    Converters = [typeof(UtcTime), typeof(FiniteNumber)]
+)]
 [JsonSerializable(typeof(IReadOnlyList<AgentRow>))]
 internal sealed partial class AgentJson : JsonSerializerContext;

@@ -32,10 +32,14 @@ internal sealed record AgentNotices(string Name)
         var json = notice.Json.Span;
         return notice.Topic.Kind switch
         {
-            BulletinKind.Birth =>
-                this with { Birth = FleetJson.Read(json, FleetJson.Default.AgentBirth) is { } birth && birth.Agent == Name ? birth : null },
-            BulletinKind.State =>
-                this with { State = FleetJson.Read(json, FleetJson.Default.AgentState) is { } state && state.Agent == Name ? state : null },
+            BulletinKind.Birth => this with
+            {
+                Birth = FleetJson.Read(json, FleetJson.Default.AgentBirth) is { } birth && birth.Agent == Name ? birth : null,
+            },
+            BulletinKind.State => this with
+            {
+                State = FleetJson.Read(json, FleetJson.Default.AgentState) is { } state && state.Agent == Name ? state : null,
+            },
             BulletinKind.Alive => this with { Alive = PresenceJson.ReadAlive(json) },
             _ => LineOf(notice, now) is { } line ? this with { Events = [.. Events.TakeLast(MostLines - 1), line] } : this,
         };

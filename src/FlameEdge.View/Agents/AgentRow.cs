@@ -60,30 +60,28 @@ internal sealed record AgentRow(string Name, string Condition)
     }
 
     private static string?[] AlertsOf(AgentBirth birth, AgentState? state) =>
-    [
-        state?.State is AgentCondition.Alert or AgentCondition.Disconnected ? state.Reason : null,
-        birth.StateFault,
-        birth.LostState,
-        .. from dataset in birth.Telemetry?.AsEnumerable() ?? []
-           from fault in new[] { dataset.Value.Fault, dataset.Value.Blind }
-           where fault is not null
-           select $"{dataset.Key}: {fault}",
-        .. from webhook in birth.Notify ?? []
-           where !webhook.IsWell
-           select $"notify: {webhook.Text}",
-        .. from key in state?.Config?.Refused ?? []
-           select $"the key {key.Key} is refused: {key.Why}",
-        .. from key in state?.Config?.NeedsRestart ?? []
-           select $"the key {key} takes effect at the next start",
-        .. from work in state?.Work ?? []
-           where work.Phase is WorkPhase.Failed or WorkPhase.Refused
-           select $"{work.Job}: {work.Reason ?? "a worker has failed"}",
-    ];
+        [
+            state?.State is AgentCondition.Alert or AgentCondition.Disconnected ? state.Reason : null,
+            birth.StateFault,
+            birth.LostState,
+            .. from dataset in birth.Telemetry?.AsEnumerable() ?? []
+            from fault in new[] { dataset.Value.Fault, dataset.Value.Blind }
+            where fault is not null
+            select $"{dataset.Key}: {fault}",
+            .. from webhook in birth.Notify ?? [] where !webhook.IsWell select $"notify: {webhook.Text}",
+            .. from key in state?.Config?.Refused ?? [] select $"the key {key.Key} is refused: {key.Why}",
+            .. from key in state?.Config?.NeedsRestart ?? [] select $"the key {key} takes effect at the next start",
+            .. from work in state?.Work ?? []
+            where work.Phase is WorkPhase.Failed or WorkPhase.Refused
+            select $"{work.Job}: {work.Reason ?? "a worker has failed"}",
+        ];
 
     private static LogRow[] LinesOf(AgentNotices agent) =>
-    [
-        .. agent.Birth?.Log?.Select(static line => new LogRow(line.Time, line.Text, IsProblem: true)) ?? [],
-        .. agent.State?.LastLoss is { } loss ? [new(loss.Time, $"lost the broker: {loss.Reason}", IsProblem: true)] : Array.Empty<LogRow>(),
-        .. agent.Events,
-    ];
+        [
+            .. agent.Birth?.Log?.Select(static line => new LogRow(line.Time, line.Text, IsProblem: true)) ?? [],
+            .. agent.State?.LastLoss is { } loss
+                ? [new(loss.Time, $"lost the broker: {loss.Reason}", IsProblem: true)]
+                : Array.Empty<LogRow>(),
+            .. agent.Events,
+        ];
 }

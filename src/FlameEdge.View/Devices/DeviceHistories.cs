@@ -32,9 +32,13 @@ internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client,
             { IsLost: true } device => Refusal.SendAsync(
                 context,
                 StatusCodes.Status502BadGateway,
-                $"The agent '{device.Agent}' is lost, and only it has the history. Check that it runs and reaches the broker."),
-            { Id: LiveTopic.All } device when HasOthers(device) =>
-                Refusal.SendAsync(context, StatusCodes.Status400BadRequest, "All devices together have no history. Choose one of them."),
+                $"The agent '{device.Agent}' is lost, and only it has the history. Check that it runs and reaches the broker."
+            ),
+            { Id: LiveTopic.All } device when HasOthers(device) => Refusal.SendAsync(
+                context,
+                StatusCodes.Status400BadRequest,
+                "All devices together have no history. Choose one of them."
+            ),
             var device => requests.DoAsync(context, token => SendAsync(context, device, span, until, token)),
         };
     }

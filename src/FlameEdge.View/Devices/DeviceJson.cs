@@ -4,7 +4,11 @@ using FlameEdge.View.Serving;
 namespace FlameEdge.View.Devices;
 
 /// <summary>JSON about devices, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, Converters = [typeof(UtcTime), typeof(FiniteNumber)])]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    Converters = [typeof(UtcTime), typeof(FiniteNumber)]
+)]
 [JsonSerializable(typeof(DeviceRequest))]
 [JsonSerializable(typeof(HistoryReply))]
 [JsonSerializable(typeof(IReadOnlyList<ClassRow>))]

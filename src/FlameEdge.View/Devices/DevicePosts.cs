@@ -15,15 +15,17 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
         }
 
         await PostAsync(context, request.Id, request.Answer, (device, answer, token) => request switch
-        {
-            // With its id the answer is about this alarm, also if it has ended meanwhile.
-            { Alarm: { } alarm } => SendAsync(device, request.TextOf(alarm, answer), token),
-            { Question: { } question } when question != device.Question?.Id => throw new ArgumentException(
-                "This question is closed, and your answer was not sent. Look at the device again.", nameof(answer)),
-            { IsPlain: false } => SendAsync(device, request.TextOf(request.Question, answer), token),
-            { Question: null } => SendAsync(device, answer, token),
-            _ => client.AnswerAsync(device, answer, token),
-        });
+            {
+                // With its id the answer is about this alarm, also if it has ended meanwhile.
+                { Alarm: { } alarm } => SendAsync(device, request.TextOf(alarm, answer), token),
+                { Question: { } question } when question != device.Question?.Id => throw new ArgumentException(
+                    "This question is closed, and your answer was not sent. Look at the device again.",
+                    nameof(answer)
+                ),
+                { IsPlain: false } => SendAsync(device, request.TextOf(request.Question, answer), token),
+                { Question: null } => SendAsync(device, answer, token),
+                _ => client.AnswerAsync(device, answer, token),
+            });
     }
 
     /// <summary>A command to a device's monitor.</summary>
@@ -45,9 +47,11 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
 
         if (request is { From: { } from, To: { } to })
         {
-            await PostAsync(context, request.Id, request.Label, (device, label, token) => from < to
-                ? SendAsync(device, request.TextOf(from, to, label), token)
-                : throw new ArgumentException("The time must end after it begins", nameof(label)));
+            await PostAsync(context, request.Id, request.Label, (device, label, token) =>
+                from < to
+                    ? SendAsync(device, request.TextOf(from, to, label), token)
+                    : throw new ArgumentException("The time must end after it begins", nameof(label))
+            );
         }
         else
         {

@@ -54,39 +54,41 @@ internal sealed record DeviceRow
     public static string IdOf(LiveDevice device) => $"{device.Agent}/{device.Dataset}/{device.Id}";
 
     /// <summary>The row of a device.</summary>
-    public static DeviceRow Of(LiveDevice device, bool isGone = false) => new()
-    {
-        Id = IdOf(device),
-        Agent = device.Agent,
-        Dataset = device.Dataset,
-        Name = device.Name,
-        Class = device.State.Class,
-        Confidence = device.State.Confidence,
-        From = device.State.From,
-        Unusual = device.State.Unusual,
-        LearningUntil = device.State.LearningUntil,
-        Heard = device.State.Heard,
-        Paused = device.State.Paused,
-        Values = [.. device.State.Values?.Select(static value => new NamedValue(value.Key, value.Value)) ?? []],
-        Condition = isGone ? "gone" : ConditionOf(device),
-        Text = TextOf(device),
-        Since = device.State.Since,
-        Time = device.State.Time,
-        Numbers = device.State.Numbers,
-        Alarm = device.Alarm,
-        Question = device.Alarm is { Kind: "class" or "unusual" } ? null : device.Question, // Older agents ask during an alarm too.
-        Answer = device.State.Answer,
-        Refusal = device.Refusal,
-    };
+    public static DeviceRow Of(LiveDevice device, bool isGone = false) =>
+        new()
+        {
+            Id = IdOf(device),
+            Agent = device.Agent,
+            Dataset = device.Dataset,
+            Name = device.Name,
+            Class = device.State.Class,
+            Confidence = device.State.Confidence,
+            From = device.State.From,
+            Unusual = device.State.Unusual,
+            LearningUntil = device.State.LearningUntil,
+            Heard = device.State.Heard,
+            Paused = device.State.Paused,
+            Values = [.. device.State.Values?.Select(static value => new NamedValue(value.Key, value.Value)) ?? []],
+            Condition = isGone ? "gone" : ConditionOf(device),
+            Text = TextOf(device),
+            Since = device.State.Since,
+            Time = device.State.Time,
+            Numbers = device.State.Numbers,
+            Alarm = device.Alarm,
+            Question = device.Alarm is { Kind: "class" or "unusual" } ? null : device.Question, // Older agents ask during an alarm too.
+            Answer = device.State.Answer,
+            Refusal = device.Refusal,
+        };
 
-    private static string ConditionOf(LiveDevice device) => device switch
-    {
-        { IsLost: true } => "lost",
-        { Alarm: not null } or { State.Alarm: true } => "alarm",
-        { State.Paused: not null } => "paused",
-        { State.Silent: true } => "silent",
-        _ => "ok",
-    };
+    private static string ConditionOf(LiveDevice device) =>
+        device switch
+        {
+            { IsLost: true } => "lost",
+            { Alarm: not null } or { State.Alarm: true } => "alarm",
+            { State.Paused: not null } => "paused",
+            { State.Silent: true } => "silent",
+            _ => "ok",
+        };
 
     // An alarm's text begins with the device, which the row has already.
     private static string TextOf(LiveDevice device)

@@ -31,7 +31,12 @@ internal sealed class DeviceStreams(DeviceBoard board, ClassBoard classes, Statu
             if (board.Version is var newest && newest != version)
             {
                 version = newest;
-                await page.SendAsync("devices", [.. copy.Renew(board.Devices).Select(static change => DeviceRow.Of(change.Item, change.IsGone))], DeviceJson.Default.IReadOnlyListDeviceRow, token);
+                await page.SendAsync(
+                    "devices",
+                    [.. copy.Renew(board.Devices).Select(static change => DeviceRow.Of(change.Item, change.IsGone))],
+                    DeviceJson.Default.IReadOnlyListDeviceRow,
+                    token
+                );
             }
         }
     }

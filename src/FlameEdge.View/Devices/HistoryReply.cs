@@ -9,7 +9,14 @@ namespace FlameEdge.View.Devices;
 /// <param name="Signals">Their values.</param>
 /// <param name="States">What the device showed, each until the next one.</param>
 /// <param name="Classes">What people can name it.</param>
-internal sealed record HistoryReply(DateTimeOffset From, DateTimeOffset To, IReadOnlyList<DateTimeOffset> Times, IReadOnlyList<HistorySignal> Signals, IReadOnlyList<LiveEarlierState> States, IReadOnlyList<string> Classes)
+internal sealed record HistoryReply(
+    DateTimeOffset From,
+    DateTimeOffset To,
+    IReadOnlyList<DateTimeOffset> Times,
+    IReadOnlyList<HistorySignal> Signals,
+    IReadOnlyList<LiveEarlierState> States,
+    IReadOnlyList<string> Classes
+)
 {
     /// <summary>The times that people have given a class.</summary>
     public IReadOnlyList<LiveLabel> Labels { get; init; } = [];
@@ -38,5 +45,9 @@ internal sealed record HistorySignal(string Name, IReadOnlyList<double>? Usual, 
 {
     /// <summary>One value of all windows.</summary>
     public static HistorySignal Of(string name, IReadOnlyList<LiveWindow> windows) =>
-        new(name, windows[0].Usual.TryGetValue(name, out var usual) ? [usual.Low, usual.High] : null, [.. windows.Select(window => window.Values[name])]);
+        new(
+            name,
+            windows[0].Usual.TryGetValue(name, out var usual) ? [usual.Low, usual.High] : null,
+            [.. windows.Select(window => window.Values[name])]
+        );
 }

@@ -16,7 +16,10 @@ internal sealed class EventBook
 
     /// <summary>Events that are new or have changed after a version, the oldest first.</summary>
     public IReadOnlyList<EventRow> Since(long version) =>
-        [.. _events.Where(item => item.Version > version).Select(static item => item.Row), .. _placing is { } placing && placing.Version > version ? [placing.Row] : Array.Empty<EventRow>()];
+        [
+            .. _events.Where(item => item.Version > version).Select(static item => item.Row),
+            .. _placing is { } placing && placing.Version > version ? [placing.Row] : Array.Empty<EventRow>(),
+        ];
 
     /// <summary>Takes what has happened, if it is an event for people.</summary>
     public void Take(JobNews news, long version)

@@ -55,19 +55,42 @@ internal sealed class HelpBook
         else if (step.Reason != "MoreRows")
         {
             // A request for a better specialist may stay open for ever. It gets a row when it is answered.
-            Add(new() { Id = version, Time = time, Site = step.Site, Request = step.Request, Classes = step.Classes ?? [] }, version);
+            Add(
+                new()
+                {
+                    Id = version,
+                    Time = time,
+                    Site = step.Site,
+                    Request = step.Request,
+                    Classes = step.Classes ?? [],
+                },
+                version
+            );
         }
     }
 
     // A site may ask several helpers with one request.
     private void Answer(string site, string helper, CanoeEvent step, DateTimeOffset time, long version)
     {
-        var index = _rows.FindLastIndex(item => item.Row.Site == site && item.Row.Request == step.Request
-            && (item.Row.Helper is null || (item.Row.Helper == helper && item.Row.Content == step.Content)));
+        var index = _rows.FindLastIndex(item =>
+            item.Row.Site == site
+            && item.Row.Request == step.Request
+            && (item.Row.Helper is null || (item.Row.Helper == helper && item.Row.Content == step.Content))
+        );
         var asked = _rows.FindLast(item => item.Row.Site == site && item.Row.Request == step.Request).Row;
         if (index < 0)
         {
-            Add(new() { Id = version, Time = time, Site = site, Request = step.Request, Classes = asked?.Classes ?? [] }, version);
+            Add(
+                new()
+                {
+                    Id = version,
+                    Time = time,
+                    Site = site,
+                    Request = step.Request,
+                    Classes = asked?.Classes ?? [],
+                },
+                version
+            );
             index = _rows.Count - 1;
         }
 
@@ -77,11 +100,25 @@ internal sealed class HelpBook
 
     private void Judge(CanoeEvent step, DateTimeOffset time, long version)
     {
-        var index = _rows.FindLastIndex(item => item.Row.Site == step.Site && item.Row.Helper == step.Peer
-            && (step.WholeModel == true ? item.Row.Classes.Count == 0 : step.Content is null || item.Row.Content == step.Content));
+        var index = _rows.FindLastIndex(item =>
+            item.Row.Site == step.Site
+            && item.Row.Helper == step.Peer
+            && (step.WholeModel == true ? item.Row.Classes.Count == 0 : step.Content is null || item.Row.Content == step.Content)
+        );
         if (index < 0)
         {
-            Add(new() { Id = version, Time = time, Site = step.Site, Helper = step.Peer, Classes = step.Classes ?? [], Content = step.Content }, version);
+            Add(
+                new()
+                {
+                    Id = version,
+                    Time = time,
+                    Site = step.Site,
+                    Helper = step.Peer,
+                    Classes = step.Classes ?? [],
+                    Content = step.Content,
+                },
+                version
+            );
             index = _rows.Count - 1;
         }
 
@@ -94,7 +131,9 @@ internal sealed class HelpBook
     // A site reports one score when it asks, and one when it has used the help for a while.
     private void Score(CanoeEvent step, long version)
     {
-        var index = _rows.FindLastIndex(item => item.Row.Site == step.Site && item.Row is ({ IsUsed: null, Before: null } or { IsUsed: true, Before: not null, After: null }));
+        var index = _rows.FindLastIndex(item =>
+            item.Row.Site == step.Site && item.Row is ({ IsUsed: null, Before: null } or { IsUsed: true, Before: not null, After: null })
+        );
         if (index >= 0)
         {
             var row = _rows[index].Row;

@@ -30,11 +30,17 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
     public JobHistory? HistoryOf(string name) => _histories.GetValueOrDefault(name);
 
     /// <inheritdoc/>
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.WhenAll(
-        FollowAsync(client.WatchJobsAsync, Take, stoppingToken),
-        FollowAsync(token => client.WatchNewsAsync(null, token), Take, stoppingToken));
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        Task.WhenAll(
+            FollowAsync(client.WatchJobsAsync, Take, stoppingToken),
+            FollowAsync(token => client.WatchNewsAsync(null, token), Take, stoppingToken)
+        );
 
-    private async Task FollowAsync<T>(Func<CancellationToken, IAsyncEnumerable<T>> watch, Action<T> take, CancellationToken cancellationToken)
+    private async Task FollowAsync<T>(
+        Func<CancellationToken, IAsyncEnumerable<T>> watch,
+        Action<T> take,
+        CancellationToken cancellationToken
+    )
     {
         while (!cancellationToken.IsCancellationRequested)
         {
@@ -73,5 +79,8 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
     private void Take(JobNews news) => History(news.Job)?.Take(news);
 
     // News may come before the job's state.
-    private JobHistory? History(string job) => _histories.TryGetValue(job, out var known) ? known : _histories.Count < Most ? _histories.GetOrAdd(job, static _ => new()) : null;
+    private JobHistory? History(string job) =>
+        _histories.TryGetValue(job, out var known) ? known
+        : _histories.Count < Most ? _histories.GetOrAdd(job, static _ => new())
+        : null;
 }

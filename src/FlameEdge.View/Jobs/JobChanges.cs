@@ -5,4 +5,9 @@ namespace FlameEdge.View.Jobs;
 /// <param name="Rounds">New and changed rounds.</param>
 /// <param name="Events">New and changed events.</param>
 /// <param name="Help">New and changed requests for help, in a Canoe job.</param>
-internal sealed record JobChanges(bool IsWhole, IReadOnlyList<RoundRow> Rounds, IReadOnlyList<EventRow> Events, IReadOnlyList<HelpRow> Help);
+internal sealed record JobChanges(
+    bool IsWhole,
+    IReadOnlyList<RoundRow> Rounds,
+    IReadOnlyList<EventRow> Events,
+    IReadOnlyList<HelpRow> Help
+);

@@ -15,7 +15,7 @@ internal static class JobEndpoints
     public static void Map(WebApplication app, PageRequests requests, StatusBeat beat, TimeProvider time)
     {
         var board = app.Services.GetRequiredService<JobBoard>();
-var client = app.Services.GetRequiredService<FlameEdgeClient>();
+        var client = app.Services.GetRequiredService<FlameEdgeClient>();
         var posts = new JobPosts(client, requests);
         app.MapGet("/api/jobs", new JobStreams(board, beat, new(app.Lifetime)).SendAsync);
         app.MapGet("/api/job", new JobPageStreams(board, client, beat, new(app.Lifetime), time).SendAsync);

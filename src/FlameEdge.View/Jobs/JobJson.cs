@@ -4,7 +4,12 @@ using FlameEdge.View.Serving;
 namespace FlameEdge.View.Jobs;
 
 /// <summary>JSON about jobs, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, Converters = [typeof(UtcTime), typeof(FiniteNumber)])]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    Converters = [typeof(UtcTime), typeof(FiniteNumber)]
+)]
 [JsonSerializable(typeof(JobRequest))]
 [JsonSerializable(typeof(JobFile))]
 [JsonSerializable(typeof(LearnRequest))]

@@ -77,9 +77,9 @@ internal sealed class JobPage(string job, FlameEdgeClient client, JobBoard board
                 {
                     (Plan, PlanProblem) = await TryAsync(async () => PlanRow.Of(await client.ReadJobAsync(job, cancellationToken)), Plan);
                     if (PlanProblem is null)
-{
-placement = newest;
-}
+                    {
+                        placement = newest;
+                    }
                 }
 
                 if (history.LacksRounds(known.Status.Round))

@@ -14,9 +14,10 @@ namespace FlameEdge.View.Jobs;
 internal sealed class JobPageStreams(JobBoard board, FlameEdgeClient client, StatusBeat beat, EventStreams streams, TimeProvider time)
 {
     /// <summary>Serves one page until it is closed. The query names the job.</summary>
-    public Task SendAsync(HttpContext context) => context.Request.Query["name"].ToString() is { Length: > 0 } name && SafeName.IsSafe(name)
-        ? streams.ServeAsync(context, (page, token) => SendAsync(name, page, token))
-        : PageRequests.RefuseAsync(context);
+    public Task SendAsync(HttpContext context) =>
+        context.Request.Query["name"].ToString() is { Length: > 0 } name && SafeName.IsSafe(name)
+            ? streams.ServeAsync(context, (page, token) => SendAsync(name, page, token))
+            : PageRequests.RefuseAsync(context);
 
     private Task SendAsync(string name, EventStream page, CancellationToken cancellationToken)
     {

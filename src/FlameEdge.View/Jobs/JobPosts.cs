@@ -56,47 +56,50 @@ internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
             return;
         }
 
-        await (request.Dataset is { Length: > 0 } dataset
-            ? StartAsync(context, token => client.LearnAsync(dataset, request.IsShared, token))
-            : PageRequests.RefuseAsync(context));
+        await (
+            request.Dataset is { Length: > 0 } dataset
+                ? StartAsync(context, token => client.LearnAsync(dataset, request.IsShared, token))
+                : PageRequests.RefuseAsync(context)
+        );
     }
 
     /// <summary>Sends the <c>predictor.onnx</c> of the job that the query names.</summary>
     public Task SendModelAsync(HttpContext context) => DoAsync(context, async token =>
-    {
-        var model = await client.FetchPredictorAsync(context.Request.Query["name"].ToString(), token);
-        context.Response.StatusCode = StatusCodes.Status200OK;
-        context.Response.ContentType = "application/octet-stream";
-        context.Response.ContentLength = model.Length;
-        await context.Response.Body.WriteAsync(model, context.RequestAborted);
-    });
+        {
+            var model = await client.FetchPredictorAsync(context.Request.Query["name"].ToString(), token);
+            context.Response.StatusCode = StatusCodes.Status200OK;
+            context.Response.ContentType = "application/octet-stream";
+            context.Response.ContentLength = model.Length;
+            await context.Response.Body.WriteAsync(model, context.RequestAborted);
+        });
 
     private Task StartAsync(HttpContext context, Func<CancellationToken, Task<JobStatus>> submit) => DoAsync(context, async token =>
-    {
-        var status = await submit(token);
-        context.Response.StatusCode = StatusCodes.Status200OK;
-        await context.Response.WriteAsJsonAsync(new(status.Job), JobJson.Default.JobName, cancellationToken: token);
-    });
+        {
+            var status = await submit(token);
+            context.Response.StatusCode = StatusCodes.Status200OK;
+            await context.Response.WriteAsJsonAsync(new(status.Job), JobJson.Default.JobName, cancellationToken: token);
+        });
 
     private Task DoAsync(HttpContext context, Func<CancellationToken, Task> doAsync) => requests.DoAsync(context, async token =>
-    {
-        try
         {
-            await doAsync(token);
-        }
-        catch (FlameEdgeException error) when ((error as ChannelException ?? error.InnerException) is ChannelException refused)
-        {
-            throw new ChannelException(JobRights.Explain(refused), error);
-        }
-    });
+            try
+            {
+                await doAsync(token);
+            }
+            catch (FlameEdgeException error) when ((error as ChannelException ?? error.InnerException) is ChannelException refused)
+            {
+                throw new ChannelException(JobRights.Explain(refused), error);
+            }
+        });
 
-    private static JobCommand? CommandOf(string? word) => word switch
-    {
-        "pause" => JobCommand.Pause,
-        "resume" => JobCommand.Resume,
-        "stop" => JobCommand.Stop,
-        "delete" => JobCommand.Delete,
-        "previousModel" => JobCommand.PreviousModel,
-        _ => null,
-    };
+    private static JobCommand? CommandOf(string? word) =>
+        word switch
+        {
+            "pause" => JobCommand.Pause,
+            "resume" => JobCommand.Resume,
+            "stop" => JobCommand.Stop,
+            "delete" => JobCommand.Delete,
+            "previousModel" => JobCommand.PreviousModel,
+            _ => null,
+        };
 }

@@ -57,14 +57,27 @@ internal sealed record JobRow
         return new()
         {
             Name = job.Name,
-            State = job.IsGone ? "gone" : job.Doubt is not null ? "unknown" : status.State.ToString().ToLowerInvariant(),
-            Reason = job.Doubt ?? string.Join("; ", new[] { status.Reason, status.RefusedModel is { } refused ? $"the newest model is not in use: {refused}" : null }.OfType<string>()),
+            State =
+                job.IsGone ? "gone"
+                : job.Doubt is not null ? "unknown"
+                : status.State.ToString().ToLowerInvariant(),
+            Reason = job.Doubt
+                ?? string.Join(
+                    "; ",
+                    new[]
+                    {
+                        status.Reason,
+                        status.RefusedModel is { } refused ? $"the newest model is not in use: {refused}" : null,
+                    }.OfType<string>()
+                ),
             Round = status.Round,
             Rounds = status.Rounds,
             IsLive = status.IsLive,
             Accuracy = status.Accuracy,
             EvaluationRows = status.EvaluationRows,
-            Errors = status.Numbers is { Count: > 0 } numbers ? string.Join(", ", numbers.Select(static number => $"{number.Label} {number.Error}")) : null,
+            Errors = status.Numbers is { Count: > 0 } numbers
+                ? string.Join(", ", numbers.Select(static number => $"{number.Label} {number.Error}"))
+                : null,
             Workers = status.Workers,
             Missing = status.MissingCount ?? status.Missing?.Count ?? 0,
             Run = status.Run,

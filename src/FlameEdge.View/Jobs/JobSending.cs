@@ -41,9 +41,9 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
         if (board.HistoryOf(name) is { } history && (history != _history || history.Version != _version))
         {
             if (history != _history)
-{
-_version = 0;
-}
+            {
+                _version = 0;
+            }
 
             (_version, var changes) = history.Since(_version);
             _history = history;
@@ -53,7 +53,12 @@ _version = 0;
         if ((reading.PlanProblem, reading.RoundProblem) is var problems && problems != _problems)
         {
             _problems = problems;
-            await page.SendAsync("problems", new(problems.PlanProblem, problems.RoundProblem), JobJson.Default.JobProblems, cancellationToken);
+            await page.SendAsync(
+                "problems",
+                new(problems.PlanProblem, problems.RoundProblem),
+                JobJson.Default.JobProblems,
+                cancellationToken
+            );
         }
     }
 }

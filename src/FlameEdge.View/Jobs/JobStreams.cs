@@ -23,7 +23,12 @@ internal sealed class JobStreams(JobBoard board, StatusBeat beat, EventStreams s
             if (board.Version is var newest && newest != version)
             {
                 version = newest;
-                await page.SendAsync("jobs", [.. copy.Renew(board.Jobs).Select(static change => JobRow.Of(change.Item with { IsGone = change.IsGone }))], JobJson.Default.IReadOnlyListJobRow, token);
+                await page.SendAsync(
+                    "jobs",
+                    [.. copy.Renew(board.Jobs).Select(static change => JobRow.Of(change.Item with { IsGone = change.IsGone }))],
+                    JobJson.Default.IReadOnlyListJobRow,
+                    token
+                );
             }
         }
     }

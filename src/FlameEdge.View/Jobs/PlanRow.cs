@@ -8,14 +8,26 @@ namespace FlameEdge.View.Jobs;
 /// <param name="Workers">All workers, or the first <see cref="MostWorkers"/>.</param>
 /// <param name="WorkerCount">Number of all workers.</param>
 /// <param name="IsCanoe">True if its sites help each other.</param>
-internal sealed record PlanRow(IReadOnlyList<RoleRow> Roles, IReadOnlyList<ChannelRow> Channels, IReadOnlyList<PlacedRow> Workers, int WorkerCount, bool IsCanoe)
+internal sealed record PlanRow(
+    IReadOnlyList<RoleRow> Roles,
+    IReadOnlyList<ChannelRow> Channels,
+    IReadOnlyList<PlacedRow> Workers,
+    int WorkerCount,
+    bool IsCanoe
+)
 {
     /// <summary>Most workers that a page gets.</summary>
     public const int MostWorkers = 5000;
 
     private static readonly string[] s_upperTags =
     [
-        FunctionTags.Distribute, FunctionTags.Aggregate, FunctionTags.Collect, FunctionTags.Rank, FunctionTags.CoordinateWithTop, FunctionTags.CoordinateWithMiddle, FunctionTags.CoordinateWithTrainer,
+        FunctionTags.Distribute,
+        FunctionTags.Aggregate,
+        FunctionTags.Collect,
+        FunctionTags.Rank,
+        FunctionTags.CoordinateWithTop,
+        FunctionTags.CoordinateWithMiddle,
+        FunctionTags.CoordinateWithTrainer,
     ];
 
     /// <summary>The graph of a job.</summary>
@@ -26,9 +38,22 @@ internal sealed record PlanRow(IReadOnlyList<RoleRow> Roles, IReadOnlyList<Chann
         return new(
             [.. graph.Roles.Select(role => new RoleRow(role.Name.Value, LevelOf(role.Name.Value, channels, graph.Roles.Count)))],
             channels,
-            [.. plan.Workers.Take(MostWorkers).Select(static worker => new PlacedRow(worker.Id.Value, worker.Role.Value, worker.RunsOn.Value, worker.Dataset?.Value, worker.Groups.ToDictionary(static group => group.Key.Value, static group => group.Value.Value)))],
+            [
+                .. plan
+                    .Workers.Take(MostWorkers)
+                    .Select(static worker => new PlacedRow(
+                        worker.Id.Value,
+                        worker.Role.Value,
+                        worker.RunsOn.Value,
+                        worker.Dataset?.Value,
+                        worker.Groups.ToDictionary(static group => group.Key.Value, static group => group.Value.Value)
+                    )),
+            ],
             plan.Workers.Count,
-            graph.Channels.Any(static channel => channel.FunctionTags.Values.Any(static tags => tags.Contains(FunctionTags.Exchange, StringComparer.Ordinal))));
+            graph.Channels.Any(static channel =>
+                channel.FunctionTags.Values.Any(static tags => tags.Contains(FunctionTags.Exchange, StringComparer.Ordinal))
+            )
+        );
     }
 
     private static ChannelRow Of(ChannelSpec channel)
@@ -40,8 +65,14 @@ internal sealed record PlanRow(IReadOnlyList<RoleRow> Roles, IReadOnlyList<Chann
     }
 
     // The longest way up, as far as roles go round in no circle.
-    private static int LevelOf(string role, ChannelRow[] channels, int bound) => bound == 0 ? 0
-        : channels.Where(channel => channel.Lower == role && channel.Upper != role).Select(channel => 1 + LevelOf(channel.Upper, channels, bound - 1)).DefaultIfEmpty(0).Max();
+    private static int LevelOf(string role, ChannelRow[] channels, int bound) =>
+        bound == 0
+            ? 0
+            : channels
+                .Where(channel => channel.Lower == role && channel.Upper != role)
+                .Select(channel => 1 + LevelOf(channel.Upper, channels, bound - 1))
+                .DefaultIfEmpty(0)
+                .Max();
 }
 
 /// <summary>A role in the graph.</summary>

@@ -27,7 +27,8 @@ internal sealed class RoundBook
     public bool LacksFirst => !_hasPast && (_rounds.Count == 0 || _rounds.GetKeyAtIndex(0) > 1);
 
     /// <summary>Rounds that are new or have changed after a version.</summary>
-    public IReadOnlyList<RoundRow> Since(long version) => [.. _rounds.Values.Where(round => round.Version > version).Select(static round => round.Row)];
+    public IReadOnlyList<RoundRow> Since(long version) =>
+        [.. _rounds.Values.Where(round => round.Version > version).Select(static round => round.Row)];
 
     /// <summary>Takes a round that was just reported.</summary>
     public void Take(RoundNotice notice, DateTimeOffset time, long version)
@@ -40,7 +41,16 @@ internal sealed class RoundBook
         _newest = time;
         ForgetAbove(notice.Round, version);
         var row = RoundRow.Of(notice);
-        Put(_rounds.TryGetValue(notice.Round, out var known) && known.Row.CountedNames is not null ? row with { CountedNames = known.Row.CountedNames, Others = known.Row.Others } : row, version);
+        Put(
+            _rounds.TryGetValue(notice.Round, out var known) && known.Row.CountedNames is not null
+                ? row with
+                {
+                    CountedNames = known.Row.CountedNames,
+                    Others = known.Row.Others,
+                }
+                : row,
+            version
+        );
         Thin(version);
     }
 
@@ -49,7 +59,12 @@ internal sealed class RoundBook
     {
         if (verdicts.Round > Last - Detailed && verdicts.Round > 0)
         {
-            Put((_rounds.TryGetValue(verdicts.Round, out var known) ? known.Row : new RoundRow { Round = verdicts.Round }).With(verdicts.Verdicts ?? []), version);
+            Put(
+                (_rounds.TryGetValue(verdicts.Round, out var known) ? known.Row : new RoundRow { Round = verdicts.Round }).With(
+                    verdicts.Verdicts ?? []
+                ),
+                version
+            );
         }
     }
 
@@ -69,8 +84,8 @@ internal sealed class RoundBook
     public void Clear(long version)
     {
         _newest = default;
-_hasPast = false;
-_step = 1;
+        _hasPast = false;
+        _step = 1;
         ForgetAbove(0, version);
     }
 

@@ -33,39 +33,56 @@ internal sealed record RoundRow
     public IReadOnlyList<WorkerVerdict>? Others { get; init; }
 
     /// <summary>The newest round as its aggregator reports it in brief.</summary>
-    public static RoundRow Of(RoundNotice notice) => new()
-    {
-        Round = notice.Round,
-        IsComplete = notice.Outcome == RoundOutcome.Completed,
-        Accuracy = notice.Accuracy,
-        Loss = notice.Loss,
-        Seconds = notice.Seconds,
-        BytesUp = notice.BytesUp,
-        Counted = notice.Counted,
-        Workers = notice.Workers,
-        Others = [.. (notice.NotCounted ?? []).Select(static other => new WorkerVerdict { Worker = other.Worker, Verdict = other.Verdict })], // The first release may leave it out.
-    };
+    public static RoundRow Of(RoundNotice notice) =>
+        new()
+        {
+            Round = notice.Round,
+            IsComplete = notice.Outcome == RoundOutcome.Completed,
+            Accuracy = notice.Accuracy,
+            Loss = notice.Loss,
+            Seconds = notice.Seconds,
+            BytesUp = notice.BytesUp,
+            Counted = notice.Counted,
+            Workers = notice.Workers,
+            Others =
+            [
+                .. (notice.NotCounted ?? []).Select(static other => new WorkerVerdict { Worker = other.Worker, Verdict = other.Verdict }),
+            ], // The first release may leave it out.
+        };
 
     /// <summary>A round from the job's checkpoint.</summary>
-    public static RoundRow Of(RoundResult round) => new RoundRow
-    {
-        Round = round.Round,
-        IsComplete = round.Outcome == RoundOutcome.Completed,
-        Accuracy = round.Accuracy,
-        Loss = round.Loss,
-        Seconds = Math.Round(round.Seconds, 3),
-        BytesUp = round.BytesUp,
-        Counted = round.Verdicts.Count(static verdict => verdict.Verdict == Verdict.Counted),
-        Workers = round.Verdicts.Count,
-    }.With(round.Verdicts);
+    public static RoundRow Of(RoundResult round) =>
+        new RoundRow
+        {
+            Round = round.Round,
+            IsComplete = round.Outcome == RoundOutcome.Completed,
+            Accuracy = round.Accuracy,
+            Loss = round.Loss,
+            Seconds = Math.Round(round.Seconds, 3),
+            BytesUp = round.BytesUp,
+            Counted = round.Verdicts.Count(static verdict => verdict.Verdict == Verdict.Counted),
+            Workers = round.Verdicts.Count,
+        }.With(round.Verdicts);
 
     /// <summary>The round with more verdicts.</summary>
     public RoundRow With(IReadOnlyList<WorkerVerdict> verdicts)
     {
         var told = verdicts.Select(static verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
-        string[] counted = [.. CountedNames ?? [], .. verdicts.Where(static verdict => verdict.Verdict == Verdict.Counted).Select(static verdict => verdict.Worker)];
-        IEnumerable<WorkerVerdict> others = [.. verdicts.Where(static verdict => verdict.Verdict != Verdict.Counted), .. (Others ?? []).Where(other => !told.Contains(other.Worker))];
-        return this with { CountedNames = [.. counted.Distinct(StringComparer.Ordinal).Take(MostNamed)], Others = [.. others.Take(MostNamed)] };
+        string[] counted =
+        [
+            .. CountedNames ?? [],
+            .. verdicts.Where(static verdict => verdict.Verdict == Verdict.Counted).Select(static verdict => verdict.Worker),
+        ];
+        IEnumerable<WorkerVerdict> others =
+        [
+            .. verdicts.Where(static verdict => verdict.Verdict != Verdict.Counted),
+            .. (Others ?? []).Where(other => !told.Contains(other.Worker)),
+        ];
+        return this with
+        {
+            CountedNames = [.. counted.Distinct(StringComparer.Ordinal).Take(MostNamed)],
+            Others = [.. others.Take(MostNamed)],
+        };
     }
 
     /// <summary>The round as a chart needs it.</summary>

@@ -47,8 +47,7 @@ internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider ti
             {
                 MemberCertificate[] own = session.Connects.Credentials.Life() is { } life ? [new(session.Agent.Value, life)] : [];
                 _text = Of([.. board.Members, .. own], time.GetUtcNow());
-            }
-            while (await timer.WaitForNextTickAsync(token));
+            } while (await timer.WaitForNextTickAsync(token));
         }
     }
 

@@ -22,8 +22,8 @@ internal sealed class PageCertificate
     public PageCertificate(Credentials files, TextWriter log, TimeProvider time)
     {
         _files = files;
-_log = log;
-_time = time;
+        _log = log;
+        _time = time;
         (_stamp, _current, _looked) = (files.Stamp(), files.Certificate()!, time.GetTimestamp()); // Not null: both files are named.
     }
 

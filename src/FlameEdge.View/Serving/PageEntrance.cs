@@ -17,7 +17,12 @@ internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password,
     public static PageEntrance Read(IConfigurationSection view, TextWriter log, TimeProvider time)
     {
         var endpoint = EndpointOf(view["Address"] ?? "127.0.0.1", view["Port"] ?? "0");
-        var files = new MqttOptions { PasswordFile = view["PasswordFile"], CertificateFile = view["CertificateFile"], KeyFile = view["KeyFile"] };
+        var files = new MqttOptions
+        {
+            PasswordFile = view["PasswordFile"],
+            CertificateFile = view["CertificateFile"],
+            KeyFile = view["KeyFile"],
+        };
         if (files.CertificateFile is null != files.KeyFile is null)
         {
             throw new TopologyException("TLS needs a certificate and its key: give --page-cert-file and --page-key-file");
@@ -25,13 +30,19 @@ internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password,
 
         if (!IPAddress.IsLoopback(endpoint.Address) && (files.PasswordFile is null || files.CertificateFile is null))
         {
-            throw new TopologyException($"other machines can reach --address {endpoint.Address}, so the page needs a password and TLS: add --page-password-file, --page-cert-file and --page-key-file. Or keep the page on this machine and open it through SSH: ssh -L 8080:127.0.0.1:8080 HOST, with --port 8080 here");
+            throw new TopologyException(
+                $"other machines can reach --address {endpoint.Address}, so the page needs a password and TLS: add --page-password-file, --page-cert-file and --page-key-file. Or keep the page on this machine and open it through SSH: ssh -L 8080:127.0.0.1:8080 HOST, with --port 8080 here"
+            );
         }
 
         try
         {
             var credentials = new Credentials(files, time);
-            return new(endpoint, credentials.Password() is { } password ? new(password, time) : null, files.CertificateFile is null ? null : new(credentials, log, time));
+            return new(
+                endpoint,
+                credentials.Password() is { } password ? new(password, time) : null,
+                files.CertificateFile is null ? null : new(credentials, log, time)
+            );
         }
         catch (CredentialsException error)
         {
@@ -44,11 +55,14 @@ internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password,
     /// <param name="key">Stands in the address where there is no password.</param>
     public Uri AddressOf(int port, PageKey key)
     {
-        var host = Endpoint.Address.Equals(IPAddress.Any) || Endpoint.Address.Equals(IPAddress.IPv6Any) ? Dns.GetHostName() : $"{new IPEndPoint(Endpoint.Address, port)}"[..^$":{port}".Length];
+        var host =
+            Endpoint.Address.Equals(IPAddress.Any) || Endpoint.Address.Equals(IPAddress.IPv6Any)
+                ? Dns.GetHostName()
+                : $"{new IPEndPoint(Endpoint.Address, port)}"[..^$":{port}".Length];
         if (Certificate is not null)
-{
-host = NameIn(Certificate.Current, host);
-}
+        {
+            host = NameIn(Certificate.Current, host);
+        }
 
         return new($"{(Certificate is null ? "http" : "https")}://{host}:{port}/{(Password is null ? $"?key={key.Text}" : string.Empty)}");
     }
@@ -58,7 +72,8 @@ host = NameIn(Certificate.Current, host);
     {
         var isLoopback = IPAddress.IsLoopback(Endpoint.Address);
         var names = certificate.Extensions.OfType<X509SubjectAlternativeNameExtension>().ToList();
-        var hosts = names.SelectMany(static one => one.EnumerateDnsNames())
+        var hosts = names
+            .SelectMany(static one => one.EnumerateDnsNames())
             .Where(static name => Uri.CheckHostName(name) == UriHostNameType.Dns);
         var bare = host.Trim('[', ']');
         return Uri.CheckHostName(bare) != UriHostNameType.Unknown && certificate.MatchesHostname(bare, allowCommonName: false)
@@ -67,7 +82,11 @@ host = NameIn(Certificate.Current, host);
     }
 
     private static IPEndPoint EndpointOf(string address, string port) =>
-        !IPAddress.TryParse(address, out var ip) ? throw new TopologyException($"--address is '{address}', but must be an IP address of this machine, such as 127.0.0.1, or 0.0.0.0 for all of them")
-        : !ushort.TryParse(port, out var number) ? throw new TopologyException($"--port is '{port}', but must be a number from 1 to 65535, or 0 for a free port")
+        !IPAddress.TryParse(address, out var ip)
+            ? throw new TopologyException(
+                $"--address is '{address}', but must be an IP address of this machine, such as 127.0.0.1, or 0.0.0.0 for all of them"
+            )
+        : !ushort.TryParse(port, out var number)
+            ? throw new TopologyException($"--port is '{port}', but must be a number from 1 to 65535, or 0 for a free port")
         : new(ip, number);
 }

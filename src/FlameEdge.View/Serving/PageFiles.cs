@@ -17,7 +17,8 @@ internal sealed class PageFiles
         [".ico"] = "image/x-icon",
     }.ToFrozenDictionary(StringComparer.Ordinal);
 
-    private readonly FrozenDictionary<string, byte[]> _files = typeof(PageFiles).Assembly.GetManifestResourceNames()
+    private readonly FrozenDictionary<string, byte[]> _files = typeof(PageFiles)
+        .Assembly.GetManifestResourceNames()
         .Where(static name => name.StartsWith(Folder, StringComparison.Ordinal) && s_types.ContainsKey(Path.GetExtension(name)))
         .ToFrozenDictionary(static name => name[Folder.Length..].Replace('\\', '/'), Read, StringComparer.Ordinal);
 

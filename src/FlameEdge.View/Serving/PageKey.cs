@@ -20,10 +20,21 @@ internal sealed class PageKey
 
     /// <summary>Gives the browser the cookie.</summary>
     public void Give(HttpContext context) =>
-        context.Response.Cookies.Append(CookieOf(context.Request), Text, new() { HttpOnly = true, SameSite = SameSiteMode.Strict, Secure = context.Request.IsHttps, Path = "/" });
+        context.Response.Cookies.Append(
+            CookieOf(context.Request),
+            Text,
+            new()
+            {
+                HttpOnly = true,
+                SameSite = SameSiteMode.Strict,
+                Secure = context.Request.IsHttps,
+                Path = "/",
+            }
+        );
 
     // Pages on other ports of this machine get the same cookies, so each has a name of its own.
     private static string CookieOf(HttpRequest request) => $"flame-edge-{request.HttpContext.Connection.LocalPort}";
 
-    private bool IsKey(string? text) => text is not null && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(text), Encoding.UTF8.GetBytes(Text));
+    private bool IsKey(string? text) =>
+        text is not null && CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(text), Encoding.UTF8.GetBytes(Text));
 }

@@ -27,12 +27,14 @@ internal sealed class PagePassword
     {
         if (password.Length < Shortest)
         {
-            throw new TopologyException($"the page's password has {password.Length} characters, but needs at least {Shortest}, because other machines can try it");
+            throw new TopologyException(
+                $"the page's password has {password.Length} characters, but needs at least {Shortest}, because other machines can try it"
+            );
         }
 
         _hash = Hash(password);
-_time = time;
-_begun = time.GetTimestamp();
+        _time = time;
+        _begun = time.GetTimestamp();
     }
 
     /// <summary>True if a request has it. It has any user name.</summary>
@@ -41,7 +43,11 @@ _begun = time.GetTimestamp();
     public bool IsIn(HttpRequest request, out bool isBlocked)
     {
         isBlocked = false;
-        if (!AuthenticationHeaderValue.TryParse(request.Headers.Authorization, out var header) || !header.Scheme.Equals("Basic", StringComparison.OrdinalIgnoreCase) || PasswordOf(header.Parameter) is not { } password)
+        if (
+            !AuthenticationHeaderValue.TryParse(request.Headers.Authorization, out var header)
+            || !header.Scheme.Equals("Basic", StringComparison.OrdinalIgnoreCase)
+            || PasswordOf(header.Parameter) is not { } password
+        )
         {
             return false; // A browser's first request has none.
         }
@@ -51,7 +57,7 @@ _begun = time.GetTimestamp();
             if (_time.GetElapsedTime(_begun) >= s_minute)
             {
                 _begun = _time.GetTimestamp();
-_wrong = 0;
+                _wrong = 0;
             }
 
             isBlocked = _wrong >= MostWrong;
@@ -70,7 +76,11 @@ _wrong = 0;
     private static string? PasswordOf(string? parameter)
     {
         var bytes = new byte[(parameter?.Length ?? 0) * 3 / 4 + 3];
-        return parameter is not null && Convert.TryFromBase64String(parameter, bytes, out var length) && Encoding.UTF8.GetString(bytes, 0, length) is var text && text.IndexOf(':', StringComparison.Ordinal) is >= 0 and var end
+        return
+            parameter is not null
+            && Convert.TryFromBase64String(parameter, bytes, out var length)
+            && Encoding.UTF8.GetString(bytes, 0, length) is var text
+            && text.IndexOf(':', StringComparison.Ordinal) is >= 0 and var end
             ? text[(end + 1)..]
             : null;
     }

@@ -20,7 +20,9 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
         T? request = null;
         try
         {
-            request = context.Request.HasJsonContentType() ? await JsonSerializer.DeserializeAsync(context.Request.Body, type, context.RequestAborted) : null;
+            request = context.Request.HasJsonContentType()
+                ? await JsonSerializer.DeserializeAsync(context.Request.Body, type, context.RequestAborted)
+                : null;
         }
         catch (Exception error) when (error is JsonException or BadHttpRequestException)
         {
@@ -36,7 +38,8 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
     }
 
     /// <summary>Refuses a request without what the page always sends.</summary>
-    public static Task RefuseAsync(HttpContext context) => Refusal.SendAsync(context, StatusCodes.Status400BadRequest, "The request is not what the page sends. Reload the page.");
+    public static Task RefuseAsync(HttpContext context) =>
+        Refusal.SendAsync(context, StatusCodes.Status400BadRequest, "The request is not what the page sends. Reload the page.");
 
     /// <summary>Does it, within a bound.</summary>
     /// <param name="context">The page's request, which this answers where something went wrong.</param>
@@ -70,7 +73,11 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
         }
         catch (OperationCanceledException) when (!context.RequestAborted.IsCancellationRequested)
         {
-            await Refusal.SendAsync(context, StatusCodes.Status502BadGateway, $"The broker did not take it within {s_patience.TotalSeconds:0} s.");
+            await Refusal.SendAsync(
+                context,
+                StatusCodes.Status502BadGateway,
+                $"The broker did not take it within {s_patience.TotalSeconds:0} s."
+            );
         }
     }
 }

@@ -11,7 +11,10 @@ internal sealed class RequestGuard(PageKey key, PagePassword? password)
 {
     private static readonly (string Name, StringValues Value)[] s_headers =
     [
-        ("Content-Security-Policy", "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self' blob:; form-action 'none'; frame-ancestors 'none'; base-uri 'none'"),
+        (
+            "Content-Security-Policy",
+            "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self' blob:; form-action 'none'; frame-ancestors 'none'; base-uri 'none'"
+        ),
         ("X-Content-Type-Options", "nosniff"),
         ("Referrer-Policy", "same-origin"),
         ("Cross-Origin-Opener-Policy", "same-origin"),
@@ -23,7 +26,7 @@ internal sealed class RequestGuard(PageKey key, PagePassword? password)
     public Task InvokeAsync(HttpContext context, RequestDelegate next)
     {
         var request = context.Request;
-var response = context.Response;
+        var response = context.Response;
         foreach (var (name, value) in s_headers)
         {
             response.Headers[name] = value;
@@ -73,14 +76,22 @@ var response = context.Response;
 
         response.StatusCode = StatusCodes.Status401Unauthorized;
         response.Headers.WWWAuthenticate = password is null ? StringValues.Empty : "Basic realm=\"FlameEdge\", charset=\"UTF-8\"";
-        refusal = response.WriteAsync(password is null ? "Open the address that 'flame-edge view' has printed. It holds the key to this page.\n" : "This page needs its password. The user name can be any.\n", context.RequestAborted);
+        refusal = response.WriteAsync(
+            password is null
+                ? "Open the address that 'flame-edge view' has printed. It holds the key to this page.\n"
+                : "This page needs its password. The user name can be any.\n",
+            context.RequestAborted
+        );
         return false;
     }
 
     // Another site can give its own name the address 127.0.0.1, and browsers then take it for the same site. With TLS it has no certificate for that.
-    private static bool IsThisMachine(string host) => host.Equals("localhost", StringComparison.OrdinalIgnoreCase) || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
+    private static bool IsThisMachine(string host) =>
+        host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+        || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
 
     // Browsers send cookies to all ports of a machine, also for pages of another port.
     private static bool IsFromPage(HttpRequest request) =>
-        request.Headers["X-FlameEdge"] == "1" && string.Equals(request.Headers.Origin, $"{request.Scheme}://{request.Host}", StringComparison.OrdinalIgnoreCase);
+        request.Headers["X-FlameEdge"] == "1"
+        && string.Equals(request.Headers.Origin, $"{request.Scheme}://{request.Host}", StringComparison.OrdinalIgnoreCase);
 }

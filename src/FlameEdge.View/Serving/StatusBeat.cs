@@ -25,13 +25,12 @@ internal sealed class StatusBeat(FlameEdgeClient client, string broker, Certific
             if (isConnected != wasConnected || time.GetElapsedTime(told) >= s_longestSilence)
             {
                 wasConnected = isConnected;
-told = time.GetTimestamp();
+                told = time.GetTimestamp();
                 var status = new StatusNote(isConnected, broker, time.GetUtcNow(), certificates?.Text);
                 await page.SendAsync("status", status, ViewJson.Default.StatusNote, cancellationToken);
             }
 
             await sendChangesAsync(cancellationToken);
-        }
-        while (await beat.WaitForNextTickAsync(cancellationToken));
+        } while (await beat.WaitForNextTickAsync(cancellationToken));
     }
 }

@@ -6,7 +6,11 @@ namespace FlameEdge.Channels;
 internal sealed record AcceptedSignature(string Signer, string Hash)
 {
     /// <summary>The notice with its former signer if it is this very message, else as it is.</summary>
-    public Bulletin Recognize(Bulletin notice) => notice.Signature is { } signature && signature.Hash == Hash
-        ? notice with { Signature = signature with { Signer = Signer, Fault = null } }
-        : notice;
+    public Bulletin Recognize(Bulletin notice) =>
+        notice.Signature is { } signature && signature.Hash == Hash
+            ? notice with
+            {
+                Signature = signature with { Signer = Signer, Fault = null },
+            }
+            : notice;
 }

@@ -7,7 +7,12 @@ public static class BulletinReading
 {
     /// <summary>The first notice that has a text, within <paramref name="bound"/>; null where none came.</summary>
     public static async Task<Bulletin?> FirstAsync(
-        this IBulletin bulletin, BulletinTopic topic, TimeSpan bound, TimeProvider timeProvider, CancellationToken cancellationToken)
+        this IBulletin bulletin,
+        BulletinTopic topic,
+        TimeSpan bound,
+        TimeProvider timeProvider,
+        CancellationToken cancellationToken
+    )
     {
         ArgumentNullException.ThrowIfNull(bulletin);
         using var deadline = new Deadline(bound, timeProvider, cancellationToken);

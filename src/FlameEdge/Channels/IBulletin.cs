@@ -104,7 +104,8 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
     public static BulletinTopic AnyOfFleet(BulletinKind kind) => new(null, null, Checked(kind, ofJob: false));
 
     /// <summary>True where a notice of <paramref name="other"/> is seen by who watches this topic.</summary>
-    public bool Covers(BulletinTopic other) => Kind == other.Kind && (Job == s_anyJobName ? other.Job is not null : Job == other.Job) && (Agent is null || Agent == other.Agent);
+    public bool Covers(BulletinTopic other) =>
+        Kind == other.Kind && (Job == s_anyJobName ? other.Job is not null : Job == other.Job) && (Agent is null || Agent == other.Agent);
 
     /// <summary>How many notices wait for a watcher before it loses the oldest. All agents' retained notices arrive at once.</summary>
     internal int MostWaiting => Agent is null ? 2 * MostAgents : FewNotices;
@@ -116,12 +117,17 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
     {
         if (Agent is null || Job == s_anyJobName || Kind == BulletinKind.Alive)
         {
-            throw new InvalidOperationException("a notice is posted by one agent about one thing; name them in the topic. Life signs belong to the transport");
+            throw new InvalidOperationException(
+                "a notice is posted by one agent about one thing; name them in the topic. Life signs belong to the transport"
+            );
         }
 
         if (IsRetained && json.Length > MostBytes)
         {
-            throw new ArgumentException($"a retained notice holds at most {MostBytes} bytes, this {Kind} has {json.Length}{(Kind == BulletinKind.Config ? string.Empty : "; post a summary with a hash of the rest")}", nameof(json));
+            throw new ArgumentException(
+                $"a retained notice holds at most {MostBytes} bytes, this {Kind} has {json.Length}{(Kind == BulletinKind.Config ? string.Empty : "; post a summary with a hash of the rest")}",
+                nameof(json)
+            );
         }
     }
 
@@ -129,7 +135,14 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
     {
         var fits = ofJob
             ? kind is BulletinKind.Spec or BulletinKind.State or BulletinKind.Round or BulletinKind.Event or BulletinKind.Desired
-            : kind is BulletinKind.State or BulletinKind.Event or BulletinKind.Birth or BulletinKind.Metrics or BulletinKind.Task or BulletinKind.Config or BulletinKind.Alive;
+            : kind
+                is BulletinKind.State
+                    or BulletinKind.Event
+                    or BulletinKind.Birth
+                    or BulletinKind.Metrics
+                    or BulletinKind.Task
+                    or BulletinKind.Config
+                    or BulletinKind.Alive;
         return fits ? kind : throw new ArgumentException($"{kind} is no notice of {(ofJob ? "a job" : "the fleet")}", nameof(kind));
     }
 }

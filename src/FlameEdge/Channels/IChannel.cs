@@ -220,7 +220,9 @@ public sealed record PeerJoined(Peer Peer) : ChannelEvent(Peer.Worker);
 public sealed record PeerLeft(WorkerId Worker) : ChannelEvent(Worker);
 
 /// <summary>A whole message has arrived. Dispose it to give its buffer back; the body must not be touched afterwards.</summary>
-public sealed record MessageArrived(WorkerId Worker, long Incarnation, Message Message, IDisposable? Owner = null) : ChannelEvent(Worker), IDisposable
+public sealed record MessageArrived(WorkerId Worker, long Incarnation, Message Message, IDisposable? Owner = null)
+    : ChannelEvent(Worker),
+        IDisposable
 {
     /// <inheritdoc/>
     public void Dispose() => Owner?.Dispose();

@@ -99,7 +99,9 @@ public readonly record struct LiveTopic(AgentId Agent, string Dataset, string De
         if (IsRetained && payload.Length > most)
         {
             throw new ArgumentException(
-                $"a retained message holds at most {most} bytes, this {Kind} has {payload.Length}", nameof(payload));
+                $"a retained message holds at most {most} bytes, this {Kind} has {payload.Length}",
+                nameof(payload)
+            );
         }
     }
 }

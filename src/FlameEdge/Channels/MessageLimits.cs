@@ -13,7 +13,10 @@ public static class MessageLimits
         ArgumentNullException.ThrowIfNull(message);
         if (message.Head.Length > HeadBytes)
         {
-            throw new ArgumentException($"a message's head holds at most {HeadBytes} bytes, this one has {message.Head.Length}; move the bulk into the body", nameof(message));
+            throw new ArgumentException(
+                $"a message's head holds at most {HeadBytes} bytes, this one has {message.Head.Length}; move the bulk into the body",
+                nameof(message)
+            );
         }
     }
 }

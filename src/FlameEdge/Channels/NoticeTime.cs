@@ -16,12 +16,21 @@ internal static class NoticeTime
     public static ReadOnlyMemory<byte> AddTo(BulletinTopic topic, ReadOnlyMemory<byte> json, DateTimeOffset now)
     {
         // Devices report each unknown key of a configuration, and a request may be a whole job file.
-        if (topic.Kind is BulletinKind.Config or BulletinKind.Desired || (topic.IsRetained && json.Length > topic.MostBytes - MostBytes) || EndOf(json.Span) is not var (end, isEmpty))
+        if (
+            topic.Kind is BulletinKind.Config or BulletinKind.Desired
+            || (topic.IsRetained && json.Length > topic.MostBytes - MostBytes)
+            || EndOf(json.Span) is not var (end, isEmpty)
+        )
         {
             return json;
         }
 
-        var time = Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{(isEmpty ? "" : ",")}\"{Key}\":\"{now.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture)}\"}}"));
+        var time = Encoding.ASCII.GetBytes(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{(isEmpty ? "" : ",")}\"{Key}\":\"{now.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture)}\"}}"
+            )
+        );
         return (byte[])[.. json.Span[..end], .. time];
     }
 

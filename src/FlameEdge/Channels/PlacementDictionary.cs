@@ -26,7 +26,10 @@ public sealed class PlacementDictionary(IReadOnlyDictionary<WorkerId, AgentId> p
     {
         var former = _current;
         _current = placement;
-        return [.. former.Where(entry => !placement.TryGetValue(entry.Key, out var agent) || agent != entry.Value).Select(entry => entry.Key)];
+        return
+        [
+            .. former.Where(entry => !placement.TryGetValue(entry.Key, out var agent) || agent != entry.Value).Select(entry => entry.Key),
+        ];
     }
 
     /// <inheritdoc/>

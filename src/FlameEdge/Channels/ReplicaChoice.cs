@@ -5,7 +5,10 @@ namespace FlameEdge.Channels;
 /// <summary>Which of several aggregators a worker sends its updates to.</summary>
 /// <param name="With">The aggregator.</param>
 /// <param name="Given">The last update that the worker sent.</param>
-public sealed record ReplicaChoice(string With, [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] GivenUpdate? Given = null)
+public sealed record ReplicaChoice(
+    string With,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] GivenUpdate? Given = null
+)
 {
     private const int LongestName = 64;
 

@@ -23,7 +23,7 @@ internal sealed class WantedPeers(Action<Exception> onFailure) : IAsyncDisposabl
         lock (_gate)
         {
             _channel = channel;
-_planned = planned.ToDictionary();
+            _planned = planned.ToDictionary();
             _wanted.RemoveWhere(worker => !planned.ContainsKey(worker));
         }
 

@@ -72,11 +72,27 @@ public sealed record CanoeSettings
     public static CanoeSettings ForImages { get; } = new() { AveragingFactor = 2 };
 
     /// <summary>Features of body-worn or machine sensors, sites alike: aligned deltas where the lineage is one, few examples per helper.</summary>
-    public static CanoeSettings ForSensors { get; } = new() { Extraction = new() { AlignedDeltas = 128, Examples = 80 } };
+    public static CanoeSettings ForSensors { get; } =
+        new()
+        {
+            Extraction = new() { AlignedDeltas = 128, Examples = 80 },
+        };
 
     /// <summary>Few inputs, ordered or overlapping classes: more units, a slower hand-over.</summary>
-    public static CanoeSettings ForFewInputs { get; } = new() { AloneRate = 0.02f, HandOverExamples = 300, Extraction = new() { Units = [16, 8] } };
+    public static CanoeSettings ForFewInputs { get; } =
+        new()
+        {
+            AloneRate = 0.02f,
+            HandOverExamples = 300,
+            Extraction = new() { Units = [16, 8] },
+        };
 
     /// <summary>Everything shifts, not one class: dipped classes are asked for too, and a whole model may be borrowed.</summary>
-    public static CanoeSettings ForBroadDrift { get; } = new() { LearningRate = 0.05f, AsksForDipped = true, BorrowAtRise = 0.1 };
+    public static CanoeSettings ForBroadDrift { get; } =
+        new()
+        {
+            LearningRate = 0.05f,
+            AsksForDipped = true,
+            BorrowAtRise = 0.1,
+        };
 }

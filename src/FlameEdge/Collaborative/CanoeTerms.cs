@@ -69,22 +69,24 @@ public static class CanoeTerms
         };
     }
 
-    private static ISignificance Criterion(string name) => name switch
-    {
-        "fisher" => new FisherSignificance(),
-        "activation" => new ActivationSignificance(),
-        "magnitude" => new MagnitudeSignificance(),
-        _ => new TaylorSignificance(),
-    };
+    private static ISignificance Criterion(string name) =>
+        name switch
+        {
+            "fisher" => new FisherSignificance(),
+            "activation" => new ActivationSignificance(),
+            "magnitude" => new MagnitudeSignificance(),
+            _ => new TaylorSignificance(),
+        };
 
     private static double Number(CanoeSpec spec, string key, double otherwise) => spec.Numbers.GetValueOrDefault(key, otherwise);
 
-    private static CanoeSettings Preset(string name) => name switch
-    {
-        "images" => CanoeSettings.ForImages,
-        "sensors" => CanoeSettings.ForSensors,
-        "few-inputs" => CanoeSettings.ForFewInputs,
-        "broad-drift" => CanoeSettings.ForBroadDrift,
-        _ => new CanoeSettings(),
-    };
+    private static CanoeSettings Preset(string name) =>
+        name switch
+        {
+            "images" => CanoeSettings.ForImages,
+            "sensors" => CanoeSettings.ForSensors,
+            "few-inputs" => CanoeSettings.ForFewInputs,
+            "broad-drift" => CanoeSettings.ForBroadDrift,
+            _ => new CanoeSettings(),
+        };
 }

@@ -15,7 +15,10 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     private readonly long[] _asked = [.. Enumerable.Repeat(long.MinValue / 2, classCount)];
     private readonly long[] _appeared = [.. Enumerable.Repeat(long.MinValue / 2, classCount)];
     private readonly Dictionary<int, long> _pending = [];
-    private readonly HashSet<string>[] _tried = [.. Enumerable.Range(0, classCount).Select(_ => new HashSet<string>(StringComparer.Ordinal))];
+    private readonly HashSet<string>[] _tried =
+    [
+        .. Enumerable.Range(0, classCount).Select(_ => new HashSet<string>(StringComparer.Ordinal)),
+    ];
     private readonly int[] _refused = new int[classCount];
     private readonly HashSet<int> _again = [];
     private readonly HashSet<int> _unhelped = [];
@@ -33,7 +36,8 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     public bool IsOpen(int label) => _batch - _appeared[label] < settings.AloneBatches;
 
     /// <summary>New classes that are not learned for a while, because help for them is on its way. One helper may have been no good; after the second there is no more waiting.</summary>
-    public IReadOnlySet<int> Frozen => _pending.Keys.Where(label => _refused[label] <= 1 && _batch - _appeared[label] < settings.FreezeBatches).ToHashSet();
+    public IReadOnlySet<int> Frozen =>
+        _pending.Keys.Where(label => _refused[label] <= 1 && _batch - _appeared[label] < settings.FreezeBatches).ToHashSet();
 
     /// <summary>True while a first or second helper may still answer.</summary>
     public bool IsHopeful => _pending.Keys.Any(label => _refused[label] <= 1);
@@ -49,9 +53,9 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     {
         _batch++;
         if (alarm)
-{
-_alarm = _batch;
-}
+        {
+            _alarm = _batch;
+        }
 
         foreach (var label in labels)
         {
@@ -76,8 +80,14 @@ _alarm = _batch;
             }
         }
 
-        int[] wanted = [.. Askable.Where(label => !_pending.ContainsKey(label) && !isServed(label)
-            && (_again.Contains(label) || (_batch - _asked[label] >= Hysteresis && IsWanted(label, recent))))];
+        int[] wanted =
+        [
+            .. Askable.Where(label =>
+                !_pending.ContainsKey(label)
+                && !isServed(label)
+                && (_again.Contains(label) || (_batch - _asked[label] >= Hysteresis && IsWanted(label, recent)))
+            ),
+        ];
         foreach (var label in wanted)
         {
             _again.Remove(label);
@@ -91,8 +101,10 @@ _alarm = _batch;
     /// <summary>Classes to ask for where no labels say what is new: those of which next to nothing is stored, once in fifty batches.</summary>
     public IReadOnlyList<int> AskUnseen(Func<int, long> stored)
     {
-        int[] unseen = [.. Askable.Where(label => stored(label) < KnownFrom && !_pending.ContainsKey(label)
-            && _batch - _asked[label] >= Hysteresis)];
+        int[] unseen =
+        [
+            .. Askable.Where(label => stored(label) < KnownFrom && !_pending.ContainsKey(label) && _batch - _asked[label] >= Hysteresis),
+        ];
         foreach (var label in unseen)
         {
             _asked[label] = _batch;
@@ -104,9 +116,17 @@ _alarm = _batch;
     /// <summary>Classes whose specialist should be brought up to date: close to an alarm, recall below one half, and not asked for in the last fifty batches.</summary>
     public IReadOnlyList<int> AskRefresh(RecentBatches recent, Func<int, bool> isServed)
     {
-        int[] stale = [.. Askable.Where(label => settings.AsksToRefresh && isServed(label)
-            && _batch - _asked[label] >= Hysteresis && _batch - _alarm < Window
-            && recent.Seen(label) >= 4 && recent.Recall(label) < 0.5)];
+        int[] stale =
+        [
+            .. Askable.Where(label =>
+                settings.AsksToRefresh
+                && isServed(label)
+                && _batch - _asked[label] >= Hysteresis
+                && _batch - _alarm < Window
+                && recent.Seen(label) >= 4
+                && recent.Recall(label) < 0.5
+            ),
+        ];
         foreach (var label in stale)
         {
             _asked[label] = _batch;
@@ -214,6 +234,10 @@ _alarm = _batch;
             return true;
         }
 
-        return settings.AsksForDipped && _batch - _alarm < Window && _batch - _appeared.Max() < OpenBatches && recent.Seen(label) >= 4 && recent.Recall(label) < 0.5;
+        return settings.AsksForDipped
+            && _batch - _alarm < Window
+            && _batch - _appeared.Max() < OpenBatches
+            && recent.Seen(label) >= 4
+            && recent.Recall(label) < 0.5;
     }
 }

@@ -1,8 +1,8 @@
 using FlameEdge.Collaborative.Boosting;
 using FlameEdge.Collaborative.Networks;
 using FlameEdge.Collaborative.Packets;
-using FlameEdge.Collaborative.Snapshots;
 using FlameEdge.Collaborative.Significance;
+using FlameEdge.Collaborative.Snapshots;
 using FlameEdge.Diagnostics;
 using FlameEdge.Models;
 
@@ -10,7 +10,15 @@ namespace FlameEdge.Collaborative.Boosting;
 
 /// <summary>The life of specialists in a target: arrival, gate, hardening, work, second test, eviction, retirement, return (our design).</summary>
 /// <remarks>Installing is idempotent: a packet that came twice changes nothing.</remarks>
-public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ensemble, ExampleStore replay, Lineage lineage, Func<int, bool> isBase, TimeProvider clock) : IRemembered
+public sealed class Intake(
+    SiteSetup setup,
+    CanoeSettings settings,
+    Ensemble ensemble,
+    ExampleStore replay,
+    Lineage lineage,
+    Func<int, bool> isBase,
+    TimeProvider clock
+) : IRemembered
 {
     private const int MostPerClass = 3;
     private const double EvictBelow = -3;
@@ -135,7 +143,11 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
 
     /// <summary>True where a stage, at work, cold or still waiting, came from <paramref name="helper"/> and goes back to a model.</summary>
     public bool Descends(ulong modelHash, string helper) =>
-        ensemble.Stages.Concat(_cold.Values).Select(stage => stage.Origin).Concat(_waiting.Select(arrival => arrival.Origin)).Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
+        ensemble
+            .Stages.Concat(_cold.Values)
+            .Select(stage => stage.Origin)
+            .Concat(_waiting.Select(arrival => arrival.Origin))
+            .Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
 
     /// <summary>Lets go of stages that the own network no longer needs: by evidence, never by time. Gives back those.</summary>
     public IReadOnlyList<Stage> Retire()
@@ -171,8 +183,8 @@ public sealed class Intake(SiteSetup setup, CanoeSettings settings, Ensemble ens
         }
 
         stage.Fade = 1;
-stage.Gain = 0;
-stage.RedundantBatches = 0;
+        stage.Gain = 0;
+        stage.RedundantBatches = 0;
         ensemble.Add(stage);
         return true;
     }
@@ -192,7 +204,11 @@ stage.RedundantBatches = 0;
             return Refusal.Revoked;
         }
 
-        return stage.IsDueForTest(replay.Seen(stage.Label)) && !AcceptanceGate.StillSeparates(stage, replay.Rows(stage.Label), Base(stage.Label)) ? Refusal.DoesNotSeparate : null;
+        return
+            stage.IsDueForTest(replay.Seen(stage.Label))
+            && !AcceptanceGate.StillSeparates(stage, replay.Rows(stage.Label), Base(stage.Label))
+            ? Refusal.DoesNotSeparate
+            : null;
     }
 
     private Refusal? Admit(Arrival arrival)
@@ -204,7 +220,13 @@ stage.RedundantBatches = 0;
         }
 
         var averaging = setup.Averaging(arrival.Packet.AveragingFactor);
-        if (label < 0 || arrival.Knowledge.Value is not null || arrival.Packet.InputContract != setup.InputContract || averaging.Factor != arrival.Packet.AveragingFactor || averaging.Outputs != arrival.Packet.Inputs)
+        if (
+            label < 0
+            || arrival.Knowledge.Value is not null
+            || arrival.Packet.InputContract != setup.InputContract
+            || averaging.Factor != arrival.Packet.AveragingFactor
+            || averaging.Outputs != arrival.Packet.Inputs
+        )
         {
             return Refusal.OtherInput;
         }
@@ -232,7 +254,7 @@ stage.RedundantBatches = 0;
     private void Install(Stage stage, Arrival arrival)
     {
         var positives = replay.Rows(stage.Label);
-var negatives = Others(stage.Label);
+        var negatives = Others(stage.Label);
         Hardening.Apply(stage, positives, negatives, settings.HardeningSteps, settings.SpecialistRate, _random);
         if (!ensemble.Serves(stage.Label))
         {
@@ -254,7 +276,8 @@ var negatives = Others(stage.Label);
         }
     }
 
-    private static float[][] Scores(Stage[] stages, IReadOnlyList<float[]> rows) => [.. stages.Select(stage => stage.Score(BinaryTraining.Stack(rows)).ToArray())];
+    private static float[][] Scores(Stage[] stages, IReadOnlyList<float[]> rows) =>
+        [.. stages.Select(stage => stage.Score(BinaryTraining.Stack(rows)).ToArray())];
 
     private static double Spread(Stage stage, IReadOnlyList<float[]> rows)
     {
@@ -272,13 +295,17 @@ var negatives = Others(stage.Label);
 
         var classes = setup.Classes.Count;
         var own = new float[rows.Count * classes];
-var combined = new float[rows.Count * classes];
+        var combined = new float[rows.Count * classes];
         ensemble.Combine(BinaryTraining.Stack(rows), own, combined);
         return Recall(own, classes, stage.Label) >= Recall(combined, classes, stage.Label) - 0.01;
     }
 
     private static double Recall(float[] logits, int classes, int label) =>
-        Enumerable.Range(0, logits.Length / classes).Average(row => System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(row * classes, classes)) == label ? 1.0 : 0);
+        Enumerable
+            .Range(0, logits.Length / classes)
+            .Average(row =>
+                System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(row * classes, classes)) == label ? 1.0 : 0
+            );
 
     // At a young live site all classes are new.
     private List<float[]> Base(int label)
@@ -302,12 +329,26 @@ var combined = new float[rows.Count * classes];
     {
         // A clock that runs ahead, or a sender's wish, makes nothing last longer.
         var longest = clock.GetUtcNow() + s_longestLife;
-        var origin = new PacketOrigin(helper, PacketWriter.ContentHash(bytes), knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash, packet.Expires < longest ? packet.Expires : longest);
+        var origin = new PacketOrigin(
+            helper,
+            PacketWriter.ContentHash(bytes),
+            knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash,
+            packet.Expires < longest ? packet.Expires : longest
+        );
         return new(packet, knowledge, origin, bytes);
     }
 
     private Stage StageOf(Arrival arrival, int label) =>
-        new(label, arrival.Knowledge.Restore(), setup.Averaging(arrival.Packet.AveragingFactor), arrival.Origin, arrival.Knowledge.RestoreFront()) { Packet = arrival.Bytes };
+        new(
+            label,
+            arrival.Knowledge.Restore(),
+            setup.Averaging(arrival.Packet.AveragingFactor),
+            arrival.Origin,
+            arrival.Knowledge.RestoreFront()
+        )
+        {
+            Packet = arrival.Bytes,
+        };
 
     void IRemembered.Write(SnapshotWriter writer)
     {
@@ -376,8 +417,8 @@ var combined = new float[rows.Count * classes];
     private Arrival ReadArrival(SnapshotReader reader)
     {
         var bytes = reader.Blob();
-var helper = reader.Text();
-var label = reader.Hash();
+        var helper = reader.Text();
+        var label = reader.Hash();
         var packet = PacketReader.Read(bytes).Knowledge;
         var knowledge = packet?.Classes.FirstOrDefault(knowledge => knowledge.LabelId == label);
         SnapshotReader.Require(knowledge is not null, "a packet lacks its class");

@@ -32,10 +32,10 @@ internal sealed class KnowledgeProvider : IRemembered
     public KnowledgeProvider(SiteSetup setup, CanoeSettings settings, Ensemble ensemble, Lineage lineage, TimeProvider clock)
     {
         _setup = setup;
-_settings = settings;
-_ensemble = ensemble;
-_lineage = lineage;
-_clock = clock;
+        _settings = settings;
+        _ensemble = ensemble;
+        _lineage = lineage;
+        _clock = clock;
         _examples = new ExampleStore(setup.Classes.Count, settings.Extraction.Examples, new PortableRandom(setup.Seed, 3), distinct: true);
         _random = new PortableRandom(setup.Seed, 4);
         _labelIds = setup.LabelIds;
@@ -69,15 +69,16 @@ _clock = clock;
     }
 
     /// <summary>What the site tells of itself.</summary>
-    public SiteRecord Record(long batches, Func<int, double> count, Func<int, double> recall) => new()
-    {
-        Site = _setup.Name,
-        ModelHash = ModelHash,
-        Lineage = Lineage,
-        InputContract = _setup.InputContract,
-        Batches = batches,
-        Classes = [.. _examples.Classes.Select(label => ClassRecord.Of(_labelIds[label], count(label), recall(label)))],
-    };
+    public SiteRecord Record(long batches, Func<int, double> count, Func<int, double> recall) =>
+        new()
+        {
+            Site = _setup.Name,
+            ModelHash = ModelHash,
+            Lineage = Lineage,
+            InputContract = _setup.InputContract,
+            Batches = batches,
+            Classes = [.. _examples.Classes.Select(label => ClassRecord.Of(_labelIds[label], count(label), recall(label)))],
+        };
 
     /// <summary>The packet for a request; null where nothing of it is known well enough.</summary>
     public byte[]? Answer(KnowledgeRequest request)
@@ -98,25 +99,37 @@ _clock = clock;
             return PacketWriter.Write(refresh);
         }
 
-        ClassKnowledge[] known = [.. request.Classes.Select(demand => Knowledge(demand.LabelId, request, averaging)).OfType<ClassKnowledge>()];
+        ClassKnowledge[] known =
+        [
+            .. request.Classes.Select(demand => Knowledge(demand.LabelId, request, averaging)).OfType<ClassKnowledge>(),
+        ];
         Remember(request.Target, known);
-        return known.Length == 0 ? null : PacketWriter.Write(new KnowledgePacket
-        {
-            ModelHash = ModelHash,
-            Lineage = Lineage,
-            Cut = _setup.Cut,
-            InputContract = _setup.InputContract,
-            Inputs = averaging.Outputs,
-            AveragingFactor = averaging.Factor,
-            CreatedMilliseconds = _clock.GetUtcNow().ToUnixTimeMilliseconds(),
-            Classes = known,
-        });
+        return known.Length == 0
+            ? null
+            : PacketWriter.Write(
+                new KnowledgePacket
+                {
+                    ModelHash = ModelHash,
+                    Lineage = Lineage,
+                    Cut = _setup.Cut,
+                    InputContract = _setup.InputContract,
+                    Inputs = averaging.Outputs,
+                    AveragingFactor = averaging.Factor,
+                    CreatedMilliseconds = _clock.GetUtcNow().ToUnixTimeMilliseconds(),
+                    Classes = known,
+                }
+            );
     }
 
     // Where the target has all it asks for as it was sent from here, only what has changed since is sent.
     private RefreshPacket? Refreshed(KnowledgeRequest request, InputAveraging averaging)
     {
-        if (request.Classes.Count == 0 || !request.Classes.All(demand => _sent.TryGetValue((request.Target, demand.LabelId), out var before) && before.Hash == demand.Held))
+        if (
+            request.Classes.Count == 0
+            || !request.Classes.All(demand =>
+                _sent.TryGetValue((request.Target, demand.LabelId), out var before) && before.Hash == demand.Held
+            )
+        )
         {
             return null;
         }
@@ -125,8 +138,26 @@ _clock = clock;
         foreach (var demand in request.Classes)
         {
             var before = _sent[(request.Target, demand.LabelId)];
-            var stage = new Stage(0, before.Restore(), averaging, new PacketOrigin("", 0, before.Whole.Origin, DateTimeOffset.MaxValue), before.Whole.RestoreFront());
-            if (Extractor(request).Extract(demand.LabelId, Array.IndexOf(_labelIds, demand.LabelId), _ensemble.Model, stage, _examples, averaging, _random) is not { } now)
+            var stage = new Stage(
+                0,
+                before.Restore(),
+                averaging,
+                new PacketOrigin("", 0, before.Whole.Origin, DateTimeOffset.MaxValue),
+                before.Whole.RestoreFront()
+            );
+            if (
+                Extractor(request)
+                    .Extract(
+                        demand.LabelId,
+                        Array.IndexOf(_labelIds, demand.LabelId),
+                        _ensemble.Model,
+                        stage,
+                        _examples,
+                        averaging,
+                        _random
+                    )
+                is not { } now
+            )
             {
                 return null;
             }
@@ -134,7 +165,13 @@ _clock = clock;
             classes.Add(before.Next(now.Restore().Parameters, now.Claims, _settings.Extraction.RefreshedValues));
         }
 
-        return new RefreshPacket(ModelHash, _setup.InputContract, _clock.GetUtcNow().ToUnixTimeMilliseconds(), KnowledgePacket.Day, classes);
+        return new RefreshPacket(
+            ModelHash,
+            _setup.InputContract,
+            _clock.GetUtcNow().ToUnixTimeMilliseconds(),
+            KnowledgePacket.Day,
+            classes
+        );
     }
 
     private void Remember(string target, ClassKnowledge[] known)
@@ -151,7 +188,13 @@ _clock = clock;
     }
 
     private SpecialistExtractor Extractor(KnowledgeRequest request) =>
-        new(_settings.Extraction.Significance, _settings.Extraction with { BudgetBytes = Math.Min(request.BudgetBytes, _settings.Extraction.BudgetBytes) });
+        new(
+            _settings.Extraction.Significance,
+            _settings.Extraction with
+            {
+                BudgetBytes = Math.Min(request.BudgetBytes, _settings.Extraction.BudgetBytes),
+            }
+        );
 
     void IRemembered.Write(SnapshotWriter writer)
     {
@@ -184,12 +227,24 @@ _clock = clock;
             return cached.Knowledge;
         }
 
-        var knowledge = Extractor(request).Extract(labelId, label, _ensemble.Model, _ensemble.Of(label).FirstOrDefault(stage => !_revoked.Contains(stage.Origin.ModelHash)), _examples, averaging, _random);
+        var knowledge = Extractor(request)
+            .Extract(
+                labelId,
+                label,
+                _ensemble.Model,
+                _ensemble.Of(label).FirstOrDefault(stage => !_revoked.Contains(stage.Origin.ModelHash)),
+                _examples,
+                averaging,
+                _random
+            );
         if (knowledge is not null && isAligned)
         {
             var rest = _examples.Classes.Where(other => other != label).SelectMany(_examples.Rows);
             var sample = new ClassSample(label, BinaryTraining.Stack(_examples.Rows(label)), BinaryTraining.Stack([.. rest]));
-            knowledge = knowledge with { Aligned = AlignedExtractor.Extract(_ensemble.Model, _lineage.Ancestor, sample, _settings.Extraction.AlignedDeltas) };
+            knowledge = knowledge with
+            {
+                Aligned = AlignedExtractor.Extract(_ensemble.Model, _lineage.Ancestor, sample, _settings.Extraction.AlignedDeltas),
+            };
         }
 
         if (knowledge is not null)

@@ -26,7 +26,14 @@ public sealed class Lineage
     public ReadOnlySpan<float> Ancestor => _ancestor;
 
     /// <summary>Writes deltas into <paramref name="model"/> where its loss on the classes it knew before (<paramref name="isBase"/>) rises by no more than 0.05 nats and on the class falls; keeps what it overwrote.</summary>
-    public bool Accept(AlignedDelta aligned, ISiteModel model, Stage stage, IReadOnlyList<float[]> positives, ExampleStore replay, Func<int, bool> isBase)
+    public bool Accept(
+        AlignedDelta aligned,
+        ISiteModel model,
+        Stage stage,
+        IReadOnlyList<float[]> positives,
+        ExampleStore replay,
+        Func<int, bool> isBase
+    )
     {
         if (AlignedExtractor.Apply(aligned, model, _ancestor, stage.Label) is not { } changed)
         {
@@ -35,7 +42,7 @@ public sealed class Lineage
 
         var before = model.Parameters.ToArray();
         var base0 = BaseLoss(model, stage.Label, replay, isBase);
-var class0 = Loss(model, positives, stage.Label);
+        var class0 = Loss(model, positives, stage.Label);
         model.Load(changed);
         if (BaseLoss(model, stage.Label, replay, isBase) > base0 + MostRise || Loss(model, positives, stage.Label) >= class0)
         {
@@ -83,7 +90,7 @@ var class0 = Loss(model, positives, stage.Label);
     private static double BaseLoss(ISiteModel model, int label, ExampleStore replay, Func<int, bool> isBase)
     {
         var sum = 0.0;
-var count = 0;
+        var count = 0;
         foreach (var other in replay.Classes.Where(other => other != label && isBase(other)))
         {
             sum += Loss(model, replay.Rows(other), other) * replay.Rows(other).Count;
@@ -98,6 +105,10 @@ var count = 0;
         var classes = model.ClassCount;
         var logits = new float[rows.Count * classes];
         model.Forward(BinaryTraining.Stack(rows), logits);
-        return rows.Count == 0 ? 0 : Enumerable.Range(0, rows.Count).Average(row => Logits.LogSumExp(logits.AsSpan(row * classes, classes)) - logits[(row * classes) + label]);
+        return rows.Count == 0
+            ? 0
+            : Enumerable
+                .Range(0, rows.Count)
+                .Average(row => Logits.LogSumExp(logits.AsSpan(row * classes, classes)) - logits[(row * classes) + label]);
     }
 }

@@ -40,7 +40,8 @@ internal sealed class ModelIntake(SiteSetup setup, Ensemble ensemble, RecentBatc
         !isRevoked(packet.ModelHash)
         && packet.InputContract == setup.InputContract
         && packet.LabelIds.SequenceEqual(setup.LabelIds)
-        && packet.Layers.Select(layer => (layer.Inputs, layer.Units))
+        && packet
+            .Layers.Select(layer => (layer.Inputs, layer.Units))
             .SequenceEqual(_model.Layers.Select(layer => (layer.Inputs, layer.Outputs)));
 
     // With a twin nothing is lost, so the model only has to beat a guess. Without one it must beat the site's own model.

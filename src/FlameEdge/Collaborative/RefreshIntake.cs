@@ -5,7 +5,14 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Collaborative;
 
 /// <summary>Puts refreshes into the specialists that they change, where these are still as their helper knows them and are no worse for it (our design).</summary>
-internal sealed class RefreshIntake(SiteSetup setup, CanoeSettings settings, Ensemble ensemble, ExampleStore replay, Func<ulong, bool> isRevoked, TimeProvider clock)
+internal sealed class RefreshIntake(
+    SiteSetup setup,
+    CanoeSettings settings,
+    Ensemble ensemble,
+    ExampleStore replay,
+    Func<ulong, bool> isRevoked,
+    TimeProvider clock
+)
 {
     private const int MostWaiting = 16;
     private readonly ulong[] _labelIds = setup.LabelIds;
@@ -33,7 +40,16 @@ internal sealed class RefreshIntake(SiteSetup setup, CanoeSettings settings, Ens
         {
             foreach (var refresh in arrived.Packet.Classes)
             {
-                verdicts.Add(new Verdict(setup.Name, arrived.Helper, refresh.LabelId, arrived.Content, Admit(arrived.Packet, refresh, arrived.Helper, arrived.Content), 0));
+                verdicts.Add(
+                    new Verdict(
+                        setup.Name,
+                        arrived.Helper,
+                        refresh.LabelId,
+                        arrived.Content,
+                        Admit(arrived.Packet, refresh, arrived.Helper, arrived.Content),
+                        0
+                    )
+                );
             }
         }
 
@@ -53,7 +69,11 @@ internal sealed class RefreshIntake(SiteSetup setup, CanoeSettings settings, Ens
         }
 
         var label = Array.IndexOf(_labelIds, refresh.LabelId);
-        if (label < 0 || ensemble.Of(label).FirstOrDefault(stage => SentKnowledge.HashOf(stage.Arrived.Parameters) == refresh.Base) is not { } held || held.Network.Parameters.Length != refresh.Change.Length)
+        if (
+            label < 0
+            || ensemble.Of(label).FirstOrDefault(stage => SentKnowledge.HashOf(stage.Arrived.Parameters) == refresh.Base) is not { } held
+            || held.Network.Parameters.Length != refresh.Change.Length
+        )
         {
             return Refusal.BrokenChain;
         }

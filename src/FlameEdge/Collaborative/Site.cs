@@ -35,14 +35,19 @@ public sealed class Site : ISite
     {
         if (model.ClassCount != setup.Classes.Count || model.FeatureCount != setup.RowSize)
         {
-            throw new ModelMismatchException($"{setup.Name}: the network takes {model.FeatureCount} features and knows {model.ClassCount} classes, the site's rows have {setup.RowSize} values and {setup.Classes.Count}");
+            throw new ModelMismatchException(
+                $"{setup.Name}: the network takes {model.FeatureCount} features and knows {model.ClassCount} classes, the site's rows have {setup.RowSize} values and {setup.Classes.Count}"
+            );
         }
 
         _setup = setup;
-_settings = settings;
-_model = model;
+        _settings = settings;
+        _model = model;
         _ensemble = new Ensemble(model) { SpecialistRate = settings.SpecialistRate };
-        _replay = new ExampleStore(setup.Classes.Count, settings.ReplayPerClass, new PortableRandom(setup.Seed, 0)) { Among = settings.ReplayAmong };
+        _replay = new ExampleStore(setup.Classes.Count, settings.ReplayPerClass, new PortableRandom(setup.Seed, 0))
+        {
+            Among = settings.ReplayAmong,
+        };
         var lineage = new Lineage(model);
         _twin = UnaidedLearner.Of(model, settings, setup.Seed);
         _demand = new DemandBook(settings, setup.Classes.Count);
@@ -82,7 +87,7 @@ _model = model;
         samples = Rows(samples);
         var classes = _model.ClassCount;
         var own = new float[labels.Length * classes];
-var combined = new float[labels.Length * classes];
+        var combined = new float[labels.Length * classes];
         _ensemble.Combine(samples, own, combined);
         _twin?.Judge(samples, labels, combined);
         var (alarm, isBroad) = _watch.AddLabelled(samples, labels, combined);

@@ -14,7 +14,8 @@ internal sealed class SiteRequests(
     DemandBook demand,
     Intake intake,
     RefreshIntake refreshes,
-    Lineage lineage)
+    Lineage lineage
+)
 {
     private readonly ulong[] _labelIds = setup.LabelIds;
 
@@ -57,17 +58,18 @@ internal sealed class SiteRequests(
     }
 
     /// <summary>A request of this site for classes.</summary>
-    public KnowledgeRequest For(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) => new()
-    {
-        Target = setup.Name,
-        Classes = classes,
-        Counts = replay.Classes.ToDictionary(label => _labelIds[label], label => (double)replay.Seen(label)),
-        InputContract = setup.InputContract,
-        Lineage = lineage.Id,
-        AveragingFactor = settings.AveragingFactor,
-        BudgetBytes = settings.Extraction.BudgetBytes,
-        Excluded = excluded,
-    };
+    public KnowledgeRequest For(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) =>
+        new()
+        {
+            Target = setup.Name,
+            Classes = classes,
+            Counts = replay.Classes.ToDictionary(label => _labelIds[label], label => (double)replay.Seen(label)),
+            InputContract = setup.InputContract,
+            Lineage = lineage.Id,
+            AveragingFactor = settings.AveragingFactor,
+            BudgetBytes = settings.Extraction.BudgetBytes,
+            Excluded = excluded,
+        };
 
     /// <summary>Closes the demand for classes that have got help, and repeats the demand for the others.</summary>
     public void Follow(List<Verdict> verdicts)

@@ -36,7 +36,8 @@ public sealed record SiteSetup
     public int RowSize => Backbone?.FeatureCount ?? SampleShape.Aggregate(1, (product, size) => product * size);
 
     /// <summary>Hash of <see cref="Inputs"/>, <see cref="SampleShape"/> and the backbone.</summary>
-    public ulong InputContract => LabelId($"{Inputs}|{string.Join(',', SampleShape)}{(Backbone is null ? "" : $"|{Backbone.ContentHash:x16}")}");
+    public ulong InputContract =>
+        LabelId($"{Inputs}|{string.Join(',', SampleShape)}{(Backbone is null ? "" : $"|{Backbone.ContentHash:x16}")}");
 
     /// <summary>Where specialists of this site begin: 0 at samples, else a short hash of the backbone, never 0.</summary>
     public ushort Cut => Backbone is null ? (ushort)0 : (ushort)(1 + (Backbone.ContentHash % ushort.MaxValue));
@@ -45,7 +46,8 @@ public sealed record SiteSetup
     public static ulong LabelId(string name) => XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(name));
 
     /// <summary>Averaging of this site's rows over squares of edge <paramref name="factor"/>; plain features are never averaged.</summary>
-    public InputAveraging Averaging(int factor) => Backbone is null && SampleShape is [var channels, var height, var width]
-        ? new InputAveraging(channels, height, width, Math.Clamp(factor, 1, Math.Min(height, width)))
-        : InputAveraging.None(RowSize);
+    public InputAveraging Averaging(int factor) =>
+        Backbone is null && SampleShape is [var channels, var height, var width]
+            ? new InputAveraging(channels, height, width, Math.Clamp(factor, 1, Math.Min(height, width)))
+            : InputAveraging.None(RowSize);
 }

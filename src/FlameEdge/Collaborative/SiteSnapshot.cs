@@ -12,7 +12,8 @@ internal sealed class SiteSnapshot(
     IRemembered[] parts,
     SiteTraining training,
     double[] recall,
-    UnaidedLearner? twin)
+    UnaidedLearner? twin
+)
 {
     /// <summary>Writes the site after so many batches.</summary>
     public void Write(SnapshotWriter writer, long batches)

@@ -29,7 +29,10 @@ internal sealed class SiteTraining(CanoeSettings settings, Ensemble ensemble, Ex
         var isHurried = mayAsk && demand.IsHurried;
         var isWaiting = demand.IsHopeful || ensemble.Stages.Any(stage => stage.Batches < YoungBatches);
         ensemble.Model.LearningRate = isHurried && !isWaiting ? settings.AloneRate : settings.LearningRate;
-        HeldBack = !isHurried ? 0 : isWaiting ? HeldBack + settings.AloneRate - settings.LearningRate : HeldBack;
+        HeldBack =
+            !isHurried ? 0
+            : isWaiting ? HeldBack + settings.AloneRate - settings.LearningRate
+            : HeldBack;
 
         var width = ensemble.Model.FeatureCount;
         var allLabels = new int[labels.Length + settings.ReplayedRows];

@@ -33,7 +33,7 @@ internal sealed class UnaidedLearner : IRemembered
     private UnaidedLearner(DenseNetwork network, CanoeSettings settings, ulong seed)
     {
         _network = network;
-_settings = settings;
+        _settings = settings;
         _alone = new Ensemble(network);
         _random = new PortableRandom(seed, 1);
         _seen = new double[network.ClassCount];
@@ -81,8 +81,9 @@ _settings = settings;
         for (var row = 0; row < labels.Length; row++)
         {
             var label = labels[row];
-var logits = row * classes;
-            var gain = Logits.LogLikelihood(combined.Slice(logits, classes), label) - Logits.LogLikelihood(own.AsSpan(logits, classes), label);
+            var logits = row * classes;
+            var gain =
+                Logits.LogLikelihood(combined.Slice(logits, classes), label) - Logits.LogLikelihood(own.AsSpan(logits, classes), label);
             _lead += Math.Min(MostWeight, share / _seen[label]) * gain;
         }
     }
@@ -129,8 +130,14 @@ var logits = row * classes;
     private static bool IsDense(ISiteModel model)
     {
         var layers = model.Layers;
-        return layers.Count > 0 && layers.All(layer => layer.Convolution is null) && layers[0].Inputs == model.FeatureCount && layers[^1].Outputs == model.ClassCount && layers[^1].End == model.Parameters.Length
-            && Enumerable.Range(1, layers.Count - 1).All(i => layers[i].Inputs == layers[i - 1].Outputs && layers[i].Offset == layers[i - 1].End);
+        return layers.Count > 0
+            && layers.All(layer => layer.Convolution is null)
+            && layers[0].Inputs == model.FeatureCount
+            && layers[^1].Outputs == model.ClassCount
+            && layers[^1].End == model.Parameters.Length
+            && Enumerable
+                .Range(1, layers.Count - 1)
+                .All(i => layers[i].Inputs == layers[i - 1].Outputs && layers[i].Offset == layers[i - 1].End);
     }
 
     void IRemembered.Write(SnapshotWriter writer)

@@ -42,7 +42,9 @@ internal sealed class CheckedGzipStream : ForwardStream
             var read = _unpacked.Read(_buffer, _end, _buffer.Length - _end);
             if (read == 0)
             {
-                return _buffer.AsSpan(0, _end).SequenceEqual(s_mark) ? 0 : throw new InvalidDataException("The file ends within its data, or other data follows.");
+                return _buffer.AsSpan(0, _end).SequenceEqual(s_mark)
+                    ? 0
+                    : throw new InvalidDataException("The file ends within its data, or other data follows.");
             }
 
             _end += read;

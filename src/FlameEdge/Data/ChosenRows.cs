@@ -59,11 +59,16 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     /// <summary>What the rows hold, and the sums of a pooled scale where the dataset reports them.</summary>
     public DataReport Report(DatasetSpec dataset)
     {
-        var report = Table.Report(Rows) with { Standardize = dataset.Standardize.Kind, IsScored = dataset.IsScored, HeldOut = dataset.IsScored ? 0 : HeldOut };
+        var report = Table.Report(Rows) with
+        {
+            Standardize = dataset.Standardize.Kind,
+            IsScored = dataset.IsScored,
+            HeldOut = dataset.IsScored ? 0 : HeldOut,
+        };
         if (dataset.ReportsSums && report.Standardize == "pooled")
-{
-report = TableMoments.AddTo(report, Table, Rows);
-}
+        {
+            report = TableMoments.AddTo(report, Table, Rows);
+        }
 
         if (Overlapping > 0)
         {
@@ -77,7 +82,8 @@ report = TableMoments.AddTo(report, Table, Rows);
     // Parts that are dealt out have each other's neighbours.
     private static IEnumerable<int> HeldOfAllParts(DatasetSpec dataset, RowTable table, int[] own) =>
         dataset.Part is { Kind: not ("blocks" or "column") } part
-            ? Enumerable.Range(0, part.Parts)
+            ? Enumerable
+                .Range(0, part.Parts)
                 .SelectMany(index => HoldOut.Cut(table, Partition.RowsOf(part with { Index = index }, table), dataset.HoldOut).Held)
             : own;
 }

@@ -18,6 +18,13 @@ internal static class ClassPlaces
         var exact = description.Classes.Index().ToDictionary(known => known.Item, known => known.Index, StringComparer.Ordinal);
         var compared = description.Rules == DataRules.Former ? description.Classes : description.Classes.Select(ComposedText.Of);
         var similar = compared.Index().ToLookup(known => known.Item, known => known.Index, StringComparer.OrdinalIgnoreCase);
-        return [.. names.Select(name => exact.TryGetValue(name, out var place) ? place : similar[name].ToArray() is [var only] ? only : -1)];
+        return
+        [
+            .. names.Select(name =>
+                exact.TryGetValue(name, out var place) ? place
+                : similar[name].ToArray() is [var only] ? only
+                : -1
+            ),
+        ];
     }
 }

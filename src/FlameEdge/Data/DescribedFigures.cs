@@ -14,7 +14,10 @@ internal static class DescribedFigures
         }
 
         return description.Features.All(feature => feature.Mean is not null || feature.Kind == "category")
-            ? new FeatureStatistics([.. description.Features.SelectMany(feature => feature.Mean ?? Same(feature, 0))], [.. description.Features.SelectMany(feature => feature.Deviation ?? Same(feature, 1))])
+            ? new FeatureStatistics(
+                [.. description.Features.SelectMany(feature => feature.Mean ?? Same(feature, 0))],
+                [.. description.Features.SelectMany(feature => feature.Deviation ?? Same(feature, 1))]
+            )
             : null;
     }
 
@@ -27,20 +30,36 @@ internal static class DescribedFigures
         }
 
         var features = new List<DescribedFeature>();
-var at = 0;
+        var at = 0;
         foreach (var feature in description.Features)
         {
             var end = at + feature.Width;
-            features.Add(feature.Kind == "category" ? feature : feature with { Mean = statistics.Mean[at..end], Deviation = statistics.Deviation[at..end] });
+            features.Add(
+                feature.Kind == "category"
+                    ? feature
+                    : feature with
+                    {
+                        Mean = statistics.Mean[at..end],
+                        Deviation = statistics.Deviation[at..end],
+                    }
+            );
             at = end;
         }
 
-        return description with { Features = features };
+        return description with
+        {
+            Features = features,
+        };
     }
 
     /// <summary>The description without figures.</summary>
     public static DataDescription Without(DataDescription description) =>
-        description with { Mean = null, Deviation = null, Features = [.. description.Features.Select(feature => feature with { Mean = null, Deviation = null })] };
+        description with
+        {
+            Mean = null,
+            Deviation = null,
+            Features = [.. description.Features.Select(feature => feature with { Mean = null, Deviation = null })],
+        };
 
     private static IEnumerable<double> Same(DescribedFeature category, double value) => Enumerable.Repeat(value, category.Width);
 }

@@ -42,7 +42,7 @@ internal static class DirichletPartition
     private static void Deal(int[] rows, double[] proportions, List<int>[] parts)
     {
         var taken = 0;
-var share = 0.0;
+        var share = 0.0;
         for (var i = 0; i < parts.Length; i++)
         {
             share += proportions[i];

@@ -12,9 +12,9 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
     {
         var features = pool[0].Table.FeatureCount;
         var sum = new double[features];
-var count = new long[features];
-var mean = new double[features];
-var squares = new double[features];
+        var count = new long[features];
+        var mean = new double[features];
+        var squares = new double[features];
         Visit(pool, row => Sum(row, sum, count));
         for (var feature = 0; feature < features; feature++)
         {
@@ -25,7 +25,10 @@ var squares = new double[features];
         double[] deviation = [.. squares.Zip(count, (total, n) => Positive(n == 0 ? 0 : Math.Sqrt(total / n)))];
         if (!TensorPrimitives.IsFiniteAll<double>(deviation))
         {
-            throw SourceFile.Fault(pool[0].Table.Name, $"{pool[0].Table.FeatureName(Array.FindIndex(deviation, value => !double.IsFinite(value))):shown} has values too large to be averaged; scale it or correct the file");
+            throw SourceFile.Fault(
+                pool[0].Table.Name,
+                $"{pool[0].Table.FeatureName(Array.FindIndex(deviation, value => !double.IsFinite(value))):shown} has values too large to be averaged; scale it or correct the file"
+            );
         }
 
         return new FeatureStatistics(mean, deviation).Except(pool[0].Table.IsMeasured);
@@ -41,7 +44,8 @@ var squares = new double[features];
 
         // A mean near 0 may have lost digits: its error is as large as the values.
         bool AreNear(double[] own, double[] others) =>
-            own.Length == others.Length && own.Index().All(pair => Math.Abs(pair.Item - others[pair.Index]) <= 1e-9 * (Math.Abs(pair.Item) + Deviation[pair.Index]));
+            own.Length == others.Length
+            && own.Index().All(pair => Math.Abs(pair.Item - others[pair.Index]) <= 1e-9 * (Math.Abs(pair.Item) + Deviation[pair.Index]));
     }
 
     /// <summary>(x − mean) / deviation in place; what was missing becomes the mean, 0.</summary>
@@ -57,9 +61,9 @@ var squares = new double[features];
         foreach (ref var feature in features)
         {
             if (double.IsNaN(feature))
-{
-feature = 0;
-}
+            {
+                feature = 0;
+            }
         }
     }
 
@@ -71,7 +75,7 @@ feature = 0;
             if (!isMeasured[feature])
             {
                 Mean[feature] = 0;
-Deviation[feature] = 1;
+                Deviation[feature] = 1;
             }
         }
 
@@ -106,7 +110,7 @@ Deviation[feature] = 1;
         foreach (var (table, rows) in pool)
         {
             var features = table.FeatureCount;
-var atOnce = table.RowsAtOnce;
+            var atOnce = table.RowsAtOnce;
             var block = new double[atOnce * features];
             for (var start = 0; start < rows.Length; start += atOnce)
             {

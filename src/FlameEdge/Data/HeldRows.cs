@@ -6,17 +6,19 @@ namespace FlameEdge.Data;
 internal sealed class HeldRows(Dataset rows) : RowTable
 {
     /// <summary>A table over a dataset's rows.</summary>
-    public static HeldRows Of(Dataset rows) => new(rows)
-    {
-        Name = rows.Name,
-        SampleShape = rows.SampleShape,
-        ClassCount = rows.ClassCount,
-        Labels = rows.Labels.ToArray(),
-        Measured = rows.Measured,
-    };
+    public static HeldRows Of(Dataset rows) =>
+        new(rows)
+        {
+            Name = rows.Name,
+            SampleShape = rows.SampleShape,
+            ClassCount = rows.ClassCount,
+            Labels = rows.Labels.ToArray(),
+            Measured = rows.Measured,
+        };
 
     /// <inheritdoc/>
-    public override bool IsLabelledBefore(int row, int other) => rows.Measured is not { LabelledBefore: { IsEmpty: false } before } || row < before.Span[other];
+    public override bool IsLabelledBefore(int row, int other) =>
+        rows.Measured is not { LabelledBefore: { IsEmpty: false } before } || row < before.Span[other];
 
     /// <inheritdoc/>
     public override void Read(int row, Span<double> features)

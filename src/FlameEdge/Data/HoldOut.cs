@@ -16,7 +16,11 @@ internal static class HoldOut
     /// <param name="share">Of each class, rounded down; at least one row of five.</param>
     public static (int[] Learned, int[] Held) Cut(RowTable table, int[] rows, double share)
     {
-        var left = rows.CountBy(KeyOf).ToDictionary(group => group.Key, group => Math.Max((int)((share * group.Value) + Rounding), group.Value >= FewestRows ? 1 : 0));
+        var left = rows.CountBy(KeyOf)
+            .ToDictionary(
+                group => group.Key,
+                group => Math.Max((int)((share * group.Value) + Rounding), group.Value >= FewestRows ? 1 : 0)
+            );
         var held = new bool[table.Count];
         foreach (var row in rows.OrderDescending())
         {

@@ -18,34 +18,49 @@ internal sealed record IdxFile(IReadOnlyList<int> Dimensions, byte[] Bytes)
     /// <summary>Reads a file; what its header claims is compared with what the file can hold before anything is allocated.</summary>
     /// <exception cref="DatasetException">The file is missing, truncated, too long, or no IDX file of bytes.</exception>
     public static IdxFile Read(DataFolder folder, string path) => SourceFile.Read(folder, path, (stream, capacity) =>
-    {
-        var dimensions = ReadHeader(stream, path);
-        var length = Length(path, dimensions);
-        var header = 4 + (4 * dimensions.Length);
-        if (length > capacity - header)
         {
-            throw SourceFile.Fault(path, $"the header announces {Claim(dimensions)} bytes, more than the file can hold; it is truncated or not an IDX file");
-        }
+            var dimensions = ReadHeader(stream, path);
+            var length = Length(path, dimensions);
+            var header = 4 + (4 * dimensions.Length);
+            if (length > capacity - header)
+            {
+                throw SourceFile.Fault(
+                    path,
+                    $"the header announces {Claim(dimensions)} bytes, more than the file can hold; it is truncated or not an IDX file"
+                );
+            }
 
-        ReadingBudget.Current.Hold(path, "table", length);
-        var bytes = new byte[length];
-        var read = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
-        if (read < bytes.Length)
-        {
-            throw SourceFile.Fault(path, $"the file is truncated: {read} of {Claim(dimensions)} bytes are there; fetch it again");
-        }
+            ReadingBudget.Current.Hold(path, "table", length);
+            var bytes = new byte[length];
+            var read = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+            if (read < bytes.Length)
+            {
+                throw SourceFile.Fault(path, $"the file is truncated: {read} of {Claim(dimensions)} bytes are there; fetch it again");
+            }
 
-        return stream.ReadByte() < 0
-            ? new IdxFile(dimensions, bytes)
-            : throw SourceFile.Fault(path, $"the file is longer than the {Claim(dimensions)} bytes that its header announces; fetch it again");
-    });
+            return stream.ReadByte() < 0
+                ? new IdxFile(dimensions, bytes)
+                : throw SourceFile.Fault(
+                    path,
+                    $"the file is longer than the {Claim(dimensions)} bytes that its header announces; fetch it again"
+                );
+        });
 
     private static int[] ReadHeader(Stream stream, string path)
     {
         Span<byte> magic = stackalloc byte[4];
-        if (stream.ReadAtLeast(magic, 4, throwOnEndOfStream: false) < 4 || magic[0] != 0 || magic[1] != 0 || magic[2] != UnsignedByte || magic[3] is 0 or > 4)
+        if (
+            stream.ReadAtLeast(magic, 4, throwOnEndOfStream: false) < 4
+            || magic[0] != 0
+            || magic[1] != 0
+            || magic[2] != UnsignedByte
+            || magic[3] is 0 or > 4
+        )
         {
-            throw SourceFile.Fault(path, $"the file starts with {Convert.ToHexString(magic)}, but an IDX file of bytes starts with 000008 and 1 to 4 dimensions (images 00000803, labels 00000801)");
+            throw SourceFile.Fault(
+                path,
+                $"the file starts with {Convert.ToHexString(magic)}, but an IDX file of bytes starts with 000008 and 1 to 4 dimensions (images 00000803, labels 00000801)"
+            );
         }
 
         Span<byte> sizes = stackalloc byte[4 * magic[3]];
@@ -70,7 +85,10 @@ internal sealed record IdxFile(IReadOnlyList<int> Dimensions, byte[] Bytes)
         {
             if (dimension < 1 || (length *= dimension) > MaxBytes)
             {
-                throw SourceFile.Fault(path, $"the header announces {Claim(dimensions)} bytes; each dimension must be at least 1 and all together at most {MaxBytes}");
+                throw SourceFile.Fault(
+                    path,
+                    $"the header announces {Claim(dimensions)} bytes; each dimension must be at least 1 and all together at most {MaxBytes}"
+                );
             }
         }
 

@@ -23,12 +23,14 @@ internal sealed class IdxRows : RowTable
     {
         if (source.Paths.Count != 1 || source.LabelsPath is null)
         {
-            throw new DatasetException("an idx source needs one file of images under 'paths' and the file of its labels under 'labelsPath'");
+            throw new DatasetException(
+                "an idx source needs one file of images under 'paths' and the file of its labels under 'labelsPath'"
+            );
         }
 
         RowSelection.RequireNoColumns(source);
         var images = read(source.Paths[0]);
-var labels = read(source.LabelsPath);
+        var labels = read(source.LabelsPath);
         RequirePair(source, images, labels);
         var rows = RowSelection.Indices(source.Paths[0], images.Dimensions[0], source.Rows);
         var classCount = LabelCount.Of(source, source.LabelsPath, TensorPrimitives.Max<byte>(labels.Bytes));
@@ -59,7 +61,10 @@ var labels = read(source.LabelsPath);
     {
         if (images.Dimensions.Count < 2)
         {
-            throw SourceFile.Fault(source.Paths[0], "the file has one dimension, like labels; 'paths' takes the images and 'labelsPath' the labels");
+            throw SourceFile.Fault(
+                source.Paths[0],
+                "the file has one dimension, like labels; 'paths' takes the images and 'labelsPath' the labels"
+            );
         }
 
         if (labels.Dimensions.Count != 1)
@@ -69,11 +74,15 @@ var labels = read(source.LabelsPath);
 
         if (images.Dimensions[0] != labels.Dimensions[0])
         {
-            throw SourceFile.Fault(source.LabelsPath!, $"{labels.Dimensions[0]} labels do not fit {images.Dimensions[0]} images of {source.Paths[0]:shown}; take the two files of one set");
+            throw SourceFile.Fault(
+                source.LabelsPath!,
+                $"{labels.Dimensions[0]} labels do not fit {images.Dimensions[0]} images of {source.Paths[0]:shown}; take the two files of one set"
+            );
         }
     }
 
-    private static int Label(string path, int label, int row, int classCount) => label < classCount
-        ? label
-        : throw SourceFile.Fault(path, $"label {label:hidden} of image {row} is outside 0..{classCount - 1}; correct 'classes'");
+    private static int Label(string path, int label, int row, int classCount) =>
+        label < classCount
+            ? label
+            : throw SourceFile.Fault(path, $"label {label:hidden} of image {row} is outside 0..{classCount - 1}; correct 'classes'");
 }

@@ -15,7 +15,10 @@ internal static class LabelCount
     {
         if (source.Classes is < 1 or > Max || largest >= Max)
         {
-            throw SourceFile.Fault(name, $"{(source.Classes is { } stated ? (DataText)$"{stated} classes are" : $"class {largest} is")} not possible; there can be 1 to {Max} classes, counted from 0");
+            throw SourceFile.Fault(
+                name,
+                $"{(source.Classes is { } stated ? (DataText)$"{stated} classes are" : $"class {largest} is")} not possible; there can be 1 to {Max} classes, counted from 0"
+            );
         }
 
         return source.Classes ?? Math.Max(1, (int)largest + 1);

@@ -47,14 +47,18 @@ internal static class OwnRows
         }
     }
 
-    private static HeldRows Checked(OwnKind kind, SourceSpec source, Dataset? rows) => rows switch
-    {
-        null => throw Fault(kind, source, $"gave no dataset; correct the program that adds it"),
-        { HasNumbers: true } =>
-            throw Fault(kind, source, $"gave measured values as labels, but must give classes; correct the program that adds it"),
-        _ when source.PredictsNumbers => throw Fault(kind, source, $"has classes only, and the job learns measured values; use csv"),
-        _ => HeldRows.Of(rows),
-    };
+    private static HeldRows Checked(OwnKind kind, SourceSpec source, Dataset? rows) =>
+        rows switch
+        {
+            null => throw Fault(kind, source, $"gave no dataset; correct the program that adds it"),
+            { HasNumbers: true } => throw Fault(
+                kind,
+                source,
+                $"gave measured values as labels, but must give classes; correct the program that adds it"
+            ),
+            _ when source.PredictsNumbers => throw Fault(kind, source, $"has classes only, and the job learns measured values; use csv"),
+            _ => HeldRows.Of(rows),
+        };
 
     private static DatasetException Failed(OwnKind kind, SourceSpec source, Exception error)
     {

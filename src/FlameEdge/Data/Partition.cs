@@ -59,7 +59,10 @@ internal static class Partition
 
         if (part.Kind == "dirichlet" && (!(part.Alpha is >= 1e-6 and <= 1e6) || part.Parts > table.Count))
         {
-            throw Fault(table, $"{part.Parts} dirichlet parts with alpha {part.Alpha:shown} cannot be cut from {table.Count} rows; alpha lies in 1e-6..1e6 and every part needs a row");
+            throw Fault(
+                table,
+                $"{part.Parts} dirichlet parts with alpha {part.Alpha:shown} cannot be cut from {table.Count} rows; alpha lies in 1e-6..1e6 and every part needs a row"
+            );
         }
     }
 
@@ -93,12 +96,15 @@ internal static class Partition
             throw Fault(table, DataText.Of("a partition by column needs the 'column' and the 'value' that is this part"));
         }
 
-        return table.RowsWith(part.Column, part.Value) ?? throw Fault(table, DataText.Of("the source has no columns to be cut by; choose another partition"));
+        return table.RowsWith(part.Column, part.Value)
+            ?? throw Fault(table, DataText.Of("the source has no columns to be cut by; choose another partition"));
     }
 
-    private static DataText Empty(PartSpec part, RowTable table) => part.Kind == "column"
-        ? (DataText)$"no selected row has '{FaultText.Short(part.Value):shown}' in column '{part.Column:shown}'; remove this dataset or correct the value"
-        : $"part {part.Index} is empty: {table.Count} rows cannot be cut into {part.Parts} parts; take fewer";
+    private static DataText Empty(PartSpec part, RowTable table) =>
+        part.Kind == "column"
+            ? (DataText)
+                $"no selected row has '{FaultText.Short(part.Value):shown}' in column '{part.Column:shown}'; remove this dataset or correct the value"
+            : $"part {part.Index} is empty: {table.Count} rows cannot be cut into {part.Parts} parts; take fewer";
 
     private static DatasetException Fault(RowTable table, DataText message) => SourceFile.Fault(table.Name, message);
 }

@@ -28,10 +28,11 @@ internal sealed class ReadingBudget
     private readonly CancellationToken _cancellationToken;
     private readonly long _heapBytes = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
-    private ReadingBudget(long? limitBytes, CancellationToken cancellationToken) {
-LimitBytes = limitBytes;
-_cancellationToken = cancellationToken;
-}
+    private ReadingBudget(long? limitBytes, CancellationToken cancellationToken)
+    {
+        LimitBytes = limitBytes;
+        _cancellationToken = cancellationToken;
+    }
 
     /// <summary>The budget of this call. Outside of <see cref="Within"/> it is the memory of the process.</summary>
     public static ReadingBudget Current => s_current.Value ?? new(null, CancellationToken.None);
@@ -94,6 +95,7 @@ _cancellationToken = cancellationToken;
         return SourceFile.Fault(
             path,
             $"the data need more than the {RoomBytes / Megabyte} MB that {whose:shown}; use fewer rows or features, or {remedy:shown}",
-            inner);
+            inner
+        );
     }
 }

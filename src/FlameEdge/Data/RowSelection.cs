@@ -12,7 +12,10 @@ internal static class RowSelection
     {
         if (rows.First < 0 || rows.Count < 1 || rows.Every < 1)
         {
-            throw SourceFile.Fault(name, $"rows first {rows.First}, count {rows.Count?.ToString() ?? "all":shown}, every {rows.Every} cannot be; first counts from 0, the others from 1");
+            throw SourceFile.Fault(
+                name,
+                $"rows first {rows.First}, count {rows.Count?.ToString() ?? "all":shown}, every {rows.Every} cannot be; first counts from 0, the others from 1"
+            );
         }
 
         var selected = Math.Min(count, (long)rows.First + (rows.Count ?? count)) - rows.First;
@@ -33,7 +36,8 @@ internal static class RowSelection
     /// <summary>Refuses conditions on columns where there are none.</summary>
     public static void RequireNoColumns(SourceSpec source)
     {
-        var named = source.Features.Count > 0 ? "features"
+        var named =
+            source.Features.Count > 0 ? "features"
             : source.Ignore.Count > 0 ? "ignore"
             : source.Window is not null ? "window"
             : source.Label is not null ? "label"
@@ -41,14 +45,18 @@ internal static class RowSelection
             : source.Require.Count > 0 ? "require"
             : source.Rows.Where.Count > 0 ? "rows.where"
             : source.Rows.From.Count > 0 ? "rows.from"
-            : source.Rows.Before.Count > 0 ? "rows.before" : null;
+            : source.Rows.Before.Count > 0 ? "rows.before"
+            : null;
         if (named is not null)
         {
-            throw new DatasetException($"a source of format {source.Format} has no columns; remove '{named}' (rows can be chosen by first, count and every)");
+            throw new DatasetException(
+                $"a source of format {source.Format} has no columns; remove '{named}' (rows can be chosen by first, count and every)"
+            );
         }
     }
 
-    private static DataText Nothing(int count, RowsSpec rows) => count == 0
-        ? DataText.Of("no rows are selected: none passes the conditions (where, from, before, require); loosen them or check the file")
-        : $"no rows are selected: 'first' is {rows.First}, but only {count} rows pass the other conditions";
+    private static DataText Nothing(int count, RowsSpec rows) =>
+        count == 0
+            ? DataText.Of("no rows are selected: none passes the conditions (where, from, before, require); loosen them or check the file")
+            : $"no rows are selected: 'first' is {rows.First}, but only {count} rows pass the other conditions";
 }

@@ -117,7 +117,11 @@ internal abstract class RowTable
 
     /// <summary>The same rows with the classes and features of a job.</summary>
     /// <exception cref="DatasetException">They cannot be what the job learns from.</exception>
-    public virtual RowTable By(DataDescription description) => description.Width == FeatureCount
-        ? this
-        : throw SourceFile.Fault(Name, $"its rows have {FeatureCount} values, those of the job {description.Width}; use files of one form");
+    public virtual RowTable By(DataDescription description) =>
+        description.Width == FeatureCount
+            ? this
+            : throw SourceFile.Fault(
+                Name,
+                $"its rows have {FeatureCount} values, those of the job {description.Width}; use files of one form"
+            );
 }

@@ -79,7 +79,12 @@ internal sealed class SharedCache(long budgetBytes)
                 return;
             }
 
-            foreach (var (oldKey, old) in _entries.Where(pair => pair.Key != key && pair.Value.Bytes > 0).OrderBy(pair => pair.Value.LastUsed).ToList())
+            foreach (
+                var (oldKey, old) in _entries
+                    .Where(pair => pair.Key != key && pair.Value.Bytes > 0)
+                    .OrderBy(pair => pair.Value.LastUsed)
+                    .ToList()
+            )
             {
                 if (_bytes <= most)
                 {

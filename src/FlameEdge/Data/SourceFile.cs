@@ -13,52 +13,54 @@ internal static class SourceFile
     /// <summary>What a cached parse of the file depends on: a file that changes is read again.</summary>
     /// <remarks>A folder that refuses files is asked each time, and what it has let in is kept apart from what others have read.</remarks>
     public static string Stamp(DataFolder folder, string path) => Guarded(path, () =>
-    {
-        if (!folder.IsEverywhere)
         {
-            using var opened = folder.Open(path);
-            return $"data folder|{Path.GetFullPath(path)}|{opened.Length}|{File.GetLastWriteTimeUtc(opened.SafeFileHandle).Ticks}";
-        }
+            if (!folder.IsEverywhere)
+            {
+                using var opened = folder.Open(path);
+                return $"data folder|{Path.GetFullPath(path)}|{opened.Length}|{File.GetLastWriteTimeUtc(opened.SafeFileHandle).Ticks}";
+            }
 
-        var file = new FileInfo(path);
-        return file.Exists
-            ? $"{file.FullName}|{file.Length}|{file.LastWriteTimeUtc.Ticks}"
-            : throw Fault(path, "the file does not exist; check the path");
-    });
+            var file = new FileInfo(path);
+            return file.Exists
+                ? $"{file.FullName}|{file.Length}|{file.LastWriteTimeUtc.Ticks}"
+                : throw Fault(path, "the file does not exist; check the path");
+        });
 
     /// <summary>Opens the file and hands its unpacked bytes to <paramref name="read"/>, with the most bytes it can hold.</summary>
     /// <exception cref="DatasetException">The file is missing, unreadable or a broken gzip, whatever <paramref name="read"/> met.</exception>
     public static T Read<T>(DataFolder folder, string path, Func<Stream, long, T> read) => Guarded(path, () =>
-    {
-        using var file = folder.Open(path);
-        if (!path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase))
         {
-            return ReadUntilStopped(file, file.Length);
-        }
+            using var file = folder.Open(path);
+            if (!path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase))
+            {
+                return ReadUntilStopped(file, file.Length);
+            }
 
-        if (file.Length == 0)
-        {
-            throw Fault(path, "the file is empty");
-        }
+            if (file.Length == 0)
+            {
+                throw Fault(path, "the file is empty");
+            }
 
-        using var unpacked = new CheckedGzipStream(file);
-        return ReadUntilStopped(unpacked, file.Length * MaxDeflateRatio);
+            using var unpacked = new CheckedGzipStream(file);
+            return ReadUntilStopped(unpacked, file.Length * MaxDeflateRatio);
 
-        T ReadUntilStopped(Stream source, long capacity)
-        {
-            using var stream = new StoppableStream(source, ReadingBudget.Current);
-            return read(stream, capacity);
-        }
-    });
+            T ReadUntilStopped(Stream source, long capacity)
+            {
+                using var stream = new StoppableStream(source, ReadingBudget.Current);
+                return read(stream, capacity);
+            }
+        });
 
     /// <summary>The error of a file: what, and what to do.</summary>
     /// <param name="place">The file's path, and the line.</param>
     /// <param name="message">What is wrong, and what to do.</param>
     /// <param name="inner">The cause.</param>
-    public static DatasetException Fault(string place, DataText message, Exception? inner = null) => DatasetException.Of($"{place:shown}: {message}", inner);
+    public static DatasetException Fault(string place, DataText message, Exception? inner = null) =>
+        DatasetException.Of($"{place:shown}: {message}", inner);
 
     /// <summary>The same with a text that quotes nothing.</summary>
-    public static DatasetException Fault(string place, [ConstantExpected] string message, Exception? inner = null) => Fault(place, DataText.Of(message), inner);
+    public static DatasetException Fault(string place, [ConstantExpected] string message, Exception? inner = null) =>
+        Fault(place, DataText.Of(message), inner);
 
     /// <summary>Does something with a file and says in one sentence what is wrong with it.</summary>
     /// <exception cref="DatasetException">The file is missing, unreadable or a broken gzip.</exception>
@@ -82,7 +84,11 @@ internal static class SourceFile
         }
         catch (InvalidDataException error)
         {
-            throw Fault(path, "the gzip data is truncated or broken (or several gzip files were joined); fetch the file again, or pack it anew", error);
+            throw Fault(
+                path,
+                "the gzip data is truncated or broken (or several gzip files were joined); fetch the file again, or pack it anew",
+                error
+            );
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {

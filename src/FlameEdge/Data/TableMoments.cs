@@ -27,7 +27,10 @@ internal static class TableMoments
                 var feature = i % counters.Length;
                 if (double.IsInfinity(block[i]))
                 {
-                    throw SourceFile.Fault(table.Place(some[i / counters.Length]), $"{table.FeatureName(feature):shown} is too large to be averaged; scale it or correct the file");
+                    throw SourceFile.Fault(
+                        table.Place(some[i / counters.Length]),
+                        $"{table.FeatureName(feature):shown} is too large to be averaged; scale it or correct the file"
+                    );
                 }
 
                 counters[feature].Add(block[i]);
@@ -52,13 +55,16 @@ internal static class TableMoments
         }
 
         var columns = new List<DescribedFeature>();
-var at = 0;
+        var at = 0;
         foreach (var column in report.Columns)
         {
             columns.Add(column.Kind == "category" ? column : column with { Moments = moments[at..(at + column.Width)] });
             at += column.Width;
         }
 
-        return report with { Columns = columns };
+        return report with
+        {
+            Columns = columns,
+        };
     }
 }

@@ -14,20 +14,40 @@ internal static class UnknownClasses
     /// <param name="description">The job's classes.</param>
     /// <param name="report">Takes a line for each class; null where no row may be lost.</param>
     /// <exception cref="Diagnostics.DatasetException">No row may be lost, or none is left.</exception>
-    public static int[] LeaveOut(DatasetSpec dataset, RowTable own, RowTable described, int[] rows, DataDescription description, List<string>? report)
+    public static int[] LeaveOut(
+        DatasetSpec dataset,
+        RowTable own,
+        RowTable described,
+        int[] rows,
+        DataDescription description,
+        List<string>? report
+    )
     {
         var count = description.Count;
-        var classes = description.Labels == LabelKind.Numbers ? $"0 to {count - 1}" : string.Join(", ", description.Classes.Take(12).Select(name => FaultText.Short(name))) + (description.Classes.Count > 12 ? ", …" : string.Empty);
+        var classes =
+            description.Labels == LabelKind.Numbers
+                ? $"0 to {count - 1}"
+                : string.Join(", ", description.Classes.Take(12).Select(name => FaultText.Short(name)))
+                    + (description.Classes.Count > 12 ? ", …" : string.Empty);
         var unknown = rows.Where(row => !IsKnown(row)).GroupBy(row => own.Labels[row]).OrderBy(group => group.Key).ToList();
         if (report is null)
         {
             var first = unknown.SelectMany(group => group).Min();
-            throw SourceFile.Fault(own.Place(first), $"label {NameOf(own.Labels[first])} is outside {(description.Labels == LabelKind.Numbers ? $"0..{count - 1}" : classes):shown}; correct the file or 'classes'");
+            throw SourceFile.Fault(
+                own.Place(first),
+                $"label {NameOf(own.Labels[first])} is outside {(description.Labels == LabelKind.Numbers ? $"0..{count - 1}" : classes):shown}; correct the file or 'classes'"
+            );
         }
 
-        report.AddRange(unknown.Select(group => $"{dataset.Id}: {group.Count()} rows of '{NameOf(group.Key)}' left out; the job's classes are {classes}."));
+        report.AddRange(
+            unknown.Select(group =>
+                $"{dataset.Id}: {group.Count()} rows of '{NameOf(group.Key)}' left out; the job's classes are {classes}."
+            )
+        );
         int[] known = [.. rows.Where(IsKnown)];
-        return known.Length > 0 ? known : throw SourceFile.Fault(own.Name, $"no row is of the job's classes ({classes:shown}); correct 'label' or 'classes'");
+        return known.Length > 0
+            ? known
+            : throw SourceFile.Fault(own.Name, $"no row is of the job's classes ({classes:shown}); correct 'label' or 'classes'");
 
         bool IsKnown(int row) => (uint)described.Labels[row] < (uint)count;
 

@@ -50,12 +50,14 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
 
     private IEnumerable<double> ValuesOf(double[] samples, Shape shape)
     {
-        var values = Features.SelectMany(feature => feature switch
-        {
-            "spectrum" => Energies(Filled(samples, shape.Mean), s_equalLimits, EqualRate),
-            "envelope" => Energies(Envelope(samples, shape.Mean), s_equalLimits, EqualRate),
-            _ => [shape.Value(feature)],
-        });
+        var values = Features.SelectMany(feature =>
+            feature switch
+            {
+                "spectrum" => Energies(Filled(samples, shape.Mean), s_equalLimits, EqualRate),
+                "envelope" => Energies(Envelope(samples, shape.Mean), s_equalLimits, EqualRate),
+                _ => [shape.Value(feature)],
+            }
+        );
         return Bands.Count > 1 ? values.Concat(Energies(Filled(samples, shape.Mean), Bands, RateHz ?? 1)) : values;
     }
 
@@ -111,18 +113,19 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
 
         public double Mean { get; }
 
-        public double Value(string feature) => feature switch
-        {
-            "mean" => Mean,
-            "std" => Math.Sqrt(_variance),
-            "min" => TensorPrimitives.Min<double>(_samples),
-            "max" => TensorPrimitives.Max<double>(_samples),
-            "rms" => Math.Sqrt(PortableSums.SumOfSquares<double>(_samples) / _samples.Length),
-            "peakToPeak" => TensorPrimitives.Max<double>(_samples) - TensorPrimitives.Min<double>(_samples),
-            "kurtosis" => _variance < Least
-                ? 0
-                : _samples.Sum(sample => Math.Pow(sample - Mean, 4)) / _samples.Length / (_variance * _variance),
-            _ => throw new ArgumentOutOfRangeException(nameof(feature), feature, "no such feature"),
-        };
+        public double Value(string feature) =>
+            feature switch
+            {
+                "mean" => Mean,
+                "std" => Math.Sqrt(_variance),
+                "min" => TensorPrimitives.Min<double>(_samples),
+                "max" => TensorPrimitives.Max<double>(_samples),
+                "rms" => Math.Sqrt(PortableSums.SumOfSquares<double>(_samples) / _samples.Length),
+                "peakToPeak" => TensorPrimitives.Max<double>(_samples) - TensorPrimitives.Min<double>(_samples),
+                "kurtosis" => _variance < Least
+                    ? 0
+                    : _samples.Sum(sample => Math.Pow(sample - Mean, 4)) / _samples.Length / (_variance * _variance),
+                _ => throw new ArgumentOutOfRangeException(nameof(feature), feature, "no such feature"),
+            };
     }
 }

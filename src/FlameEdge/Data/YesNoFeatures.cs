@@ -24,11 +24,14 @@ internal static class YesNoFeatures
             ? "the job fixes the number of features. To learn from it, list all 'features'"
             : "some cells are empty. To learn from it, add 'standardize' or 'require'";
         string[] warnings =
-            [.. unfit.Select(column => $"{report.Source}: column '{Excerpt.Of(column)}' of yes and no is left out, because {advice}.")];
+        [
+            .. unfit.Select(column => $"{report.Source}: column '{Excerpt.Of(column)}' of yes and no is left out, because {advice}."),
+        ];
         return report with
         {
             Columns = [.. report.Columns.Where(column => !unfit.Contains(column.Input))],
-            LeftOut = report.LeftOut.Concat(unfit.Select(static column => KeyValuePair.Create(column, Reason)))
+            LeftOut = report
+                .LeftOut.Concat(unfit.Select(static column => KeyValuePair.Create(column, Reason)))
                 .ToDictionary(StringComparer.Ordinal),
             Warnings = [.. report.Warnings, .. warnings],
             WarningsForOthers = [.. report.WarningsForOthers, .. warnings],

@@ -8,8 +8,13 @@ internal sealed class BrokerMetrics : IDisposable
 {
     private static ImmutableList<BrokerMetrics> s_controllers = [];
 
-    static BrokerMetrics() => FlameEdgeMeter.Meter.CreateObservableGauge(
-        "flameedge.broker.connected", Measure, "{connection}", "1 while the controller is connected to its broker, else 0.");
+    static BrokerMetrics() =>
+        FlameEdgeMeter.Meter.CreateObservableGauge(
+            "flameedge.broker.connected",
+            Measure,
+            "{connection}",
+            "1 while the controller is connected to its broker, else 0."
+        );
 
     public BrokerMetrics() => ImmutableInterlocked.Update(ref s_controllers, static (all, one) => all.Add(one), this);
 

@@ -20,9 +20,7 @@ internal sealed class DataText
 
     /// <summary>Called by the compiler.</summary>
     [SuppressMessage("Style", "IDE0060", Justification = "The compiler passes both.")]
-    public DataText(int literalLength, int formattedCount)
-    {
-    }
+    public DataText(int literalLength, int formattedCount) { }
 
     /// <summary>The text for the device's own log, and for the user of this machine.</summary>
     public string Whole => _whole.ToString();
@@ -58,9 +56,9 @@ internal sealed class DataText
     {
         var text = value?.ToString();
         if (text is not null && HasOpenedQuote())
-{
-text = Excerpt.Of(text);
-}
+        {
+            text = Excerpt.Of(text);
+        }
 
         Append(text, format == Shown ? text : Hidden);
     }

@@ -11,13 +11,18 @@ public sealed class DatasetException(string message, Exception? inner = null)
     : FlameEdgeException(Excerpt.InQuotes(Passwords.Hide(message)), inner)
 {
     /// <summary>The message for other machines: without what the data hold. The same where nothing else is said.</summary>
-    internal string ForOthers { get => field ?? Message; init => field = Passwords.Hide(value); }
+    internal string ForOthers
+    {
+        get => field ?? Message;
+        init => field = Passwords.Hide(value);
+    }
 
     /// <summary>True if the rules of an earlier version may accept the data.</summary>
     internal bool DependsOnRules { get; set; }
 
     /// <summary>An error whose text names what the data hold.</summary>
-    internal static DatasetException Of(DataText message, Exception? inner = null) => new(message.Whole, inner) { ForOthers = message.ForOthers };
+    internal static DatasetException Of(DataText message, Exception? inner = null) =>
+        new(message.Whole, inner) { ForOthers = message.ForOthers };
 }
 
 /// <summary>Two models do not fit each other, or a model does not fit the data.</summary>
@@ -70,7 +75,8 @@ public sealed class StateException(string message, Exception? inner = null) : Fl
 /// <param name="name">Its name in the job.</param>
 /// <param name="message">What is wrong, and what to do.</param>
 /// <param name="inner">What the code has thrown; null where its result cannot be used.</param>
-public sealed class UserCodeException(string kind, string name, string message, Exception? inner = null) : FlameEdgeException(message, inner)
+public sealed class UserCodeException(string kind, string name, string message, Exception? inner = null)
+    : FlameEdgeException(message, inner)
 {
     /// <summary>What has failed: <c>role</c>, <c>engine</c>, <c>selector</c>, <c>robust rule</c> or <c>optimizer</c>.</summary>
     public string Kind { get; } = kind;

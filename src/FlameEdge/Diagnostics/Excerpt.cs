@@ -19,7 +19,7 @@ internal static class Excerpt
     public static string InQuotes(string message)
     {
         var shown = new StringBuilder();
-var copied = 0;
+        var copied = 0;
         for (var open = 0; open < message.Length - Longest; open++)
         {
             // A quote begins and ends with a word. An apostrophe within a word does neither.

@@ -22,12 +22,20 @@ internal static class FlameEdgeMeter
     public static readonly Meter Meter = new(Name);
 
     /// <summary>Limits in seconds, from a round in one process to one that takes a night.</summary>
-    public static readonly InstrumentAdvice<double> Seconds = new() { HistogramBucketBoundaries = [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 3000, 10_000, 30_000] };
+    public static readonly InstrumentAdvice<double> Seconds = new()
+    {
+        HistogramBucketBoundaries = [0.01, 0.03, 0.1, 0.3, 1, 3, 10, 30, 100, 300, 1000, 3000, 10_000, 30_000],
+    };
 
-    private static readonly Counter<long> s_dropped = Meter.CreateCounter<long>("flameedge.message.dropped", "{message}", "Messages that were received and had no effect.");
+    private static readonly Counter<long> s_dropped = Meter.CreateCounter<long>(
+        "flameedge.message.dropped",
+        "{message}",
+        "Messages that were received and had no effect."
+    );
 
     /// <summary>Counts messages that have no effect.</summary>
     /// <param name="reason">One of a few words.</param>
     /// <param name="count">How many.</param>
-    public static void Drop(string reason, long count = 1) => s_dropped.Add(count, new KeyValuePair<string, object?>("flameedge.message.reason", reason));
+    public static void Drop(string reason, long count = 1) =>
+        s_dropped.Add(count, new KeyValuePair<string, object?>("flameedge.message.reason", reason));
 }

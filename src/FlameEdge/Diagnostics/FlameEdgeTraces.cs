@@ -20,7 +20,8 @@ internal static class FlameEdgeTraces
     /// <param name="job">The job.</param>
     /// <param name="worker">Who works.</param>
     /// <param name="round">The round.</param>
-    public static Activity? Step(string name, string? parent, string job, string worker, int round) => Begin(name, parent, job, worker, round);
+    public static Activity? Step(string name, string? parent, string job, string worker, int round) =>
+        Begin(name, parent, job, worker, round);
 
     private static Activity? Begin(string name, string? parent, string job, string? worker, int round)
     {
@@ -36,7 +37,12 @@ internal static class FlameEdgeTraces
         }
 
         // At its start, so that a sampler can choose by them.
-        KeyValuePair<string, object?>[] tags = [new(FlameEdgeMeter.Job, job), new("flameedge.round", round), .. worker is null ? [] : (IEnumerable<KeyValuePair<string, object?>>)[new("flameedge.worker.name", worker)]];
+        KeyValuePair<string, object?>[] tags =
+        [
+            new(FlameEdgeMeter.Job, job),
+            new("flameedge.round", round),
+            .. worker is null ? [] : (IEnumerable<KeyValuePair<string, object?>>)[new("flameedge.worker.name", worker)],
+        ];
         return s_source.StartActivity(ActivityKind.Internal, context, tags, name: name);
     }
 }

@@ -6,13 +6,24 @@ namespace FlameEdge.Diagnostics;
 /// <summary>The metrics of live data. Monitors record them where they run; a controller records those of agents in other processes, as these report them.</summary>
 internal static class LiveMetrics
 {
-    private static readonly Counter<long> s_windows = FlameEdgeMeter.Meter.CreateCounter<long>("flameedge.live.windows", "{window}", "Windows of live data that monitors have looked at.");
-    private static readonly ConcurrentDictionary<string, Func<IEnumerable<KeyValuePair<string, int>>?>> s_here = new(StringComparer.Ordinal);
+    private static readonly Counter<long> s_windows = FlameEdgeMeter.Meter.CreateCounter<long>(
+        "flameedge.live.windows",
+        "{window}",
+        "Windows of live data that monitors have looked at."
+    );
+    private static readonly ConcurrentDictionary<string, Func<IEnumerable<KeyValuePair<string, int>>?>> s_here = new(
+        StringComparer.Ordinal
+    );
 
     /// <summary>Watched devices by condition.</summary>
     public static readonly ProcessFigures Devices = new(
-        "flameedge.live.devices", "flameedge.live.device.count", "{device}", "Watched devices, by their condition.",
-        "flameedge.device.condition", static () => s_here.Values.SelectMany(static agent => agent() ?? []));
+        "flameedge.live.devices",
+        "flameedge.live.device.count",
+        "{device}",
+        "Watched devices, by their condition.",
+        "flameedge.device.condition",
+        static () => s_here.Values.SelectMany(static agent => agent() ?? [])
+    );
 
     /// <summary>The monitors of this agent run in this process from now on.</summary>
     /// <param name="agent">The agent.</param>
@@ -26,5 +37,6 @@ internal static class LiveMetrics
     public static bool IsHere(string agent) => s_here.ContainsKey(agent);
 
     /// <summary>Counts windows of a dataset.</summary>
-    public static void AddWindows(string dataset, long count) => s_windows.Add(count, new KeyValuePair<string, object?>(FlameEdgeMeter.Dataset, dataset));
+    public static void AddWindows(string dataset, long count) =>
+        s_windows.Add(count, new KeyValuePair<string, object?>(FlameEdgeMeter.Dataset, dataset));
 }

@@ -5,20 +5,37 @@ namespace FlameEdge.Diagnostics;
 /// <summary>The metrics of rounds. The top aggregator records them, and a controller those of agents in other processes.</summary>
 internal static class OutcomeMetrics
 {
-    private static readonly Histogram<double> s_duration =
-        FlameEdgeMeter.Meter.CreateHistogram("flameedge.round.duration", "s", "Duration of rounds.", tags: null, FlameEdgeMeter.Seconds);
+    private static readonly Histogram<double> s_duration = FlameEdgeMeter.Meter.CreateHistogram(
+        "flameedge.round.duration",
+        "s",
+        "Duration of rounds.",
+        tags: null,
+        FlameEdgeMeter.Seconds
+    );
 
-    private static readonly Gauge<double> s_accuracy =
-        FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.round.accuracy", "1", "Accuracy of the newest model, from 0 to 1.");
+    private static readonly Gauge<double> s_accuracy = FlameEdgeMeter.Meter.CreateGauge<double>(
+        "flameedge.round.accuracy",
+        "1",
+        "Accuracy of the newest model, from 0 to 1."
+    );
 
-    private static readonly Gauge<double> s_loss =
-        FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.job.loss", "{loss}", "Loss of the newest model on the rows that score it.");
+    private static readonly Gauge<double> s_loss = FlameEdgeMeter.Meter.CreateGauge<double>(
+        "flameedge.job.loss",
+        "{loss}",
+        "Loss of the newest model on the rows that score it."
+    );
 
-    private static readonly Gauge<double> s_releasedLoss =
-        FlameEdgeMeter.Meter.CreateGauge<double>("flameedge.round.loss", "1", "The same as flameedge.job.loss.");
+    private static readonly Gauge<double> s_releasedLoss = FlameEdgeMeter.Meter.CreateGauge<double>(
+        "flameedge.round.loss",
+        "1",
+        "The same as flameedge.job.loss."
+    );
 
-    private static readonly Counter<long> s_updates =
-        FlameEdgeMeter.Meter.CreateCounter<long>("flameedge.updates", "{update}", "What became of the workers' updates.");
+    private static readonly Counter<long> s_updates = FlameEdgeMeter.Meter.CreateCounter<long>(
+        "flameedge.updates",
+        "{update}",
+        "What became of the workers' updates."
+    );
 
     /// <summary>Records the end of a round.</summary>
     /// <param name="job">The job.</param>

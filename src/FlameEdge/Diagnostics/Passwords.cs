@@ -54,7 +54,12 @@ public static class Passwords
         }
 
         return (start > 1 && text[start - 1] == '/' && text[start - 2] == '/')
-            || (start < colon && (start == 0 || text[start - 1] is ' ' or '\'' or '"' or '=') && colon + 1 < text.Length && text[colon + 1] is not ('/' or '\\'));
+            || (
+                start < colon
+                && (start == 0 || text[start - 1] is ' ' or '\'' or '"' or '=')
+                && colon + 1 < text.Length
+                && text[colon + 1] is not ('/' or '\\')
+            );
     }
 
     /// <summary>Where the last <c>@</c> of the address stands; below 0 for none. Quotes end it, unless they belong to the password.</summary>

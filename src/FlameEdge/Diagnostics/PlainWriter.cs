@@ -11,9 +11,10 @@ internal sealed class PlainWriter(TextWriter inner) : TextWriter(inner.FormatPro
 
     // Control codes but tab and line feed, line separators, and marks that turn the direction of writing.
     // Joiners stay: several scripts need them.
-    private static readonly SearchValues<char> s_obeyed = SearchValues.Create(
-    [
-        .. Enumerable.Range(0, '\u00a0').Select(static code => (char)code)
+    private static readonly SearchValues<char> s_obeyed = SearchValues.Create([
+        .. Enumerable
+            .Range(0, '\u00a0')
+            .Select(static code => (char)code)
             .Where(static code => char.IsControl(code) && code is not ('\t' or '\n')),
         .. "\u2028\u2029\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069",
     ]);

@@ -16,11 +16,16 @@ internal sealed class ProcessFigures
     /// <param name="tag">What the names of the counts are.</param>
     /// <param name="first">A source that always counts.</param>
     public ProcessFigures(
-        string name, string releasedName, string unit, string description, string tag,
-        params ImmutableList<Func<IEnumerable<KeyValuePair<string, int>>>> first)
+        string name,
+        string releasedName,
+        string unit,
+        string description,
+        string tag,
+        params ImmutableList<Func<IEnumerable<KeyValuePair<string, int>>>> first
+    )
     {
         _tag = tag;
-_sources = first;
+        _sources = first;
         Instruments =
         [
             FlameEdgeMeter.Meter.CreateObservableUpDownCounter(name, Measure, unit, description),
@@ -32,10 +37,12 @@ _sources = first;
     public IReadOnlyList<Instrument> Instruments { get; }
 
     /// <summary>Adds what an object counts. It is asked on any thread.</summary>
-    public void Add(Func<IEnumerable<KeyValuePair<string, int>>> source) => ImmutableInterlocked.Update(ref _sources, static (all, one) => all.Add(one), source);
+    public void Add(Func<IEnumerable<KeyValuePair<string, int>>> source) =>
+        ImmutableInterlocked.Update(ref _sources, static (all, one) => all.Add(one), source);
 
-    private IEnumerable<Measurement<int>> Measure() => _sources
-        .SelectMany(static source => source())
-        .GroupBy(static count => count.Key, static count => count.Value, StringComparer.Ordinal)
-        .Select(counts => new Measurement<int>(counts.Sum(), new KeyValuePair<string, object?>(_tag, counts.Key)));
+    private IEnumerable<Measurement<int>> Measure() =>
+        _sources
+            .SelectMany(static source => source())
+            .GroupBy(static count => count.Key, static count => count.Value, StringComparer.Ordinal)
+            .Select(counts => new Measurement<int>(counts.Sum(), new KeyValuePair<string, object?>(_tag, counts.Key)));
 }

@@ -66,11 +66,18 @@ public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(
         await _inbox!.WaitForAnyAsync(Context.Job.Rounds.Patience, cancellationToken);
     }
 
-    private protected override Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) => _collector!.EndAsync(end, cancellationToken);
+    private protected override Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) =>
+        _collector!.EndAsync(end, cancellationToken);
 
     private protected override void Know(RoundResult round) => _collector!.Intake.Know(round.Round, round.Base);
 
-    private protected override async Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(RoundTerms terms, OutgoingModel model, ParameterLayout layout, Task committed, CancellationToken cancellationToken)
+    private protected override async Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(
+        RoundTerms terms,
+        OutgoingModel model,
+        ParameterLayout layout,
+        Task committed,
+        CancellationToken cancellationToken
+    )
     {
         // Sends outlive the step here, so the step before is written first.
         await committed;
@@ -79,7 +86,12 @@ public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(
         return (collected, _buffer.Count == _settings!.Goal);
     }
 
-    private protected override Task StepAsync(CollectedRound collected, ParameterSet model, ParameterSet next, CancellationToken cancellationToken)
+    private protected override Task StepAsync(
+        CollectedRound collected,
+        ParameterSet model,
+        ParameterSet next,
+        CancellationToken cancellationToken
+    )
     {
         model.Values.CopyTo(next.Values);
         _buffer!.Step(next.Values);

@@ -61,14 +61,26 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
 
     private protected override Task OpenGroupAsync(CancellationToken cancellationToken) => _collector!.OpenAsync(cancellationToken);
 
-    private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(ModelRequest request, CancellationToken cancellationToken)
+    private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(
+        ModelRequest request,
+        CancellationToken cancellationToken
+    )
     {
         var round = request.Round;
-var head = request.Head;
-        var layout = Reader.LayoutOf(head, request.Arrived.Message.Body) ?? throw new PayloadException("a whole model was sent in place of a change"); // Such a codec is refused above.
+        var head = request.Head;
+        var layout = Reader.LayoutOf(head, request.Arrived.Message.Body)
+            ?? throw new PayloadException("a whole model was sent in place of a change"); // Such a codec is refused above.
         await BeginAsync(head, round, layout, cancellationToken);
         var terms = new RoundTerms(head.Run, round, head.Base, head.Step, head.Ticket, head.Plan) { Traceparent = head.Traceparent };
-        var collected = await _collector!.CollectAsync(terms, HandDown(request, layout), _buffer!, layout, Cohort, Feed.Superseded, cancellationToken);
+        var collected = await _collector!.CollectAsync(
+            terms,
+            HandDown(request, layout),
+            _buffer!,
+            layout,
+            Cohort,
+            Feed.Superseded,
+            cancellationToken
+        );
         return await KeepAsync(request, collected, layout, cancellationToken);
     }
 
@@ -78,8 +90,10 @@ var head = request.Head;
         if (_run != head.Run)
         {
             _run = head.Run;
-_buffer = null;
-            var stored = await Context.State.ReadAsync(Collection, Context.Worker.Id.Value, cancellationToken) is { } json ? FederatedJson.Read(json, FederatedJson.Default.MiddleAggregatorState) : null;
+            _buffer = null;
+            var stored = await Context.State.ReadAsync(Collection, Context.Worker.Id.Value, cancellationToken) is { } json
+                ? FederatedJson.Read(json, FederatedJson.Default.MiddleAggregatorState)
+                : null;
             _collector!.Restart(stored?.Run == _run ? stored : new() { Run = _run });
         }
 
@@ -99,9 +113,9 @@ _buffer = null;
     private OutgoingModel HandDown(ModelRequest request, ParameterLayout layout)
     {
         var head = request.Head;
-var came = request.Arrived.Message.Body;
+        var came = request.Arrived.Message.Body;
         var above = Context.DownCodecOf(Upper);
-var below = Context.DownCodecOf(Lower);
+        var below = Context.DownCodecOf(Lower);
         if (above.Name == below.Name)
         {
             return OutgoingModel.Complete(head.Base, new(came.ToArray()));
@@ -111,10 +125,18 @@ var below = Context.DownCodecOf(Lower);
         return new ModelWriter(below).Next(model.Clone(), model.ContentHash());
     }
 
-    private async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)> KeepAsync(ModelRequest request, CollectedRound collected, ParameterLayout layout, CancellationToken cancellationToken)
+    private async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)> KeepAsync(
+        ModelRequest request,
+        CollectedRound collected,
+        ParameterLayout layout,
+        CancellationToken cancellationToken
+    )
     {
         var isFull = _buffer!.Count == _settings!.Goal;
-        var verdicts = collected.Verdicts(Inbox.Present.Keys.ToHashSet(), Rounds.Deadline).Where(verdict => verdict.Verdict != Verdict.NotSelected).ToList();
+        var verdicts = collected
+            .Verdicts(Inbox.Present.Keys.ToHashSet(), Rounds.Deadline)
+            .Where(verdict => verdict.Verdict != Verdict.NotSelected)
+            .ToList();
         var head = new UpdateHead
         {
             Run = collected.Terms.Run,
@@ -147,7 +169,12 @@ var below = Context.DownCodecOf(Lower);
     {
         var remembered = Math.Min(_settings!.MaxStaleness ?? RememberedBases, RememberedBases) + 1;
         var bases = _collector!.Intake.Bases.OrderByDescending(known => known.Key).Take(remembered).ToDictionary();
-        var state = new MiddleAggregatorState { Run = _run, Taken = consumed.ToDictionary(StringComparer.Ordinal), Bases = bases };
+        var state = new MiddleAggregatorState
+        {
+            Run = _run,
+            Taken = consumed.ToDictionary(StringComparer.Ordinal),
+            Bases = bases,
+        };
         return new(Collection, Context.Worker.Id.Value, FederatedJson.Write(state, FederatedJson.Default.MiddleAggregatorState));
     }
 }

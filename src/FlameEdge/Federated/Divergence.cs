@@ -35,31 +35,45 @@ internal static class Divergence
 
         var rate = string.Create(CultureInfo.InvariantCulture, $"training.learningRate ({learningRate})");
         return rows is not { Count: > 0 } ? $"learning diverged: write standardize: pooled in the datasets, or lower {rate}"
-            : Largest(rows) is var (feature, value) && value > LargestScaled ? string.Create(CultureInfo.InvariantCulture, $"learning diverged, for {NameOf(feature, description)} has values up to {value:G6}: write standardize: pooled in the datasets, or lower {rate}")
+            : Largest(rows) is var (feature, value) && value > LargestScaled
+                ? string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"learning diverged, for {NameOf(feature, description)} has values up to {value:G6}: write standardize: pooled in the datasets, or lower {rate}"
+                )
             : $"learning diverged: lower {rate}";
     }
 
     private static bool AreOutOfRange(RoundResult round)
     {
-        var reasons = round.Verdicts.Where(verdict => verdict.Verdict == Verdict.Refused).Select(verdict => verdict.Reason ?? string.Empty).ToList();
-        return reasons.Count > 0 && reasons.TrueForAll(reason => reason.StartsWith(OutOfRange, StringComparison.Ordinal) || reason.Contains(NotFinite, StringComparison.Ordinal));
+        var reasons = round
+            .Verdicts.Where(verdict => verdict.Verdict == Verdict.Refused)
+            .Select(verdict => verdict.Reason ?? string.Empty)
+            .ToList();
+        return reasons.Count > 0
+            && reasons.TrueForAll(reason =>
+                reason.StartsWith(OutOfRange, StringComparison.Ordinal) || reason.Contains(NotFinite, StringComparison.Ordinal)
+            );
     }
 
     // Whoever guesses a measured value says the mean.
-    private static bool IsWorseThanGuessing(RoundResult round, Dataset? rows) => round.Numbers is { } numbers
-        ? numbers.Count == 0 || numbers.Any(static number => number.Mae > TimesGuessing * number.Mean?.Mae)
-        : rows is { ClassCount: > 1 } && round.Loss is { } loss && !(loss <= TimesGuessing * Math.Log(rows.ClassCount)) && !(round.Accuracy > MostlyRight);
+    private static bool IsWorseThanGuessing(RoundResult round, Dataset? rows) =>
+        round.Numbers is { } numbers
+            ? numbers.Count == 0 || numbers.Any(static number => number.Mae > TimesGuessing * number.Mean?.Mae)
+            : rows is { ClassCount: > 1 }
+                && round.Loss is { } loss
+                && !(loss <= TimesGuessing * Math.Log(rows.ClassCount))
+                && !(round.Accuracy > MostlyRight);
 
     private static (int Feature, float Value) Largest(Dataset rows)
     {
         var at = 0;
-var largest = 0f;
+        var largest = 0f;
         foreach (var (index, value) in rows.Features.ToArray().Index())
         {
             if (Math.Abs(value) > largest)
-{
-(at, largest) = (index, Math.Abs(value));
-}
+            {
+                (at, largest) = (index, Math.Abs(value));
+            }
         }
 
         return (at % rows.FeatureCount, largest);

@@ -37,11 +37,16 @@ internal static class Features
     public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer) => TreeUpdates.For(job, trainer);
 
     /// <summary>How a trainer comes to the aggregator that it works with.</summary>
-    public static AggregatorChoice AggregatorOf(RoleContext context, IChannel channel) => ReplicaChooser.For(context, channel) ?? new AggregatorChoice(channel, context.FindChannel(FunctionTags.Coordinate));
+    public static AggregatorChoice AggregatorOf(RoleContext context, IChannel channel) =>
+        ReplicaChooser.For(context, channel) ?? new AggregatorChoice(channel, context.FindChannel(FunctionTags.Coordinate));
 
     /// <summary>A trainer's parts, from outside in around its training, then around the way of its update; null for what the job does not ask for.</summary>
     /// <remarks>The order of parts that carry something is that in which it is stored: it must stay.</remarks>
-    public static async IAsyncEnumerable<TrainerPart?> OfTrainer(LocalModel local, IChannel channel, [EnumeratorCancellation] CancellationToken cancellationToken)
+    public static async IAsyncEnumerable<TrainerPart?> OfTrainer(
+        LocalModel local,
+        IChannel channel,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         var trees = TreePart.For(local);
         yield return await DeviceScores.ForAsync(local, channel, cancellationToken);
@@ -57,11 +62,15 @@ internal static class Features
 
     /// <summary>Who takes part in an aggregator's rounds. At most one feature chooses: a job with several is refused when it is read.</summary>
     public static Participation ParticipationOf(RoleContext context, ChannelInbox inbox) =>
-        CoordinatedPlan.For(context) ?? ReplicaMembers.For(context, inbox) ?? SelectedClients.For(context, inbox.Source) ?? (Participation)new Everybody();
+        CoordinatedPlan.For(context)
+        ?? ReplicaMembers.For(context, inbox)
+        ?? SelectedClients.For(context, inbox.Source)
+        ?? (Participation)new Everybody();
 
     /// <summary>What sets the pace of an aggregator's rounds; null where only the deadline counts.</summary>
     public static IRoundPace? PaceOf(RoleContext context, IChannel channel) => SamplerPace.For(context, channel);
 
     /// <summary>What runs an aggregator's rounds: <paramref name="plain"/>, unless a feature replaces it.</summary>
-    public static IRoundCollector CollectorOf(RoleContext context, ChannelInbox inbox, RoundCollector plain) => SecureCollector.For(context, inbox, plain) ?? (IRoundCollector)plain;
+    public static IRoundCollector CollectorOf(RoleContext context, ChannelInbox inbox, RoundCollector plain) =>
+        SecureCollector.For(context, inbox, plain) ?? (IRoundCollector)plain;
 }

@@ -50,10 +50,13 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
 
     private protected override void Hear(int round, VerdictHead verdict) => _collector!.PassOn(round, verdict);
 
-    private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(ModelRequest request, CancellationToken cancellationToken)
+    private protected override async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(
+        ModelRequest request,
+        CancellationToken cancellationToken
+    )
     {
         var round = request.Round;
-var head = request.Head;
+        var head = request.Head;
         using var both = CancellationTokenSource.CreateLinkedTokenSource(Feed.Superseded, cancellationToken);
         _cohort = _collector!.Members.All;
         var layout = Reader.LayoutOf(head, request.Arrived.Message.Body);
@@ -71,21 +74,24 @@ var head = request.Head;
             Update = head.Update,
         };
         var update = head.Update?.LayoutFor(layout) ?? layout;
-        var deadline = (TimeSpan.FromSeconds(Math.Clamp(head.RemainingSeconds, 0, Rounds.Deadline.TotalSeconds)) - Context.Time.GetElapsedTime(request.ArrivedAt)) * ShareOfDeadline;
+        var deadline =
+            (
+                TimeSpan.FromSeconds(Math.Clamp(head.RemainingSeconds, 0, Rounds.Deadline.TotalSeconds))
+                - Context.Time.GetElapsedTime(request.ArrivedAt)
+            ) * ShareOfDeadline;
         var collected = await _rounds!.CollectAsync(terms, model, update, deadline, MinimumAfter(0), both.Token);
         _cohort = collected.Cohort;
         return await KeepAsync(collected, head.Base, deadline, update, cancellationToken);
     }
 
     // An asynchronous top sums nothing and announces no weights: the group has a fixed point of its own.
-    private SumStep StepOf(ModelHead head) =>
-        head.Ticket == 0 ? head.Step : _collector!.Members.StepFor(_cohort.Count, head.LargestValue);
+    private SumStep StepOf(ModelHead head) => head.Ticket == 0 ? head.Step : _collector!.Members.StepFor(_cohort.Count, head.LargestValue);
 
     // With one codec above and below it hands on what came, so that both tiers hold the same; else it reads the model and writes it anew.
     private OutgoingModel? HandDown(ModelHead head, ReadOnlySequence<byte> body, ParameterLayout layout)
     {
         var above = Context.DownCodecOf(Upper);
-var below = Context.DownCodecOf(Lower);
+        var below = Context.DownCodecOf(Lower);
         if (above.Name == below.Name && !above.IsDelta)
         {
             return OutgoingModel.Complete(head.Base, new(body.ToArray()));
@@ -97,11 +103,22 @@ var below = Context.DownCodecOf(Lower);
         }
 
         return above.Name == below.Name
-            ? new(head.Base, head.Against, new(body.ToArray()), new Lazy<ReadOnlySequence<byte>>(() => ModelWriter.Encode(UpdateCodec.Plain, model)))
+            ? new(
+                head.Base,
+                head.Against,
+                new(body.ToArray()),
+                new Lazy<ReadOnlySequence<byte>>(() => ModelWriter.Encode(UpdateCodec.Plain, model))
+            )
             : new ModelWriter(below).Next(model.Clone(), model.ContentHash());
     }
 
-    private async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)> KeepAsync(CollectedRound collected, string upperBase, TimeSpan deadline, ParameterLayout layout, CancellationToken cancellationToken)
+    private async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)> KeepAsync(
+        CollectedRound collected,
+        string upperBase,
+        TimeSpan deadline,
+        ParameterLayout layout,
+        CancellationToken cancellationToken
+    )
     {
         var verdicts = collected.Verdicts(Inbox.Present.Keys.ToHashSet(), deadline);
         var quorum = Context.Replay is { } script ? _cohort.Count(script.Counted(collected.Terms.Round).Contains) : QuorumOf(collected);
@@ -109,7 +126,9 @@ var below = Context.DownCodecOf(Lower);
         if (!isValid && Rounds.WaitsForQuorum && Context.Replay is null && collected.Unrefused >= quorum)
         {
             // It leaves those above and comes back with its group: a weak group costs them one deadline, not one in each round.
-            throw new QuorumMissingException($"{collected.Counted.Count} of the {quorum} updates that its group needs in round {collected.Terms.Round} arrived in time. It continues when enough workers are online");
+            throw new QuorumMissingException(
+                $"{collected.Counted.Count} of the {quorum} updates that its group needs in round {collected.Terms.Round} arrived in time. It continues when enough workers are online"
+            );
         }
 
         var head = new UpdateHead
@@ -126,7 +145,13 @@ var below = Context.DownCodecOf(Lower);
         CrashPoint.Reach("middle-aggregated");
         await Context.State.CommitAsync([.. _collector!.Learn(collected)], cancellationToken);
         var kept = isValid
-            ? await Writer.KeepAsync(collected.Terms.Round, head, await MeanAsync(collected, layout, cancellationToken), verdicts, cancellationToken)
+            ? await Writer.KeepAsync(
+                collected.Terms.Round,
+                head,
+                await MeanAsync(collected, layout, cancellationToken),
+                verdicts,
+                cancellationToken
+            )
             : (await Outbox.SaveAsync(collected.Terms.Round, head, default, verdicts, null, [], cancellationToken), default);
         CrashPoint.Reach("middle-kept");
         await Context.State.CommitAsync([.. _collector.Forget(collected)], cancellationToken);
@@ -142,7 +167,13 @@ var below = Context.DownCodecOf(Lower);
         }
         else
         {
-            await new UpdateRows(Context.State, Context.Worker.Id, Context.UpCodecOf(Lower)).AggregateAsync(rule, collected, layout, mean, cancellationToken);
+            await new UpdateRows(Context.State, Context.Worker.Id, Context.UpCodecOf(Lower)).AggregateAsync(
+                rule,
+                collected,
+                layout,
+                mean,
+                cancellationToken
+            );
         }
 
         return new ParameterSet(layout, mean);

@@ -10,15 +10,25 @@ internal static class RoundScores
 {
     /// <summary>The record with its model's score on the evaluation data, under the names of the job's classes.</summary>
     public static RoundResult With(this RoundResult round, EvaluationResult score, DataDescription? description) =>
-        round with { Accuracy = score.Numbers is null ? score.Accuracy : null, Loss = HeldScore.Finite(score.Loss), EvaluationRows = score.Samples, Matrix = score.Matrix?.Named(description?.Classes), Numbers = score.Numbers };
+        round with
+        {
+            Accuracy = score.Numbers is null ? score.Accuracy : null,
+            Loss = HeldScore.Finite(score.Loss),
+            EvaluationRows = score.Samples,
+            Matrix = score.Matrix?.Named(description?.Classes),
+            Numbers = score.Numbers,
+        };
 
     /// <summary>The record with its model's score on the rows that devices hold out.</summary>
-    public static RoundResult With(this RoundResult round, HeldScore score, DataDescription? description) => round with
-    {
-        Accuracy = score.Numbers is null ? (double)score.Right / score.Rows : null,
-        Loss = score.Loss / score.Rows,
-        EvaluationRows = (int)Math.Min(score.Rows, int.MaxValue),
-        Matrix = score.Matrix?.Named(description?.Classes),
-        Numbers = score.Numbers is null ? null : [.. score.Numbers.Zip(description?.Measured ?? [], static (sums, label) => sums.ToScore(label.Scaled))],
-    };
+    public static RoundResult With(this RoundResult round, HeldScore score, DataDescription? description) =>
+        round with
+        {
+            Accuracy = score.Numbers is null ? (double)score.Right / score.Rows : null,
+            Loss = score.Loss / score.Rows,
+            EvaluationRows = (int)Math.Min(score.Rows, int.MaxValue),
+            Matrix = score.Matrix?.Named(description?.Classes),
+            Numbers = score.Numbers is null
+                ? null
+                : [.. score.Numbers.Zip(description?.Measured ?? [], static (sums, label) => sums.ToScore(label.Scaled))],
+        };
 }

@@ -8,7 +8,8 @@ public static class RunHistory
 {
     /// <summary>True where a round was committed here or an update was made: throwing such state away would lose work.</summary>
     public static async Task<bool> HasProgressAsync(IStateStore state, CancellationToken cancellationToken) =>
-        (await state.ListAsync(Checkpoints.RoundsCollection, cancellationToken)).Count > 0 || (await state.ListAsync(Outbox.Collection, cancellationToken)).Count > 0;
+        (await state.ListAsync(Checkpoints.RoundsCollection, cancellationToken)).Count > 0
+        || (await state.ListAsync(Outbox.Collection, cancellationToken)).Count > 0;
 
     /// <summary>The runs this process's workers have made updates for, or rounds of.</summary>
     public static async Task<IReadOnlySet<string>> RunsAsync(IStateStore state, CancellationToken cancellationToken)

@@ -31,21 +31,45 @@ public static class RunSnapshot
     public static async Task PutAsync(IStateStore state, WorkerId worker, ReadOnlyMemory<byte> content, CancellationToken cancellationToken)
     {
         var (head, model, held) = Read(worker, content);
-        var checkpoint = FederatedJson.Read(JsonSerializer.SerializeToUtf8Bytes(head.Checkpoint, FederatedJson.Default.JsonElement), FederatedJson.Default.Checkpoint);
-        var own = (await state.ListAsync(Checkpoints.Collection, cancellationToken)).Where(entry => IsOf(worker, entry.Key)).Select(entry => FederatedJson.Read(entry.Value, FederatedJson.Default.Checkpoint)).ToList();
+        var checkpoint = FederatedJson.Read(
+            JsonSerializer.SerializeToUtf8Bytes(head.Checkpoint, FederatedJson.Default.JsonElement),
+            FederatedJson.Default.Checkpoint
+        );
+        var own = (await state.ListAsync(Checkpoints.Collection, cancellationToken))
+            .Where(entry => IsOf(worker, entry.Key))
+            .Select(entry => FederatedJson.Read(entry.Value, FederatedJson.Default.Checkpoint))
+            .ToList();
         if (own.Exists(known => known.Run == checkpoint.Run && known.Round >= checkpoint.Round))
         {
             return;
         }
 
         var blob = await state.BlobsOf(worker).PutAsync(new(model), cancellationToken);
-        if (blob != checkpoint.Blob || (!held.IsEmpty && await state.BlobsOf(worker).PutAsync(new(held), cancellationToken) != checkpoint.Held))
+        if (
+            blob != checkpoint.Blob
+            || (!held.IsEmpty && await state.BlobsOf(worker).PutAsync(new(held), cancellationToken) != checkpoint.Held)
+        )
         {
             throw new PayloadException($"the checkpoint for {worker} names another model than it contains");
         }
 
-        List<StateChange> changes = [.. head.Rounds.Select(round => new StateChange(Checkpoints.RoundsCollection, round.Key, JsonSerializer.SerializeToUtf8Bytes(round.Value, FederatedJson.Default.JsonElement), IsManifest: true))];
-        changes.Add(new StateChange(Checkpoints.Collection, head.Key, JsonSerializer.SerializeToUtf8Bytes(head.Checkpoint, FederatedJson.Default.JsonElement), IsManifest: true));
+        List<StateChange> changes =
+        [
+            .. head.Rounds.Select(round => new StateChange(
+                Checkpoints.RoundsCollection,
+                round.Key,
+                JsonSerializer.SerializeToUtf8Bytes(round.Value, FederatedJson.Default.JsonElement),
+                IsManifest: true
+            )),
+        ];
+        changes.Add(
+            new StateChange(
+                Checkpoints.Collection,
+                head.Key,
+                JsonSerializer.SerializeToUtf8Bytes(head.Checkpoint, FederatedJson.Default.JsonElement),
+                IsManifest: true
+            )
+        );
         Add(Selection.SelectedClients.Collection, head.Selection);
         Add(Sampling.SamplerPace.Collection, head.Sampling);
         Add(DescriptionStore.Collection, head.Description);
@@ -56,7 +80,14 @@ public static class RunSnapshot
         {
             if (known is { } json)
             {
-                changes.Add(new StateChange(collection, worker.Value, JsonSerializer.SerializeToUtf8Bytes(json, FederatedJson.Default.JsonElement), IsManifest: true));
+                changes.Add(
+                    new StateChange(
+                        collection,
+                        worker.Value,
+                        JsonSerializer.SerializeToUtf8Bytes(json, FederatedJson.Default.JsonElement),
+                        IsManifest: true
+                    )
+                );
             }
         }
     }
@@ -83,7 +114,9 @@ public static class RunSnapshot
     public static (int Round, DataDescription? Description) OriginOf(ReadOnlyMemory<byte> content)
     {
         var head = Split(content, "the tool").Head;
-        var description = head.Description is { } found ? DescriptionStore.Parse(JsonSerializer.SerializeToUtf8Bytes(found, FederatedJson.Default.JsonElement)) : null;
+        var description = head.Description is { } found
+            ? DescriptionStore.Parse(JsonSerializer.SerializeToUtf8Bytes(found, FederatedJson.Default.JsonElement))
+            : null;
         return (head.Checkpoint.Deserialize(FederatedJson.Default.Checkpoint)?.Round ?? 0, description);
     }
 
@@ -96,7 +129,10 @@ public static class RunSnapshot
     /// <exception cref="PayloadException">It is none, or another worker's.</exception>
     public static (string Run, int Round) StandingOf(WorkerId worker, ReadOnlyMemory<byte> content)
     {
-        var checkpoint = FederatedJson.Read(JsonSerializer.SerializeToUtf8Bytes(Read(worker, content).Head.Checkpoint, FederatedJson.Default.JsonElement), FederatedJson.Default.Checkpoint);
+        var checkpoint = FederatedJson.Read(
+            JsonSerializer.SerializeToUtf8Bytes(Read(worker, content).Head.Checkpoint, FederatedJson.Default.JsonElement),
+            FederatedJson.Default.Checkpoint
+        );
         return (checkpoint.Run, checkpoint.Round);
     }
 
@@ -105,7 +141,7 @@ public static class RunSnapshot
     {
         var description = OriginOf(content).Description;
         var shape = job.Model?.Input ?? description?.SampleShape;
-var outputs = job.Model?.Classes ?? description?.Count;
+        var outputs = job.Model?.Classes ?? description?.Count;
         return job.Model is { } model && shape is not null && outputs is { } count
             ? Features.OpenWithoutEngine(model, shape, count, job.Training)
             : null;
@@ -115,7 +151,8 @@ var outputs = job.Model?.Classes ?? description?.Count;
     {
         try
         {
-            return json.Deserialize(FederatedJson.Default.RoundResult) ?? throw new PayloadException("a checkpoint has an empty record of a round");
+            return json.Deserialize(FederatedJson.Default.RoundResult)
+                ?? throw new PayloadException("a checkpoint has an empty record of a round");
         }
         catch (JsonException error)
         {
@@ -123,7 +160,10 @@ var outputs = job.Model?.Classes ?? description?.Count;
         }
     }
 
-    private static (SnapshotHead Head, ReadOnlyMemory<byte> Model, ReadOnlyMemory<byte> Held) Read(WorkerId worker, ReadOnlyMemory<byte> content)
+    private static (SnapshotHead Head, ReadOnlyMemory<byte> Model, ReadOnlyMemory<byte> Held) Read(
+        WorkerId worker,
+        ReadOnlyMemory<byte> content
+    )
     {
         var (head, model, held) = Split(content, worker.Value);
         return head.Worker == worker.Value && IsOf(worker, head.Key) && head.Rounds.Keys.All(key => IsOf(worker, key))
@@ -131,7 +171,10 @@ var outputs = job.Model?.Classes ?? description?.Count;
             : throw new PayloadException($"the checkpoint for {worker} belongs to {head.Worker}");
     }
 
-    private static (SnapshotHead Head, ReadOnlyMemory<byte> Model, ReadOnlyMemory<byte> Held) Split(ReadOnlyMemory<byte> content, string reader)
+    private static (SnapshotHead Head, ReadOnlyMemory<byte> Model, ReadOnlyMemory<byte> Held) Split(
+        ReadOnlyMemory<byte> content,
+        string reader
+    )
     {
         var length = content.Length < PrefixBytes ? -1 : BinaryPrimitives.ReadInt32LittleEndian(content.Span);
         if (length is <= 0 or > LargestHead || length > content.Length - PrefixBytes)
@@ -147,7 +190,8 @@ var outputs = job.Model?.Classes ?? description?.Count;
     }
 
     /// <summary>Whether a document's key is one of this worker's.</summary>
-    internal static bool IsOf(WorkerId worker, string key) => key.StartsWith($"{worker}.", StringComparison.Ordinal) && !key.Contains('/', StringComparison.Ordinal);
+    internal static bool IsOf(WorkerId worker, string key) =>
+        key.StartsWith($"{worker}.", StringComparison.Ordinal) && !key.Contains('/', StringComparison.Ordinal);
 }
 
 /// <summary>The documents of a snapshot.</summary>
@@ -159,4 +203,13 @@ var outputs = job.Model?.Classes ?? description?.Count;
 /// <param name="Selection">What it knows of its workers and whom it chose last; null where everybody takes part.</param>
 /// <param name="Sampling">Threshold and deadline of its sampler; null without one.</param>
 /// <param name="Description">Classes and features of the run; null where its workers agreed on none.</param>
-internal sealed record SnapshotHead(string Worker, string Key, JsonElement Checkpoint, IReadOnlyDictionary<string, JsonElement> Rounds, int? ModelBytes = null, JsonElement? Selection = null, JsonElement? Sampling = null, JsonElement? Description = null);
+internal sealed record SnapshotHead(
+    string Worker,
+    string Key,
+    JsonElement Checkpoint,
+    IReadOnlyDictionary<string, JsonElement> Rounds,
+    int? ModelBytes = null,
+    JsonElement? Selection = null,
+    JsonElement? Sampling = null,
+    JsonElement? Description = null
+);

@@ -19,7 +19,9 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
     /// <summary>The newest committed round, or null where there is none.</summary>
     public async Task<TakenSnapshot?> TakeAsync(CancellationToken cancellationToken)
     {
-        var own = (await state.ListAsync(Checkpoints.Collection, cancellationToken)).Where(entry => RunSnapshot.IsOf(worker, entry.Key)).OrderByDescending(entry => entry.Key, StringComparer.Ordinal);
+        var own = (await state.ListAsync(Checkpoints.Collection, cancellationToken))
+            .Where(entry => RunSnapshot.IsOf(worker, entry.Key))
+            .OrderByDescending(entry => entry.Key, StringComparer.Ordinal);
         foreach (var (key, json) in own)
         {
             var checkpoint = FederatedJson.Read(json, FederatedJson.Default.Checkpoint);
@@ -27,7 +29,13 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
             {
                 var held = checkpoint.Held is { } blob ? await state.BlobsOf(worker).ReadAsync(blob, cancellationToken) : null;
                 await FollowAsync(checkpoint, cancellationToken);
-                return new(checkpoint.Run, checkpoint.Round, await WriteAsync(key, checkpoint, json, held is null ? null : model.Length, cancellationToken), model, held);
+                return new(
+                    checkpoint.Run,
+                    checkpoint.Round,
+                    await WriteAsync(key, checkpoint, json, held is null ? null : model.Length, cancellationToken),
+                    model,
+                    held
+                );
             }
         }
 
@@ -41,7 +49,7 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
         if (_followed.Run != checkpoint.Run || _followed.Round > final || !await IsStillThereAsync(cancellationToken))
         {
             _records = new();
-_followed = (checkpoint.Run, 0, null);
+            _followed = (checkpoint.Run, 0, null);
         }
 
         while (_followed.Round < final)
@@ -57,7 +65,13 @@ _followed = (checkpoint.Run, 0, null);
     private async Task<bool> IsStillThereAsync(CancellationToken cancellationToken) =>
         _followed.Round == 0 || (await RecordAsync(_followed.Round, cancellationToken)).AsSpan().SequenceEqual(_followed.Record);
 
-    private async Task<SnapshotText> WriteAsync(string key, Checkpoint checkpoint, byte[] json, int? modelBytes, CancellationToken cancellationToken)
+    private async Task<SnapshotText> WriteAsync(
+        string key,
+        Checkpoint checkpoint,
+        byte[] json,
+        int? modelBytes,
+        CancellationToken cancellationToken
+    )
     {
         var documents = new SnapshotHead(
             worker.Value,
@@ -67,20 +81,37 @@ _followed = (checkpoint.Run, 0, null);
             modelBytes,
             await OwnAsync(Selection.SelectedClients.Collection, cancellationToken),
             await OwnAsync(Sampling.SamplerPace.Collection, cancellationToken),
-            await OwnAsync(DescriptionStore.Collection, cancellationToken));
+            await OwnAsync(DescriptionStore.Collection, cancellationToken)
+        );
         var newest = checkpoint.Round == 0 ? [] : Entry(checkpoint.Round, await RecordAsync(checkpoint.Round, cancellationToken));
 
         // The checkpoint stands before the rounds, and has no text that looks like theirs.
         var head = FederatedJson.Write(documents, FederatedJson.Default.SnapshotHead);
         var cut = head.AsSpan().IndexOf("\"rounds\":{}"u8) + "\"rounds\":{"u8.Length;
-        var text = new SnapshotText([.. new byte[RunSnapshot.PrefixBytes], .. head[..cut]], _records, _records.Length, [.. newest, .. head[cut..]]);
+        var text = new SnapshotText(
+            [.. new byte[RunSnapshot.PrefixBytes], .. head[..cut]],
+            _records,
+            _records.Length,
+            [.. newest, .. head[cut..]]
+        );
         BinaryPrimitives.WriteInt32LittleEndian(text.Before, text.Length - RunSnapshot.PrefixBytes);
         return text;
     }
 
-    private byte[] Entry(int round, byte[]? record) => record is null ? [] : [.. _records.Length == 0 ? ""u8 : ","u8, (byte)'"', .. JsonEncodedText.Encode(_checkpoints.KeyOf(round)).EncodedUtf8Bytes, .. "\":"u8, .. record];
+    private byte[] Entry(int round, byte[]? record) =>
+        record is null
+            ? []
+            :
+            [
+                .. _records.Length == 0 ? ""u8 : ","u8,
+                (byte)'"',
+                .. JsonEncodedText.Encode(_checkpoints.KeyOf(round)).EncodedUtf8Bytes,
+                .. "\":"u8,
+                .. record,
+            ];
 
-    private ValueTask<byte[]?> RecordAsync(int round, CancellationToken cancellationToken) => state.ReadAsync(Checkpoints.RoundsCollection, _checkpoints.KeyOf(round), cancellationToken);
+    private ValueTask<byte[]?> RecordAsync(int round, CancellationToken cancellationToken) =>
+        state.ReadAsync(Checkpoints.RoundsCollection, _checkpoints.KeyOf(round), cancellationToken);
 
     private async Task<JsonElement?> OwnAsync(string collection, CancellationToken cancellationToken) =>
         await state.ReadAsync(collection, worker.Value, cancellationToken) is { } json ? JsonElement.Parse(json) : null;

@@ -26,9 +26,10 @@ public sealed class SynchronousAggregator(RoleContext context) : TopAggregator(c
 
     private protected override Dictionary<string, long> Samples => _collector!.Members.Samples;
 
-    private protected override string Shortage => Context.Job.Robust is { } robust && Server.MinimumAfter(_hostile) > Rounds.QuorumOf(_expected)
-        ? $"without the {Quorum} updates that the robust rule '{robust.Kind}' needs (there are {_expected} workers)"
-        : $"without a quorum of {Quorum} of {_expected}";
+    private protected override string Shortage =>
+        Context.Job.Robust is { } robust && Server.MinimumAfter(_hostile) > Rounds.QuorumOf(_expected)
+            ? $"without the {Quorum} updates that the robust rule '{robust.Kind}' needs (there are {_expected} workers)"
+            : $"without a quorum of {Quorum} of {_expected}";
 
     private RoundSpec Rounds => Context.Job.Rounds;
 
@@ -57,11 +58,23 @@ public sealed class SynchronousAggregator(RoleContext context) : TopAggregator(c
         _expected = _cohortCount = _collector.Members.Groups.Count(_collector.Members.All);
     }
 
-    private protected override Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) => _collector!.EndAsync(end, cancellationToken);
+    private protected override Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) =>
+        _collector!.EndAsync(end, cancellationToken);
 
-    private protected override Task WaitForCohortAsync(CancellationToken cancellationToken) => _collector!.WaitForCohortAsync(HasBegun && Rounds.WaitsForQuorum ? s_returning : Rounds.Gathering, Rounds.Patience, cancellationToken);
+    private protected override Task WaitForCohortAsync(CancellationToken cancellationToken) =>
+        _collector!.WaitForCohortAsync(
+            HasBegun && Rounds.WaitsForQuorum ? s_returning : Rounds.Gathering,
+            Rounds.Patience,
+            cancellationToken
+        );
 
-    private protected override async Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(RoundTerms terms, OutgoingModel model, ParameterLayout layout, Task committed, CancellationToken cancellationToken)
+    private protected override async Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(
+        RoundTerms terms,
+        OutgoingModel model,
+        ParameterLayout layout,
+        Task committed,
+        CancellationToken cancellationToken
+    )
     {
         var collected = Context.Replay?.Round(terms.Round) is { Outcome: RoundOutcome.NoQuorum }
             ? new CollectedRound(terms, Cohort, layout.Length)
@@ -73,16 +86,23 @@ public sealed class SynchronousAggregator(RoleContext context) : TopAggregator(c
         var needed = Context.Replay is { } replay ? cohort.Count(replay.Counted(terms.Round).Contains) : Quorum;
         if (Context.Replay is not null && collected.Counted.Count < needed)
         {
-            throw new JobFailedException($"round {terms.Round} of the replay waited {Rounds.Deadline.TotalSeconds:0} s without result for {needed - collected.Counted.Count} workers the result counts");
+            throw new JobFailedException(
+                $"round {terms.Round} of the replay waited {Rounds.Deadline.TotalSeconds:0} s without result for {needed - collected.Counted.Count} workers the result counts"
+            );
         }
 
         return (collected, collected.Choice is { IsFinal: true } || (collected.Counted.Count >= needed && collected.Counted.Count > 0));
     }
 
-    private protected override Task StepAsync(CollectedRound collected, ParameterSet model, ParameterSet next, CancellationToken cancellationToken) =>
-        Server.StepAsync(collected, _updates!, collected.Participation(Context), model, next, cancellationToken);
+    private protected override Task StepAsync(
+        CollectedRound collected,
+        ParameterSet model,
+        ParameterSet next,
+        CancellationToken cancellationToken
+    ) => Server.StepAsync(collected, _updates!, collected.Participation(Context), model, next, cancellationToken);
 
-    private protected override IEnumerable<State.StateChange> Forget(CollectedRound collected, bool isEnough) => _collector!.Forget(collected);
+    private protected override IEnumerable<State.StateChange> Forget(CollectedRound collected, bool isEnough) =>
+        _collector!.Forget(collected);
 
     private protected override SumStep StepOf(int round) =>
         Context.Replay?.Step(round, (float)Rounds.LargestValue) ?? _collector!.Members.StepFor(_cohortCount, (float)Rounds.LargestValue);

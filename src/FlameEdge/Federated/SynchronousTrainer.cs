@@ -35,7 +35,13 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     /// <inheritdoc/>
     public virtual Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
-        >> Loop.Until(() => _feed?.End is not null, new Tasklet("fetch", FetchAsync) >> new Tasklet("train", TrainAsync) >> new Tasklet("keep", KeepAsync) >> new Tasklet("upload", UploadAsync))
+        >> Loop.Until(
+            () => _feed?.End is not null,
+            new Tasklet("fetch", FetchAsync)
+                >> new Tasklet("train", TrainAsync)
+                >> new Tasklet("keep", KeepAsync)
+                >> new Tasklet("upload", UploadAsync)
+        )
         >> new Tasklet("leave", LeaveAsync);
 
     /// <inheritdoc/>
@@ -93,7 +99,11 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
             return Flow.Leave;
         }
 
-        _round = new LocalRound(request, _feed.Superseded) { Seed = _local!.SeedOf(request.Round, request.Head.Ticket, request.Head.Plan), Change = Change! };
+        _round = new LocalRound(request, _feed.Superseded)
+        {
+            Seed = _local!.SeedOf(request.Round, request.Head.Ticket, request.Head.Plan),
+            Change = Change!,
+        };
         return Flow.Next;
     }
 
@@ -113,8 +123,8 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         if (await _outbox!.FindAsync(_round.Terms, _round.Number, cancellationToken) is { } kept)
         {
             _round.Head = kept.Entry.Head;
-_round.Body = kept.Body;
-_round.IsRepeated = true;
+            _round.Body = kept.Body;
+            _round.IsRepeated = true;
             return Flow.Next;
         }
 
@@ -163,7 +173,13 @@ _round.IsRepeated = true;
                 _carried.Load(await _writer!.CarriedAsync(round.Terms.Run, round.Number, round.Terms.Ticket, cancellationToken));
             }
 
-            using var trace = FlameEdgeTraces.Step("train", round.Terms.Traceparent, Context.Job.Name.Value, Context.Worker.Id.Value, round.Number);
+            using var trace = FlameEdgeTraces.Step(
+                "train",
+                round.Terms.Traceparent,
+                Context.Job.Name.Value,
+                Context.Worker.Id.Value,
+                round.Number
+            );
             round.BeganAt = Context.Time.GetTimestamp();
             var result = await Context.Compute.RunAsync(Context.Training.Threads, () => Train(round, 0, both.Token), both.Token);
             TrainingMetrics.Record(Context, Context.Time.GetElapsedTime(round.BeganAt));
@@ -184,9 +200,10 @@ _round.IsRepeated = true;
     }
 
     // The parts from outside in, then the engine.
-    private TrainingResult Train(LocalRound round, int depth, CancellationToken cancellationToken) => depth < _parts.Count
-        ? _parts[depth].Train(round, () => Train(round, depth + 1, cancellationToken), cancellationToken)
-        : _local!.Trainer.Train(_local.Rows, round.Seed, cancellationToken);
+    private TrainingResult Train(LocalRound round, int depth, CancellationToken cancellationToken) =>
+        depth < _parts.Count
+            ? _parts[depth].Train(round, () => Train(round, depth + 1, cancellationToken), cancellationToken)
+            : _local!.Trainer.Train(_local.Rows, round.Seed, cancellationToken);
 
     private async Task<Flow> KeepAsync(CancellationToken cancellationToken)
     {
@@ -204,7 +221,15 @@ _round.IsRepeated = true;
         }
 
         (_round.Receiver, var bound) = _aggregator!.Bind(_round.Terms.Run, _round.Number, _round.Request.From);
-        (_round.Body, var kept) = await _writer!.WriteAsync(_round.Number, _round.Head, _round.Change, null, _carried!.Save(), bound, cancellationToken);
+        (_round.Body, var kept) = await _writer!.WriteAsync(
+            _round.Number,
+            _round.Head,
+            _round.Change,
+            null,
+            _carried!.Save(),
+            bound,
+            cancellationToken
+        );
         _round.Kept = ReachAsync(kept);
         return Flow.Next;
 
@@ -240,9 +265,19 @@ _round.IsRepeated = true;
         _writer!.Abandon();
     }
 
-    private Task<bool> SendAsync(LocalRound round, int depth, CancellationToken cancellationToken) => depth < _parts.Count
-        ? _parts[depth].SendAsync(round, () => SendAsync(round, depth + 1, cancellationToken), cancellationToken)
-        : _sender!.SendAsync(round.Receiver, round.Number, round.Head, round.Body, null, round.Kept, round.Superseded, cancellationToken);
+    private Task<bool> SendAsync(LocalRound round, int depth, CancellationToken cancellationToken) =>
+        depth < _parts.Count
+            ? _parts[depth].SendAsync(round, () => SendAsync(round, depth + 1, cancellationToken), cancellationToken)
+            : _sender!.SendAsync(
+                round.Receiver,
+                round.Number,
+                round.Head,
+                round.Body,
+                null,
+                round.Kept,
+                round.Superseded,
+                cancellationToken
+            );
 
     private async Task LeaveAsync(CancellationToken cancellationToken)
     {
@@ -256,7 +291,8 @@ _round.IsRepeated = true;
             Context.Time,
             _aggregator!.LeaveAsync,
             cause => LogNoFarewell(Context.Logger, Context.Worker.Id.Value, cause),
-            cancellationToken);
+            cancellationToken
+        );
     }
 
     private async Task EndAsync(EndHead end, CancellationToken cancellationToken)
@@ -273,7 +309,8 @@ _round.IsRepeated = true;
         }
     }
 
-    private void LogVerdict(WorkerId from, int number, VerdictHead verdict) => LogVerdict(Context.Logger, Context.Worker.Id.Value, number, verdict.Answer, verdict.Reason ?? string.Empty);
+    private void LogVerdict(WorkerId from, int number, VerdictHead verdict) =>
+        LogVerdict(Context.Logger, Context.Worker.Id.Value, number, verdict.Answer, verdict.Reason ?? string.Empty);
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "{Worker}: round {Round} answered '{Answer}' {Reason}")]
     private static partial void LogVerdict(ILogger logger, string worker, int round, string answer, string reason);

@@ -16,10 +16,10 @@ internal sealed class TakenSnapshot
     public TakenSnapshot(string run, int round, SnapshotText text, byte[] model, byte[]? held)
     {
         Run = run;
-Round = round;
-Text = text;
-_model = model;
-_held = held;
+        Round = round;
+        Text = text;
+        _model = model;
+        _held = held;
         using var hasher = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         Read(hasher.AppendData);
         Hash = Convert.ToHexStringLower(hasher.GetHashAndReset());

@@ -29,10 +29,11 @@ public abstract class TierAggregator : IRole
     private OutboxEntry? _entry;
     private ReadOnlySequence<byte> _body;
 
-    private protected TierAggregator(RoleContext context) {
-_context = context;
-Outbox = new Outbox(context.State, context.Worker.Id);
-}
+    private protected TierAggregator(RoleContext context)
+    {
+        _context = context;
+        Outbox = new Outbox(context.State, context.Worker.Id);
+    }
 
     private protected RoleContext Context => _context;
 
@@ -59,7 +60,10 @@ Outbox = new Outbox(context.State, context.Worker.Id);
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
         >> new Tasklet("gather", GatherAsync)
-        >> Loop.Until(() => _feed?.End is not null, new Tasklet("fetch", FetchAsync) >> new Tasklet("aggregate", AggregateAsync) >> new Tasklet("upload", UploadAsync))
+        >> Loop.Until(
+            () => _feed?.End is not null,
+            new Tasklet("fetch", FetchAsync) >> new Tasklet("aggregate", AggregateAsync) >> new Tasklet("upload", UploadAsync)
+        )
         >> new Tasklet("finish", FinishAsync);
 
     /// <inheritdoc/>
@@ -98,7 +102,10 @@ Outbox = new Outbox(context.State, context.Worker.Id);
     }
 
     /// <summary>Collects what the group makes of a model, and keeps it; null where the model is given back.</summary>
-    private protected abstract Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(ModelRequest request, CancellationToken cancellationToken);
+    private protected abstract Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(
+        ModelRequest request,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>Workers below that must have heard that the job is over before it leaves.</summary>
     private protected abstract int HearerCount { get; }
@@ -187,11 +194,28 @@ Outbox = new Outbox(context.State, context.Worker.Id);
 
     private async Task ScoreLastAsync(ModelRequest asked, CancellationToken cancellationToken)
     {
-        if (_scores is not null && Reader.LayoutOf(asked.Head, asked.Arrived.Message.Body) is { } layout && Reader.TryRead(asked.Head, asked.Arrived.Message.Body, layout) is { } model)
+        if (
+            _scores is not null
+            && Reader.LayoutOf(asked.Head, asked.Arrived.Message.Body) is { } layout
+            && Reader.TryRead(asked.Head, asked.Arrived.Message.Body, layout) is { } model
+        )
         {
             var outgoing = new ModelWriter(_context.DownCodecOf(Lower)).Next(model.Clone(), asked.Head.Base);
             var left = TimeSpan.FromSeconds(Math.Clamp(asked.Head.RemainingSeconds, 0, Rounds.Deadline.TotalSeconds)) * ShareOfLastScore;
-            if (await _scores.AskAsync(asked.Head with { Base = outgoing.Base, RemainingSeconds = left.TotalSeconds }, asked.Round, outgoing.Whole.Value, left, cancellationToken) is { } score)
+            if (
+                await _scores.AskAsync(
+                    asked.Head with
+                    {
+                        Base = outgoing.Base,
+                        RemainingSeconds = left.TotalSeconds,
+                    },
+                    asked.Round,
+                    outgoing.Whole.Value,
+                    left,
+                    cancellationToken
+                ) is
+                { } score
+            )
             {
                 await Sender.SendAsync(asked.From, score.ToMessage(asked.Round), cancellationToken);
             }
@@ -201,7 +225,18 @@ Outbox = new Outbox(context.State, context.Worker.Id);
     private async Task UploadAsync(CancellationToken cancellationToken)
     {
         // Neither is null: the step before has seen to both.
-        if (!await Sender.SendAsync(_request!.From, _request.Round, _entry!.Head, _body, _entry.Report, Task.CompletedTask, Feed.Superseded, cancellationToken))
+        if (
+            !await Sender.SendAsync(
+                _request!.From,
+                _request.Round,
+                _entry!.Head,
+                _body,
+                _entry.Report,
+                Task.CompletedTask,
+                Feed.Superseded,
+                cancellationToken
+            )
+        )
         {
             Writer.Abandon();
         }
@@ -223,6 +258,7 @@ Outbox = new Outbox(context.State, context.Worker.Id);
                 await Upper.LeaveAsync(token);
             },
             cause => _context.Observer.Say(_context.Worker.Id, $"some workers may not have heard that the job is over: {cause}"),
-            cancellationToken);
+            cancellationToken
+        );
     }
 }

@@ -79,7 +79,10 @@ public abstract class TopAggregator : IRole
     public Step Compose() =>
         new Tasklet("initialize", InitializeAsync)
         >> new Tasklet("gather", GatherAsync)
-        >> Loop.Until(() => IsOver, new Tasklet("aggregate", AggregateAsync) >> new Tasklet("evaluate", EvaluateAsync) >> new Tasklet("commit", CommitAsync))
+        >> Loop.Until(
+            () => IsOver,
+            new Tasklet("aggregate", AggregateAsync) >> new Tasklet("evaluate", EvaluateAsync) >> new Tasklet("commit", CommitAsync)
+        )
         >> new Tasklet("finish", FinishAsync);
 
     /// <inheritdoc/>
@@ -129,13 +132,24 @@ public abstract class TopAggregator : IRole
     }
 
     /// <summary>Collects a round, and says whether it suffices for the next model.</summary>
-    private protected abstract Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(RoundTerms terms, OutgoingModel model, ParameterLayout layout, Task committed, CancellationToken cancellationToken);
+    private protected abstract Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(
+        RoundTerms terms,
+        OutgoingModel model,
+        ParameterLayout layout,
+        Task committed,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>True where no model of a round is still on its way when the round is over.</summary>
     private protected virtual bool EndsSends => true;
 
     /// <summary>Makes the next model of what was collected.</summary>
-    private protected abstract Task StepAsync(CollectedRound collected, ParameterSet model, ParameterSet next, CancellationToken cancellationToken);
+    private protected abstract Task StepAsync(
+        CollectedRound collected,
+        ParameterSet model,
+        ParameterSet next,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>The fixed point of a round's sum.</summary>
     private protected abstract SumStep StepOf(int round);
@@ -153,7 +167,9 @@ public abstract class TopAggregator : IRole
     {
         if (_budget?.LargestReleases == 0)
         {
-            throw new TopologyException($"privacy: not one round fits into epsilon {_context.Job.Privacy!.Epsilon}, for the first spends {_budget.EpsilonOf(1):0.###}; raise noise or epsilon");
+            throw new TopologyException(
+                $"privacy: not one round fits into epsilon {_context.Job.Privacy!.Epsilon}, for the first spends {_budget.EpsilonOf(1):0.###}; raise noise or epsilon"
+            );
         }
 
         _trainer = await OpenModelAsync(cancellationToken);
@@ -221,20 +237,26 @@ public abstract class TopAggregator : IRole
         return first;
     }
 
-    private static bool IsInVain(List<RoundResult> rounds) => rounds.Count > 0 && rounds.TrueForAll(round => round.Outcome == RoundOutcome.NoQuorum);
+    private static bool IsInVain(List<RoundResult> rounds) =>
+        rounds.Count > 0 && rounds.TrueForAll(round => round.Outcome == RoundOutcome.NoQuorum);
 
     // Who resumes a job whose rounds are used up without a quorum has repaired something: there is no model to lose. What clients have spent of their privacy stays spent.
     private bool MustBeginAnew(List<RoundResult> former) => _budget is null && former.Count >= Rounds.Count && IsInVain(former);
 
     private async Task<ITrainer> OpenModelAsync(CancellationToken cancellationToken)
     {
-        var spec = _context.Job.Model ?? throw new TopologyException($"job '{_context.Job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}");
+        var spec = _context.Job.Model
+            ?? throw new TopologyException(
+                $"job '{_context.Job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}"
+            );
         _evaluation = await EvaluationData.LoadAsync(_context, cancellationToken);
         var shape = spec.Input ?? _evaluation?.SampleShape ?? _context.Description?.SampleShape;
         var classes = spec.Classes ?? _evaluation?.ClassCount ?? _context.Description?.Count;
         return shape is not null && classes is not null
             ? Features.OpenModel(_context, spec, shape, classes.Value, _context.Training)
-            : throw new TopologyException($"{_context.Worker.Id} does not know the model's shape: {(HeldScores.IsSecret(_context.Job) ? "" : "write holdOut: 20% in a dataset, ")}name an 'evaluation' dataset, or give model.input{(spec.Classes is null ? " and model.classes" : "")}");
+            : throw new TopologyException(
+                $"{_context.Worker.Id} does not know the model's shape: {(HeldScores.IsSecret(_context.Job) ? "" : "write holdOut: 20% in a dataset, ")}name an 'evaluation' dataset, or give model.input{(spec.Classes is null ? " and model.classes" : "")}"
+            );
     }
 
     private async Task GatherAsync(CancellationToken cancellationToken)
@@ -290,7 +312,9 @@ public abstract class TopAggregator : IRole
         if (!_isValid && Rounds.WaitsForQuorum && _context.Replay is null && CanStillSucceed(_collected))
         {
             // What has come is stored: the same round begins again with it.
-            throw new QuorumMissingException($"round {number} ended {Shortage}: {_collected.Counted.Count} arrived. It is repeated when enough workers are online");
+            throw new QuorumMissingException(
+                $"round {number} ended {Shortage}: {_collected.Counted.Count} arrived. It is repeated when enough workers are online"
+            );
         }
 
         if (_isValid)
@@ -299,7 +323,7 @@ public abstract class TopAggregator : IRole
             var next = outgoing.IsView ? _former ?? new ParameterSet(_model!.Layout) : _model!;
             await StepAsync(_collected, _model!, next, cancellationToken);
             _former = outgoing.IsView && EndsSends ? _model : null;
-_model = next;
+            _model = next;
         }
 
         _failures = _isValid ? 0 : _failures + 1;
@@ -322,7 +346,9 @@ _model = next;
             Model = _modelHash,
             StepExponent = terms.Step.Exponent,
             WeightLimit = terms.Step.WeightLimit,
-            Verdicts = script is { Outcome: RoundOutcome.NoQuorum } ? script.Verdicts : UnheardWorkers.AddTo(_collected.Verdicts(_inbox!.Present.Keys.ToHashSet(), Rounds.Deadline), _context),
+            Verdicts = script is { Outcome: RoundOutcome.NoQuorum }
+                ? script.Verdicts
+                : UnheardWorkers.AddTo(_collected.Verdicts(_inbox!.Present.Keys.ToHashSet(), Rounds.Deadline), _context),
         };
     }
 
@@ -337,7 +363,11 @@ _model = next;
         }
 
         _trainer!.Load(Model);
-        var score = await _context.Compute.RunAsync(_context.Training.Threads, () => _trainer.Evaluate(_evaluation, cancellationToken), cancellationToken);
+        var score = await _context.Compute.RunAsync(
+            _context.Training.Threads,
+            () => _trainer.Evaluate(_evaluation, cancellationToken),
+            cancellationToken
+        );
         _result = _result!.With(score, _context.Description);
     }
 
@@ -360,7 +390,10 @@ _model = next;
 
         var outgoing = _writer!.Next(_model!, _modelHash);
         var terms = new RoundTerms(_run, _rounds.Count + 1, outgoing.Base, StepOf(_rounds.Count + 1));
-        if (await _scores.AskAsync(terms.Head(s_lastScore, null), terms.Round, outgoing.Whole.Value, s_lastScore, cancellationToken) is { } score)
+        if (
+            await _scores.AskAsync(terms.Head(s_lastScore, null), terms.Round, outgoing.Whole.Value, s_lastScore, cancellationToken) is
+            { } score
+        )
         {
             _rounds[^1] = _rounds[^1].With(score, _context.Description);
             await SaveAsync(_rounds[^1], [], cancellationToken);
@@ -373,8 +406,8 @@ _model = next;
     {
         CrashPoint.Reach("round-aggregated");
         var round = _result!;
-var forgotten = Forget(_collected!, _isValid).ToList();
-var traced = _trace;
+        var forgotten = Forget(_collected!, _isValid).ToList();
+        var traced = _trace;
         if (_rounds.Count > 0)
         {
             _rounds[^1] = _rounds[^1].AsFormer();
@@ -398,7 +431,16 @@ var traced = _trace;
         var blob = await StoreAsync(_step!.Keep(_model!));
         var held = _writer!.Held is { } set ? await StoreAsync(set) : null;
         CrashPoint.Reach("model-stored");
-        var checkpoint = new Checkpoint { Run = _run, Round = _rounds.Count, Blob = blob, Held = held, Samples = new(Samples, StringComparer.Ordinal), Taken = Taken is { } taken ? new(taken, StringComparer.Ordinal) : null, Failures = _failures };
+        var checkpoint = new Checkpoint
+        {
+            Run = _run,
+            Round = _rounds.Count,
+            Blob = blob,
+            Held = held,
+            Samples = new(Samples, StringComparer.Ordinal),
+            Taken = Taken is { } taken ? new(taken, StringComparer.Ordinal) : null,
+            Failures = _failures,
+        };
         await _checkpoints.SaveAsync(checkpoint, round, also, cancellationToken);
 
         async Task<string> StoreAsync(ParameterSet values) =>
@@ -409,11 +451,21 @@ var traced = _trace;
     {
         await _committing;
         await ScoreLastAsync(cancellationToken);
-        var divergence = _rounds.Count == 0 ? null : Divergence.Of(_rounds[^1], _evaluation, _context.Description, _context.Job.Training.LearningRate);
-        var reason = HasFailed ? divergence ?? (IsGivenUp ? $"{_failures} rounds in a row ended {Shortage}" : $"no round had a quorum: the last of {_rounds.Count} ended {Shortage}")
-            : _rounds.Count < Rounds.Count ? $"the privacy budget allows no further round: ε is {SpentWith(false):0.###} of {_context.Job.Privacy?.Epsilon:0.###} after {_rounds.Count} of {Rounds.Count}"
+        var divergence =
+            _rounds.Count == 0 ? null : Divergence.Of(_rounds[^1], _evaluation, _context.Description, _context.Job.Training.LearningRate);
+        var reason =
+            HasFailed
+                ? divergence
+                    ?? (
+                        IsGivenUp
+                            ? $"{_failures} rounds in a row ended {Shortage}"
+                            : $"no round had a quorum: the last of {_rounds.Count} ended {Shortage}"
+                    )
+            : _rounds.Count < Rounds.Count
+                ? $"the privacy budget allows no further round: ε is {SpentWith(false):0.###} of {_context.Job.Privacy?.Epsilon:0.###} after {_rounds.Count} of {Rounds.Count}"
             : null;
-        IReadOnlyList<string> doubts = HasFailed ? []
+        IReadOnlyList<string> doubts =
+            HasFailed ? []
             : divergence is not null ? [divergence]
             : ModelDoubts.Of(_context, _rounds.Count == 0 ? null : _rounds[^1]);
         var state = HasFailed ? "failed" : "completed";
@@ -432,7 +484,10 @@ var traced = _trace;
         await SayGoodbyeAsync(new EndHead(_run, state, reason), cancellationToken);
         if (HasFailed)
         {
-            throw new JobFailedException(divergence ?? $"{reason}. Look at the verdicts, then lower rounds.quorum, raise rounds.deadline or repair the workers, and go on with --resume.");
+            throw new JobFailedException(
+                divergence
+                    ?? $"{reason}. Look at the verdicts, then lower rounds.quorum, raise rounds.deadline or repair the workers, and go on with --resume."
+            );
         }
     }
 
@@ -440,7 +495,12 @@ var traced = _trace;
     private Task SayGoodbyeAsync(EndHead end, CancellationToken cancellationToken)
     {
         var head = FederatedJson.Write(end, FederatedJson.Default.EndHead);
-        var message = new Message { Kind = MessageKind.End, Round = _rounds.Count, Head = head };
+        var message = new Message
+        {
+            Kind = MessageKind.End,
+            Round = _rounds.Count,
+            Head = head,
+        };
         return Farewell.SendAsync(
             Farewell.Long,
             _context.Time,
@@ -451,6 +511,7 @@ var traced = _trace;
                 await _channel.LeaveAsync(token);
             },
             cause => _context.Observer.Say(_context.Worker.Id, $"some workers may not have heard that the job is over: {cause}"),
-            cancellationToken);
+            cancellationToken
+        );
     }
 }

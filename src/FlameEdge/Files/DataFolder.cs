@@ -11,7 +11,9 @@ internal sealed class DataFolder
     /// <param name="path">The data folder. It may be reached through links.</param>
     /// <param name="brought">The folder of the files that the job brought; null where it brought none.</param>
     public DataFolder(string path, string? brought = null) =>
-        _folders = [.. new[] { path, brought }.OfType<string>().Select(folder => Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder)))];
+        _folders = [
+            .. new[] { path, brought }.OfType<string>().Select(folder => Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder))),
+        ];
 
     private DataFolder() => _folders = [];
 
@@ -71,13 +73,18 @@ internal sealed class DataFolder
         }
     }
 
-    private static FileStream OpenAny(string path) => new(path, FileMode.Open, FileAccess.Read, FileShare.Read, BufferBytes, FileOptions.SequentialScan);
+    private static FileStream OpenAny(string path) =>
+        new(path, FileMode.Open, FileAccess.Read, FileShare.Read, BufferBytes, FileOptions.SequentialScan);
 
     private static RefusedFileException Outside() =>
-        new("it is outside the device's data folder, or a link leads out of it; copy the file into the folder, or declare the dataset in the device's own configuration");
+        new(
+            "it is outside the device's data folder, or a link leads out of it; copy the file into the folder, or declare the dataset in the device's own configuration"
+        );
 
     private static bool IsBelow(IEnumerable<string> folders, string path) =>
-        folders.Any(folder => path.StartsWith(Path.EndsInDirectorySeparator(folder) ? folder : folder + Path.DirectorySeparatorChar, StringComparison.Ordinal));
+        folders.Any(folder =>
+            path.StartsWith(Path.EndsInDirectorySeparator(folder) ? folder : folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)
+        );
 
     // Refused by name alone, so that nobody learns whether there is such a file.
     private string FullPath(string name)
@@ -100,7 +107,9 @@ internal sealed class DataFolder
         }
 
         // The owner may move the data folder while the agent runs, so its place is looked up each time.
-        return IsBelow(_folders.Select(RealPath).OfType<string>(), real) ? new FileStream(LinuxFile.Read(found), FileAccess.Read, BufferBytes) : throw Outside();
+        return IsBelow(_folders.Select(RealPath).OfType<string>(), real)
+            ? new FileStream(LinuxFile.Read(found), FileAccess.Read, BufferBytes)
+            : throw Outside();
     }
 
     private static string? RealPath(string folder)

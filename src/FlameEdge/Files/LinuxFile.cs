@@ -31,12 +31,16 @@ internal static partial class LinuxFile
     private static SafeFileHandle Open(string path, int flags)
     {
         var descriptor = Open(path, flags | CloseOnExec, mode: 0);
-        return descriptor >= 0 ? new SafeFileHandle(descriptor, ownsHandle: true) : throw (Marshal.GetLastPInvokeError() switch
-        {
-            NoSuchFile or NoFolder => new FileNotFoundException("there is no such file"),
-            NotPermitted or NoAccess => new UnauthorizedAccessException("access is denied"),
-            var error => new IOException(Marshal.GetPInvokeErrorMessage(error)),
-        });
+        return descriptor >= 0
+            ? new SafeFileHandle(descriptor, ownsHandle: true)
+            : throw (
+                Marshal.GetLastPInvokeError() switch
+                {
+                    NoSuchFile or NoFolder => new FileNotFoundException("there is no such file"),
+                    NotPermitted or NoAccess => new UnauthorizedAccessException("access is denied"),
+                    var error => new IOException(Marshal.GetPInvokeErrorMessage(error)),
+                }
+            );
     }
 
     [LibraryImport("libc", EntryPoint = "open", StringMarshalling = StringMarshalling.Utf8, SetLastError = true)]

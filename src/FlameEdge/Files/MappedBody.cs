@@ -24,7 +24,7 @@ internal sealed partial class MappedBody : IDisposable
     public MappedBody(SafeFileHandle file, long length)
     {
         _file = file;
-_length = length;
+        _length = length;
         _map = MemoryMappedFile.CreateFromFile(file, null, length, MemoryMappedFileAccess.Read, HandleInheritability.None, leaveOpen: true);
         _view = _map.CreateViewAccessor(0, length, MemoryMappedFileAccess.Read);
         for (var offset = 0L; offset < length; offset += PartBytes)
@@ -44,7 +44,11 @@ _length = length;
 
     /// <summary>The body whose whole content <paramref name="bytes"/> are; null where they lie elsewhere.</summary>
     public static MappedBody? Of(ReadOnlySequence<byte> bytes) =>
-        MemoryMarshal.TryGetMemoryManager<byte, Part>(bytes.First, out var part) && part is { IsFirst: true } && part.Body._length == bytes.Length ? part.Body : null;
+        MemoryMarshal.TryGetMemoryManager<byte, Part>(bytes.First, out var part)
+        && part is { IsFirst: true }
+        && part.Body._length == bytes.Length
+            ? part.Body
+            : null;
 
     /// <summary>The whole file; valid until this is disposed.</summary>
     public ReadOnlySequence<byte> ToSequence() => BufferSegment.Join([.. _parts.Select(part => (ReadOnlyMemory<byte>)part.Memory)]);
@@ -111,9 +115,7 @@ _length = length;
         // The mapping never moves: pinning needs nothing.
         public override MemoryHandle Pin(int elementIndex = 0) => new(_start + elementIndex);
 
-        public override void Unpin()
-        {
-        }
+        public override void Unpin() { }
 
         protected override void Dispose(bool disposing)
         {

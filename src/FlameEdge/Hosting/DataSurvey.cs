@@ -16,12 +16,19 @@ internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnly
     {
         List<SourceReport> reports = [];
         Dictionary<DatasetId, string> faults = [];
-        List<DatasetSpec> learned = [.. plan.Workers.Select(worker => worker.Dataset).OfType<DatasetId>().Distinct().Select(id => plan.Job.Datasets[id])];
+        List<DatasetSpec> learned =
+        [
+            .. plan.Workers.Select(worker => worker.Dataset).OfType<DatasetId>().Distinct().Select(id => plan.Job.Datasets[id]),
+        ];
 
         // The files of a pool also have the rows that are held out, and telemetry has no files; what is learned from, the reports sum up.
         var isPartial = learned.Exists(dataset => dataset.HoldOut > 0 || dataset.Source is null);
         IEnumerable<DatasetSpec> all = learned.Select(dataset => dataset with { ReportsSums = isPartial });
-        foreach (var dataset in EvaluationData.SpecOf(plan) is { } scored && !learned.Exists(other => other.Id == scored.Id) ? all.Append(scored) : all)
+        foreach (
+            var dataset in EvaluationData.SpecOf(plan) is { } scored && !learned.Exists(other => other.Id == scored.Id)
+                ? all.Append(scored)
+                : all
+        )
         {
             try
             {

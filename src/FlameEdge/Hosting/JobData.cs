@@ -63,7 +63,8 @@ internal sealed class JobData(JobSetup setup)
             setup.Observer.Say(unknown);
         }
 
-        var unreadable = survey.Faults.Keys.SelectMany(id => setup.Plan.Job.Datasets[id].Source?.Paths ?? [])
+        var unreadable = survey
+            .Faults.Keys.SelectMany(id => setup.Plan.Job.Datasets[id].Source?.Paths ?? [])
             .ToHashSet(StringComparer.Ordinal);
         Description = stored ?? await Scale(datasets).AddToAsync(merged.Description, unreadable, cancellationToken);
         IsDescribed = true;
@@ -77,7 +78,9 @@ internal sealed class JobData(JobSetup setup)
 
     /// <summary>Loads a dataset by the common description.</summary>
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
-        IsDescribed ? (await Scale(setup.Datasets!).LoadAsync(dataset, Description, cancellationToken)).Rows : await setup.LoadAsync(dataset, cancellationToken); // Described only where there are such datasets.
+        IsDescribed
+            ? (await Scale(setup.Datasets!).LoadAsync(dataset, Description, cancellationToken)).Rows
+            : await setup.LoadAsync(dataset, cancellationToken); // Described only where there are such datasets.
 
     private CommonScale Scale(IDescribedDatasets datasets) => _scale ??= new(setup.Plan, datasets);
 
@@ -91,11 +94,16 @@ internal sealed class JobData(JobSetup setup)
         }
 
         var learners = setup.Plan.Workers.Where(worker => worker.Dataset is not null).ToList();
-        Absences = learners.Where(worker => FaultOf(worker.Dataset!.Value) is not null).ToDictionary(worker => worker.Id, worker => FaultOf(worker.Dataset!.Value)!); // Both were looked at by the filters.
+        Absences = learners
+            .Where(worker => FaultOf(worker.Dataset!.Value) is not null)
+            .ToDictionary(worker => worker.Id, worker => FaultOf(worker.Dataset!.Value)!); // Both were looked at by the filters.
         if (Absences.Count > 0 && learners.Count - Absences.Count < job.Rounds.QuorumOf(learners.Count))
         {
             var distinct = Absences.Values.Distinct(StringComparer.Ordinal).ToList();
-            throw new DatasetException(string.Join("; ", distinct.Take(FaultsShown)) + (distinct.Count > FaultsShown ? $"; and {distinct.Count - FaultsShown} more" : string.Empty));
+            throw new DatasetException(
+                string.Join("; ", distinct.Take(FaultsShown))
+                    + (distinct.Count > FaultsShown ? $"; and {distinct.Count - FaultsShown} more" : string.Empty)
+            );
         }
     }
 
@@ -103,11 +111,15 @@ internal sealed class JobData(JobSetup setup)
     {
         var lines = survey.Reports.Select(report => DataLine.Of(report, Description!)).ToList(); // It was set just before.
         if (!(lines.Count <= LinesShown))
-{
-lines = [.. lines.Take(LinesShown), $"and {lines.Count - LinesShown} more datasets; result.json names them all"];
-}
+        {
+            lines = [.. lines.Take(LinesShown), $"and {lines.Count - LinesShown} more datasets; result.json names them all"];
+        }
 
-        foreach (var line in lines.Concat(merged.Warnings).Concat(Absences.Select(absence => $"{absence.Key} does not take part: {absence.Value}")))
+        foreach (
+            var line in lines
+                .Concat(merged.Warnings)
+                .Concat(Absences.Select(absence => $"{absence.Key} does not take part: {absence.Value}"))
+        )
         {
             setup.Observer.Say(line);
         }

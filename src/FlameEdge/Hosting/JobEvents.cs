@@ -13,7 +13,11 @@ public sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, Age
 
     /// <summary>True for a worker whose events are for all: those of a Canoe job, a coordinator, and one that agrees with others on what their data are.</summary>
     public static bool AreToldBy(JobPlan plan, WorkerPlan worker) =>
-        (worker.Dataset is not null && DataOpenness.MayBeOpen(plan)) || plan.Job.Graph.Roles.First(role => role.Name == worker.Role).Program is Programs.Site or Programs.Directory or Programs.Coordinator;
+        (worker.Dataset is not null && DataOpenness.MayBeOpen(plan))
+        || plan.Job.Graph.Roles.First(role => role.Name == worker.Role).Program
+            is Programs.Site
+                or Programs.Directory
+                or Programs.Coordinator;
 
     /// <inheritdoc/>
     public void Happened(WorkerId worker, JobEvent happened)

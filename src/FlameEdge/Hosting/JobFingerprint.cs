@@ -53,14 +53,20 @@ public static class JobFingerprint
 
     private static void AddModelAndData(JobSpec job, Action<string> add)
     {
-        add($"{job.Model?.Kind}|{job.Model?.Activation}|{string.Join(',', job.Model?.Hidden ?? [])}|{Path.GetFileName(job.Model?.Path)}|"
-            + $"{job.Model?.Module}|{string.Join(',', job.Model?.Freeze ?? [])}|{job.Model?.TrainLast}");
+        add(
+            $"{job.Model?.Kind}|{job.Model?.Activation}|{string.Join(',', job.Model?.Hidden ?? [])}|{Path.GetFileName(job.Model?.Path)}|"
+                + $"{job.Model?.Module}|{string.Join(',', job.Model?.Freeze ?? [])}|{job.Model?.TrainLast}"
+        );
         if (job.Model is { IsTrees: true } trees)
         {
             add($"trees={trees.Trees ?? TreeSettings.UsualTrees}|depth={trees.Depth ?? TreeSettings.UsualDepth}");
         }
 
-        foreach (var dataset in job.Datasets.Values.Where(dataset => dataset.HoldOut > 0).OrderBy(dataset => dataset.Id.Value, StringComparer.Ordinal))
+        foreach (
+            var dataset in job
+                .Datasets.Values.Where(dataset => dataset.HoldOut > 0)
+                .OrderBy(dataset => dataset.Id.Value, StringComparer.Ordinal)
+        )
         {
             add($"{dataset.Id}|holdOut={dataset.HoldOut:R}");
         }
@@ -75,7 +81,11 @@ public static class JobFingerprint
 
         if (job.Training.PredictsNumbers)
         {
-            foreach (var (id, source) in job.Datasets.OrderBy(pair => pair.Key.Value, StringComparer.Ordinal).Select(pair => (pair.Key, pair.Value.Source)))
+            foreach (
+                var (id, source) in job
+                    .Datasets.OrderBy(pair => pair.Key.Value, StringComparer.Ordinal)
+                    .Select(pair => (pair.Key, pair.Value.Source))
+            )
             {
                 var labels = source?.Numbers.Select(label => $"{label.Column} {label.Unit} {label.Mean:R} {label.Deviation:R}") ?? [];
                 add($"{id}|numbers={string.Join(',', labels)}|{source?.Ahead}|{string.Join(',', source?.Lags ?? [])}");
@@ -102,7 +112,9 @@ public static class JobFingerprint
     private static void AddGraph(JobSpec job, Action<string> add)
     {
         // Only what is not the default: a run from before codecs could be chosen can still be resumed.
-        foreach (var channel in job.Graph.Channels.Where(channel => channel.UpCodec != CodecSpec.Plain || channel.DownCodec != CodecSpec.Plain))
+        foreach (
+            var channel in job.Graph.Channels.Where(channel => channel.UpCodec != CodecSpec.Plain || channel.DownCodec != CodecSpec.Plain)
+        )
         {
             add($"{channel.Name}|{channel.UpCodec}|{channel.DownCodec}");
         }
@@ -115,22 +127,45 @@ public static class JobFingerprint
         foreach (var role in job.Graph.Roles)
         {
             var training = job.TrainingOf(role.Name);
-            add($"{role.Name}|{role.Program}|{training.Epochs}|{training.Steps}|{training.BatchSize}|{training.Loss}|"
-                + $"{training.HuberDelta}");
-            add($"{training.Optimizer}|{training.LearningRate}|{training.Momentum}|{training.Nesterov}|{training.WeightDecay}|"
-                + $"{training.Beta1}|{training.Beta2}|{training.Epsilon}|{training.ClipNorm}|{training.Proximal}");
-            foreach (var (name, value) in role.Settings.Where(setting => !JobKeys.Training.Contains(setting.Key)).OrderBy(setting => setting.Key, StringComparer.Ordinal))
+            add(
+                $"{role.Name}|{role.Program}|{training.Epochs}|{training.Steps}|{training.BatchSize}|{training.Loss}|"
+                    + $"{training.HuberDelta}"
+            );
+            add(
+                $"{training.Optimizer}|{training.LearningRate}|{training.Momentum}|{training.Nesterov}|{training.WeightDecay}|"
+                    + $"{training.Beta1}|{training.Beta2}|{training.Epsilon}|{training.ClipNorm}|{training.Proximal}"
+            );
+            foreach (
+                var (name, value) in role
+                    .Settings.Where(setting => !JobKeys.Training.Contains(setting.Key))
+                    .OrderBy(setting => setting.Key, StringComparer.Ordinal)
+            )
             {
                 add($"{name}={value}");
             }
         }
 
-        if (job.Canoe is { Preset: not "common" } or { Numbers.Count: > 0 } or { Stream: not null } or { Classes.Count: > 0 } or { Inputs: not null } or { Units: not null })
+        if (
+            job.Canoe
+            is { Preset: not "common" }
+                or { Numbers.Count: > 0 }
+                or { Stream: not null }
+                or { Classes.Count: > 0 }
+                or { Inputs: not null }
+                or { Units: not null }
+        )
         {
-            add($"{job.Canoe.Preset}|{job.Canoe.Inputs}|{string.Join(',', job.Canoe.Classes)}|{Path.GetFileName(job.Canoe.Stream)}|"
-                + $"{string.Join(',', job.Canoe.Units ?? [])}|{job.Canoe.WarmUp}");
-            add(string.Join(',', job.Canoe.Numbers.OrderBy(number => number.Key, StringComparer.Ordinal)
-                .Select(number => $"{number.Key}={number.Value:R}")));
+            add(
+                $"{job.Canoe.Preset}|{job.Canoe.Inputs}|{string.Join(',', job.Canoe.Classes)}|{Path.GetFileName(job.Canoe.Stream)}|"
+                    + $"{string.Join(',', job.Canoe.Units ?? [])}|{job.Canoe.WarmUp}"
+            );
+            add(
+                string.Join(
+                    ',',
+                    job.Canoe.Numbers.OrderBy(number => number.Key, StringComparer.Ordinal)
+                        .Select(number => $"{number.Key}={number.Value:R}")
+                )
+            );
         }
     }
 }

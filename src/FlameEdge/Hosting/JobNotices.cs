@@ -35,7 +35,12 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         _queue = new NoticeQueue(bulletin, plan.Job.Name, agent);
         if (announcesSpec)
         {
-            var spec = new SpecNotice(plan.Job.Name.Value, plan.Job.Title, plan.Job.Rounds.Count, plan.Workers.CountBy(worker => worker.Role.Value).ToDictionary());
+            var spec = new SpecNotice(
+                plan.Job.Name.Value,
+                plan.Job.Title,
+                plan.Job.Rounds.Count,
+                plan.Workers.CountBy(worker => worker.Role.Value).ToDictionary()
+            );
             Post(BulletinKind.Spec, JsonSerializer.SerializeToUtf8Bytes(spec, NoticeJson.Default.SpecNotice));
         }
 
@@ -65,7 +70,13 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         Post(round);
         foreach (var page in round.Verdicts.Chunk(VerdictsPerEvent))
         {
-            Post(BulletinKind.Event, JsonSerializer.SerializeToUtf8Bytes(new VerdictsEvent("verdicts", round.Round, [.. page.Select(Short)]), NoticeJson.Default.VerdictsEvent));
+            Post(
+                BulletinKind.Event,
+                JsonSerializer.SerializeToUtf8Bytes(
+                    new VerdictsEvent("verdicts", round.Round, [.. page.Select(Short)]),
+                    NoticeJson.Default.VerdictsEvent
+                )
+            );
         }
 
         _unsaidSeconds += round.Seconds;
@@ -110,7 +121,12 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
 
     // People read these; the record of the round has all digits.
     private static WorkerVerdict Short(WorkerVerdict verdict) =>
-        verdict.Loss is { } loss && double.IsFinite(loss) ? verdict with { Loss = double.Parse(loss.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture) } : verdict;
+        verdict.Loss is { } loss && double.IsFinite(loss)
+            ? verdict with
+            {
+                Loss = double.Parse(loss.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture),
+            }
+            : verdict;
 
     private static FeatureShare Short(FeatureShare feature) => feature with { Share = Math.Round(feature.Share, ShareDecimals) };
 
@@ -119,8 +135,19 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     private void Post(RoundResult round)
     {
         var others = round.Verdicts.Where(verdict => verdict.Verdict != Verdict.Counted).ToList();
-        var notice = new RoundNotice(round.Round, _plan.Job.Rounds.Count, round.Outcome, round.Accuracy, round.Loss, Math.Round(round.Seconds, 3), round.BytesUp, round.BytesDown,
-            round.Verdicts.Count - others.Count, round.Verdicts.Count, [.. others.Take(ListedInRound).Select(verdict => new NotCounted(verdict.Worker, verdict.Verdict))])
+        var notice = new RoundNotice(
+            round.Round,
+            _plan.Job.Rounds.Count,
+            round.Outcome,
+            round.Accuracy,
+            round.Loss,
+            Math.Round(round.Seconds, 3),
+            round.BytesUp,
+            round.BytesDown,
+            round.Verdicts.Count - others.Count,
+            round.Verdicts.Count,
+            [.. others.Take(ListedInRound).Select(verdict => new NotCounted(verdict.Worker, verdict.Verdict))]
+        )
         {
             EvaluationRows = round.EvaluationRows,
             Matrix = round.Matrix,
@@ -132,8 +159,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     // The matrix goes first, then the lists.
     private static byte[] Fit(RoundNotice notice)
     {
-        return RetainedForm.FirstThatFits(
-        [
+        return RetainedForm.FirstThatFits([
             () => Json(notice),
             () => Json(notice with { Matrix = notice.Matrix?.WithoutCounts() }),
             () => Json(notice with { Matrix = null }),
@@ -182,7 +208,19 @@ public sealed record StateNotice(string State, int Round, int Rounds, string? Ru
 /// <param name="Counted">Number of updates in the model.</param>
 /// <param name="Workers">Number of workers that could send one.</param>
 /// <param name="NotCounted">Workers without an update in the model, at most 20.</param>
-public sealed record RoundNotice(int Round, int Rounds, RoundOutcome Outcome, double? Accuracy, double? Loss, double Seconds, long BytesUp, long BytesDown, int Counted, int Workers, IReadOnlyList<NotCounted> NotCounted)
+public sealed record RoundNotice(
+    int Round,
+    int Rounds,
+    RoundOutcome Outcome,
+    double? Accuracy,
+    double? Loss,
+    double Seconds,
+    long BytesUp,
+    long BytesDown,
+    int Counted,
+    int Workers,
+    IReadOnlyList<NotCounted> NotCounted
+)
 {
     /// <summary>Number of rows that the accuracy was measured on.</summary>
     public int? EvaluationRows { get; init; }
@@ -206,7 +244,11 @@ public sealed record NotCounted(string Worker, Verdict Verdict);
 public sealed record VerdictsEvent(string Event, int Round, IReadOnlyList<WorkerVerdict> Verdicts);
 
 /// <summary>JSON of notices, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(SpecNotice))]
 [JsonSerializable(typeof(StateNotice))]
 [JsonSerializable(typeof(RoundNotice))]

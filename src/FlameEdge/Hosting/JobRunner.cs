@@ -33,7 +33,9 @@ public sealed class JobRunner(JobSetup setup)
     {
         if (setup.Engines.Count == 0)
         {
-            throw new InvalidOperationException($"{nameof(JobSetup)}.{nameof(JobSetup.Engines)} is empty; give it at least one engine, such as OnnxEngine");
+            throw new InvalidOperationException(
+                $"{nameof(JobSetup)}.{nameof(JobSetup.Engines)} is empty; give it at least one engine, such as OnnxEngine"
+            );
         }
 
         await CallerThread.LeaveAsync();
@@ -96,13 +98,16 @@ public sealed class JobRunner(JobSetup setup)
         if (channel is IPlacedChannel placed)
         {
             var planned = PlacementOf(latest, channel.Endpoint);
-            await (channel.Endpoint.Wanted?.PlaceAsync(placed, planned, cancellationToken)
-                ?? placed.PlaceAsync(planned, cancellationToken));
+            await (
+                channel.Endpoint.Wanted?.PlaceAsync(placed, planned, cancellationToken) ?? placed.PlaceAsync(planned, cancellationToken)
+            );
         }
     }
 
     private static Dictionary<WorkerId, AgentId> PlacementOf(JobPlan plan, ChannelEndpoint end) =>
-        plan.Members(end.Channel, end.Group, end.OtherRole).Where(member => member.Id != end.Self).ToDictionary(member => member.Id, member => member.RunsOn);
+        plan.Members(end.Channel, end.Group, end.OtherRole)
+            .Where(member => member.Id != end.Self)
+            .ToDictionary(member => member.Id, member => member.RunsOn);
 
     private List<WorkerPlan> Chosen()
     {
@@ -111,8 +116,15 @@ public sealed class JobRunner(JobSetup setup)
             return [.. setup.Plan.Workers];
         }
 
-        return [.. setup.Workers.Select(id => setup.Plan.Find(id)
-            ?? throw new TopologyException($"the job has no worker '{id}'; it has {string.Join(", ", setup.Plan.Workers.Take(8).Select(worker => worker.Id))}{(setup.Plan.Workers.Count > 8 ? ", …" : string.Empty)}"))];
+        return
+        [
+            .. setup.Workers.Select(id =>
+                setup.Plan.Find(id)
+                ?? throw new TopologyException(
+                    $"the job has no worker '{id}'; it has {string.Join(", ", setup.Plan.Workers.Take(8).Select(worker => worker.Id))}{(setup.Plan.Workers.Count > 8 ? ", …" : string.Empty)}"
+                )
+            ),
+        ];
     }
 
     private async Task RunWorkerAsync(WorkerPlan worker, ComputeGate compute, SharedModels? simulation, CancellationToken cancellationToken)
@@ -138,7 +150,19 @@ public sealed class JobRunner(JobSetup setup)
             var context = ContextOf(worker, channels, compute) with { Simulation = simulation };
             if (setup.Datasets is { } datasets && !_data.IsSettled)
             {
-                agreement = new DataAgreement(setup.Plan, worker, channels, datasets, setup.State, setup.Time, setup.Observer, context.Logger) { Start = setup.Start };
+                agreement = new DataAgreement(
+                    setup.Plan,
+                    worker,
+                    channels,
+                    datasets,
+                    setup.State,
+                    setup.Time,
+                    setup.Observer,
+                    context.Logger
+                )
+                {
+                    Start = setup.Start,
+                };
                 context = await AgreedAsync(context, agreement, cancellationToken);
             }
 
@@ -163,9 +187,18 @@ public sealed class JobRunner(JobSetup setup)
             await using var role = setup.Roles.Create(context.Role.Program, context);
             await role.Compose().RunAsync(cancellationToken);
         }
-        catch (Exception error) when (error is not (FlameEdgeException or OutOfMemoryException) && !cancellationToken.IsCancellationRequested && OwnCodeOf(context) is var (kind, name))
+        catch (Exception error)
+            when (error is not (FlameEdgeException or OutOfMemoryException)
+                && !cancellationToken.IsCancellationRequested
+                && OwnCodeOf(context) is var (kind, name)
+            )
         {
-            throw new UserCodeException(kind, name, $"'{context.Worker.Id}': the {kind} '{name}' failed with {error.GetType().Name}: {error.Message.TrimEnd('.')}. Correct the program that adds it, or its settings in the job", error);
+            throw new UserCodeException(
+                kind,
+                name,
+                $"'{context.Worker.Id}': the {kind} '{name}' failed with {error.GetType().Name}: {error.Message.TrimEnd('.')}. Correct the program that adds it, or its settings in the job",
+                error
+            );
         }
     }
 
@@ -192,18 +225,20 @@ public sealed class JobRunner(JobSetup setup)
     }
 
     private List<(IChannelBackend Backend, ChannelEndpoint Endpoint)> EndsOf(WorkerPlan worker) =>
-    [
-        .. setup.Plan.Job.Graph.Channels
-            .Where(spec => worker.Groups.ContainsKey(spec.Name))
-            .Select(spec => (BackendOf(spec), EndpointOf(worker, spec, worker.Groups[spec.Name]))),
-    ];
+        [
+            .. setup
+                .Plan.Job.Graph.Channels.Where(spec => worker.Groups.ContainsKey(spec.Name))
+                .Select(spec => (BackendOf(spec), EndpointOf(worker, spec, worker.Groups[spec.Name]))),
+        ];
 
     private IChannelBackend BackendOf(ChannelSpec spec)
     {
         var name = spec.Backend ?? setup.Plan.Job.Backend;
         return setup.Backends.TryGetValue(name, out var backend)
             ? backend
-            : throw new TopologyException($"channel '{spec.Name}' asks for the backend '{name}', which this run does not have; it has {(setup.Backends.Count == 0 ? "none" : string.Join(", ", setup.Backends.Keys))}");
+            : throw new TopologyException(
+                $"channel '{spec.Name}' asks for the backend '{name}', which this run does not have; it has {(setup.Backends.Count == 0 ? "none" : string.Join(", ", setup.Backends.Keys))}"
+            );
     }
 
     private ChannelEndpoint EndpointOf(WorkerPlan worker, ChannelSpec spec, GroupName group)
@@ -232,46 +267,59 @@ public sealed class JobRunner(JobSetup setup)
         return end with { Placement = placement, IsLeaf = worker.Groups.Count == 1 && placement.Count == 1 };
     }
 
-    private RoleContext ContextOf(WorkerPlan worker, Dictionary<ChannelName, IChannel> channels, ComputeGate compute) => new()
-    {
-        Plan = setup.Plan,
-        LatestPlan = () => _plan,
-        Worker = worker,
-        Channels = channels,
-        Engine = EngineOf(worker),
-        Training = setup.Plan.Job.TrainingOf(worker.Role),
-        Compute = compute,
-        LoadAsync = (id, token) => _data.LoadAsync(setup.Plan.Job.Datasets[id], token),
-        LoadRowsAsync = _data.LoadAsync,
-        Followed = setup.Datasets as IFollowedDatasets,
-        HasAllData = setup.Workers is null || setup.Workers.Count == setup.Plan.Workers.Count,
-        Description = _data.Description,
-        Reports = () => _data.Reports,
-        Absences = _data.Absences,
-        State = setup.State,
-        Time = setup.Time,
-        Observer = _observer,
-        Logger = setup.Loggers.CreateLogger($"FlameEdge.{worker.Role}"),
-        Replay = setup.Replay,
-        Start = setup.Start,
-        Lacks = setup.Lacks,
-        Knows = setup.Knows,
-    };
+    private RoleContext ContextOf(WorkerPlan worker, Dictionary<ChannelName, IChannel> channels, ComputeGate compute) =>
+        new()
+        {
+            Plan = setup.Plan,
+            LatestPlan = () => _plan,
+            Worker = worker,
+            Channels = channels,
+            Engine = EngineOf(worker),
+            Training = setup.Plan.Job.TrainingOf(worker.Role),
+            Compute = compute,
+            LoadAsync = (id, token) => _data.LoadAsync(setup.Plan.Job.Datasets[id], token),
+            LoadRowsAsync = _data.LoadAsync,
+            Followed = setup.Datasets as IFollowedDatasets,
+            HasAllData = setup.Workers is null || setup.Workers.Count == setup.Plan.Workers.Count,
+            Description = _data.Description,
+            Reports = () => _data.Reports,
+            Absences = _data.Absences,
+            State = setup.State,
+            Time = setup.Time,
+            Observer = _observer,
+            Logger = setup.Loggers.CreateLogger($"FlameEdge.{worker.Role}"),
+            Replay = setup.Replay,
+            Start = setup.Start,
+            Lacks = setup.Lacks,
+            Knows = setup.Knows,
+        };
 
-    private IEngine EngineOf(WorkerPlan worker) => Chosen(worker) is { PredictsNumbers: false, Name: var name } && setup.Plan.Job.Training.PredictsNumbers
-        ? throw new TopologyException($"the runtime '{name}' learns classes only, and the job has predict: number; set training.runtime to onnx")
-        : Chosen(worker);
+    private IEngine EngineOf(WorkerPlan worker) =>
+        Chosen(worker) is { PredictsNumbers: false, Name: var name } && setup.Plan.Job.Training.PredictsNumbers
+            ? throw new TopologyException(
+                $"the runtime '{name}' learns classes only, and the job has predict: number; set training.runtime to onnx"
+            )
+            : Chosen(worker);
 
-    private IEngine Chosen(WorkerPlan worker) => setup.Plan.Job.TrainingOf(worker.Role).Runtime is not { } runtime
-        ? setup.Engines[0]
-        : setup.Engines.FirstOrDefault(engine => engine.Name == runtime)
-            ?? throw new TopologyException($"'{worker.Id}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", setup.Engines.Select(engine => engine.Name))}. Run the worker with a program that has it, or change training.runtime");
+    private IEngine Chosen(WorkerPlan worker) =>
+        setup.Plan.Job.TrainingOf(worker.Role).Runtime is not { } runtime
+            ? setup.Engines[0]
+            : setup.Engines.FirstOrDefault(engine => engine.Name == runtime)
+                ?? throw new TopologyException(
+                    $"'{worker.Id}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", setup.Engines.Select(engine => engine.Name))}. Run the worker with a program that has it, or change training.runtime"
+                );
 
     // Never the clock: a device without one must still be newer than its own past, and one whose disk was wiped than what others remember of it.
-    private async Task<long> NextIncarnationAsync(WorkerId worker, IEnumerable<(IChannelBackend Backend, ChannelEndpoint Endpoint)> ends, CancellationToken cancellationToken)
+    private async Task<long> NextIncarnationAsync(
+        WorkerId worker,
+        IEnumerable<(IChannelBackend Backend, ChannelEndpoint Endpoint)> ends,
+        CancellationToken cancellationToken
+    )
     {
         var key = worker.Value;
-        var stored = await setup.State.ReadAsync(Incarnations, key, cancellationToken) is { } json ? JsonDocument.Parse(json).RootElement.GetInt64() : 0;
+        var stored = await setup.State.ReadAsync(Incarnations, key, cancellationToken) is { } json
+            ? JsonDocument.Parse(json).RootElement.GetInt64()
+            : 0;
         var last = Math.Max(stored, setup.IncarnationFloor);
         foreach (var group in ends.GroupBy(end => end.Backend, end => end.Endpoint))
         {

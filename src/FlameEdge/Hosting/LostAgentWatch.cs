@@ -37,32 +37,35 @@ internal sealed class LostAgentWatch(Controller controller, Notifier notifier, F
         List<AlarmChange> Look(ControllerCore core, Moment now)
         {
             if (!WebhookReports.AreSame(core.Webhooks, reports))
-{
-core.Webhooks = reports;
-}
+            {
+                core.Webhooks = reports;
+            }
 
             return isConnected() ? ChangesOf(core, now) : [];
         }
     }
 
     private static List<AlarmChange> ChangesOf(ControllerCore core, Moment now) =>
-    [
-        .. core.Retired.Names.Select(static name => End(name, "the agent is retired") with { IsGone = true }),
-        .. core.Fleet.Agents.Where(agent => agent.Birth is not null && core.MayWork(agent.Name))
-            .Select(agent => ChangeOf(agent, now))
-            .OfType<AlarmChange>(),
-    ];
+        [
+            .. core.Retired.Names.Select(static name => End(name, "the agent is retired") with { IsGone = true }),
+            .. core
+                .Fleet.Agents.Where(agent => agent.Birth is not null && core.MayWork(agent.Name))
+                .Select(agent => ChangeOf(agent, now))
+                .OfType<AlarmChange>(),
+        ];
 
     // A shorter loss changes nothing: after a restart of the controller, the time of a reported loss begins anew.
-    private static AlarmChange? ChangeOf(SeenAgent agent, Moment now) => agent switch
-    {
-        { IsUp: true } => End(agent.Name, "the agent is back"),
-        { State: { State: AgentCondition.Disconnected, Reason: null } } => End(agent.Name, "the agent was back, and has been stopped"),
-        _ when now.Own - agent.LostSince >= s_lostAfter => new(
-            new(agent.Name),
-            new($"{agent.Name}: the agent has been lost for {TimeWords.Of(s_lostAfter)}", AlarmWords.Major, now.World, "lost", [])),
-        _ => null,
-    };
+    private static AlarmChange? ChangeOf(SeenAgent agent, Moment now) =>
+        agent switch
+        {
+            { IsUp: true } => End(agent.Name, "the agent is back"),
+            { State: { State: AgentCondition.Disconnected, Reason: null } } => End(agent.Name, "the agent was back, and has been stopped"),
+            _ when now.Own - agent.LostSince >= s_lostAfter => new(
+                new(agent.Name),
+                new($"{agent.Name}: the agent has been lost for {TimeWords.Of(s_lostAfter)}", AlarmWords.Major, now.World, "lost", [])
+            ),
+            _ => null,
+        };
 
     private static AlarmChange End(string agent, string ending) => new(new(agent), null) { Ending = ending };
 }

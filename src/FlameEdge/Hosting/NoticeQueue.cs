@@ -22,8 +22,8 @@ internal sealed class NoticeQueue : IAsyncDisposable
     public NoticeQueue(IBulletin bulletin, JobId job, AgentId agent)
     {
         _bulletin = bulletin;
-_job = job;
-_agent = agent;
+        _job = job;
+        _agent = agent;
         _pump = Task.Run(PumpAsync);
     }
 

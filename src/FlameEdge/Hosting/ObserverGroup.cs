@@ -20,7 +20,8 @@ public sealed class ObserverGroup(params IReadOnlyList<IJobObserver> observers) 
     public void RoundScored(WorkerId worker, RoundResult round) => Each(observer => observer.RoundScored(worker, round));
 
     /// <inheritdoc/>
-    public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected) => Each(observer => observer.RoundProgress(worker, round, present, counted, expected));
+    public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected) =>
+        Each(observer => observer.RoundProgress(worker, round, present, counted, expected));
 
     /// <inheritdoc/>
     public void Happened(WorkerId worker, JobEvent happened) => Each(observer => observer.Happened(worker, happened));

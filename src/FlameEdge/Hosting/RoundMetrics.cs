@@ -38,15 +38,16 @@ internal sealed class RoundMetrics(JobId job) : IJobObserver
         // Its last round was recorded.
     }
 
-    private static string NameOf(Verdict verdict) => verdict switch
-    {
-        Verdict.Counted => "counted",
-        Verdict.Late => "late",
-        Verdict.Left => "left",
-        Verdict.Absent => "absent",
-        Verdict.Refused => "refused",
-        Verdict.Unheard => "unheard",
-        Verdict.NotSelected => "not-selected",
-        _ => "surplus",
-    };
+    private static string NameOf(Verdict verdict) =>
+        verdict switch
+        {
+            Verdict.Counted => "counted",
+            Verdict.Late => "late",
+            Verdict.Left => "left",
+            Verdict.Absent => "absent",
+            Verdict.Refused => "refused",
+            Verdict.Unheard => "unheard",
+            Verdict.NotSelected => "not-selected",
+            _ => "surplus",
+        };
 }

@@ -11,15 +11,18 @@ namespace FlameEdge.Hosting;
 public static class StandardRoles
 {
     /// <summary>A new catalog with all of them, to which you can add programs of your own.</summary>
-    public static RoleCatalog Catalog() => new RoleCatalog()
-        .Add("trainer", context => new SynchronousTrainer(context))
-        .Add("aggregator", context => new SynchronousAggregator(context))
-        .Add(Topology.Programs.AsynchronousAggregator, context => AsynchronousMiddleAggregator.Fits(context) ? new AsynchronousMiddleAggregator(context) : new AsynchronousAggregator(context))
-        .Add("middle-aggregator", context => new MiddleAggregator(context))
-        .Add(Topology.Programs.Coordinator, context => new Coordinator(context))
-        .Add(Topology.Programs.RingTrainer, context => new RingTrainer(context))
-        .Add(Topology.Programs.HybridTrainer, context => new HybridTrainer(context))
-        .Add("site", context => context.Job.Canoe.IsLive ? new LiveSiteRole(context) : new SiteRole(context))
-        .Add("directory", context => new DirectoryRole(context))
-        .AsBuiltIn();
+    public static RoleCatalog Catalog() =>
+        new RoleCatalog()
+            .Add("trainer", context => new SynchronousTrainer(context))
+            .Add("aggregator", context => new SynchronousAggregator(context))
+            .Add(Topology.Programs.AsynchronousAggregator, context =>
+                AsynchronousMiddleAggregator.Fits(context) ? new AsynchronousMiddleAggregator(context) : new AsynchronousAggregator(context)
+            )
+            .Add("middle-aggregator", context => new MiddleAggregator(context))
+            .Add(Topology.Programs.Coordinator, context => new Coordinator(context))
+            .Add(Topology.Programs.RingTrainer, context => new RingTrainer(context))
+            .Add(Topology.Programs.HybridTrainer, context => new HybridTrainer(context))
+            .Add("site", context => context.Job.Canoe.IsLive ? new LiveSiteRole(context) : new SiteRole(context))
+            .Add("directory", context => new DirectoryRole(context))
+            .AsBuiltIn();
 }

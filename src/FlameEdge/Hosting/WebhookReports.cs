@@ -17,11 +17,12 @@ internal static class WebhookReports
     public static bool AreSame(IReadOnlyList<WebhookReport>? one, IReadOnlyList<WebhookReport>? other) =>
         (one ?? []).SequenceEqual(other ?? []);
 
-    private static WebhookReport Of(WebhookStatus status) => new()
-    {
-        IsWell = status.IsWell,
-        Text = RetainedForm.Cut(status.Text, LongestText) ?? string.Empty,
-        Time = status.Time,
-        Waiting = status.Waiting,
-    };
+    private static WebhookReport Of(WebhookStatus status) =>
+        new()
+        {
+            IsWell = status.IsWell,
+            Text = RetainedForm.Cut(status.Text, LongestText) ?? string.Empty,
+            Time = status.Time,
+            Waiting = status.Waiting,
+        };
 }

@@ -153,7 +153,13 @@ public sealed record LiveReason(string Value, double? Is, IReadOnlyList<double> 
 /// <param name="Classes">Possible answers.</param>
 /// <param name="Because">The values that differ most from what is usual.</param>
 public sealed record LiveQuestion(
-    string Id, DateTimeOffset Time, string Guess, double Confidence, IReadOnlyList<string> Classes, IReadOnlyList<LiveReason> Because)
+    string Id,
+    DateTimeOffset Time,
+    string Guess,
+    double Confidence,
+    IReadOnlyList<string> Classes,
+    IReadOnlyList<LiveReason> Because
+)
 {
     /// <summary>A change in words, such as <c>vib_rms went from 1.8 to 4.0 at 18:28</c>. Missing if a model asks.</summary>
     public string? Text { get; init; }
@@ -205,7 +211,13 @@ public sealed record LiveModel
     public DateTimeOffset Time { get; init; }
 
     /// <summary>The same, short enough for a retained message.</summary>
-    internal LiveModel Shortened() => this with { Classes = Classes?.Take(MostClasses).ToList(), Alarms = Alarms?.Take(MostClasses).ToList(), Refused = Refused?[..Math.Min(Refused.Length, LongestReason)] };
+    internal LiveModel Shortened() =>
+        this with
+        {
+            Classes = Classes?.Take(MostClasses).ToList(),
+            Alarms = Alarms?.Take(MostClasses).ToList(),
+            Refused = Refused?[..Math.Min(Refused.Length, LongestReason)],
+        };
 }
 
 /// <summary>A newer model on trial. It takes over if it is no worse.</summary>
@@ -222,7 +234,13 @@ public sealed record LiveTrial(string Model, DateTimeOffset Until);
 public sealed record LiveLearning(double Right, double Alone, long Of, IReadOnlyList<string> From, long BytesToday);
 
 /// <summary>JSON of the payloads, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectNullableAnnotations = true, Converters = [typeof(UtcSeconds)])]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true,
+    Converters = [typeof(UtcSeconds)]
+)]
 [JsonSerializable(typeof(LiveState))]
 [JsonSerializable(typeof(LiveAlarm))]
 [JsonSerializable(typeof(LiveDeviceList))]

@@ -21,7 +21,13 @@ internal sealed class BinCountsJson : JsonConverter<ConfusionMatrix>
         var counts = new long[Places];
         foreach (var pair in json.EnumerateArray().Chunk(2))
         {
-            if (pair[0].ValueKind != JsonValueKind.Number || !pair[0].TryGetInt32(out var place) || place is < 0 or >= Places || pair[1].ValueKind != JsonValueKind.Number || !pair[1].TryGetInt64(out counts[place]))
+            if (
+                pair[0].ValueKind != JsonValueKind.Number
+                || !pair[0].TryGetInt32(out var place)
+                || place is < 0 or >= Places
+                || pair[1].ValueKind != JsonValueKind.Number
+                || !pair[1].TryGetInt64(out counts[place])
+            )
             {
                 throw new JsonException("a place or a count is not possible.");
             }

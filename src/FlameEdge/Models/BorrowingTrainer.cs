@@ -9,7 +9,10 @@ namespace FlameEdge.Models;
 /// <param name="idle">The models that are not in use.</param>
 /// <param name="open">Opens a further one.</param>
 internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer> idle, Func<ITrainer> open)
-    : ITrainer, IGradientSource, IGradientCorrection, IModelExporter
+    : ITrainer,
+        IGradientSource,
+        IGradientCorrection,
+        IModelExporter
 {
     private readonly float[] _parameters = new float[sample.Layout.Length];
     private ITrainer? _own;
@@ -24,11 +27,12 @@ internal sealed class BorrowingTrainer(ITrainer sample, ConcurrentStack<ITrainer
 
     private ITrainer Own => _own ??= Loaded(open());
 
-    public void Initialize(ulong seed) => Use(model =>
-    {
-        model.Initialize(seed);
-        return seed;
-    });
+    public void Initialize(ulong seed) =>
+        Use(model =>
+        {
+            model.Initialize(seed);
+            return seed;
+        });
 
     public void Load(ReadOnlySpan<float> parameters)
     {

@@ -26,7 +26,12 @@ public sealed class ClassCounter(int classCount)
     }
 
     /// <summary>The counts so far; classes are called by their number.</summary>
-    public ConfusionMatrix ToMatrix() => _pairs.Length > 0
-        ? ConfusionMatrix.Of(_pairs)
-        : ConfusionMatrix.Of([.. Enumerable.Range(0, classCount).Select(index => new ClassScore($"{index}", _actual[index], _predicted[index], _right[index]))]);
+    public ConfusionMatrix ToMatrix() =>
+        _pairs.Length > 0
+            ? ConfusionMatrix.Of(_pairs)
+            : ConfusionMatrix.Of([
+                .. Enumerable
+                    .Range(0, classCount)
+                    .Select(index => new ClassScore($"{index}", _actual[index], _predicted[index], _right[index])),
+            ]);
 }

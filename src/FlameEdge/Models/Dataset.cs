@@ -15,7 +15,10 @@ public sealed class Dataset
         FeatureCount = sampleShape.Aggregate(1, (product, dimension) => product * dimension);
         if (features.Length != (long)FeatureCount * labels.Length)
         {
-            throw new ArgumentException($"{labels.Length} rows of {FeatureCount} features need {(long)FeatureCount * labels.Length} values, not {features.Length}", nameof(features));
+            throw new ArgumentException(
+                $"{labels.Length} rows of {FeatureCount} features need {(long)FeatureCount * labels.Length} values, not {features.Length}",
+                nameof(features)
+            );
         }
 
         foreach (var label in labels.Span)
@@ -59,9 +62,19 @@ public sealed class Dataset
     public MeasuredLabels? Measured
     {
         get;
-        init => field = value is null || (value.Values.Length == (long)Count * value.Width && (value.Labels.Count == 0 || value.Labels.Count == ClassCount) && (value.Last.IsEmpty || value.Last.Length == value.Values.Length))
-            ? value
-            : throw new ArgumentException($"{Count} rows with {value.Width} labels need {(long)Count * value.Width} measured values, not {value.Values.Length}", nameof(value));
+        init =>
+            field =
+                value is null
+                || (
+                    value.Values.Length == (long)Count * value.Width
+                    && (value.Labels.Count == 0 || value.Labels.Count == ClassCount)
+                    && (value.Last.IsEmpty || value.Last.Length == value.Values.Length)
+                )
+                    ? value
+                    : throw new ArgumentException(
+                        $"{Count} rows with {value.Width} labels need {(long)Count * value.Width} measured values, not {value.Values.Length}",
+                        nameof(value)
+                    );
     }
 
     /// <summary>True where a model learns measured values from the rows, not classes.</summary>
@@ -76,7 +89,9 @@ public sealed class Dataset
     {
         if (FeatureCount != featureCount || ClassCount > classCount)
         {
-            throw new DatasetException($"the dataset '{Name}' has {FeatureCount} features and {ClassCount} classes; the model was opened for {featureCount} and {classCount}");
+            throw new DatasetException(
+                $"the dataset '{Name}' has {FeatureCount} features and {ClassCount} classes; the model was opened for {featureCount} and {classCount}"
+            );
         }
     }
 
@@ -86,7 +101,9 @@ public sealed class Dataset
     {
         if (HasNumbers != predictsNumbers || (HasNumbers && ClassCount != outputCount))
         {
-            throw new DatasetException($"the dataset '{Name}' has {(HasNumbers ? $"{ClassCount} measured values" : "classes")} as labels; the model was opened for {(predictsNumbers ? $"{outputCount} measured values" : "classes")}");
+            throw new DatasetException(
+                $"the dataset '{Name}' has {(HasNumbers ? $"{ClassCount} measured values" : "classes")} as labels; the model was opened for {(predictsNumbers ? $"{outputCount} measured values" : "classes")}"
+            );
         }
 
         RequireFit(featureCount, outputCount);

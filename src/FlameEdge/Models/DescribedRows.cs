@@ -6,5 +6,9 @@ namespace FlameEdge.Models.Description;
 public sealed record DescribedRows(Dataset Rows, IReadOnlyList<string> Warnings)
 {
     /// <summary>The warnings without what the file holds.</summary>
-    internal IReadOnlyList<string> WarningsForOthers { get => field ?? Warnings; init; }
+    internal IReadOnlyList<string> WarningsForOthers
+    {
+        get => field ?? Warnings;
+        init;
+    }
 }

@@ -18,7 +18,7 @@ internal static class Fourier
         for (var bin = 0; bin < power.Length; bin++)
         {
             var real = spectrum[bin].Real / samples.Length;
-var imaginary = spectrum[bin].Imaginary / samples.Length;
+            var imaginary = spectrum[bin].Imaginary / samples.Length;
             power[bin] = (real * real) + (imaginary * imaginary);
         }
 

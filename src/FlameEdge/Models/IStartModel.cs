@@ -19,6 +19,7 @@ internal interface IStartModel
 
     /// <summary>True where rows by this description mean the same to the model as those that it has learned.</summary>
     bool Fits(DataDescription? description) =>
-        Description is null || description is null
+        Description is null
+        || description is null
         || DescriptionText.Write(description).AsSpan().SequenceEqual(DescriptionText.Write(Description.ReadLike(description)));
 }

@@ -22,13 +22,25 @@ internal static class JoinedRows
             row += data.Count;
         }
 
-        return new(string.Join(", ", datasets.Select(data => data.Name)), datasets[0].SampleShape, datasets.Max(data => data.ClassCount), features, labels) { Measured = MeasuredOf(datasets) };
+        return new(
+            string.Join(", ", datasets.Select(data => data.Name)),
+            datasets[0].SampleShape,
+            datasets.Max(data => data.ClassCount),
+            features,
+            labels
+        )
+        {
+            Measured = MeasuredOf(datasets),
+        };
     }
 
     // Bands are of one device's file; nobody asks for their values here.
-    private static MeasuredLabels? MeasuredOf(IReadOnlyList<Dataset> datasets) => datasets[0] is not { HasNumbers: true, Measured: { } first } ? null : first with
-    {
-        Values = datasets.SelectMany(static data => data.Measured!.Values.ToArray()).ToArray(), // All are of one description.
-        Last = datasets.SelectMany(static data => data.Measured!.Last.ToArray()).ToArray(),
-    };
+    private static MeasuredLabels? MeasuredOf(IReadOnlyList<Dataset> datasets) =>
+        datasets[0] is not { HasNumbers: true, Measured: { } first }
+            ? null
+            : first with
+            {
+                Values = datasets.SelectMany(static data => data.Measured!.Values.ToArray()).ToArray(), // All are of one description.
+                Last = datasets.SelectMany(static data => data.Measured!.Last.ToArray()).ToArray(),
+            };
 }

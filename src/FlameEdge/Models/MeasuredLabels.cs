@@ -18,7 +18,13 @@ public sealed record MeasuredLabels(ReadOnlyMemory<double> Values, IReadOnlyList
     internal int Width => Math.Max(1, Labels.Count);
 
     /// <summary>The values of some rows, in the order given.</summary>
-    internal MeasuredLabels Of(IReadOnlyList<int> rows) => this with { Values = Of(Values, rows), Last = Last.IsEmpty ? Last : Of(Last, rows), LabelledBefore = default };
+    internal MeasuredLabels Of(IReadOnlyList<int> rows) =>
+        this with
+        {
+            Values = Of(Values, rows),
+            Last = Last.IsEmpty ? Last : Of(Last, rows),
+            LabelledBefore = default,
+        };
 
     private double[] Of(ReadOnlyMemory<double> all, IReadOnlyList<int> rows)
     {

@@ -18,7 +18,16 @@ internal static class NumberBins
 
     /// <summary>What people call the steps, such as <c>12.5 to 15</c>.</summary>
     public static IReadOnlyList<string> NamesOf(NumberLabel label) =>
-        ClassMerge.NamesOf([.. Enumerable.Range(0, Limits).Select(limit => Rounded(label.Mean + (label.Deviation * (limit - (Deviations * PerDeviation)) / PerDeviation), label.Deviation / PerDeviation))]);
+        ClassMerge.NamesOf([
+            .. Enumerable
+                .Range(0, Limits)
+                .Select(limit =>
+                    Rounded(
+                        label.Mean + (label.Deviation * (limit - (Deviations * PerDeviation)) / PerDeviation),
+                        label.Deviation / PerDeviation
+                    )
+                ),
+        ]);
 
     // So many digits tell two limits apart, and no more.
     private static double Rounded(double limit, double step)

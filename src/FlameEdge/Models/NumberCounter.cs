@@ -21,7 +21,13 @@ public sealed class NumberCounter(MeasuredLabels measured)
             _isFinite = double.IsFinite(predicted[at]);
             if (_isFinite)
             {
-                _labels[at].Add(measured.Labels[at], measured.Values.Span[place], predicted[at], measured.Last.IsEmpty ? null : measured.Last.Span[place]);
+                _labels[at]
+                    .Add(
+                        measured.Labels[at],
+                        measured.Values.Span[place],
+                        predicted[at],
+                        measured.Last.IsEmpty ? null : measured.Last.Span[place]
+                    );
             }
         }
     }
@@ -34,7 +40,10 @@ public sealed class NumberCounter(MeasuredLabels measured)
 
     private sealed class Sums
     {
-        private readonly MomentsCounter _errors = new(), _fromMean = new(), _fromLast = new(), _measured = new();
+        private readonly MomentsCounter _errors = new(),
+            _fromMean = new(),
+            _fromLast = new(),
+            _measured = new();
         private readonly ClassCounter _bins = new(NumberBins.Count);
 
         public void Add(NumberLabel label, double value, double predicted, double? last)
@@ -51,6 +60,13 @@ public sealed class NumberCounter(MeasuredLabels measured)
             _bins.Add(NumberBins.Of(label.Scaled(value)), NumberBins.Of(label.Scaled(predicted)));
         }
 
-        public NumberSums ToSums(bool hasLast) => new(_errors.ToMoments(), _fromMean.ToMoments(), hasLast ? _fromLast.ToMoments() : null, _measured.ToMoments(), _bins.ToMatrix());
+        public NumberSums ToSums(bool hasLast) =>
+            new(
+                _errors.ToMoments(),
+                _fromMean.ToMoments(),
+                hasLast ? _fromLast.ToMoments() : null,
+                _measured.ToMoments(),
+                _bins.ToMatrix()
+            );
     }
 }

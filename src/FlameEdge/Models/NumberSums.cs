@@ -10,23 +10,42 @@ namespace FlameEdge.Models;
 /// <param name="FromLast">Of |measured − newest known value|; null where none is ever known.</param>
 /// <param name="Measured">Of the measured values.</param>
 /// <param name="Matrix">Measured against predicted, in bins.</param>
-internal sealed record NumberSums(ExactMoments Errors, ExactMoments FromMean, ExactMoments? FromLast, ExactMoments Measured, [property: JsonConverter(typeof(BinCountsJson))] ConfusionMatrix Matrix)
+internal sealed record NumberSums(
+    ExactMoments Errors,
+    ExactMoments FromMean,
+    ExactMoments? FromLast,
+    ExactMoments Measured,
+    [property: JsonConverter(typeof(BinCountsJson))] ConfusionMatrix Matrix
+)
 {
     /// <summary>The sums of both rows together.</summary>
     /// <exception cref="ArgumentException">They are not of one value.</exception>
     public NumberSums Plus(NumberSums other) =>
-        new(Errors.Plus(other.Errors), FromMean.Plus(other.FromMean), FromLast is null || other.FromLast is null ? null : FromLast.Plus(other.FromLast), Measured.Plus(other.Measured), Matrix.Plus(other.Matrix));
+        new(
+            Errors.Plus(other.Errors),
+            FromMean.Plus(other.FromMean),
+            FromLast is null || other.FromLast is null ? null : FromLast.Plus(other.FromLast),
+            Measured.Plus(other.Measured),
+            Matrix.Plus(other.Matrix)
+        );
 
     /// <summary>True where each sum is of so many rows.</summary>
-    public bool AreOf(long rows) => Errors.Count == rows && FromMean.Count == rows && (FromLast?.Count ?? rows) == rows && Measured.Count == rows && Matrix.Rows == rows && Matrix.Classes.Count == NumberBins.Count;
+    public bool AreOf(long rows) =>
+        Errors.Count == rows
+        && FromMean.Count == rows
+        && (FromLast?.Count ?? rows) == rows
+        && Measured.Count == rows
+        && Matrix.Rows == rows
+        && Matrix.Classes.Count == NumberBins.Count;
 
     /// <summary>The score that they make.</summary>
-    public NumberScore ToScore(NumberLabel label) => new(label.Column, label.Unit, Errors.Count, Errors.Mean, Errors.RootMeanSquare, Measured.ExplainedBut(Errors))
-    {
-        Mean = ErrorOf(FromMean),
-        Last = FromLast is null ? null : ErrorOf(FromLast),
-        Matrix = Matrix.Named(NumberBins.NamesOf(label)),
-    };
+    public NumberScore ToScore(NumberLabel label) =>
+        new(label.Column, label.Unit, Errors.Count, Errors.Mean, Errors.RootMeanSquare, Measured.ExplainedBut(Errors))
+        {
+            Mean = ErrorOf(FromMean),
+            Last = FromLast is null ? null : ErrorOf(FromLast),
+            Matrix = Matrix.Named(NumberBins.NamesOf(label)),
+        };
 
     private static NumberError ErrorOf(ExactMoments errors) => new(errors.Mean, errors.RootMeanSquare);
 }

@@ -15,7 +15,7 @@ public sealed class SampleLosses : IDisposable
     public SampleLosses(ITrainer trainer, TrainingSpec training)
     {
         _trainer = trainer;
-_training = training;
+        _training = training;
         _pass = (trainer as IGradientSource)?.OpenPass([]);
     }
 
@@ -36,10 +36,14 @@ _training = training;
             }
 
             var count = Math.Min(RowsAtOnce, data.Count - start);
-            _pass.Forward(data.Features.Slice(start * data.FeatureCount, count * data.FeatureCount), logits.AsSpan(0, count * data.ClassCount));
+            _pass.Forward(
+                data.Features.Slice(start * data.FeatureCount, count * data.FeatureCount),
+                logits.AsSpan(0, count * data.ClassCount)
+            );
             for (var row = 0; row < count; row++)
             {
-                losses[start + row] = (float)Scoring.Loss(_training, logits.AsSpan(row * data.ClassCount, data.ClassCount), data, start + row);
+                losses[start + row] = (float)
+                    Scoring.Loss(_training, logits.AsSpan(row * data.ClassCount, data.ClassCount), data, start + row);
             }
         }
 

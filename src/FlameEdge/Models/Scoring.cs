@@ -21,22 +21,29 @@ public static class Scoring
     }
 
     /// <summary>The loss of one row under the job's <see cref="TrainingSpec.Loss"/>; those against a one-hot target are means over the classes.</summary>
-    public static double Loss(TrainingSpec training, ReadOnlySpan<float> logits, int label) => training.Loss switch
-    {
-        LossKind.CrossEntropy => CrossEntropy(logits, label),
-        LossKind.BinaryCrossEntropy => AgainstOneHot(logits, label, static (z, y, _) => Math.Max(z, 0) - (z * y) + Math.Log(1 + Math.Exp(-Math.Abs(z))), 0),
-        LossKind.MeanSquared => AgainstOneHot(logits, label, Squared, 0),
-        _ => AgainstOneHot(logits, label, Huber, training.HuberDelta),
-    };
+    public static double Loss(TrainingSpec training, ReadOnlySpan<float> logits, int label) =>
+        training.Loss switch
+        {
+            LossKind.CrossEntropy => CrossEntropy(logits, label),
+            LossKind.BinaryCrossEntropy => AgainstOneHot(
+                logits,
+                label,
+                static (z, y, _) => Math.Max(z, 0) - (z * y) + Math.Log(1 + Math.Exp(-Math.Abs(z))),
+                0
+            ),
+            LossKind.MeanSquared => AgainstOneHot(logits, label, Squared, 0),
+            _ => AgainstOneHot(logits, label, Huber, training.HuberDelta),
+        };
 
     /// <summary>The loss of one row of a dataset, against its class or its measured values.</summary>
     /// <param name="training">Names the loss.</param>
     /// <param name="outputs">What the model gives for the row.</param>
     /// <param name="data">The rows.</param>
     /// <param name="row">Which of them.</param>
-    public static double Loss(TrainingSpec training, ReadOnlySpan<float> outputs, Dataset data, int row) => data.HasNumbers
-        ? AgainstValues(training, outputs, data.Targets.Span.Slice(row * outputs.Length, outputs.Length))
-        : Loss(training, outputs, data.Labels.Span[row]);
+    public static double Loss(TrainingSpec training, ReadOnlySpan<float> outputs, Dataset data, int row) =>
+        data.HasNumbers
+            ? AgainstValues(training, outputs, data.Targets.Span.Slice(row * outputs.Length, outputs.Length))
+            : Loss(training, outputs, data.Labels.Span[row]);
 
     /// <summary>-ln softmax(logits)[label].</summary>
     public static double CrossEntropy(ReadOnlySpan<float> logits, int label)
@@ -68,7 +75,10 @@ public static class Scoring
         var sum = 0.0;
         for (var i = 0; i < outputs.Length; i++)
         {
-            sum += training.Loss == LossKind.MeanSquared ? Squared(outputs[i], targets[i], 0) : Huber(outputs[i], targets[i], training.HuberDelta);
+            sum +=
+                training.Loss == LossKind.MeanSquared
+                    ? Squared(outputs[i], targets[i], 0)
+                    : Huber(outputs[i], targets[i], training.HuberDelta);
         }
 
         return sum / outputs.Length;

@@ -45,8 +45,8 @@ public sealed class ExactSum
     {
         Array.Clear(_sums);
         Step = step;
-Weight = 0;
-_stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
+        Weight = 0;
+        _stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
     }
 
     /// <summary>Adds weight · values, or refuses the whole update untouched.</summary>
@@ -163,7 +163,7 @@ _stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
             fixed (float* target = next)
             {
                 var from = (nint)source;
-var to = (nint)target;
+                var to = (nint)target;
                 Ranges.Run(_sums.Length, (_, start, count) =>
                 {
                     Span<float> tile = stackalloc float[MeanTile];
@@ -171,7 +171,11 @@ var to = (nint)target;
                     {
                         var length = Math.Min(MeanTile, start + count - at);
                         FixedPoint.Mean(_sums.AsSpan(at, length), Weight, Step.Exponent, tile[..length]);
-                        TensorPrimitives.Add(new ReadOnlySpan<float>((float*)from + at, length), tile[..length], new Span<float>((float*)to + at, length));
+                        TensorPrimitives.Add(
+                            new ReadOnlySpan<float>((float*)from + at, length),
+                            tile[..length],
+                            new Span<float>((float*)to + at, length)
+                        );
                     }
                 });
             }

@@ -67,10 +67,13 @@ internal static class FixedPoint
         for (; i <= sums.Length - Lanes; i += Lanes)
         {
             var low = Vector.LoadUnsafe(ref source, (nuint)i);
-var high = Vector.LoadUnsafe(ref source, (nuint)(i + HalfLanes));
+            var high = Vector.LoadUnsafe(ref source, (nuint)(i + HalfLanes));
             var lower = Vector.ConvertToDouble(low) * scale;
-var upper = Vector.ConvertToDouble(high) * scale;
-            if ((AreSafelyRounded(lower) && AreSafelyRounded(upper)) || (isShort && TrySettle(low, stepsPerUnit, ref lower) && TrySettle(high, stepsPerUnit, ref upper)))
+            var upper = Vector.ConvertToDouble(high) * scale;
+            if (
+                (AreSafelyRounded(lower) && AreSafelyRounded(upper))
+                || (isShort && TrySettle(low, stepsPerUnit, ref lower) && TrySettle(high, stepsPerUnit, ref upper))
+            )
             {
                 Vector.Narrow(lower, upper).StoreUnsafe(ref target, (nuint)i);
             }
@@ -97,7 +100,7 @@ var upper = Vector.ConvertToDouble(high) * scale;
         ref var source = ref MemoryMarshal.GetReference(values);
         ref var target = ref MemoryMarshal.GetReference(sums);
         var factors = Vector.Create(factor);
-var magic = Vector.Create(Magic);
+        var magic = Vector.Create(Magic);
         var mask = Vector.Create(int.MaxValue);
         var lanes = Vector<int>.Zero;
         var i = 0;
@@ -107,7 +110,10 @@ var magic = Vector.Create(Magic);
             lanes = Vector.Max(lanes, loaded.As<float, int>() & mask);
             Vector.Widen(loaded, out var lower, out var upper);
             (Vector.LoadUnsafe(ref target, (nuint)i) + Small(lower, factors, magic)).StoreUnsafe(ref target, (nuint)i);
-            (Vector.LoadUnsafe(ref target, (nuint)(i + HalfLanes)) + Small(upper, factors, magic)).StoreUnsafe(ref target, (nuint)(i + HalfLanes));
+            (Vector.LoadUnsafe(ref target, (nuint)(i + HalfLanes)) + Small(upper, factors, magic)).StoreUnsafe(
+                ref target,
+                (nuint)(i + HalfLanes)
+            );
         }
 
         for (var at = i; at < values.Length; at++)
@@ -124,13 +130,16 @@ var magic = Vector.Create(Magic);
         ref var source = ref MemoryMarshal.GetReference(values);
         ref var target = ref MemoryMarshal.GetReference(sums);
         var factors = Vector.Create(factor);
-var magic = Vector.Create(Magic);
+        var magic = Vector.Create(Magic);
         var i = 0;
         for (; i <= values.Length - Lanes; i += Lanes)
         {
             Vector.Widen(Vector.LoadUnsafe(ref source, (nuint)i), out var lower, out var upper);
             (Vector.LoadUnsafe(ref target, (nuint)i) - Small(lower, factors, magic)).StoreUnsafe(ref target, (nuint)i);
-            (Vector.LoadUnsafe(ref target, (nuint)(i + HalfLanes)) - Small(upper, factors, magic)).StoreUnsafe(ref target, (nuint)(i + HalfLanes));
+            (Vector.LoadUnsafe(ref target, (nuint)(i + HalfLanes)) - Small(upper, factors, magic)).StoreUnsafe(
+                ref target,
+                (nuint)(i + HalfLanes)
+            );
         }
 
         for (; i < values.Length; i++)
@@ -143,7 +152,8 @@ var magic = Vector.Create(Magic);
     private static Vector<long> Small(Vector<double> values, Vector<double> factors, Vector<double> magic) =>
         ((values * factors) + magic).As<double, long>() - magic.As<double, long>();
 
-    private static long Small(float value, double factor) => BitConverter.DoubleToInt64Bits((value * factor) + Magic) - BitConverter.DoubleToInt64Bits(Magic);
+    private static long Small(float value, double factor) =>
+        BitConverter.DoubleToInt64Bits((value * factor) + Magic) - BitConverter.DoubleToInt64Bits(Magic);
 
     internal static int AccumulateLarge(ReadOnlySpan<float> values, double factor, Span<long> sums)
     {
@@ -155,7 +165,10 @@ var magic = Vector.Create(Magic);
         {
             Vector.Widen(Vector.LoadUnsafe(ref source, (nuint)i), out var lower, out var upper);
             (Vector.LoadUnsafe(ref target, (nuint)i) + ToInt64(lower * factors)).StoreUnsafe(ref target, (nuint)i);
-            (Vector.LoadUnsafe(ref target, (nuint)(i + HalfLanes)) + ToInt64(upper * factors)).StoreUnsafe(ref target, (nuint)(i + HalfLanes));
+            (Vector.LoadUnsafe(ref target, (nuint)(i + HalfLanes)) + ToInt64(upper * factors)).StoreUnsafe(
+                ref target,
+                (nuint)(i + HalfLanes)
+            );
         }
 
         return i;
@@ -181,8 +194,13 @@ var magic = Vector.Create(Magic);
     {
         var bits = quotients.As<double, long>();
         var magnitude = (bits & Vector.Create(long.MaxValue)).As<long, double>();
-        var isInRange = Vector.GreaterThan(magnitude, Vector.Create(SmallestNormal)) & Vector.LessThan(magnitude, Vector.Create((double)float.MaxValue));
-        if (!Vector.LessThanAll(Vector.Abs(sums), Vector.Create(ExactDouble)) || (isInRange | Vector.Equals(sums, Vector<long>.Zero)) != Vector<long>.AllBitsSet)
+        var isInRange =
+            Vector.GreaterThan(magnitude, Vector.Create(SmallestNormal))
+            & Vector.LessThan(magnitude, Vector.Create((double)float.MaxValue));
+        if (
+            !Vector.LessThanAll(Vector.Abs(sums), Vector.Create(ExactDouble))
+            || (isInRange | Vector.Equals(sums, Vector<long>.Zero)) != Vector<long>.AllBitsSet
+        )
         {
             return false;
         }
@@ -214,7 +232,8 @@ var magic = Vector.Create(Magic);
         var bits = quotients.As<double, long>();
         var magnitude = (bits & Vector.Create(long.MaxValue)).As<long, double>();
         var tail = (bits & Vector.Create(0x1FFF_FFFFL)) - Vector.Create(0x1000_0000L);
-        return Vector.GreaterThanAll(magnitude, Vector.Create(SmallestNormal)) && Vector.LessThanAll(magnitude, Vector.Create((double)float.MaxValue))
+        return Vector.GreaterThanAll(magnitude, Vector.Create(SmallestNormal))
+            && Vector.LessThanAll(magnitude, Vector.Create((double)float.MaxValue))
             && Vector.GreaterThanAll(Vector.Abs(tail), Vector.Create(NearTheMiddle));
     }
 

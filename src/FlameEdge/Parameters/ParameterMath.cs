@@ -14,13 +14,22 @@ public static class ParameterMath
         Require(from.Length, to.Length, difference.Length);
         unsafe
         {
-            fixed (float* left = from, right = to, target = difference)
+            fixed (
+                float* left = from,
+                    right = to,
+                    target = difference
+            )
             {
                 var one = (nint)left;
-var other = (nint)right;
-var result = (nint)target;
+                var other = (nint)right;
+                var result = (nint)target;
                 Ranges.Run(difference.Length, (_, start, count) =>
-                    TensorPrimitives.Subtract(new ReadOnlySpan<float>((float*)other + start, count), new ReadOnlySpan<float>((float*)one + start, count), new Span<float>((float*)result + start, count)));
+                    TensorPrimitives.Subtract(
+                        new ReadOnlySpan<float>((float*)other + start, count),
+                        new ReadOnlySpan<float>((float*)one + start, count),
+                        new Span<float>((float*)result + start, count)
+                    )
+                );
             }
         }
     }
@@ -31,10 +40,13 @@ var result = (nint)target;
         Require(change.Length, target.Length, target.Length);
         unsafe
         {
-            fixed (float* source = change, sum = target)
+            fixed (
+                float* source = change,
+                    sum = target
+            )
             {
                 var from = (nint)source;
-var to = (nint)sum;
+                var to = (nint)sum;
                 Ranges.Run(target.Length, (_, start, count) =>
                 {
                     var part = new Span<float>((float*)to + start, count);
@@ -55,7 +67,7 @@ var to = (nint)sum;
     {
         ref var source = ref MemoryMarshal.GetReference(values);
         var even = Vector256<double>.Zero;
-var odd = Vector256<double>.Zero;
+        var odd = Vector256<double>.Zero;
         var i = 0;
         for (; i <= values.Length - 8; i += 8)
         {
@@ -79,7 +91,7 @@ var odd = Vector256<double>.Zero;
     {
         ref var source = ref MemoryMarshal.GetReference(values);
         var even = Vector256<double>.Zero;
-var odd = Vector256<double>.Zero;
+        var odd = Vector256<double>.Zero;
         var i = 0;
         for (; i <= values.Length - 8; i += 8)
         {
@@ -105,7 +117,7 @@ var odd = Vector256<double>.Zero;
         ref var source = ref MemoryMarshal.GetReference(MemoryMarshal.Cast<float, int>(values));
         var mask = Vector.Create(int.MaxValue);
         var first = Vector<int>.Zero;
-var second = Vector<int>.Zero;
+        var second = Vector<int>.Zero;
         var i = 0;
         for (; i <= values.Length - (2 * Vector<int>.Count); i += 2 * Vector<int>.Count)
         {

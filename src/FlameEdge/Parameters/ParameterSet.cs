@@ -11,9 +11,7 @@ public sealed class ParameterSet
 
     /// <summary>All zeros.</summary>
     public ParameterSet(ParameterLayout layout)
-        : this(layout, new float[layout.Length])
-    {
-    }
+        : this(layout, new float[layout.Length]) { }
 
     /// <summary>Takes over a buffer of exactly the layout's length.</summary>
     /// <exception cref="ArgumentException">The length differs.</exception>

@@ -78,7 +78,12 @@ internal static class PortableSums
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static (Vector128<T> Lower, Vector128<T> Upper) AddBlocks<T, TTerm>(
-        (Vector128<T> Lower, Vector128<T> Upper) sums, ReadOnlySpan<T> x, ReadOnlySpan<T> y, int start, int end)
+        (Vector128<T> Lower, Vector128<T> Upper) sums,
+        ReadOnlySpan<T> x,
+        ReadOnlySpan<T> y,
+        int start,
+        int end
+    )
         where TTerm : struct, ITerm<T>
     {
         ref var left = ref MemoryMarshal.GetReference(x);

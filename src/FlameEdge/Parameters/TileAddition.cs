@@ -21,7 +21,12 @@ internal sealed class TileAddition(ExactSum sum, IValueTiles tiles, double facto
     }
 
     /// <summary>Subtracts again what was added.</summary>
-    public void Undo() => Ranges.Run(tiles.Length, (range, start, _) => ForTiles(start, _added[range], (from, values) => sum.TryAccumulate(from, values, -factor)), _rangeLength);
+    public void Undo() =>
+        Ranges.Run(
+            tiles.Length,
+            (range, start, _) => ForTiles(start, _added[range], (from, values) => sum.TryAccumulate(from, values, -factor)),
+            _rangeLength
+        );
 
     private void AddRange(int range, int start, int count)
     {

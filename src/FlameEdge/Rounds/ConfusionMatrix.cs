@@ -17,12 +17,13 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     // [actual, predicted], row-major; empty where only the sums are known.
     private readonly long[] _counts;
 
-    private ConfusionMatrix(IReadOnlyList<ClassScore> classes, long[] counts) {
-Classes = classes;
-_counts = counts;
-Rows = classes.Sum(one => one.Rows);
-Right = classes.Sum(one => one.Right);
-}
+    private ConfusionMatrix(IReadOnlyList<ClassScore> classes, long[] counts)
+    {
+        Classes = classes;
+        _counts = counts;
+        Rows = classes.Sum(one => one.Rows);
+        Right = classes.Sum(one => one.Right);
+    }
 
     /// <summary>Rows, precision and recall of each class, in the model's order.</summary>
     public IReadOnlyList<ClassScore> Classes { get; }
@@ -38,9 +39,10 @@ Right = classes.Sum(one => one.Right);
 
     /// <summary>Rows of the class <paramref name="actual"/> that the model took for <paramref name="predicted"/>.</summary>
     /// <exception cref="InvalidOperationException">There are only sums: <see cref="HasCounts"/>.</exception>
-    public long this[int actual, int predicted] => HasCounts
-        ? _counts[(actual * Classes.Count) + predicted]
-        : throw new InvalidOperationException($"a matrix of {Classes.Count} classes has sums only");
+    public long this[int actual, int predicted] =>
+        HasCounts
+            ? _counts[(actual * Classes.Count) + predicted]
+            : throw new InvalidOperationException($"a matrix of {Classes.Count} classes has sums only");
 
     /// <summary>A matrix of counts for each pair of classes.</summary>
     /// <param name="counts">[actual, predicted], row-major; its length is a square, no count is below 0.</param>
@@ -51,14 +53,17 @@ Right = classes.Sum(one => one.Right);
         var size = (int)Math.Sqrt(counts.Length);
         if (size is < 1 or > LargestTable || size * size != counts.Length || counts.ContainsAnyExceptInRange(0, LargestCount))
         {
-            throw new ArgumentException($"{counts.Length} counts are no square of 1 to {LargestTable} classes, or one is below 0 or above {LargestCount}", nameof(counts));
+            throw new ArgumentException(
+                $"{counts.Length} counts are no square of 1 to {LargestTable} classes, or one is below 0 or above {LargestCount}",
+                nameof(counts)
+            );
         }
 
         var classes = new ClassScore[size];
         for (var i = 0; i < size; i++)
         {
             var rows = 0L;
-var predicted = 0L;
+            var predicted = 0L;
             for (var j = 0; j < size; j++)
             {
                 rows += counts[(i * size) + j];
@@ -74,12 +79,19 @@ var predicted = 0L;
     /// <summary>A matrix of which only the sums of each class are known.</summary>
     /// <exception cref="ArgumentException">A count cannot be, or more rows were right than there are.</exception>
     public static ConfusionMatrix Of(IReadOnlyList<ClassScore> classes) =>
-        classes.Count > 0 && classes.All(one => one is { Right: >= 0, Rows: <= LargestCount, Predicted: <= LargestCount } && one.Right <= Math.Min(one.Rows, one.Predicted))
+        classes.Count > 0
+        && classes.All(one =>
+            one is { Right: >= 0, Rows: <= LargestCount, Predicted: <= LargestCount } && one.Right <= Math.Min(one.Rows, one.Predicted)
+        )
             ? new([.. classes], [])
-            : throw new ArgumentException($"a class has a count below 0 or above {LargestCount}, or more rows were right than there are", nameof(classes));
+            : throw new ArgumentException(
+                $"a class has a count below 0 or above {LargestCount}, or more rows were right than there are",
+                nameof(classes)
+            );
 
     /// <summary>The same counts under the classes' names; the numbers stay for classes beyond the list.</summary>
-    public ConfusionMatrix Named(IReadOnlyList<string>? names) => names is null ? this : new([.. Classes.Select((one, index) => one with { Name = NameOf(names, index) })], _counts);
+    public ConfusionMatrix Named(IReadOnlyList<string>? names) =>
+        names is null ? this : new([.. Classes.Select((one, index) => one with { Name = NameOf(names, index) })], _counts);
 
     /// <summary>The same without the counts of pairs.</summary>
     public ConfusionMatrix WithoutCounts() => new(Classes, []);
@@ -90,16 +102,25 @@ var predicted = 0L;
     {
         if (other.Classes.Count != Classes.Count)
         {
-            throw new ArgumentException($"a matrix of {other.Classes.Count} classes cannot be added to one of {Classes.Count}", nameof(other));
+            throw new ArgumentException(
+                $"a matrix of {other.Classes.Count} classes cannot be added to one of {Classes.Count}",
+                nameof(other)
+            );
         }
 
         return new(
-            [.. Classes.Zip(other.Classes, static (a, b) => new ClassScore(a.Name, a.Rows + b.Rows, a.Predicted + b.Predicted, a.Right + b.Right))],
-            HasCounts && other.HasCounts ? [.. _counts.Zip(other._counts, static (a, b) => a + b)] : []);
+            [
+                .. Classes.Zip(other.Classes, static (a, b) =>
+                    new ClassScore(a.Name, a.Rows + b.Rows, a.Predicted + b.Predicted, a.Right + b.Right)
+                ),
+            ],
+            HasCounts && other.HasCounts ? [.. _counts.Zip(other._counts, static (a, b) => a + b)] : []
+        );
     }
 
     /// <inheritdoc/>
-    public bool Equals(ConfusionMatrix? other) => other is not null && Classes.SequenceEqual(other.Classes) && _counts.AsSpan().SequenceEqual(other._counts);
+    public bool Equals(ConfusionMatrix? other) =>
+        other is not null && Classes.SequenceEqual(other.Classes) && _counts.AsSpan().SequenceEqual(other._counts);
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as ConfusionMatrix);
@@ -107,5 +128,6 @@ var predicted = 0L;
     /// <inheritdoc/>
     public override int GetHashCode() => HashCode.Combine(Classes.Count, Rows, Right);
 
-    private static string NameOf(IReadOnlyList<string>? names, int index) => index < names?.Count ? names[index] : index.ToString(CultureInfo.InvariantCulture);
+    private static string NameOf(IReadOnlyList<string>? names, int index) =>
+        index < names?.Count ? names[index] : index.ToString(CultureInfo.InvariantCulture);
 }

@@ -23,9 +23,14 @@ public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
             var classes = json.GetProperty("classes");
             return classes.GetArrayLength() > MostClasses ? throw new JsonException($"a matrix has at most {MostClasses} classes.")
                 : json.TryGetProperty("counts", out var counts) ? CountsOf(counts, [.. classes.EnumerateArray().Select(NameOf)])
-                : ConfusionMatrix.Of([.. classes.EnumerateArray().Select(one => new ClassScore(NameOf(one), Count(one, "rows"), Count(one, "predicted"), Count(one, "right")))]);
+                : ConfusionMatrix.Of([
+                    .. classes
+                        .EnumerateArray()
+                        .Select(one => new ClassScore(NameOf(one), Count(one, "rows"), Count(one, "predicted"), Count(one, "right"))),
+                ]);
         }
-        catch (Exception error) when (error is KeyNotFoundException or InvalidOperationException or FormatException or ArgumentException or OverflowException)
+        catch (Exception error)
+            when (error is KeyNotFoundException or InvalidOperationException or FormatException or ArgumentException or OverflowException)
         {
             throw new JsonException($"not a confusion matrix: {error.Message}", error);
         }
@@ -59,12 +64,19 @@ public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
     private static ConfusionMatrix CountsOf(JsonElement rows, IReadOnlyList<string> names)
     {
         var size = names.Count;
-        if (size > ConfusionMatrix.LargestTable || rows.GetArrayLength() != size || rows.EnumerateArray().Any(row => row.GetArrayLength() != size))
+        if (
+            size > ConfusionMatrix.LargestTable
+            || rows.GetArrayLength() != size
+            || rows.EnumerateArray().Any(row => row.GetArrayLength() != size)
+        )
         {
             throw new JsonException($"a matrix of {size} classes has not as many rows and columns.");
         }
 
-        return ConfusionMatrix.Of([.. rows.EnumerateArray().SelectMany(row => row.EnumerateArray()).Select(count => count.GetInt64())], names);
+        return ConfusionMatrix.Of(
+            [.. rows.EnumerateArray().SelectMany(row => row.EnumerateArray()).Select(count => count.GetInt64())],
+            names
+        );
     }
 
     private static string NameOf(JsonElement one) => one.GetProperty("name").GetString() ?? throw new JsonException("a class has no name.");
@@ -108,7 +120,11 @@ public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
         if (writer.Options.Indented)
         {
             // A raw value stands where the last one ended, unless it brings its own blanks.
-            text.Write(Encoding.ASCII.GetBytes(writer.Options.NewLine + new string(writer.Options.IndentCharacter, writer.Options.IndentSize * writer.CurrentDepth)));
+            text.Write(
+                Encoding.ASCII.GetBytes(
+                    writer.Options.NewLine + new string(writer.Options.IndentCharacter, writer.Options.IndentSize * writer.CurrentDepth)
+                )
+            );
         }
 
         using (var line = new Utf8JsonWriter(text))

@@ -56,16 +56,26 @@ public sealed record JobResult
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
-            throw new DatasetException($"{path} is not a result of a run: {error.Message.ReplaceLineEndings(" ")} Give the result.json of a former run.", error);
+            throw new DatasetException(
+                $"{path} is not a result of a run: {error.Message.ReplaceLineEndings(" ")} Give the result.json of a former run.",
+                error
+            );
         }
     }
 
     private bool IsWhole() =>
-        Rounds.All(round => round?.Verdicts.All(verdict => verdict is not null) == true) && Rounds.Select(round => round.Round).Distinct().Count() == Rounds.Count;
+        Rounds.All(round => round?.Verdicts.All(verdict => verdict is not null) == true)
+        && Rounds.Select(round => round.Round).Distinct().Count() == Rounds.Count;
 }
 
 /// <summary>JSON of results, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, WriteIndented = true, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectNullableAnnotations = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    WriteIndented = true,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true
+)]
 [JsonSerializable(typeof(JobResult))]
 [JsonSerializable(typeof(IReadOnlyList<JobResult>))]
 [JsonSerializable(typeof(RoundResult))]

@@ -15,9 +15,7 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     // Messages lack what is null, and their readers refuse those that lack a parameter.
     [JsonConstructor]
     internal NumberScore(string label, long rows, double mae, double rmse)
-        : this(label, null, rows, mae, rmse, null)
-    {
-    }
+        : this(label, null, rows, mae, rmse, null) { }
 
     /// <summary>Errors of an answer that is always the mean of the learned rows.</summary>
     public NumberError? Mean { get; init; }
@@ -40,12 +38,23 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     public override string ToString() => $"{Label} error {Error}";
 
     // Three digits, and none lost before the point.
-    private static string Text(double error) => error.ToString(error switch { >= 100 => "0", >= 10 => "0.0", >= 1 => "0.00", _ => "G3" }, CultureInfo.InvariantCulture);
+    private static string Text(double error) =>
+        error.ToString(
+            error switch
+            {
+                >= 100 => "0",
+                >= 10 => "0.0",
+                >= 1 => "0.00",
+                _ => "G3",
+            },
+            CultureInfo.InvariantCulture
+        );
 
     // The better of the simple answers is the one to beat.
     private (string Name, double Error)? Simpler()
     {
-        var best = Last is { } last && !(last.Mae > Mean?.Mae) ? ("the last value", last.Mae) : ("the mean", Mean?.Mae ?? double.PositiveInfinity);
+        var best =
+            Last is { } last && !(last.Mae > Mean?.Mae) ? ("the last value", last.Mae) : ("the mean", Mean?.Mae ?? double.PositiveInfinity);
         return Mae < best.Item2 ? null : best;
     }
 }

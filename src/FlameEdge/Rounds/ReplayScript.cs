@@ -15,17 +15,24 @@ public sealed class ReplayScript(JobResult result)
     public RoundResult? Round(int round) => _rounds.GetValueOrDefault(round);
 
     /// <summary>Workers counted in a round, at any level of the tree.</summary>
-    public IReadOnlySet<WorkerId> Counted(int round) => Round(round) is { } record
-        ? record.Verdicts.Where(verdict => verdict.Verdict == Verdict.Counted).Select(verdict => new WorkerId(verdict.Worker)).ToHashSet()
-        : new HashSet<WorkerId>();
+    public IReadOnlySet<WorkerId> Counted(int round) =>
+        Round(round) is { } record
+            ? record
+                .Verdicts.Where(verdict => verdict.Verdict == Verdict.Counted)
+                .Select(verdict => new WorkerId(verdict.Worker))
+                .ToHashSet()
+            : new HashSet<WorkerId>();
 
     /// <summary>Workers refused by what was in their update.</summary>
-    public IReadOnlySet<WorkerId> Hostile(int round) => Round(round) is { } record
-        ? record.Verdicts.Where(verdict => verdict.Verdict == Verdict.Refused && verdict.Reason != NoQuorumBelow).Select(verdict => new WorkerId(verdict.Worker)).ToHashSet()
-        : new HashSet<WorkerId>();
+    public IReadOnlySet<WorkerId> Hostile(int round) =>
+        Round(round) is { } record
+            ? record
+                .Verdicts.Where(verdict => verdict.Verdict == Verdict.Refused && verdict.Reason != NoQuorumBelow)
+                .Select(verdict => new WorkerId(verdict.Worker))
+                .ToHashSet()
+            : new HashSet<WorkerId>();
 
     /// <summary>The step the round was summed with.</summary>
-    public SumStep? Step(int round, float largestValue) => Round(round) is { WeightLimit: > 0 } record
-        ? new SumStep(record.StepExponent, record.WeightLimit, largestValue)
-        : null;
+    public SumStep? Step(int round, float largestValue) =>
+        Round(round) is { WeightLimit: > 0 } record ? new SumStep(record.StepExponent, record.WeightLimit, largestValue) : null;
 }

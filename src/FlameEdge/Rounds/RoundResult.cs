@@ -79,7 +79,14 @@ public sealed record RoundResult
     public long WeightLimit { get; init; }
 
     /// <summary>The record as it stands once a newer one has followed.</summary>
-    internal RoundResult AsFormer() => Matrix is null && Numbers is null ? this : this with { Matrix = null, Numbers = Numbers is null ? null : [.. Numbers.Select(static number => number with { Matrix = null })] };
+    internal RoundResult AsFormer() =>
+        Matrix is null && Numbers is null
+            ? this
+            : this with
+            {
+                Matrix = null,
+                Numbers = Numbers is null ? null : [.. Numbers.Select(static number => number with { Matrix = null })],
+            };
 
     /// <summary>What became of each worker.</summary>
     public required IReadOnlyList<WorkerVerdict> Verdicts { get; init; }

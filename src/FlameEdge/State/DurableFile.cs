@@ -81,7 +81,10 @@ public static partial class DurableFile
     }
 
     private static StateException Unwritable(string path, Exception error) =>
-        new($"{path} cannot be written: {error.Message.TrimEnd('.')}. Free space or give the process write access to the folder; a run goes on with --resume.", error);
+        new(
+            $"{path} cannot be written: {error.Message.TrimEnd('.')}. Free space or give the process write access to the folder; a run goes on with --resume.",
+            error
+        );
 
     // .NET cannot open a folder to flush it; without the flush a rename may be lost with the power.
     internal static void FlushFolderOf(string path)

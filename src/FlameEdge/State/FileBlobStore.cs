@@ -158,5 +158,7 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
     private static bool IsHash(string? name) => name is { Length: 64 } && name.All(char.IsAsciiHexDigitLower);
 
     private string PathOf(string hash) =>
-        IsHash(hash) ? Path.Combine(_folder, hash) : throw new ArgumentException($"'{hash}' is not a SHA-256 in lower-case hex", nameof(hash));
+        IsHash(hash)
+            ? Path.Combine(_folder, hash)
+            : throw new ArgumentException($"'{hash}' is not a SHA-256 in lower-case hex", nameof(hash));
 }

@@ -29,7 +29,11 @@ public sealed class MemoryStateStore : IStateStore
     {
         lock (_gate)
         {
-            return new([.. _documents.Where(pair => pair.Key.Collection == collection).Select(pair => KeyValuePair.Create(pair.Key.Key, pair.Value))]);
+            return new([
+                .. _documents
+                    .Where(pair => pair.Key.Collection == collection)
+                    .Select(pair => KeyValuePair.Create(pair.Key.Key, pair.Value)),
+            ]);
         }
     }
 

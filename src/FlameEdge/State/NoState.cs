@@ -6,9 +6,7 @@ namespace FlameEdge.State;
 /// <summary>A state that accepts everything and stores nothing.</summary>
 internal sealed class NoState : IStateStore, IBlobStore
 {
-    private NoState()
-    {
-    }
+    private NoState() { }
 
     public static NoState Instance { get; } = new();
 

@@ -17,14 +17,15 @@ internal static class StoredContent
         {
             throw new StateException(
                 $"the stored state of {owner} is damaged ({error.Message.TrimEnd('.')}). Restore a backup, or start in another folder",
-                error);
+                error
+            );
         }
     }
 
     /// <inheritdoc cref="Read{T}"/>
     public static void Read(string owner, Action read) => Read(owner, () =>
-    {
-        read();
-        return true;
-    });
+        {
+            read();
+            return true;
+        });
 }

@@ -34,9 +34,7 @@ public sealed record Chain(IReadOnlyList<Step> Steps) : Step(string.Join(" >> ",
     {
         var edits = 0;
         var edited = Walk(this);
-        return edits == 1
-            ? edited
-            : throw new ArgumentException($"{edits} steps are called '{name}' in: {Name}", nameof(name));
+        return edits == 1 ? edited : throw new ArgumentException($"{edits} steps are called '{name}' in: {Name}", nameof(name));
 
         Chain Walk(Chain chain) => new([.. chain.Steps.SelectMany(Visit)]);
 

@@ -14,11 +14,19 @@ internal static class EngineOpening
 
     /// <summary>Opens a model with the worker's engine.</summary>
     /// <exception cref="ModelMismatchException">The model cannot be built, trained or fed with such samples.</exception>
-    public static ITrainer OpenModel(this RoleContext context, ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training)
+    public static ITrainer OpenModel(
+        this RoleContext context,
+        ModelSpec model,
+        IReadOnlyList<int> sampleShape,
+        int classCount,
+        TrainingSpec training
+    )
     {
         var trainer = context.Engine.OpenFor(context.Role, model, sampleShape, classCount, training);
         var reported = s_reported.GetOrCreateValue(context.Engine);
-        foreach (var notice in new[] { context.Engine.Notice, trainer.Notice }.OfType<string>().Where(notice => reported.TryAdd(notice, true)))
+        foreach (
+            var notice in new[] { context.Engine.Notice, trainer.Notice }.OfType<string>().Where(notice => reported.TryAdd(notice, true))
+        )
         {
             context.Observer.Say(context.Worker.Id, $"{context.Engine.Name}: {notice}");
         }
@@ -30,7 +38,13 @@ internal static class EngineOpening
     /// <exception cref="TopologyException">The model is too large.</exception>
     /// <exception cref="ModelMismatchException">The model cannot be built, trained or fed with such samples.</exception>
     public static ITrainer OpenFor(
-        this IEngine engine, RoleSpec role, ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training)
+        this IEngine engine,
+        RoleSpec role,
+        ModelSpec model,
+        IReadOnlyList<int> sampleShape,
+        int classCount,
+        TrainingSpec training
+    )
     {
         var available = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
         WorkerMemory.Require(model with { Input = sampleShape, Classes = classCount }, role, training, available);

@@ -10,30 +10,22 @@ public interface IJobObserver
     void Say(WorkerId worker, string line);
 
     /// <summary>A line on the whole job that a person should see, such as what a dataset holds; by default it is ignored.</summary>
-    void Say(string line)
-    {
-    }
+    void Say(string line) { }
 
     /// <summary>A round is over, and its result is stored.</summary>
     void RoundEnded(WorkerId worker, RoundResult round);
 
     /// <summary>The score of a round has arrived from the devices. By default nothing happens.</summary>
-    void RoundScored(WorkerId worker, RoundResult round)
-    {
-    }
+    void RoundScored(WorkerId worker, RoundResult round) { }
 
     /// <summary>Progress of a round: how many workers are present, counted and expected.</summary>
     void RoundProgress(WorkerId worker, int round, int present, int counted, int expected);
 
     /// <summary>A worker reports an event as JSON. By default nothing happens.</summary>
-    void Happened(WorkerId worker, JobEvent happened)
-    {
-    }
+    void Happened(WorkerId worker, JobEvent happened) { }
 
     /// <summary>The job is over, and a client has a model of its own. By default nothing happens.</summary>
-    void PersonalModelEnded(WorkerId worker, PersonalModel end)
-    {
-    }
+    void PersonalModelEnded(WorkerId worker, PersonalModel end) { }
 
     /// <summary>The job is over.</summary>
     void JobEnded(WorkerId worker, JobEnd end);

@@ -12,7 +12,14 @@ namespace FlameEdge.Tasklets;
 /// <param name="Rounds">Every round, those before a resume included.</param>
 /// <param name="Model">The last model.</param>
 /// <param name="Exporter">Writes the last model for other programs, during the call only; null where the engine cannot.</param>
-public sealed record JobEnd(string Run, string State, string? Reason, IReadOnlyList<RoundResult> Rounds, ParameterSet Model, IModelExporter? Exporter)
+public sealed record JobEnd(
+    string Run,
+    string State,
+    string? Reason,
+    IReadOnlyList<RoundResult> Rounds,
+    ParameterSet Model,
+    IModelExporter? Exporter
+)
 {
     /// <summary>Classes, features and preprocessing of the rows that the model was learned from; null where the workers agreed on none.</summary>
     public DataDescription? Description { get; init; }

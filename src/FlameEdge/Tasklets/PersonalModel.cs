@@ -10,7 +10,13 @@ namespace FlameEdge.Tasklets;
 /// <param name="Shared">The last shared model's score on the client's held-out rows; null where it has none.</param>
 /// <param name="Own">Its own score on them.</param>
 /// <param name="Exporter">Writes it as a file other programs read, while the observer is being told; null where the engine cannot.</param>
-public sealed record PersonalModel(string Kind, ParameterSet Model, EvaluationResult? Shared, EvaluationResult? Own, IModelExporter? Exporter)
+public sealed record PersonalModel(
+    string Kind,
+    ParameterSet Model,
+    EvaluationResult? Shared,
+    EvaluationResult? Own,
+    IModelExporter? Exporter
+)
 {
     /// <summary>Classes, features and preprocessing of the rows that it was learned from; null where the workers agreed on none.</summary>
     public DataDescription? Description { get; init; }

@@ -34,7 +34,10 @@ public sealed class RoleCatalog : IKindOwner
 
     /// <summary>Creates the program for a worker.</summary>
     /// <exception cref="TopologyException">No program of that name is on board.</exception>
-    public IRole Create(string name, RoleContext context) => _factories.TryGetValue(name, out var factory)
-        ? factory(context)
-        : throw new TopologyException($"role '{context.Worker.Role}' asks for the program '{name}', which this program does not include; it has: {string.Join(", ", Names)}");
+    public IRole Create(string name, RoleContext context) =>
+        _factories.TryGetValue(name, out var factory)
+            ? factory(context)
+            : throw new TopologyException(
+                $"role '{context.Worker.Role}' asks for the program '{name}', which this program does not include; it has: {string.Join(", ", Names)}"
+            );
 }

@@ -39,7 +39,8 @@ public sealed record RoleContext
     public required Func<DatasetId, CancellationToken, Task<Dataset>> LoadAsync { get; init; }
 
     /// <summary>Loads the rows of a dataset that differs from the job's, such as those that are held out.</summary>
-    internal Func<DatasetSpec, CancellationToken, Task<Dataset>> LoadRowsAsync { get; init; } = static (dataset, _) => throw new DatasetException($"dataset '{dataset.Id}' cannot be loaded here");
+    internal Func<DatasetSpec, CancellationToken, Task<Dataset>> LoadRowsAsync { get; init; } =
+        static (dataset, _) => throw new DatasetException($"dataset '{dataset.Id}' cannot be loaded here");
 
     /// <summary>Datasets that can be learned from while they are collected; null where this process collects none.</summary>
     internal IFollowedDatasets? Followed { get; init; }
@@ -60,9 +61,13 @@ public sealed record RoleContext
     internal Func<IReadOnlyList<SourceReport>> Reports { get; init; } = static () => [];
 
     /// <summary>What the run learns from, with what is known of each dataset by now.</summary>
-    internal DescribedData? Data => Description is { } description
-        ? new(description, Reports().ToDictionary(source => source.From, source => DescribedDataset.Of(source.Report), StringComparer.Ordinal))
-        : null;
+    internal DescribedData? Data =>
+        Description is { } description
+            ? new(
+                description,
+                Reports().ToDictionary(source => source.From, source => DescribedDataset.Of(source.Report), StringComparer.Ordinal)
+            )
+            : null;
 
     /// <summary>Workers that cannot take part in this run because of their data, with the reason: no worker waits for them.</summary>
     internal IReadOnlyDictionary<WorkerId, string> Absences { get; init; } = new Dictionary<WorkerId, string>();
@@ -107,7 +112,9 @@ public sealed record RoleContext
         ChannelSpec[] tagged = [.. Job.Graph.Channels.Where(channel => channel.Has(Worker.Role, tag))];
         return tagged is [var only]
             ? Channels[only.Name]
-            : throw new TopologyException($"role '{Worker.Role}' needs exactly one channel with the function tag '{tag}', the job has {tagged.Length}");
+            : throw new TopologyException(
+                $"role '{Worker.Role}' needs exactly one channel with the function tag '{tag}', the job has {tagged.Length}"
+            );
     }
 
     /// <summary>The same, or null where no channel carries the tag for this role.</summary>

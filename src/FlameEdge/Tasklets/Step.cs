@@ -37,9 +37,7 @@ public sealed record Tasklet(string Name, Func<CancellationToken, Task<Flow>> Wo
         {
             await work(cancellationToken);
             return Flow.Next;
-        })
-    {
-    }
+        }) { }
 
     /// <inheritdoc/>
     public override Task<Flow> RunAsync(CancellationToken cancellationToken)

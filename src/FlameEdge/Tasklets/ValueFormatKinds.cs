@@ -19,7 +19,10 @@ public static class ValueFormatKinds
         var format = create();
         if (format.Id < SmallestId)
         {
-            throw new ArgumentException($"the id {format.Id} of the value format '{format.Name}' must be from {SmallestId} to {byte.MaxValue}: smaller ones are built in", nameof(create));
+            throw new ArgumentException(
+                $"the id {format.Id} of the value format '{format.Name}' must be from {SmallestId} to {byte.MaxValue}: smaller ones are built in",
+                nameof(create)
+            );
         }
 
         owner.Kinds.Add(BuiltInKinds.Codec, format.Name, create);

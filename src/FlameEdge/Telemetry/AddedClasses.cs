@@ -91,8 +91,14 @@ internal sealed class AddedClasses
         name is { Length: > 0 and <= LongestName }
         && char.IsLetterOrDigit(name, 0)
         && !char.IsWhiteSpace(name[^1])
-        && !name.Any(static letter => letter == '"' || char.GetUnicodeCategory(letter)
-            is UnicodeCategory.Control or UnicodeCategory.Format or UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator)
+        && !name.Any(static letter =>
+            letter == '"'
+            || char.GetUnicodeCategory(letter)
+                is UnicodeCategory.Control
+                    or UnicodeCategory.Format
+                    or UnicodeCategory.LineSeparator
+                    or UnicodeCategory.ParagraphSeparator
+        )
         && !s_reserved.Contains(name, StringComparer.OrdinalIgnoreCase);
 
     // What is damaged must not stop the agent. The rows stay, and count again when the class is added again.

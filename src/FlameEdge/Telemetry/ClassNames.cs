@@ -15,7 +15,9 @@ internal sealed class ClassNames(IReadOnlyList<string> classes)
     {
         var name = Bare(text);
         int[] found = [.. Enumerable.Range(0, _names.Length).Where(at => _names[at].Equals(name, StringComparison.OrdinalIgnoreCase))];
-        return Array.IndexOf(_names, name) is >= 0 and var exact ? exact : found is [var only] ? only : null;
+        return Array.IndexOf(_names, name) is >= 0 and var exact ? exact
+            : found is [var only] ? only
+            : null;
     }
 
     /// <summary>True where the text is the class's name but for spaces and quotes.</summary>

@@ -33,7 +33,9 @@ internal static class DeviceLimit
     private static long BytesOf(TelemetrySettings settings)
     {
         var samples = settings.Window.Samples ?? (long)(settings.Window.Seconds * settings.RateHz ?? 0);
-        return BytesOfDevice + (settings.HasTimes ? BytesOfTimes : 0)
-            + ((long)WindowFeatures.CountOf(settings) * BytesOfValue) + (samples * settings.Fields.Count * sizeof(double));
+        return BytesOfDevice
+            + (settings.HasTimes ? BytesOfTimes : 0)
+            + ((long)WindowFeatures.CountOf(settings) * BytesOfValue)
+            + (samples * settings.Fields.Count * sizeof(double));
     }
 }

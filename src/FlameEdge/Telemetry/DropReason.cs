@@ -18,8 +18,7 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
     public static DropReason UnknownAlias { get; } =
         new("unknown alias", DropKind.Message, "the agent has missed a Sparkplug birth; send the node the command 'Node Control/Rebirth'");
 
-    public static DropReason TooMany { get; } =
-        new("too many", DropKind.Message, "more messages came than 'maximumRate' allows; raise it");
+    public static DropReason TooMany { get; } = new("too many", DropKind.Message, "more messages came than 'maximumRate' allows; raise it");
 
     public static DropReason TooManyDevices { get; } =
         new("too many devices", DropKind.Message, "the dataset is full; raise 'maxDevices', or forget unused devices");
@@ -54,8 +53,7 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
     public static DropReason ClassChanged { get; } =
         new("class changed", DropKind.Window, "the class changed before the window was complete; shorter windows lose less");
 
-    public static DropReason Repeated { get; } =
-        new("repeated", DropKind.Harmless, "the same reading had come before, and counts once");
+    public static DropReason Repeated { get; } = new("repeated", DropKind.Harmless, "the same reading had come before, and counts once");
 
     public static DropReason OtherDevice { get; } =
         new("other device", DropKind.Harmless, "the sender has never had any of the fields; a narrower 'filter' leaves it out");
@@ -66,12 +64,29 @@ internal sealed record DropReason(string Name, DropKind Kind, string Explanation
     /// <summary>All reasons.</summary>
     public static IReadOnlyList<DropReason> All { get; } =
     [
-        Malformed, NoValues, UnknownLabel, UnknownAlias, TooMany, TooManyDevices, TooSlow, WrongTime, Late, Gap, Failed,
-        NoLabel, NoOlderValue, TooFarAhead, EmptyWindow, ClassChanged, Repeated, OtherDevice, OtherMetrics,
+        Malformed,
+        NoValues,
+        UnknownLabel,
+        UnknownAlias,
+        TooMany,
+        TooManyDevices,
+        TooSlow,
+        WrongTime,
+        Late,
+        Gap,
+        Failed,
+        NoLabel,
+        NoOlderValue,
+        TooFarAhead,
+        EmptyWindow,
+        ClassChanged,
+        Repeated,
+        OtherDevice,
+        OtherMetrics,
     ];
 
     /// <summary>The reason of a key in the figures, such as <c>malformed temperature</c>; null for an unknown one.</summary>
-    public static DropReason? Of(string key) => All
-        .Where(reason => key == reason.Name || key.StartsWith($"{reason.Name} ", StringComparison.Ordinal))
-        .MaxBy(static reason => reason.Name.Length);
+    public static DropReason? Of(string key) =>
+        All.Where(reason => key == reason.Name || key.StartsWith($"{reason.Name} ", StringComparison.Ordinal))
+            .MaxBy(static reason => reason.Name.Length);
 }

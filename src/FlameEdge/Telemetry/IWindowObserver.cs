@@ -16,14 +16,10 @@ internal interface IWindowObserver
     bool Preview(string device, int field, double value) => false;
 
     /// <summary>A device, or the broker for it, reports that it is offline.</summary>
-    void HearOffline(string device)
-    {
-    }
+    void HearOffline(string device) { }
 
     /// <summary>Why the dataset as a whole is not seen, such as "200 of 210 messages are dropped"; null when it is seen again.</summary>
-    void Impair(string? why)
-    {
-    }
+    void Impair(string? why) { }
 
     /// <summary>False for a device that was forgotten or never heard: its place may go to another.</summary>
     bool Knows(string device) => true;

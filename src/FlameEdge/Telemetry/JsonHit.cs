@@ -11,9 +11,14 @@ internal readonly record struct JsonHit(JsonElement Element, bool IsBad = false)
     public Place? Placed { get; init; }
 
     /// <summary>The same, or the value of an object such as <c>{"value":52.1}</c>.</summary>
-    public JsonHit Unwrapped => Element.ValueKind == JsonValueKind.Object && JsonItem.ValueOf(Element) is { } value
-        ? this with { Element = value, IsBad = IsBad || JsonItem.IsBad(Element) }
-        : this;
+    public JsonHit Unwrapped =>
+        Element.ValueKind == JsonValueKind.Object && JsonItem.ValueOf(Element) is { } value
+            ? this with
+            {
+                Element = value,
+                IsBad = IsBad || JsonItem.IsBad(Element),
+            }
+            : this;
 
     /// <summary>Where the place begins and ends in the path, and the name of the item there.</summary>
     public sealed record Place(int Start, int End, string Name);

@@ -35,8 +35,13 @@ internal static class JsonItem
         foreach (var property in item.EnumerateObject())
         {
             var key = JsonMarshal.GetRawUtf8PropertyName(property);
-            if (key.SequenceEqual("name"u8) || key.SequenceEqual("id"u8) || key.SequenceEqual("tag"u8)
-                || key.SequenceEqual("n"u8) || key.SequenceEqual("bn"u8))
+            if (
+                key.SequenceEqual("name"u8)
+                || key.SequenceEqual("id"u8)
+                || key.SequenceEqual("tag"u8)
+                || key.SequenceEqual("n"u8)
+                || key.SequenceEqual("bn"u8)
+            )
             {
                 return true;
             }
@@ -68,7 +73,8 @@ internal static class JsonItem
 
     /// <summary>True for an object whose sender marks its value as bad.</summary>
     public static bool IsBad(JsonElement item) =>
-        (item.TryGetProperty("q"u8, out var quality) || item.TryGetProperty("quality"u8, out quality)) && quality.ValueKind switch
+        (item.TryGetProperty("q"u8, out var quality) || item.TryGetProperty("quality"u8, out quality))
+        && quality.ValueKind switch
         {
             JsonValueKind.False => true,
             JsonValueKind.String => quality.ValueEquals("false"u8) || $"{quality}".StartsWith("bad", StringComparison.OrdinalIgnoreCase),
@@ -76,12 +82,13 @@ internal static class JsonItem
         };
 
     /// <summary>A text without its quotes, or anything else as it was written; null for null.</summary>
-    public static string? TextOf(JsonElement element) => element.ValueKind switch
-    {
-        JsonValueKind.Null => null,
-        JsonValueKind.String => element.GetString(),
-        _ => element.GetRawText(),
-    };
+    public static string? TextOf(JsonElement element) =>
+        element.ValueKind switch
+        {
+            JsonValueKind.Null => null,
+            JsonValueKind.String => element.GetString(),
+            _ => element.GetRawText(),
+        };
 
     private static IEnumerable<(string Key, string Text)> Names(JsonElement item)
     {

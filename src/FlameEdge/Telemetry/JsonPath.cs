@@ -48,17 +48,18 @@ internal sealed class JsonPath
         return _ascii is not null && root.ValueKind == JsonValueKind.Object && root.TryGetProperty(_ascii, out value);
     }
 
-    private JsonHit? Below(JsonElement element, int at, bool isItem) => element.ValueKind switch
-    {
-        _ when at > Text.Length => new JsonHit(element),
-        JsonValueKind.Object => _ascii is null ? InAnyForm(element, at, isItem) : InObject(element, at, isItem),
-        JsonValueKind.Array => ByPlace(element, at) ?? ByName(element, at),
-        _ => null,
-    };
+    private JsonHit? Below(JsonElement element, int at, bool isItem) =>
+        element.ValueKind switch
+        {
+            _ when at > Text.Length => new JsonHit(element),
+            JsonValueKind.Object => _ascii is null ? InAnyForm(element, at, isItem) : InObject(element, at, isItem),
+            JsonValueKind.Array => ByPlace(element, at) ?? ByName(element, at),
+            _ => null,
+        };
 
     private JsonHit? InObject(JsonElement holder, int at, bool isItem)
     {
-        for (var end = at - 1; end < Text.Length;)
+        for (var end = at - 1; end < Text.Length; )
         {
             end = EndOfLevel(end + 1);
             if (holder.TryGetProperty(_ascii.AsSpan(at, end - at), out var inner) && Behind(holder, inner, end, isItem) is { } hit)
@@ -85,15 +86,18 @@ internal sealed class JsonPath
         return found;
     }
 
-    private JsonHit? Behind(JsonElement holder, JsonElement inner, int end, bool isItem) => end < Text.Length
-        ? Below(inner, end + 1, isItem: false)
-        : new JsonHit(inner, (isItem || _endsWithValue) && !_endsWithQuality && JsonItem.IsBad(holder));
+    private JsonHit? Behind(JsonElement holder, JsonElement inner, int end, bool isItem) =>
+        end < Text.Length
+            ? Below(inner, end + 1, isItem: false)
+            : new JsonHit(inner, (isItem || _endsWithValue) && !_endsWithQuality && JsonItem.IsBad(holder));
 
     private JsonHit? ByPlace(JsonElement list, int at)
     {
         var end = EndOfLevel(at);
-        if (!int.TryParse(Text.AsSpan(at, end - at), NumberStyles.None, CultureInfo.InvariantCulture, out var place)
-            || place >= list.GetArrayLength())
+        if (
+            !int.TryParse(Text.AsSpan(at, end - at), NumberStyles.None, CultureInfo.InvariantCulture, out var place)
+            || place >= list.GetArrayLength()
+        )
         {
             return null;
         }
@@ -118,7 +122,10 @@ internal sealed class JsonPath
 
     private JsonHit? Placed(JsonHit? found, JsonElement item, int at) =>
         found is { } hit && item.ValueKind == JsonValueKind.Object && JsonItem.NameOf(item) is { } name
-            ? hit with { Placed = new(at, EndOfLevel(at), JsonItem.LevelOf(name)) }
+            ? hit with
+            {
+                Placed = new(at, EndOfLevel(at), JsonItem.LevelOf(name)),
+            }
             : found;
 
     private JsonHit? InNamed(JsonElement item, int at)

@@ -48,9 +48,9 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
         for (var field = 0; field < _latest.Length && fields != 0; field++, fields >>= 1)
         {
             if ((fields & 1) == 1)
-{
-_latest[field] = double.NaN;
-}
+            {
+                _latest[field] = double.NaN;
+            }
         }
     }
 
@@ -73,7 +73,7 @@ _latest[field] = double.NaN;
         for (var field = 0; field < _latest.Length; field++)
         {
             _latest[field] = reader.ReadDouble();
-_isNew[field] = reader.ReadBoolean();
+            _isNew[field] = reader.ReadBoolean();
         }
     }
 

@@ -13,15 +13,24 @@ internal sealed class LearnedColumns
     {
         string[] names = [.. WindowFeatures.NamesOf(settings)];
         var terms = NumberTerms.Of(settings);
-var each = names.Length / Math.Max(1, settings.Fields.Count); // Checks ask before they refuse.
+        var each = names.Length / Math.Max(1, settings.Fields.Count); // Checks ask before they refuse.
         bool IsLabel(string field) => terms?.Labels.Any(label => label.Column == field) == true;
         _ofWindow = [.. Enumerable.Range(0, names.Length).Where(at => terms?.Ahead is not null || !IsLabel(settings.Fields[at / each]))];
-        _ofValues = terms?.Ahead is null ? [] : [.. Enumerable.Range(0, terms.Labels.Count).Where(at => !names.Contains($"{terms.Labels[at].Column} mean"))];
+        _ofValues = terms?.Ahead is null
+            ? []
+            : [.. Enumerable.Range(0, terms.Labels.Count).Where(at => !names.Contains($"{terms.Labels[at].Column} mean"))];
         All =
         [
             .. _ofWindow.Select(at => new DescribedFeature { Column = names[at] }),
             .. _ofValues.Select(at => new DescribedFeature { Column = terms!.Labels[at].Column }), // There are none without terms.
-            .. (terms?.Lags ?? []).SelectMany(lag => terms!.Labels.Select(label => new DescribedFeature { Column = label.Column, Kind = "lag", Offset = lag.TotalSeconds })),
+            .. (terms?.Lags ?? []).SelectMany(lag =>
+                terms!.Labels.Select(label => new DescribedFeature
+                {
+                    Column = label.Column,
+                    Kind = "lag",
+                    Offset = lag.TotalSeconds,
+                })
+            ),
         ];
     }
 
@@ -36,5 +45,9 @@ var each = names.Length / Math.Max(1, settings.Fields.Count); // Checks ask befo
     /// <param name="values">Its own measured values: [labels].</param>
     /// <param name="older">Those of each lag: [lags][labels].</param>
     public float[] Join(float[] window, double[] values, double[][] older) =>
-        [.. _ofWindow.Select(at => window[at]), .. _ofValues.Select(at => (float)values[at]), .. older.SelectMany(static lag => lag).Select(static value => (float)value)];
+        [
+            .. _ofWindow.Select(at => window[at]),
+            .. _ofValues.Select(at => (float)values[at]),
+            .. older.SelectMany(static lag => lag).Select(static value => (float)value),
+        ];
 }

@@ -14,16 +14,35 @@ internal sealed record NumberTerms(IReadOnlyList<LabelSpec> Labels, TimeSpan? Ah
     public TimeSpan? Hold { get; init; }
 
     /// <summary>What sound settings say; null where labels are classes, or there are none.</summary>
-    public static NumberTerms? Of(TelemetrySettings settings) => !settings.LearnsNumbers ? null : new(
-        settings.Label is { Field: { } field } label
-            ? [new() { Column = field, Unit = label.Unit, Mean = label.Mean, Deviation = label.Deviation }]
-            : [.. settings.Label.Fields.Select((name, at) => new LabelSpec { Column = name, Unit = settings.Label.Units.ElementAtOrDefault(at) })],
-        TimeOf(settings.Ahead),
-        [.. settings.Lags.Select(TimeOf).OfType<TimeSpan>().Distinct().Order()])
-    {
-        Hold = TimeOf(settings.Hold),
-    };
+    public static NumberTerms? Of(TelemetrySettings settings) =>
+        !settings.LearnsNumbers
+            ? null
+            : new(
+                settings.Label is { Field: { } field } label
+                    ?
+                    [
+                        new()
+                        {
+                            Column = field,
+                            Unit = label.Unit,
+                            Mean = label.Mean,
+                            Deviation = label.Deviation,
+                        },
+                    ]
+                    :
+                    [
+                        .. settings.Label.Fields.Select(
+                            (name, at) => new LabelSpec { Column = name, Unit = settings.Label.Units.ElementAtOrDefault(at) }
+                        ),
+                    ],
+                TimeOf(settings.Ahead),
+                [.. settings.Lags.Select(TimeOf).OfType<TimeSpan>().Distinct().Order()]
+            )
+            {
+                Hold = TimeOf(settings.Hold),
+            };
 
     /// <summary>A time such as <c>15m</c>; null where it is none.</summary>
-    public static TimeSpan? TimeOf(string? text) => text is not null && Durations.TryParse(text.Replace(" ", "", StringComparison.Ordinal), out var time) ? time : null;
+    public static TimeSpan? TimeOf(string? text) =>
+        text is not null && Durations.TryParse(text.Replace(" ", "", StringComparison.Ordinal), out var time) ? time : null;
 }

@@ -15,20 +15,64 @@ internal static class NumberTermsChecks
     public static IEnumerable<(string Key, bool IsSound, string Why)> Of(TelemetrySettings settings)
     {
         var label = settings.Label;
-        yield return ("label", label.Topic is null && label.Rules.Count == 0 && label.Otherwise is null, "'topic', 'rules' and 'otherwise' give classes: name two or more 'classes', or remove these keys to learn the measured value");
+        yield return (
+            "label",
+            label.Topic is null && label.Rules.Count == 0 && label.Otherwise is null,
+            "'topic', 'rules' and 'otherwise' give classes: name two or more 'classes', or remove these keys to learn the measured value"
+        );
         yield return ("label.fields", label.Field is null || label.Fields.Count == 0, "give one 'field', or several 'fields'");
-        yield return ("label.fields", label.Fields.Count <= MostLabels && label.Fields.TrueForAll(TelemetryChecks.IsName) && label.Fields.Distinct().Count() == label.Fields.Count, $"name at most {MostLabels} different fields");
-        yield return ("label.field", label.Field is null || TelemetryChecks.IsName(label.Field), "name a field of the messages, such as power");
-        yield return ("label.unit", label.Unit is null || (label.Field is not null && IsUnit(label.Unit)), $"it is the unit of 'field' and has at most {LongestUnit} characters; with 'fields', write 'units'");
-        yield return ("label.units", label.Units.Count == 0 || (label.Units.Count == label.Fields.Count && label.Units.TrueForAll(IsUnit)), $"write one for each of 'fields', with at most {LongestUnit} characters");
-        yield return ("label.mean", (label.Mean is null) == (label.Deviation is null) && (label.Mean is null || label.Field is not null), "the scale of a 'field' has two figures: give both 'mean' and 'deviation', or neither");
+        yield return (
+            "label.fields",
+            label.Fields.Count <= MostLabels
+                && label.Fields.TrueForAll(TelemetryChecks.IsName)
+                && label.Fields.Distinct().Count() == label.Fields.Count,
+            $"name at most {MostLabels} different fields"
+        );
+        yield return (
+            "label.field",
+            label.Field is null || TelemetryChecks.IsName(label.Field),
+            "name a field of the messages, such as power"
+        );
+        yield return (
+            "label.unit",
+            label.Unit is null || (label.Field is not null && IsUnit(label.Unit)),
+            $"it is the unit of 'field' and has at most {LongestUnit} characters; with 'fields', write 'units'"
+        );
+        yield return (
+            "label.units",
+            label.Units.Count == 0 || (label.Units.Count == label.Fields.Count && label.Units.TrueForAll(IsUnit)),
+            $"write one for each of 'fields', with at most {LongestUnit} characters"
+        );
+        yield return (
+            "label.mean",
+            (label.Mean is null) == (label.Deviation is null) && (label.Mean is null || label.Field is not null),
+            "the scale of a 'field' has two figures: give both 'mean' and 'deviation', or neither"
+        );
         yield return ("label.mean", double.IsFinite(label.Mean ?? 0), "it must be a number");
         yield return ("label.deviation", label.Deviation is null or (> 0 and < double.PositiveInfinity), "it must be above 0");
-        yield return ("reservoir.balanced", !settings.Reservoir.Balanced, "it gives each class its share, and measured values have none; remove it");
-        yield return ("ahead", settings.Ahead is null || NumberTerms.TimeOf(settings.Ahead) is not null, "it must be a time such as 15m or 1h, up to 366d");
-        yield return ("lags", settings.Lags.Count <= MostLags && settings.Lags.TrueForAll(static lag => NumberTerms.TimeOf(lag) is not null), $"they must be at most {MostLags} times such as 15m or 1h, up to 366d");
+        yield return (
+            "reservoir.balanced",
+            !settings.Reservoir.Balanced,
+            "it gives each class its share, and measured values have none; remove it"
+        );
+        yield return (
+            "ahead",
+            settings.Ahead is null || NumberTerms.TimeOf(settings.Ahead) is not null,
+            "it must be a time such as 15m or 1h, up to 366d"
+        );
+        yield return (
+            "lags",
+            settings.Lags.Count <= MostLags && settings.Lags.TrueForAll(static lag => NumberTerms.TimeOf(lag) is not null),
+            $"they must be at most {MostLags} times such as 15m or 1h, up to 366d"
+        );
         var terms = NumberTerms.Of(settings)!; // The labels are measured values.
-        yield return ("fields", terms.Ahead is not null || terms.Lags.Count > 0 || settings.Fields.Exists(field => terms.Labels.All(one => one.Column != field)), "the label's own value is no feature of the same window, for it tells the answer; name another field, or give 'ahead' or 'lags'");
+        yield return (
+            "fields",
+            terms.Ahead is not null
+                || terms.Lags.Count > 0
+                || settings.Fields.Exists(field => terms.Labels.All(one => one.Column != field)),
+            "the label's own value is no feature of the same window, for it tells the answer; name another field, or give 'ahead' or 'lags'"
+        );
         foreach (var problem in Times(settings, terms))
         {
             yield return (problem.Key, false, problem.Why);
@@ -49,7 +93,9 @@ internal static class NumberTermsChecks
             ("ahead", settings.Ahead is null),
             ("lags", settings.Lags.Count == 0),
         ];
-        return keys.Select(static key => (key.Key, key.IsSound, "it is of measured values: give the field under 'label' and remove 'classes', or remove this key"));
+        return keys.Select(static key =>
+            (key.Key, key.IsSound, "it is of measured values: give the field under 'label' and remove 'classes', or remove this key")
+        );
     }
 
     // Without a rate nobody knows how many windows there will be; then the collector drops and counts what exceeds its memory.
@@ -63,20 +109,37 @@ internal static class NumberTermsChecks
             yield break;
         }
 
-        foreach (var (key, time) in terms.Lags.Select(static lag => ("lags", lag)).Concat(terms.Ahead is { } ahead ? [("ahead", ahead)] : []))
+        foreach (
+            var (key, time) in terms.Lags.Select(static lag => ("lags", lag)).Concat(terms.Ahead is { } ahead ? [("ahead", ahead)] : [])
+        )
         {
             var windows = time.TotalSeconds / seconds;
             if (windows <= 0.5)
             {
-                yield return (key, Text($"windows are {seconds} s apart, so there is none {time.TotalSeconds} s away; write a longer time, or make windows shorter"));
+                yield return (
+                    key,
+                    Text(
+                        $"windows are {seconds} s apart, so there is none {time.TotalSeconds} s away; write a longer time, or make windows shorter"
+                    )
+                );
             }
             else if (windows > WaitingWindows.MostOfDevice)
             {
-                yield return (key, Text($"{time.TotalSeconds} s are {Math.Ceiling(windows)} windows, and the agent remembers {WaitingWindows.MostOfDevice} of a device; write a shorter time, or make windows longer"));
+                yield return (
+                    key,
+                    Text(
+                        $"{time.TotalSeconds} s are {Math.Ceiling(windows)} windows, and the agent remembers {WaitingWindows.MostOfDevice} of a device; write a shorter time, or make windows longer"
+                    )
+                );
             }
             else if (key == "ahead" && Math.Ceiling(windows) * WaitingWindows.BytesOf(settings) > WaitingWindows.MostBytes)
             {
-                yield return (key, Text($"{Math.Ceiling(windows)} windows wait for their label, which takes more than {WaitingWindows.MostBytes >> 20} MB; write a shorter time, make windows longer, or name fewer features"));
+                yield return (
+                    key,
+                    Text(
+                        $"{Math.Ceiling(windows)} windows wait for their label, which takes more than {WaitingWindows.MostBytes >> 20} MB; write a shorter time, make windows longer, or name fewer features"
+                    )
+                );
             }
         }
     }

@@ -58,12 +58,13 @@ internal abstract class OneOrListConverter<T> : JsonConverter<List<T>>
 internal sealed class NumberOrListConverter : OneOrListConverter<int>
 {
     /// <inheritdoc/>
-    protected override int ReadOne(ref Utf8JsonReader reader) => reader.TokenType switch
-    {
-        JsonTokenType.Number when reader.TryGetInt32(out var number) => number,
-        JsonTokenType.String when int.TryParse(reader.GetString(), CultureInfo.InvariantCulture, out var number) => number,
-        _ => throw new JsonException(),
-    };
+    protected override int ReadOne(ref Utf8JsonReader reader) =>
+        reader.TokenType switch
+        {
+            JsonTokenType.Number when reader.TryGetInt32(out var number) => number,
+            JsonTokenType.String when int.TryParse(reader.GetString(), CultureInfo.InvariantCulture, out var number) => number,
+            _ => throw new JsonException(),
+        };
 
     /// <inheritdoc/>
     protected override void WriteOne(Utf8JsonWriter writer, int value) => writer.WriteNumberValue(value);

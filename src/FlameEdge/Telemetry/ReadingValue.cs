@@ -16,28 +16,30 @@ internal static class ReadingValue
     private const int YearDigits = 4;
 
     /// <summary>The number in a text: 21.5; true, on or yes (1); false, off or no (0); NaN for no text, null, nan and n/a.</summary>
-    public static double? Of(string text) => text.Trim() switch
-    {
-        var number when double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) => Fitting(value),
-        var word => word.ToLowerInvariant() switch
+    public static double? Of(string text) =>
+        text.Trim() switch
         {
-            "true" or "on" or "yes" => 1,
-            "false" or "off" or "no" => 0,
-            "" or "null" or "n/a" or "na" or "none" or "unavailable" or "unknown" => double.NaN,
-            _ => null,
-        },
-    };
+            var number when double.TryParse(number, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) => Fitting(value),
+            var word => word.ToLowerInvariant() switch
+            {
+                "true" or "on" or "yes" => 1,
+                "false" or "off" or "no" => 0,
+                "" or "null" or "n/a" or "na" or "none" or "unavailable" or "unknown" => double.NaN,
+                _ => null,
+            },
+        };
 
     /// <summary>The number in a JSON value.</summary>
-    public static double? Of(JsonElement element) => element.ValueKind switch
-    {
-        JsonValueKind.Number => element.TryGetDouble(out var value) ? Fitting(value) : null,
-        JsonValueKind.String => Of(element.GetString()!), // not null: it is a string
-        JsonValueKind.True => 1,
-        JsonValueKind.False => 0,
-        JsonValueKind.Null => double.NaN,
-        _ => null,
-    };
+    public static double? Of(JsonElement element) =>
+        element.ValueKind switch
+        {
+            JsonValueKind.Number => element.TryGetDouble(out var value) ? Fitting(value) : null,
+            JsonValueKind.String => Of(element.GetString()!), // not null: it is a string
+            JsonValueKind.True => 1,
+            JsonValueKind.False => 0,
+            JsonValueKind.Null => double.NaN,
+            _ => null,
+        };
 
     /// <summary>Explains a value that is no number.</summary>
     public static string NoNumber(string? field, string text) =>

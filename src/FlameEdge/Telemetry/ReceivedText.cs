@@ -18,8 +18,7 @@ internal static class ReceivedText
     public static string QuoteWhole(string text) => $"'{Key(text)}'";
 
     /// <summary>The text cut to 200 characters, without control characters, for names that are remembered.</summary>
-    public static string Key(string text) =>
-        text.Length <= LongestKey && !text.Any(char.IsControl) ? text : Plain(text, LongestKey);
+    public static string Key(string text) => text.Length <= LongestKey && !text.Any(char.IsControl) ? text : Plain(text, LongestKey);
 
     /// <summary>Names with commas between them.</summary>
     public static string List(IEnumerable<string> names) =>
@@ -27,8 +26,9 @@ internal static class ReceivedText
 
     private static string Plain(string text, int longest = Longest)
     {
-        var shown = string.Concat(text.Take(longest)
-            .Select(static character => char.IsControl(character) || char.IsSurrogate(character) ? '·' : character));
+        var shown = string.Concat(
+            text.Take(longest).Select(static character => char.IsControl(character) || char.IsSurrogate(character) ? '·' : character)
+        );
         return text.Length > longest ? $"{shown}…" : shown;
     }
 }

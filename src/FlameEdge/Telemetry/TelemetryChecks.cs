@@ -27,18 +27,23 @@ internal static class TelemetryChecks
             yield break;
         }
 
-        foreach (var (where, keys, type) in new (string, Dictionary<string, JsonElement>?, JsonTypeInfo)[]
-        {
-            ("", settings.Unknown, TelemetryJson.Default.TelemetrySettings),
-            ("window.", settings.Window.Unknown, TelemetryJson.Default.TelemetryWindow),
-            ("label.", settings.Label.Unknown, TelemetryJson.Default.TelemetryLabel),
-            ("reservoir.", settings.Reservoir.Unknown, TelemetryJson.Default.TelemetryReservoirSettings),
-        })
+        foreach (
+            var (where, keys, type) in new (string, Dictionary<string, JsonElement>?, JsonTypeInfo)[]
+            {
+                ("", settings.Unknown, TelemetryJson.Default.TelemetrySettings),
+                ("window.", settings.Window.Unknown, TelemetryJson.Default.TelemetryWindow),
+                ("label.", settings.Label.Unknown, TelemetryJson.Default.TelemetryLabel),
+                ("reservoir.", settings.Reservoir.Unknown, TelemetryJson.Default.TelemetryReservoirSettings),
+            }
+        )
         {
             foreach (var key in keys?.Keys ?? Enumerable.Empty<string>())
             {
                 var known = type.Properties.Where(static property => !property.IsExtensionData).Select(static property => property.Name);
-                yield return ($"{where}{key}", NearestName.Of(key, known) is { } near ? $"there is no such key; did you mean '{near}'?" : "there is no such key");
+                yield return (
+                    $"{where}{key}",
+                    NearestName.Of(key, known) is { } near ? $"there is no such key; did you mean '{near}'?" : "there is no such key"
+                );
             }
         }
 
@@ -60,39 +65,80 @@ internal static class TelemetryChecks
     {
         IEnumerable<object?>[] lists =
         [
-            settings.Fields, settings.Columns, settings.Features, settings.Classes, settings.Topics.Values, settings.Lags,
-            settings.Counters, settings.DeviceFields, settings.Label.Fields, settings.Label.Units, settings.Label.Rules,
+            settings.Fields,
+            settings.Columns,
+            settings.Features,
+            settings.Classes,
+            settings.Topics.Values,
+            settings.Lags,
+            settings.Counters,
+            settings.DeviceFields,
+            settings.Label.Fields,
+            settings.Label.Units,
+            settings.Label.Rules,
         ];
         return Array.Exists(lists, static items => items.Any(static item => item is null));
     }
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> General(TelemetrySettings settings)
     {
-        yield return ("name", SafeName.IsSafe(settings.Name), $"it must be 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}");
+        yield return (
+            "name",
+            SafeName.IsSafe(settings.Name),
+            $"it must be 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}"
+        );
         yield return ("format", settings.Format is "json" or "csv" or "influx" or "sparkplug", "it must be json, csv, influx or sparkplug");
-        yield return ("fields", settings.Fields.Count is > 0 and <= MaximumFields && settings.Fields.TrueForAll(IsName) && settings.Fields.Distinct().Count() == settings.Fields.Count, $"name 1 to {MaximumFields} different fields");
+        yield return (
+            "fields",
+            settings.Fields.Count is > 0 and <= MaximumFields
+                && settings.Fields.TrueForAll(IsName)
+                && settings.Fields.Distinct().Count() == settings.Fields.Count,
+            $"name 1 to {MaximumFields} different fields"
+        );
         var hasColumns = settings.Format == "csv" ? settings.Columns.Count is > 0 and <= MaximumFields : settings.Columns.Count == 0;
         yield return ("columns", hasColumns, "only a csv has columns, and names them in order");
-        yield return ("fields", settings.Format != "csv" || Read(settings).All(settings.Columns.Contains), "every field, time, label and rule of a csv is one of its columns");
+        yield return (
+            "fields",
+            settings.Format != "csv" || Read(settings).All(settings.Columns.Contains),
+            "every field, time, label and rule of a csv is one of its columns"
+        );
         yield return (
             "timeField",
             settings.Format != "sparkplug" || settings.TimeField is null or "timestamp",
-            "Sparkplug messages have their own time; remove this key");
-        yield return ("timeUnitSeconds", settings.TimeUnitSeconds is > 0 and <= 86_400, "it must be above 0, such as 0.001 for milliseconds");
+            "Sparkplug messages have their own time; remove this key"
+        );
+        yield return (
+            "timeUnitSeconds",
+            settings.TimeUnitSeconds is > 0 and <= 86_400,
+            "it must be above 0, such as 0.001 for milliseconds"
+        );
         yield return ("rateHz", settings.RateHz is null or (>= 0.0001 and <= 1e6), "it must be from 0.0001 to 1000000");
         yield return ("maximumRate", settings.MaximumRate is > 0 and <= 10_000, "it must be above 0 and at most 10000 messages a second");
         yield return (
-            "maxDevices", settings.Places is >= 1 and <= DeviceLimit.Largest, $"it must be from 1 to {DeviceLimit.Largest} devices");
+            "maxDevices",
+            settings.Places is >= 1 and <= DeviceLimit.Largest,
+            $"it must be from 1 to {DeviceLimit.Largest} devices"
+        );
     }
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> Topics(TelemetrySettings settings)
     {
         var isShared = settings.Filter.Length > 0;
         var problem = isShared || Read(settings).Any() || settings.Topics.Count == 0 ? TopicFilter.Problem(settings.Filter) : null;
-        yield return ("filter", problem is null, isShared ? problem ?? string.Empty : $"name the topic that brings {string.Join(", ", Read(settings).DefaultIfEmpty("the fields"))}, or give each field one under 'topics'");
+        yield return (
+            "filter",
+            problem is null,
+            isShared
+                ? problem ?? string.Empty
+                : $"name the topic that brings {string.Join(", ", Read(settings).DefaultIfEmpty("the fields"))}, or give each field one under 'topics'"
+        );
         foreach (var (field, topic) in settings.Topics)
         {
-            yield return ($"topics.{field}", settings.NumberFields.Contains(field), "it must be one of the fields, or the field of a rule or of measured values");
+            yield return (
+                $"topics.{field}",
+                settings.NumberFields.Contains(field),
+                "it must be one of the fields, or the field of a rule or of measured values"
+            );
             yield return ($"topics.{field}", TopicFilter.Problem(topic) is null, TopicFilter.Problem(topic) ?? string.Empty);
         }
     }
@@ -100,7 +146,7 @@ internal static class TelemetryChecks
     private static IEnumerable<(string Key, bool IsSound, string Why)> Devices(TelemetrySettings settings)
     {
         var levels = settings.DeviceLevels;
-var fields = settings.DeviceFields;
+        var fields = settings.DeviceFields;
         var filters = settings.Topics.Values.Append(settings.Filter).Where(static filter => filter.Length > 0);
         var count = filters.Select(static filter => filter.EndsWith('#') ? int.MaxValue : filter.Split('/').Length).DefaultIfEmpty().Min();
         yield return ("deviceLevel", levels.TrueForAll(level => level >= 0 && level < count), "it counts the levels of the topics from 0");
@@ -111,7 +157,8 @@ var fields = settings.DeviceFields;
         yield return (
             "deviceField",
             fields.Count == 0 || settings.Topics.Count == 0,
-            "a value on one of 'topics' does not name its device; remove 'topics', or use only 'deviceLevel'");
+            "a value on one of 'topics' does not name its device; remove 'topics', or use only 'deviceLevel'"
+        );
     }
 
     private static bool AreFew<T>(List<T> parts) => parts.Count <= MostNameParts && parts.Distinct().Count() == parts.Count;
@@ -121,33 +168,74 @@ var fields = settings.DeviceFields;
         var label = settings.Label;
         var isUnlabelled = settings.Classes.Count <= 1 && !label.IsGiven && label.Otherwise is null;
         var sources = new[] { label.Topic is not null, label.Field is not null, label.Rules.Count > 0 }.Count(static isGiven => isGiven);
-        yield return ("classes",
+        yield return (
+            "classes",
             isUnlabelled || (settings.Classes.Count is >= 2 and <= 1000 && settings.Classes.Distinct().Count() == settings.Classes.Count),
             "name two or more different classes. Without a label, one or none is enough: "
-            + "monitors then watch the dataset, and jobs learn only from people's answers");
+                + "monitors then watch the dataset, and jobs learn only from people's answers"
+        );
         yield return (
             "classes",
             settings.Classes.TrueForAll(IsName),
             $"class {settings.Classes.FindIndex(static name => !IsName(name)) + 1} needs a name of 1 to {LongestName} characters, "
-                + "without control characters such as a tab");
-        yield return ("label", sources == 1 || (sources == 0 && label.Otherwise is null), "give a topic, a field of the messages, or rules");
+                + "without control characters such as a tab"
+        );
+        yield return (
+            "label",
+            sources == 1 || (sources == 0 && label.Otherwise is null),
+            "give a topic, a field of the messages, or rules"
+        );
         yield return ("label.field", label.Field is null || IsName(label.Field), "name a field of the messages, such as status");
-        yield return ("label.topic", label.Topic is null || TopicFilter.Problem(label.Topic) is null, label.Topic is null ? string.Empty : TopicFilter.Problem(label.Topic) ?? string.Empty);
-        yield return ("label.rules", label.Rules.Count <= 64 && label.Rules.TrueForAll(rule => rule.Unknown is null && IsName(rule.Field) && double.IsFinite(rule.Above ?? rule.Below ?? double.NaN) && double.IsFinite(rule.Below ?? 0) && settings.Classes.Contains(rule.Class)), "a rule has field, above or below, and one of the classes, and nothing else");
-        yield return ("label.otherwise", label.Otherwise is null || settings.Classes.Contains(label.Otherwise), "it must be one of the classes");
+        yield return (
+            "label.topic",
+            label.Topic is null || TopicFilter.Problem(label.Topic) is null,
+            label.Topic is null ? string.Empty : TopicFilter.Problem(label.Topic) ?? string.Empty
+        );
+        yield return (
+            "label.rules",
+            label.Rules.Count <= 64
+                && label.Rules.TrueForAll(rule =>
+                    rule.Unknown is null
+                    && IsName(rule.Field)
+                    && double.IsFinite(rule.Above ?? rule.Below ?? double.NaN)
+                    && double.IsFinite(rule.Below ?? 0)
+                    && settings.Classes.Contains(rule.Class)
+                ),
+            "a rule has field, above or below, and one of the classes, and nothing else"
+        );
+        yield return (
+            "label.otherwise",
+            label.Otherwise is null || settings.Classes.Contains(label.Otherwise),
+            "it must be one of the classes"
+        );
     }
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> Bounds(TelemetrySettings settings)
     {
         var reservoir = settings.Reservoir;
-        yield return ("reservoir.capacity", reservoir.Capacity is >= 1 and <= 100_000 && (long)reservoir.Capacity * WindowFeatures.CountOf(settings) * sizeof(float) <= MaximumReservoirBytes, "it must be from 1 to 100000 rows and at most 64 MB of features");
-        yield return ("reservoir.capacity", !reservoir.Balanced || reservoir.Capacity >= settings.Classes.Count, "a balanced reservoir has at least one row per class");
-        yield return ("reservoir.least", reservoir.Least >= 1 && reservoir.Least <= reservoir.Capacity, "it must be from 1 to the capacity");
+        yield return (
+            "reservoir.capacity",
+            reservoir.Capacity is >= 1 and <= 100_000
+                && (long)reservoir.Capacity * WindowFeatures.CountOf(settings) * sizeof(float) <= MaximumReservoirBytes,
+            "it must be from 1 to 100000 rows and at most 64 MB of features"
+        );
+        yield return (
+            "reservoir.capacity",
+            !reservoir.Balanced || reservoir.Capacity >= settings.Classes.Count,
+            "a balanced reservoir has at least one row per class"
+        );
+        yield return (
+            "reservoir.least",
+            reservoir.Least >= 1 && reservoir.Least <= reservoir.Capacity,
+            "it must be from 1 to the capacity"
+        );
     }
 
     /// <summary>All fields that are read from the messages on the filter's topics.</summary>
     private static IEnumerable<string> Read(TelemetrySettings settings) =>
-        settings.NumberFields.Where(field => !settings.Topics.ContainsKey(field)).Concat(new[] { settings.TimeField, settings.ClassField }.OfType<string>());
+        settings
+            .NumberFields.Where(field => !settings.Topics.ContainsKey(field))
+            .Concat(new[] { settings.TimeField, settings.ClassField }.OfType<string>());
 
     /// <summary>True for what can be the name of a field or class.</summary>
     public static bool IsName(string name) => name.Length is > 0 and <= LongestName && !name.Any(char.IsControl);

@@ -17,7 +17,7 @@ public sealed record TelemetryReading(IReadOnlyList<TelemetrySettings> Sources, 
     public static TelemetryReading Read(ReadOnlySpan<byte> json)
     {
         var sources = new List<TelemetrySettings>();
-var refused = new List<TelemetryRefusal>();
+        var refused = new List<TelemetryRefusal>();
         try
         {
             using var document = JsonDocument.Parse(JsonFile.ToStrict(json));
@@ -80,9 +80,11 @@ var refused = new List<TelemetryRefusal>();
 public sealed record TelemetryRefusal(string Key, string Why);
 
 /// <summary>JSON of the settings, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, 
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     RespectNullableAnnotations = true,
-    NumberHandling = JsonNumberHandling.AllowReadingFromString)]
+    NumberHandling = JsonNumberHandling.AllowReadingFromString
+)]
 [JsonSerializable(typeof(TelemetrySettings))]
 internal sealed partial class TelemetryJson : JsonSerializerContext;

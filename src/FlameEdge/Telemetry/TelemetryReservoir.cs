@@ -28,7 +28,8 @@ internal sealed class TelemetryReservoir
     public IEnumerable<TelemetryRow> Rows => _rows.OfType<TelemetryRow>();
 
     /// <summary>The same, each with its place.</summary>
-    public IEnumerable<(int Place, TelemetryRow Row)> Placed => _rows.Index().Where(entry => entry.Item is not null).Select(entry => (entry.Index, entry.Item!)); // not null: asked just now
+    public IEnumerable<(int Place, TelemetryRow Row)> Placed =>
+        _rows.Index().Where(entry => entry.Item is not null).Select(entry => (entry.Index, entry.Item!)); // not null: asked just now
 
     /// <summary>Number of rows it holds.</summary>
     public int Count { get; private set; }
@@ -44,7 +45,8 @@ internal sealed class TelemetryReservoir
         var number = _seen[part]++;
 
         // The draw depends on the row's number alone, so that a restart goes on with the same choices.
-        var place = number < length ? number : (long)(new PortableRandom(_settings.Seed, (ulong)part, (ulong)number).NextDouble() * (number + 1));
+        var place =
+            number < length ? number : (long)(new PortableRandom(_settings.Seed, (ulong)part, (ulong)number).NextDouble() * (number + 1));
         if (place >= length)
         {
             return null;
@@ -70,13 +72,18 @@ internal sealed class TelemetryReservoir
     }
 
     /// <summary>Gives rows places where classes have come or gone: the parts of a balanced reservoir have moved, and where one has shrunk, chance decides which rows stay.</summary>
-    public IEnumerable<(int Place, TelemetryRow Row)> Places(IEnumerable<(int Place, TelemetryRow Row)> kept) => !_settings.Balanced ? kept :
-        from entry in kept
-        group entry by entry.Row.Label into one
-        let part = PartOf(one.Key)
-        from placed in one.OrderBy(entry => new PortableRandom(_settings.Seed, (ulong)one.Key, (ulong)entry.Place).NextDouble()).Take(part.Length)
-            .OrderBy(entry => entry.Row.Number).ThenBy(entry => entry.Place).Index()
-        select (part.Start + placed.Index, placed.Item.Row);
+    public IEnumerable<(int Place, TelemetryRow Row)> Places(IEnumerable<(int Place, TelemetryRow Row)> kept) =>
+        !_settings.Balanced
+            ? kept
+            : from entry in kept
+            group entry by entry.Row.Label into one
+            let part = PartOf(one.Key)
+            from placed in one.OrderBy(entry => new PortableRandom(_settings.Seed, (ulong)one.Key, (ulong)entry.Place).NextDouble())
+                .Take(part.Length)
+                .OrderBy(entry => entry.Row.Number)
+                .ThenBy(entry => entry.Place)
+                .Index()
+            select (part.Start + placed.Index, placed.Item.Row);
 
     private void Put(int place, TelemetryRow row)
     {

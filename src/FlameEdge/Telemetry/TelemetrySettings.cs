@@ -137,7 +137,10 @@ public sealed class TelemetrySettings
 
     /// <summary>Fields whose numbers are read: those of the features first, then what only labels and rules need.</summary>
     internal IEnumerable<string> NumberFields =>
-        Fields.Concat(Label.Rules.Select(static rule => rule.Field)).Concat(LearnsNumbers ? Label.Fields.Append(Label.Field).OfType<string>() : []).Distinct();
+        Fields
+            .Concat(Label.Rules.Select(static rule => rule.Field))
+            .Concat(LearnsNumbers ? Label.Fields.Append(Label.Field).OfType<string>() : [])
+            .Distinct();
 
     /// <summary>Unknown keys; they are refused.</summary>
     [JsonExtensionData]

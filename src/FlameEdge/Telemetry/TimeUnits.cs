@@ -19,15 +19,16 @@ internal sealed class TimeUnits(TelemetrySettings settings)
     private readonly Dictionary<string, Last> _last = new(StringComparer.Ordinal);
 
     /// <summary>Seconds by the number alone, to order the readings of one message.</summary>
-    public double Roughly(ReadingTime time) => time switch
-    {
-        { Kind: not ReadingTime.Kinds.Number } => time.Value,
-        _ when settings.GivenTimeUnitSeconds is { } unit => time.Value * unit,
-        { Value: >= LeastNanoseconds } => time.Value / 1e9,
-        { Value: >= LeastMicroseconds } => time.Value / 1e6,
-        { Value: >= LeastSeconds and < MostSeconds } => time.Value,
-        _ => Milliseconds(time.Value),
-    };
+    public double Roughly(ReadingTime time) =>
+        time switch
+        {
+            { Kind: not ReadingTime.Kinds.Number } => time.Value,
+            _ when settings.GivenTimeUnitSeconds is { } unit => time.Value * unit,
+            { Value: >= LeastNanoseconds } => time.Value / 1e9,
+            { Value: >= LeastMicroseconds } => time.Value / 1e6,
+            { Value: >= LeastSeconds and < MostSeconds } => time.Value,
+            _ => Milliseconds(time.Value),
+        };
 
     /// <summary>The seconds of a device's next reading; null for a time that is only relative.</summary>
     /// <param name="time">What the message has.</param>
@@ -35,8 +36,10 @@ internal sealed class TimeUnits(TelemetrySettings settings)
     /// <param name="count">Its samples.</param>
     public double? SecondsOf(ReadingTime time, string device, int count)
     {
-        if (time is not { Kind: ReadingTime.Kinds.Number, Value: >= LeastSeconds - DayMilliseconds and < MostSeconds }
-            || settings.GivenTimeUnitSeconds is not null)
+        if (
+            time is not { Kind: ReadingTime.Kinds.Number, Value: >= LeastSeconds - DayMilliseconds and < MostSeconds }
+            || settings.GivenTimeUnitSeconds is not null
+        )
         {
             return time.Kind == ReadingTime.Kinds.Relative ? null : Roughly(time);
         }
@@ -76,12 +79,13 @@ internal sealed class TimeUnits(TelemetrySettings settings)
 
     private static double Milliseconds(double number) => number * TelemetrySettings.DefaultTimeUnitSeconds;
 
-    private bool IsCounter(double step, Last last) => (step * settings.RateHz / last.Count) switch
-    {
-        > 0.5 and < 2 => false,
-        > 900 and < 1100 => true,
-        _ => last.IsCounter && Math.Abs(step) <= DayMilliseconds,
-    };
+    private bool IsCounter(double step, Last last) =>
+        (step * settings.RateHz / last.Count) switch
+        {
+            > 0.5 and < 2 => false,
+            > 900 and < 1100 => true,
+            _ => last.IsCounter && Math.Abs(step) <= DayMilliseconds,
+        };
 
     private readonly record struct Last(double Number, int Count, bool IsCounter);
 }

@@ -12,8 +12,13 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
     /// <summary>What to subscribe to. Labels come in the same stream: one counts for what comes after it.</summary>
     public IReadOnlyList<string> Filters { get; } =
     [
-        .. new[] { settings.Filter }.Concat(settings.Topics.Values).Append(settings.Label.Topic).Append(settings.OfflineTopic)
-            .OfType<string>().Where(static filter => filter.Length > 0).Distinct(),
+        .. new[] { settings.Filter }
+            .Concat(settings.Topics.Values)
+            .Append(settings.Label.Topic)
+            .Append(settings.OfflineTopic)
+            .OfType<string>()
+            .Where(static filter => filter.Length > 0)
+            .Distinct(),
     ];
 
     /// <summary>What a topic brings.</summary>
@@ -25,7 +30,12 @@ internal sealed class TopicRoutes(TelemetrySettings settings, IReadOnlyList<stri
                 settings.Label.Topic is { } label && TopicFilter.Matches(label, topic),
                 settings.OfflineTopic is { } offline && TopicFilter.Matches(offline, topic),
                 settings.Filter.Length > 0 && TopicFilter.Matches(settings.Filter, topic),
-                [.. Enumerable.Range(0, fields.Count).Where(field => settings.Topics.TryGetValue(fields[field], out var own) && TopicFilter.Matches(own, topic))]);
+                [
+                    .. Enumerable
+                        .Range(0, fields.Count)
+                        .Where(field => settings.Topics.TryGetValue(fields[field], out var own) && TopicFilter.Matches(own, topic)),
+                ]
+            );
             if (_known.Count == settings.MostNames)
             {
                 _known.Clear();

@@ -44,9 +44,9 @@ internal sealed class ValueLine(double reach, double? hold = null)
         }
 
         if (_known.Count == 0)
-{
-Since = seconds;
-}
+        {
+            Since = seconds;
+        }
 
         _known.Add((seconds, values));
 
@@ -86,7 +86,7 @@ Since = seconds;
     private int From(double seconds)
     {
         var low = 0;
-var high = _known.Count;
+        var high = _known.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;

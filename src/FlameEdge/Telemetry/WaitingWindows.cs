@@ -34,7 +34,7 @@ internal sealed class WaitingWindows
     {
         (_terms, _columns, _drop) = (NumberTerms.Of(settings)!, LearnedColumns.Of(settings), drop); // The caller knows the labels.
         _rowBytes = BytesOf(settings);
-_valueBytes = Overhead + (_terms.Labels.Count * sizeof(double));
+        _valueBytes = Overhead + (_terms.Labels.Count * sizeof(double));
     }
 
     /// <summary>True if most windows find no value at the times of <c>ahead</c> or <c>lags</c>, and <c>hold</c> is not set.</summary>
@@ -47,10 +47,17 @@ _valueBytes = Overhead + (_terms.Labels.Count * sizeof(double));
         {
             var needed = (_terms.Ahead?.TotalSeconds ?? 0) + LongestLag;
             var line = _devices.Values.Select(static device => device.Line).MaxBy(static line => line.Span);
-            var keys = _terms.Lags.Count == 0 ? "'ahead' needs" : _terms.Ahead is null ? "'lags' needs" : "'ahead' and 'lags' need";
+            var keys =
+                _terms.Lags.Count == 0 ? "'ahead' needs"
+                : _terms.Ahead is null ? "'lags' needs"
+                : "'ahead' and 'lags' need";
 
             // Many windows without any time between them come from a clock that stands still. Waiting does not help then.
-            return _labelled > 0 || needed == 0 || line is null || line.Span > needed + (4 * line.Tolerance)
+            return
+                _labelled > 0
+                || needed == 0
+                || line is null
+                || line.Span > needed + (4 * line.Tolerance)
                 || (line.Span == 0 && line.Count > EnoughToAdvise)
                 ? null
                 : $"it has seen {TimeSpent.Text(line.Span)} of the {TimeSpent.Text(needed)} that {keys}";
@@ -85,7 +92,12 @@ _valueBytes = Overhead + (_terms.Labels.Count * sizeof(double));
         }
         else if (inputs is not null && IsWhole(values))
         {
-            rows.Add(Row(new(inputs, seconds, _terms.Lags.Count > 0 ? device.Line.At(seconds - _terms.Lags[0].TotalSeconds) : null, before), values));
+            rows.Add(
+                Row(
+                    new(inputs, seconds, _terms.Lags.Count > 0 ? device.Line.At(seconds - _terms.Lags[0].TotalSeconds) : null, before),
+                    values
+                )
+            );
         }
 
         return new(values, inputs, rows);
@@ -104,7 +116,7 @@ _valueBytes = Overhead + (_terms.Labels.Count * sizeof(double));
     private void Remember(Device device, double seconds, double[] values, bool isLate)
     {
         var line = device.Line;
-var count = device.Line.Count;
+        var count = device.Line.Count;
         var most = (int)Math.Clamp(((MostBytes - _bytes) / _valueBytes) + count, 2, MostOfDevice);
         if (isLate)
         {
@@ -147,10 +159,11 @@ var count = device.Line.Count;
         }
     }
 
-    private string WithoutLabel(TimeSpan ahead, ValueLine line) => _terms.Hold is { } hold
-        ? $"a window has no label, for the last value before its time was older than 'hold', {Durations.Text(hold)}"
-        : $"a window has no label, for no other one came {Durations.Text(ahead)} later, give or take {line.Tolerance:0.###} s: "
-            + "messages were missing then, or 'ahead' is shorter than a window";
+    private string WithoutLabel(TimeSpan ahead, ValueLine line) =>
+        _terms.Hold is { } hold
+            ? $"a window has no label, for the last value before its time was older than 'hold', {Durations.Text(hold)}"
+            : $"a window has no label, for no other one came {Durations.Text(ahead)} later, give or take {line.Tolerance:0.###} s: "
+                + "messages were missing then, or 'ahead' is shorter than a window";
 
     // An older value that is missing would be the mean in each row after a gap.
     private float[]? InputsOf(Device device, double seconds, double[] values, float[] features)
@@ -160,8 +173,7 @@ var count = device.Line.Count;
             return null;
         }
 
-        double[]?[] older =
-            [.. _terms.Lags.Select(lag => device.Line.Separates(lag) ? device.Line.At(seconds - lag.TotalSeconds) : null)];
+        double[]?[] older = [.. _terms.Lags.Select(lag => device.Line.Separates(lag) ? device.Line.At(seconds - lag.TotalSeconds) : null)];
         if (Array.TrueForAll(older, static lag => lag is not null && !Array.Exists(lag, double.IsNaN)))
         {
             return _columns.Join(features, values, older!); // All are there.
@@ -171,9 +183,12 @@ var count = device.Line.Count;
         if (seconds - device.Line.Since > _terms.Lags[^1].TotalSeconds + device.Line.Tolerance)
         {
             _unmatched++;
-            _drop(DropReason.NoOlderValue,
+            _drop(
+                DropReason.NoOlderValue,
                 $"a window has no value of {Names} {string.Join(" or ", _terms.Lags.Select(Durations.Text))} before: "
-                + "messages were missing then, or 'lags' has a time that is shorter than a window", 1);
+                    + "messages were missing then, or 'lags' has a time that is shorter than a window",
+                1
+            );
         }
 
         return null;
@@ -195,9 +210,12 @@ var count = device.Line.Count;
         // The oldest stay: each of them gets its label, and younger ones take its place.
         if (device.Waiting.Count == MostOfDevice || _bytes + _rowBytes > MostBytes)
         {
-            _drop(DropReason.TooFarAhead,
+            _drop(
+                DropReason.TooFarAhead,
                 $"{MostOfDevice} windows of a device, or {MostBytes >> 20} MB of all devices, wait for the value "
-                + $"{Durations.Text(_terms.Ahead.GetValueOrDefault())} later; write a shorter 'ahead', or make windows longer", 1);
+                    + $"{Durations.Text(_terms.Ahead.GetValueOrDefault())} later; write a shorter 'ahead', or make windows longer",
+                1
+            );
             return;
         }
 
@@ -205,7 +223,13 @@ var count = device.Line.Count;
         device.Waiting.Enqueue(window, (window.Due, _arrived++));
     }
 
-    private TelemetryRow Row(Waiting window, double[] values) => new(window.Inputs, 0) { Values = values, Last = window.Last, Waited = _labelled++ - window.Before };
+    private TelemetryRow Row(Waiting window, double[] values) =>
+        new(window.Inputs, 0)
+        {
+            Values = values,
+            Last = window.Last,
+            Waited = _labelled++ - window.Before,
+        };
 
     private string Names => string.Join(" or ", _terms.Labels.Select(static label => $"'{label.Column}'"));
 

@@ -23,17 +23,20 @@ internal sealed class WeightedShape
     }
 
     /// <summary>A feature by its name; NaN if there is no value.</summary>
-    public double Value(string feature) => _samples.Length == 0 ? double.NaN : feature switch
-    {
-        "mean" => Moment(0, 1),
-        "std" => Math.Sqrt(Moment(Value("mean"), 2)),
-        "min" => _samples.Min(static sample => sample.Value),
-        "max" => _samples.Max(static sample => sample.Value),
-        "rms" => Math.Sqrt(Moment(0, 2)),
-        "peakToPeak" => Value("max") - Value("min"),
-        "kurtosis" => Kurtosis(Value("mean")),
-        _ => throw new ArgumentOutOfRangeException(nameof(feature), feature, "no such feature"),
-    };
+    public double Value(string feature) =>
+        _samples.Length == 0
+            ? double.NaN
+            : feature switch
+            {
+                "mean" => Moment(0, 1),
+                "std" => Math.Sqrt(Moment(Value("mean"), 2)),
+                "min" => _samples.Min(static sample => sample.Value),
+                "max" => _samples.Max(static sample => sample.Value),
+                "rms" => Math.Sqrt(Moment(0, 2)),
+                "peakToPeak" => Value("max") - Value("min"),
+                "kurtosis" => Kurtosis(Value("mean")),
+                _ => throw new ArgumentOutOfRangeException(nameof(feature), feature, "no such feature"),
+            };
 
     private double Kurtosis(double mean)
     {

@@ -24,9 +24,10 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     public static bool IsByTime(TelemetrySettings settings) => settings is { Window: { Samples: null, Seconds: not null }, RateHz: null };
 
     /// <summary>The length of a window, as stored rows name it: its samples, or its seconds with an <c>s</c>.</summary>
-    public static string LengthText(TelemetrySettings settings) => IsByTime(settings)
-        ? FormattableString.Invariant($"{settings.Window.Seconds}s")
-        : FormattableString.Invariant($"{LengthsOf(settings).Samples}");
+    public static string LengthText(TelemetrySettings settings) =>
+        IsByTime(settings)
+            ? FormattableString.Invariant($"{settings.Window.Seconds}s")
+            : FormattableString.Invariant($"{LengthsOf(settings).Samples}");
 
     /// <summary>The window as a description has it; null for windows by time.</summary>
     public static DescribedWindow? Described(TelemetrySettings settings) =>
@@ -85,7 +86,11 @@ internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
     /// <summary>True if a message of this time does not continue the open window.</summary>
     /// <remarks>Two samples of slack: sensors round their stamps.</remarks>
     public bool IsGap(double? time) =>
-        _fields[0].Count > 0 && time is { } found && _expectedSeconds is { } expected && settings.RateHz is { } rate && Math.Abs(found - expected) > 2 / rate;
+        _fields[0].Count > 0
+        && time is { } found
+        && _expectedSeconds is { } expected
+        && settings.RateHz is { } rate
+        && Math.Abs(found - expected) > 2 / rate;
 
     /// <summary>Writes the open window.</summary>
     public void Write(BinaryWriter writer)

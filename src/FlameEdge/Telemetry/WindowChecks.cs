@@ -29,17 +29,25 @@ internal static class WindowChecks
         }
         else if (WindowBuffer.IsByTime(settings))
         {
-            yield return ("window.seconds", window.Seconds is >= ShortestSeconds and <= LongestSeconds,
-                "without rateHz it must be from 0.01 to 604800, which is a week");
-            yield return ("window.step",
+            yield return (
+                "window.seconds",
+                window.Seconds is >= ShortestSeconds and <= LongestSeconds,
+                "without rateHz it must be from 0.01 to 604800, which is a week"
+            );
+            yield return (
+                "window.step",
                 window.Step is not { } step || (step <= window.Seconds && step * MostOverlapping >= window.Seconds),
-                "it must be at least a hundredth of the window and at most the window");
+                "it must be at least a hundredth of the window and at most the window"
+            );
         }
         else
         {
             var (samples, step) = WindowBuffer.LengthsOf(settings);
-            yield return (window.Samples is null ? "window.seconds" : "window.samples", samples is >= 1 and <= MaximumSamples,
-                $"a window has 1 to {MaximumSamples} samples");
+            yield return (
+                window.Samples is null ? "window.seconds" : "window.samples",
+                samples is >= 1 and <= MaximumSamples,
+                $"a window has 1 to {MaximumSamples} samples"
+            );
             yield return ("window.step", step >= 1 && step <= samples, "it must be at least one sample and at most the window");
         }
     }
@@ -47,40 +55,61 @@ internal static class WindowChecks
     private static IEnumerable<(string Key, bool IsSound, string Why)> OfFeatures(TelemetrySettings settings)
     {
         var features = settings.Features;
-var bands = settings.Bands;
-        yield return ("features",
-            features.Count + bands.Count > 0 && features.TrueForAll(WindowSpec.Known.Contains)
+        var bands = settings.Bands;
+        yield return (
+            "features",
+            features.Count + bands.Count > 0
+                && features.TrueForAll(WindowSpec.Known.Contains)
                 && features.Distinct().Count() == features.Count,
-            $"name some of {string.Join(", ", WindowSpec.Known)}, each once");
-        yield return ("features",
+            $"name some of {string.Join(", ", WindowSpec.Known)}, each once"
+        );
+        yield return (
+            "features",
             !features.Exists(WindowSpec.Spectra.Contains)
                 || (!WindowBuffer.IsByTime(settings) && WindowBuffer.LengthsOf(settings).Samples >= WindowSpec.LeastForSpectra),
-            $"spectrum and envelope need a window of at least {WindowSpec.LeastForSpectra} samples; give window.samples, or rateHz");
+            $"spectrum and envelope need a window of at least {WindowSpec.LeastForSpectra} samples; give window.samples, or rateHz"
+        );
         if (bands.Count == 0)
         {
             yield break;
         }
 
-        yield return ("bands", settings.RateHz is null || WindowBuffer.LengthsOf(settings).Samples >= 2,
-            "a spectrum needs a window of at least 2 samples");
-        yield return ("bands",
-            bands.Count is >= 2 and <= 65 && bands[0] >= 0 && bands[^1] <= settings.RateHz / 2
+        yield return (
+            "bands",
+            settings.RateHz is null || WindowBuffer.LengthsOf(settings).Samples >= 2,
+            "a spectrum needs a window of at least 2 samples"
+        );
+        yield return (
+            "bands",
+            bands.Count is >= 2 and <= 65
+                && bands[0] >= 0
+                && bands[^1] <= settings.RateHz / 2
                 && bands.Zip(bands.Skip(1)).All(static pair => pair.First < pair.Second),
-            "two or more rising limits in Hz, at most half of rateHz, which must be given");
+            "two or more rising limits in Hz, at most half of rateHz, which must be given"
+        );
     }
 
     private static IEnumerable<(string Key, bool IsSound, string Why)> OfReadings(TelemetrySettings settings)
     {
-        yield return ("hold", settings.Hold is null || NumberTerms.TimeOf(settings.Hold) is not null,
-            "it must be a time such as 30m or 12h, up to 366d");
-        yield return ("counters", settings.Counters.TrueForAll(settings.NumberFields.Contains),
-            "each must be one of the fields, or the field of a rule or of measured values");
+        yield return (
+            "hold",
+            settings.Hold is null || NumberTerms.TimeOf(settings.Hold) is not null,
+            "it must be a time such as 30m or 12h, up to 366d"
+        );
+        yield return (
+            "counters",
+            settings.Counters.TrueForAll(settings.NumberFields.Contains),
+            "each must be one of the fields, or the field of a rule or of measured values"
+        );
         if (settings.OfflineTopic is { } topic)
         {
             var problem = TopicFilter.Problem(topic);
             yield return ("offlineTopic", problem is null, problem ?? string.Empty);
-            yield return ("offlineTopic", settings.DeviceLevels.TrueForAll(level => level < topic.Split('/').Length),
-                "it must name the device at the level that 'deviceLevel' gives");
+            yield return (
+                "offlineTopic",
+                settings.DeviceLevels.TrueForAll(level => level < topic.Split('/').Length),
+                "it must name the device at the level that 'deviceLevel' gives"
+            );
         }
     }
 }

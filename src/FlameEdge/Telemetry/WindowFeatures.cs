@@ -19,7 +19,8 @@ public static class WindowFeatures
 
     /// <summary>A row's columns in order, such as <c>vibration.x rms</c>, or <c>energy per hour mean</c> for a counter.</summary>
     public static IEnumerable<string> NamesOf(TelemetrySettings settings) =>
-        settings.Fields.Select(field => settings.Counters.Contains(field) ? $"{field} per hour" : field)
+        settings
+            .Fields.Select(field => settings.Counters.Contains(field) ? $"{field} per hour" : field)
             .SelectMany(field => WindowNames.Of(field, settings.Features, settings.Bands));
 
     /// <summary>A row: all features of the first field, then of the next.</summary>

@@ -5,24 +5,44 @@ namespace FlameEdge.Topology;
 /// <summary>The words that job files know without any program of the user's own, by family.</summary>
 internal static class BuiltInKinds
 {
-    public const string Selector = "selector", Robust = "robust", Optimizer = "optimizer", Format = "format", Codec = "codec", Runtime = "runtime";
+    public const string Selector = "selector",
+        Robust = "robust",
+        Optimizer = "optimizer",
+        Format = "format",
+        Codec = "codec",
+        Runtime = "runtime";
 
     // A test compares them with what the readers accept.
     private static readonly Dictionary<string, IReadOnlyCollection<string>> s_words = new(StringComparer.Ordinal)
     {
         [Selector] =
         [
-            SelectorSpec.All, SelectorSpec.Random, SelectorSpec.PowerOfChoice, SelectorSpec.Oort, SelectorSpec.Deadline,
-            SelectorSpec.Budget, SelectorSpec.Poisson, "default",
+            SelectorSpec.All,
+            SelectorSpec.Random,
+            SelectorSpec.PowerOfChoice,
+            SelectorSpec.Oort,
+            SelectorSpec.Deadline,
+            SelectorSpec.Budget,
+            SelectorSpec.Poisson,
+            "default",
         ],
         [Robust] = ["norm-clipping", "median", "trimmed-mean", "krum", "multi-krum", "bulyan", "geometric-median"],
         [Optimizer] =
         [
-            "fedavg", "fedavgm", "fedadagrad", "fedadam", "fedyogi", OptimizerSpec.FedProx, OptimizerSpec.FedDyn, OptimizerSpec.Scaffold,
-            OptimizerSpec.FedNova, OptimizerSpec.FedGft,
-
+            "fedavg",
+            "fedavgm",
+            "fedadagrad",
+            "fedadam",
+            "fedyogi",
+            OptimizerSpec.FedProx,
+            OptimizerSpec.FedDyn,
+            OptimizerSpec.Scaffold,
+            OptimizerSpec.FedNova,
+            OptimizerSpec.FedGft,
             // These belong under training, and users write them here by mistake.
-            "sgd", "adam", "adamw",
+            "sgd",
+            "adam",
+            "adamw",
         ],
         [Format] = ["csv", "idx", "vibration"],
         [Codec] = [.. Enum.GetValues<ValueKind>().Select(CodecSpec.NameOf), "top-k", "delta"],
@@ -34,7 +54,8 @@ internal static class BuiltInKinds
 
     /// <summary>The kind of a program's own that a node names; null for a word that is built in, or that nobody knows.</summary>
     public static OwnKind? OwnOf(string family, SpecNode? node, string element, KindCatalog kinds, SpecProblems problems) =>
-        (node is SpecMapping mapping ? mapping["kind"] : node) is SpecScalar { IsNull: false, Text: { Length: > 0 } word } && !Of(family).Contains(word.Trim(), StringComparer.OrdinalIgnoreCase)
+        (node is SpecMapping mapping ? mapping["kind"] : node) is SpecScalar { IsNull: false, Text: { Length: > 0 } word }
+        && !Of(family).Contains(word.Trim(), StringComparer.OrdinalIgnoreCase)
             ? kinds.Read(family, word, new(element, node!, problems)) // There is one where there is a word.
             : null;
 }

@@ -43,12 +43,13 @@ public sealed record CodecSpec
     public int? Block { get; init; }
 
     /// <summary>The word a job says for a format.</summary>
-    public static string NameOf(ValueKind values) => values switch
-    {
-        ValueKind.Plain => "float32",
-        ValueKind.Quantized => "int8",
-        _ => values.ToString().ToLowerInvariant(),
-    };
+    public static string NameOf(ValueKind values) =>
+        values switch
+        {
+            ValueKind.Plain => "float32",
+            ValueKind.Quantized => "int8",
+            _ => values.ToString().ToLowerInvariant(),
+        };
 
     /// <summary>The steps as a job writes them.</summary>
     public override string ToString()

@@ -55,22 +55,25 @@ public sealed record DatasetSpec
     internal bool IsLive { get; init; }
 
     /// <summary>Every file that the dataset names.</summary>
-    internal IEnumerable<string> Files => Standardize.Pool.Prepend(Source).OfType<SourceSpec>().SelectMany(source => source.Paths.Append(source.LabelsPath)).OfType<string>();
+    internal IEnumerable<string> Files =>
+        Standardize.Pool.Prepend(Source).OfType<SourceSpec>().SelectMany(source => source.Paths.Append(source.LabelsPath)).OfType<string>();
 
     /// <summary>The same dataset for a job that learns measured values.</summary>
-    internal DatasetSpec WithNumbers() => this with
-    {
-        PredictsNumbers = true,
-        Source = Source is { } source ? source with { PredictsNumbers = true } : null,
-        Standardize = Standardize with { Pool = [.. Standardize.Pool.Select(static pooled => pooled with { PredictsNumbers = true })] },
-    };
+    internal DatasetSpec WithNumbers() =>
+        this with
+        {
+            PredictsNumbers = true,
+            Source = Source is { } source ? source with { PredictsNumbers = true } : null,
+            Standardize = Standardize with { Pool = [.. Standardize.Pool.Select(static pooled => pooled with { PredictsNumbers = true })] },
+        };
 
     /// <summary>The same dataset, of which a folder opens or refuses all files.</summary>
-    internal DatasetSpec In(DataFolder folder) => this with
-    {
-        Source = Source is { } source ? source with { Folder = folder } : null,
-        Standardize = Standardize with { Pool = [.. Standardize.Pool.Select(pooled => pooled with { Folder = folder })] },
-    };
+    internal DatasetSpec In(DataFolder folder) =>
+        this with
+        {
+            Source = Source is { } source ? source with { Folder = folder } : null,
+            Standardize = Standardize with { Pool = [.. Standardize.Pool.Select(pooled => pooled with { Folder = folder })] },
+        };
 }
 
 /// <summary>Files with rows, or settings of generated rows.</summary>

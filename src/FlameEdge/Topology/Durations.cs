@@ -5,13 +5,24 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Times as people write them: <c>500ms</c>, <c>60s</c>, <c>2m</c>, <c>1h</c>, <c>7d</c>.</summary>
 public static class Durations
 {
-    private static readonly (string Unit, double Milliseconds)[] s_units = [("ms", 1), ("s", 1e3), ("m", 60e3), ("h", 3600e3), ("d", 86400e3)];
+    private static readonly (string Unit, double Milliseconds)[] s_units =
+    [
+        ("ms", 1),
+        ("s", 1e3),
+        ("m", 60e3),
+        ("h", 3600e3),
+        ("d", 86400e3),
+    ];
 
     /// <summary>A time in the largest unit that takes no fraction: <c>15m</c>, <c>24h</c>, <c>7d</c>.</summary>
     public static string Text(TimeSpan value)
     {
         var milliseconds = value.TotalMilliseconds;
-        var (unit, size) = s_units.Reverse().First(known => milliseconds % known.Milliseconds == 0 && (known.Unit != "d" || milliseconds > known.Milliseconds) || known.Unit == "ms");
+        var (unit, size) = s_units
+            .Reverse()
+            .First(known =>
+                milliseconds % known.Milliseconds == 0 && (known.Unit != "d" || milliseconds > known.Milliseconds) || known.Unit == "ms"
+            );
         return string.Create(CultureInfo.InvariantCulture, $"{milliseconds / size}{unit}");
     }
 
@@ -21,8 +32,15 @@ public static class Durations
         value = default;
         foreach (var (unit, milliseconds) in s_units)
         {
-            if (text.EndsWith(unit, StringComparison.Ordinal)
-                && double.TryParse(text.AsSpan(0, text.Length - unit.Length), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var count))
+            if (
+                text.EndsWith(unit, StringComparison.Ordinal)
+                && double.TryParse(
+                    text.AsSpan(0, text.Length - unit.Length),
+                    NumberStyles.AllowDecimalPoint,
+                    CultureInfo.InvariantCulture,
+                    out var count
+                )
+            )
             {
                 var total = count * milliseconds;
                 var isFit = total >= 1 && total <= TimeSpan.FromDays(366).TotalMilliseconds;

@@ -30,9 +30,10 @@ public static class Expansion
     }
 
     /// <summary>How many workers a role has.</summary>
-    public static int CountOf(RoleSpec role) => role.IsDataConsumer
-        ? role.DatasetGroups.Values.Sum(datasets => datasets.Count)
-        : Math.Max(1, role.Replica) * role.GroupAssociation.Count;
+    public static int CountOf(RoleSpec role) =>
+        role.IsDataConsumer
+            ? role.DatasetGroups.Values.Sum(datasets => datasets.Count)
+            : Math.Max(1, role.Replica) * role.GroupAssociation.Count;
 
     private static void AddConsumers(List<WorkerPlan> workers, JobSpec job, RoleSpec role)
     {
@@ -42,24 +43,30 @@ public static class Expansion
         {
             if (!associations.TryGetValue(label, out var groups))
             {
-                throw new TopologyException($"role '{role.Name}': no groupAssociation knows the dataset group '{label}'; add one that names it");
+                throw new TopologyException(
+                    $"role '{role.Name}': no groupAssociation knows the dataset group '{label}'; add one that names it"
+                );
             }
 
             foreach (var dataset in datasets)
             {
                 if (!job.Datasets.TryGetValue(dataset, out var spec))
                 {
-                    throw new TopologyException($"role '{role.Name}': unknown dataset '{dataset}' in group '{label}'; declare it under datasets");
+                    throw new TopologyException(
+                        $"role '{role.Name}': unknown dataset '{dataset}' in group '{label}'; declare it under datasets"
+                    );
                 }
 
-                workers.Add(new()
-                {
-                    Id = WorkerId.Of(role.Name, index++),
-                    Role = role.Name,
-                    Dataset = dataset,
-                    Agent = spec.Agent,
-                    Groups = groups,
-                });
+                workers.Add(
+                    new()
+                    {
+                        Id = WorkerId.Of(role.Name, index++),
+                        Role = role.Name,
+                        Dataset = dataset,
+                        Agent = spec.Agent,
+                        Groups = groups,
+                    }
+                );
             }
         }
     }
@@ -71,7 +78,14 @@ public static class Expansion
         {
             foreach (var groups in role.GroupAssociation)
             {
-                workers.Add(new() { Id = WorkerId.Of(role.Name, index++), Role = role.Name, Groups = groups });
+                workers.Add(
+                    new()
+                    {
+                        Id = WorkerId.Of(role.Name, index++),
+                        Role = role.Name,
+                        Groups = groups,
+                    }
+                );
             }
         }
     }

@@ -6,10 +6,13 @@ namespace FlameEdge.Topology;
 public sealed record FairnessSpec
 {
     /// <summary>The measures: equal scores; equal scores among positive rows; as many positive rows as the scores promise.</summary>
-    public const string Parity = "sp", Opportunity = "eop", Calibration = "cal";
+    public const string Parity = "sp",
+        Opportunity = "eop",
+        Calibration = "cal";
 
     /// <summary>The penalties of a bias B: γ/2 B², and γ |B|.</summary>
-    public const string Squared = "l2", Absolute = "id";
+    public const string Squared = "l2",
+        Absolute = "id";
 
     /// <summary><c>sp</c>, <c>eop</c> or <c>cal</c>.</summary>
     public required string Fair { get; init; }
@@ -30,5 +33,9 @@ public sealed record FairnessSpec
     public int Positive { get; init; } = 1;
 
     /// <summary>All of it in one line.</summary>
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Fair} {Feature} above {Above} gamma {Gamma?.ToString(CultureInfo.InvariantCulture) ?? "auto"} {Penalty} positive {Positive}");
+    public override string ToString() =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Fair} {Feature} above {Above} gamma {Gamma?.ToString(CultureInfo.InvariantCulture) ?? "auto"} {Penalty} positive {Positive}"
+        );
 }

@@ -92,7 +92,11 @@ internal sealed class Fields
             return null;
         }
 
-        if (int.TryParse(Digits(scalar), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) && value >= atLeast && value <= atMost)
+        if (
+            int.TryParse(Digits(scalar), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value)
+            && value >= atLeast
+            && value <= atMost
+        )
         {
             return value;
         }
@@ -129,7 +133,13 @@ internal sealed class Fields
             return value;
         }
 
-        Wrong(scalar, key, most is { } longest ? $"a time such as 500ms, 60s, 2m or 1h, of at most {longest.TotalHours:0}h" : "a time such as 500ms, 60s, 2m or 1h");
+        Wrong(
+            scalar,
+            key,
+            most is { } longest
+                ? $"a time such as 500ms, 60s, 2m or 1h, of at most {longest.TotalHours:0}h"
+                : "a time such as 500ms, 60s, 2m or 1h"
+        );
         return null;
     }
 
@@ -176,7 +186,10 @@ internal sealed class Fields
             return Scalar(key)?.Text;
         }
 
-        Problems.Add(scalar, $"{Element}: unknown {key} '{scalar.Text}'; use {string.Join(", ", known)}{Problems.Hint(scalar.Text, known)}");
+        Problems.Add(
+            scalar,
+            $"{Element}: unknown {key} '{scalar.Text}'; use {string.Join(", ", known)}{Problems.Hint(scalar.Text, known)}"
+        );
         return null;
     }
 
@@ -199,7 +212,13 @@ internal sealed class Fields
 
     /// <summary>The text of a whole number: some JSON writers have <c>3.0</c> for 3. All else as it is.</summary>
     public static string Digits(SpecScalar scalar) =>
-        scalar.Text = scalar.Text.Contains('.', StringComparison.Ordinal) && TryNumber(scalar, out var number) && number == Math.Floor(number) && Math.Abs(number) < 1e15 ? number.ToString(CultureInfo.InvariantCulture) : scalar.Text;
+        scalar.Text =
+            scalar.Text.Contains('.', StringComparison.Ordinal)
+            && TryNumber(scalar, out var number)
+            && number == Math.Floor(number)
+            && Math.Abs(number) < 1e15
+                ? number.ToString(CultureInfo.InvariantCulture)
+                : scalar.Text;
 
     private bool IsValue(SpecNode item, string key) => item is SpecScalar { IsNull: false } || Wrong(item, key, "a list of values");
 

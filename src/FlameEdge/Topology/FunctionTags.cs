@@ -46,12 +46,29 @@ public static class FunctionTags
     public const string Exchange = "exchange";
 
     /// <summary>Every tag the graph knows: those above, and the further ones of Flame's modes.</summary>
-    public static IReadOnlySet<string> Known { get; } = new HashSet<string>(StringComparer.Ordinal)
-    {
-        Fetch, Upload, Distribute, Aggregate, RingAllReduce, Coordinate,
-        Announce, Collect, Ask, Rank, Exchange,
-        CoordinateWithTop, CoordinateWithMiddle, CoordinateWithTrainer, "coordinateWithLeafAgg",
-        "uploadDatasetSize", "getDatasetSize",
-        "uploadBias", "fetchBias", "aggregateBias", "distributeBias",
-    };
+    public static IReadOnlySet<string> Known { get; } =
+        new HashSet<string>(StringComparer.Ordinal)
+        {
+            Fetch,
+            Upload,
+            Distribute,
+            Aggregate,
+            RingAllReduce,
+            Coordinate,
+            Announce,
+            Collect,
+            Ask,
+            Rank,
+            Exchange,
+            CoordinateWithTop,
+            CoordinateWithMiddle,
+            CoordinateWithTrainer,
+            "coordinateWithLeafAgg",
+            "uploadDatasetSize",
+            "getDatasetSize",
+            "uploadBias",
+            "fetchBias",
+            "aggregateBias",
+            "distributeBias",
+        };
 }

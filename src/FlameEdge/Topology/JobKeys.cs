@@ -5,10 +5,49 @@ public static class JobKeys
 {
     /// <summary>The file itself.</summary>
     public static readonly string[] Job =
-        ["job", "description", "parameters", "seed", "backend", "predict", "optimizer", "robust", "privacy", "secureAggregation", "personal", "sampler", "topology", "datasets", "evaluation", "model", "training", "rounds", "fleet", "canoe"];
+    [
+        "job",
+        "description",
+        "parameters",
+        "seed",
+        "backend",
+        "predict",
+        "optimizer",
+        "robust",
+        "privacy",
+        "secureAggregation",
+        "personal",
+        "sampler",
+        "topology",
+        "datasets",
+        "evaluation",
+        "model",
+        "training",
+        "rounds",
+        "fleet",
+        "canoe",
+    ];
 
     /// <summary><c>optimizer</c>, written as a mapping.</summary>
-    public static readonly string[] Optimizer = ["kind", "rate", "momentum", "nesterov", "beta1", "beta2", "tau", "initialV", "alpha", "mu", "fair", "gamma", "reg", "feature", "above", "positive"];
+    public static readonly string[] Optimizer =
+    [
+        "kind",
+        "rate",
+        "momentum",
+        "nesterov",
+        "beta1",
+        "beta2",
+        "tau",
+        "initialV",
+        "alpha",
+        "mu",
+        "fair",
+        "gamma",
+        "reg",
+        "feature",
+        "above",
+        "positive",
+    ];
 
     /// <summary><c>robust</c>, written as a mapping.</summary>
     public static readonly string[] Robust = ["kind", "norm", "trim", "attackers", "keep"];
@@ -30,7 +69,17 @@ public static class JobKeys
 
     /// <summary>An item of <c>topology.roles</c>.</summary>
     public static readonly string[] Role =
-        ["name", "description", "isDataConsumer", "replica", "program", "groupAssociation", "datasets", "settings", "needs"];
+    [
+        "name",
+        "description",
+        "isDataConsumer",
+        "replica",
+        "program",
+        "groupAssociation",
+        "datasets",
+        "settings",
+        "needs",
+    ];
 
     /// <summary>An item of <c>topology.channels</c>.</summary>
     public static readonly string[] Channel = ["name", "description", "pair", "groupBy", "funcTags", "backend", "codec", "selector"];
@@ -38,7 +87,21 @@ public static class JobKeys
     /// <summary><c>selector</c>, written as a mapping.</summary>
     public static readonly string[] Selector =
     [
-        "kind", "count", "overSelect", "of", "within", "bytes", "rate", "exploration", "explorationDecay", "leastExploration", "cutOff", "stragglerPenalty", "preferredDuration", "pacerStep", "pacerWindow",
+        "kind",
+        "count",
+        "overSelect",
+        "of",
+        "within",
+        "bytes",
+        "rate",
+        "exploration",
+        "explorationDecay",
+        "leastExploration",
+        "cutOff",
+        "stragglerPenalty",
+        "preferredDuration",
+        "pacerStep",
+        "pacerWindow",
     ];
 
     /// <summary><c>codec</c>, written as a mapping.</summary>
@@ -50,9 +113,34 @@ public static class JobKeys
     /// <summary>An item of <c>datasets</c>.</summary>
     public static readonly string[] Dataset =
     [
-        "name", "description", "format", "path", "paths", "labelsPath", "devices", "merge", "label", "features", "classes", "scale", "require",
-        "rows", "partition", "labels", "agents", "standardize", "generator", "onBoard", "csv", "holdOut", "ahead", "lags", "time",
-        "hold", "ignore", "window",
+        "name",
+        "description",
+        "format",
+        "path",
+        "paths",
+        "labelsPath",
+        "devices",
+        "merge",
+        "label",
+        "features",
+        "classes",
+        "scale",
+        "require",
+        "rows",
+        "partition",
+        "labels",
+        "agents",
+        "standardize",
+        "generator",
+        "onBoard",
+        "csv",
+        "holdOut",
+        "ahead",
+        "lags",
+        "time",
+        "hold",
+        "ignore",
+        "window",
     ];
 
     /// <summary><c>window</c>.</summary>
@@ -78,13 +166,40 @@ public static class JobKeys
 
     /// <summary><c>model</c>.</summary>
     public static readonly string[] Model =
-        ["kind", "trees", "depth", "hidden", "activation", "path", "module", "freeze", "trainLast", "input", "classes"];
+    [
+        "kind",
+        "trees",
+        "depth",
+        "hidden",
+        "activation",
+        "path",
+        "module",
+        "freeze",
+        "trainLast",
+        "input",
+        "classes",
+    ];
 
     /// <summary><c>training</c>, and a role's <c>settings</c>.</summary>
     public static readonly string[] Training =
     [
-        "runtime", "loss", "huberDelta", "optimizer", "learningRate", "momentum", "nesterov", "weightDecay", "beta1", "beta2", "epsilon", "clipNorm", "proximal",
-        "epochs", "steps", "batchSize", "threads",
+        "runtime",
+        "loss",
+        "huberDelta",
+        "optimizer",
+        "learningRate",
+        "momentum",
+        "nesterov",
+        "weightDecay",
+        "beta1",
+        "beta2",
+        "epsilon",
+        "clipNorm",
+        "proximal",
+        "epochs",
+        "steps",
+        "batchSize",
+        "threads",
     ];
 
     /// <summary><c>rounds</c>.</summary>
@@ -99,11 +214,51 @@ public static class JobKeys
     /// <summary><c>canoe</c>.</summary>
     public static readonly string[] Canoe =
     [
-        "preset", "live", "inputs", "classes", "warmUp", "batches", "batchesPerSecond", "scoreEvery", "saveEvery", "stream", "streamData", "lockstep", "offers", "value", "denied", "revoked",
-        "learningRate", "aloneRate", "aloneBatches", "specialistRate", "replayPerClass", "replayedRows", "handOver", "hardeningSteps", "averaging", "borrowAtRise",
-        "freezeBatches", "timeoutBatches", "coldSpecialists", "keepsTwin", "asksForDipped", "asksToRefresh", "collaborates", "units", "budgetBytes", "examples", "repairEpochs", "alignedDeltas",
-        "significance", "scatteredWeights", "refreshedValues",
-        "leastCount", "leastRecall", "oldestRecord", "relative",
+        "preset",
+        "live",
+        "inputs",
+        "classes",
+        "warmUp",
+        "batches",
+        "batchesPerSecond",
+        "scoreEvery",
+        "saveEvery",
+        "stream",
+        "streamData",
+        "lockstep",
+        "offers",
+        "value",
+        "denied",
+        "revoked",
+        "learningRate",
+        "aloneRate",
+        "aloneBatches",
+        "specialistRate",
+        "replayPerClass",
+        "replayedRows",
+        "handOver",
+        "hardeningSteps",
+        "averaging",
+        "borrowAtRise",
+        "freezeBatches",
+        "timeoutBatches",
+        "coldSpecialists",
+        "keepsTwin",
+        "asksForDipped",
+        "asksToRefresh",
+        "collaborates",
+        "units",
+        "budgetBytes",
+        "examples",
+        "repairEpochs",
+        "alignedDeltas",
+        "significance",
+        "scatteredWeights",
+        "refreshedValues",
+        "leastCount",
+        "leastRecall",
+        "oldestRecord",
+        "relative",
     ];
 
     /// <summary><c>canoe.lockstep</c>.</summary>

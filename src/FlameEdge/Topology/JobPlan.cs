@@ -42,7 +42,9 @@ public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
 
     /// <summary>Whether a worker may tell how the job stands: it distributes, or sums with its equals, and fetches from nobody.</summary>
     public bool IsTop(WorkerPlan worker) =>
-        Job.Graph.Channels.Any(channel => channel.Has(worker.Role, FunctionTags.Distribute) || channel.Has(worker.Role, FunctionTags.RingAllReduce)) && !Job.Graph.Channels.Any(channel => channel.Has(worker.Role, FunctionTags.Fetch));
+        Job.Graph.Channels.Any(channel =>
+            channel.Has(worker.Role, FunctionTags.Distribute) || channel.Has(worker.Role, FunctionTags.RingAllReduce)
+        ) && !Job.Graph.Channels.Any(channel => channel.Has(worker.Role, FunctionTags.Fetch));
 
     /// <summary>The servers that fetch from nobody: several where the job is several experiments side by side, none in one without a server.</summary>
     public IReadOnlyList<WorkerPlan> Servers => [.. Workers.Where(worker => IsTop(worker) && Distributes(worker))];
@@ -56,7 +58,10 @@ public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
         {
             foreach (var channel in Job.Graph.Channels.Where(channel => channel.Has(upper.Role, FunctionTags.Distribute)))
             {
-                foreach (var lower in Members(channel.Name, upper.Groups[channel.Name], channel.OtherThan(upper.Role)).Where(lower => known.Add(lower.Id)))
+                foreach (
+                    var lower in Members(channel.Name, upper.Groups[channel.Name], channel.OtherThan(upper.Role))
+                        .Where(lower => known.Add(lower.Id))
+                )
                 {
                     open.Enqueue(lower);
                 }
@@ -79,7 +84,11 @@ public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
         {
             foreach (var (channel, group) in worker.Groups)
             {
-                ref var members = ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(index, (channel, group, worker.Role), out _);
+                ref var members = ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(
+                    index,
+                    (channel, group, worker.Role),
+                    out _
+                );
                 (members ??= []).Add(worker);
             }
         }

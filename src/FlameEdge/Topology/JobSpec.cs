@@ -69,12 +69,18 @@ public sealed record JobSpec
     internal IEnumerable<OwnKind> OwnKindsOf(RoleSpec role)
     {
         var sends = Graph.Channels.Where(channel => channel.Has(role.Name, FunctionTags.Distribute)).ToList();
-        IEnumerable<DatasetId> read = [.. role.DatasetGroups.Values.SelectMany(static ids => ids), .. sends.Count > 0 && Evaluation is { } evaluation ? [evaluation] : Array.Empty<DatasetId>()];
+        IEnumerable<DatasetId> read =
+        [
+            .. role.DatasetGroups.Values.SelectMany(static ids => ids),
+            .. sends.Count > 0 && Evaluation is { } evaluation ? [evaluation] : Array.Empty<DatasetId>(),
+        ];
         IEnumerable<OwnKind?> kinds =
         [
             .. sends.Select(static channel => channel.Selector.Own),
             .. sends.Count > 0 ? [Robust?.Own, Optimizer.Own] : Array.Empty<OwnKind?>(),
-            .. Graph.Channels.Where(channel => channel.Pair.First == role.Name || channel.Pair.Second == role.Name).SelectMany(static channel => new[] { channel.UpCodec.Own, channel.DownCodec.Own }),
+            .. Graph
+                .Channels.Where(channel => channel.Pair.First == role.Name || channel.Pair.Second == role.Name)
+                .SelectMany(static channel => new[] { channel.UpCodec.Own, channel.DownCodec.Own }),
             .. read.Select(id => Datasets.GetValueOrDefault(id)?.Source?.Own),
         ];
         return kinds.OfType<OwnKind>().DistinctBy(static kind => kind.Id);
@@ -257,7 +263,6 @@ public sealed record RoundSpec
     public double LargestValue { get; init; } = 1024;
 
     /// <summary>The smallest number of counted workers that makes a round of <paramref name="cohort"/> workers valid; at least 1.</summary>
-    public int QuorumOf(int cohort) => Math.Max(1, QuorumShare is { } share
-        ? (int)Math.Ceiling(share * cohort)
-        : Math.Min(Quorum ?? cohort, cohort));
+    public int QuorumOf(int cohort) =>
+        Math.Max(1, QuorumShare is { } share ? (int)Math.Ceiling(share * cohort) : Math.Min(Quorum ?? cohort, cohort));
 }

@@ -17,9 +17,7 @@ public sealed class KindCatalog : IKindOwner
 
     /// <summary>An empty catalog.</summary>
     public KindCatalog()
-        : this([])
-    {
-    }
+        : this([]) { }
 
     private KindCatalog(Dictionary<(string Family, string Kind), (Delegate Create, Action<KindSettings>? Try)> kinds) => _kinds = kinds;
 
@@ -33,7 +31,13 @@ public sealed class KindCatalog : IKindOwner
     private Func<string, string, bool>? IsOfOthers { get; init; }
 
     /// <summary>Family and name of each but the engines, such as <c>selector/my-selector</c>.</summary>
-    public IReadOnlyList<string> All => [.. _kinds.Keys.Where(static key => key.Family != BuiltInKinds.Runtime).Select(static key => $"{key.Family}/{key.Kind}").Order(StringComparer.Ordinal)];
+    public IReadOnlyList<string> All =>
+        [
+            .. _kinds
+                .Keys.Where(static key => key.Family != BuiltInKinds.Runtime)
+                .Select(static key => $"{key.Family}/{key.Kind}")
+                .Order(StringComparer.Ordinal),
+        ];
 
     /// <summary>Adds a kind.</summary>
     /// <param name="family">What it is: <c>selector</c>, <c>robust</c>, <c>optimizer</c>, <c>format</c>, <c>codec</c> or <c>runtime</c>.</param>
@@ -46,7 +50,10 @@ public sealed class KindCatalog : IKindOwner
     {
         if (!IsFree(family, kind))
         {
-            throw new ArgumentException($"'{kind}' cannot name another {family}: it is taken, or has other characters than a-z, 0-9 and dashes", nameof(kind));
+            throw new ArgumentException(
+                $"'{kind}' cannot name another {family}: it is taken, or has other characters than a-z, 0-9 and dashes",
+                nameof(kind)
+            );
         }
 
         _kinds.Add((family, kind), (create, tryOnce));
@@ -54,7 +61,8 @@ public sealed class KindCatalog : IKindOwner
     }
 
     /// <summary>True for a name that can be added: it is valid in a job file, and not taken.</summary>
-    public bool IsFree(string family, string kind) => SafeName.IsSafe(kind) && !BuiltInKinds.Of(family).Contains(kind) && !_kinds.ContainsKey((family, kind));
+    public bool IsFree(string family, string kind) =>
+        SafeName.IsSafe(kind) && !BuiltInKinds.Of(family).Contains(kind) && !_kinds.ContainsKey((family, kind));
 
     /// <summary>What makes a kind; null where there is none of this name.</summary>
     public TFactory? Find<TFactory>(string family, string kind)
@@ -64,7 +72,8 @@ public sealed class KindCatalog : IKindOwner
     internal KindCatalog AmongOthers() => new(_kinds) { IsOfOthers = static (_, _) => true };
 
     /// <summary>The same for people: a word close to a built-in one is taken for a typing error.</summary>
-    internal KindCatalog AmongOthersExceptTypingErrors() => new(_kinds) { IsOfOthers = static (family, kind) => NearestName.Of(kind, BuiltInKinds.Of(family)) is null };
+    internal KindCatalog AmongOthersExceptTypingErrors() =>
+        new(_kinds) { IsOfOthers = static (family, kind) => NearestName.Of(kind, BuiltInKinds.Of(family)) is null };
 
     /// <summary>The kinds of a family.</summary>
     internal IEnumerable<string> Names(string family) => _kinds.Keys.Where(key => key.Family == family).Select(static key => key.Kind);
@@ -103,10 +112,18 @@ internal sealed record OwnKind(string Family, string Name, KindSettings Settings
     /// <summary>What makes it.</summary>
     /// <exception cref="Diagnostics.TopologyException">This program does not have it.</exception>
     public TFactory Factory<TFactory>()
-        where TFactory : Delegate => Create as TFactory ?? throw new Diagnostics.TopologyException($"this program does not include the {Title}; run the worker with one that does");
+        where TFactory : Delegate =>
+        Create as TFactory
+        ?? throw new Diagnostics.TopologyException($"this program does not include the {Title}; run the worker with one that does");
 
     /// <summary>Its program's code has thrown: the error names the kind, and says who can mend it.</summary>
-    public Diagnostics.UserCodeException Failed(Exception error) => new(Noun, Name, $"the {Title} failed with {error.GetType().Name}: {error.Message.TrimEnd('.')}. Correct the program that adds it", error);
+    public Diagnostics.UserCodeException Failed(Exception error) =>
+        new(
+            Noun,
+            Name,
+            $"the {Title} failed with {error.GetType().Name}: {error.Message.TrimEnd('.')}. Correct the program that adds it",
+            error
+        );
 
     /// <summary>The same where its code has given back something that cannot be used.</summary>
     public Diagnostics.UserCodeException Failed(string what) => new(Noun, Name, $"the {Title} {what}; correct the program that adds it");
@@ -114,5 +131,8 @@ internal sealed record OwnKind(string Family, string Name, KindSettings Settings
     /// <summary>Name and settings, in the order of the file.</summary>
     public override string ToString() => $"{Name} {Settings}";
 
-    private string Noun => Family == BuiltInKinds.Robust ? "robust rule" : Family == BuiltInKinds.Format ? "dataset format" : Family;
+    private string Noun =>
+        Family == BuiltInKinds.Robust ? "robust rule"
+        : Family == BuiltInKinds.Format ? "dataset format"
+        : Family;
 }

@@ -15,25 +15,43 @@ public sealed class KindSettings
     /// <param name="element">What messages call it.</param>
     /// <param name="node">The kind as it was written: a word, or a mapping.</param>
     /// <param name="problems">Takes faults.</param>
-    internal KindSettings(string element, SpecNode node, SpecProblems problems) {
-_element = element;
-_node = node as SpecMapping ?? new(node.Position, []);
-_problems = problems;
-}
+    internal KindSettings(string element, SpecNode node, SpecProblems problems)
+    {
+        _element = element;
+        _node = node as SpecMapping ?? new(node.Position, []);
+        _problems = problems;
+    }
 
     /// <summary>Where the kind stands.</summary>
     internal SpecPosition Position => _node.Position;
 
     /// <summary>A number; required where there is no usual one.</summary>
     public double Number(string key, double atLeast, double atMost, double? usual = null) =>
-        Value(key, usual, atLeast, (string text, out double value) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out value) && value >= atLeast && value <= atMost, FormattableString.Invariant($"a number from {atLeast} to {atMost}"));
+        Value(
+            key,
+            usual,
+            atLeast,
+            (string text, out double value) =>
+                double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out value) && value >= atLeast && value <= atMost,
+            FormattableString.Invariant($"a number from {atLeast} to {atMost}")
+        );
 
     /// <summary>A whole number; required where there is no usual one.</summary>
     public int Whole(string key, int atLeast, int atMost, int? usual = null) =>
-        Value(key, usual, atLeast, (string text, out int value) => int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value) && value >= atLeast && value <= atMost, FormattableString.Invariant($"a whole number from {atLeast} to {atMost}"));
+        Value(
+            key,
+            usual,
+            atLeast,
+            (string text, out int value) =>
+                int.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value)
+                && value >= atLeast
+                && value <= atMost,
+            FormattableString.Invariant($"a whole number from {atLeast} to {atMost}")
+        );
 
     /// <summary>A time such as <c>500ms</c>, <c>2m</c> or <c>1h</c>; required where there is no usual one.</summary>
-    public TimeSpan Duration(string key, TimeSpan? usual = null) => Value(key, usual, TimeSpan.FromSeconds(1), Durations.TryParse, "a time such as 500ms, 60s, 2m or 1h");
+    public TimeSpan Duration(string key, TimeSpan? usual = null) =>
+        Value(key, usual, TimeSpan.FromSeconds(1), Durations.TryParse, "a time such as 500ms, 60s, 2m or 1h");
 
     /// <summary>A text; required where there is no usual one.</summary>
     public string Text(string key, string? usual = null)
@@ -47,7 +65,12 @@ _problems = problems;
 
     /// <summary>The settings as they were written, in the order of the file.</summary>
     public override string ToString() =>
-        string.Join(' ', _node.Entries.Where(static entry => !SpecMapping.IsComment(entry.Key.Text) && entry.Key.Text != "kind").Select(static entry => $"{entry.Key.Text} {(entry.Value as SpecScalar)?.Text}"));
+        string.Join(
+            ' ',
+            _node
+                .Entries.Where(static entry => !SpecMapping.IsComment(entry.Key.Text) && entry.Key.Text != "kind")
+                .Select(static entry => $"{entry.Key.Text} {(entry.Value as SpecScalar)?.Text}")
+        );
 
     /// <summary>Makes a kind of the settings, to find what is wrong with them.</summary>
     internal void Try(Action<KindSettings>? make)
@@ -68,7 +91,10 @@ _problems = problems;
 
         foreach (var (key, _) in _node.Entries.Where(entry => !_read.Contains(entry.Key.Text) && !SpecMapping.IsComment(entry.Key.Text)))
         {
-            _problems.Add(key, $"{_element}: unknown key '{key.Text}'; known are {string.Join(", ", _read)}{_problems.Hint(key.Text, _read)}");
+            _problems.Add(
+                key,
+                $"{_element}: unknown key '{key.Text}'; known are {string.Join(", ", _read)}{_problems.Hint(key.Text, _read)}"
+            );
         }
     }
 

@@ -22,7 +22,11 @@ public sealed record LearnedModelName(string Job, string? Version = null)
             [var name, var hash] => (name, hash),
             _ => (string.Empty, (string?)null),
         };
-        return SafeName.IsSafe(job) && (version is null || (version.Length is >= ShortestVersion and <= LongestVersion && version.All(char.IsAsciiHexDigitLower))) ? new(job, version) : null;
+        return
+            SafeName.IsSafe(job)
+            && (version is null || (version.Length is >= ShortestVersion and <= LongestVersion && version.All(char.IsAsciiHexDigitLower)))
+            ? new(job, version)
+            : null;
     }
 
     /// <summary>True for a version that it stands for.</summary>

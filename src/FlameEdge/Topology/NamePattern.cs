@@ -5,30 +5,31 @@ public static class NamePattern
 {
     /// <summary>True for 1 to 36 of <c>a-z</c>, <c>0-9</c>, dashes and stars.</summary>
     public static bool IsOne(string pattern) =>
-        pattern.Length is > 0 and <= Reading.SafeName.MaxLength && pattern.All(letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '-' or '*');
+        pattern.Length is > 0 and <= Reading.SafeName.MaxLength
+        && pattern.All(letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '-' or '*');
 
     /// <summary>True where <paramref name="name"/> is one of those meant; linear in both lengths but for backtracking to the last star.</summary>
     public static bool Matches(string pattern, string name)
     {
         var at = 0;
-var star = -1;
-var resume = 0;
-        for (var letter = 0; letter < name.Length;)
+        var star = -1;
+        var resume = 0;
+        for (var letter = 0; letter < name.Length; )
         {
             if (at < pattern.Length && pattern[at] == '*')
             {
                 star = at++;
-resume = letter;
+                resume = letter;
             }
             else if (at < pattern.Length && pattern[at] == name[letter])
             {
                 at = at + 1;
-letter = letter + 1;
+                letter = letter + 1;
             }
             else if (star >= 0)
             {
                 at = star + 1;
-letter = ++resume;
+                letter = ++resume;
             }
             else
             {

@@ -19,7 +19,12 @@ public static class NearestName
         string? nearest = null;
         foreach (var candidate in candidates.Take(MostCandidates))
         {
-            if (candidate.Length <= LongestName && Math.Abs(candidate.Length - name.Length) <= limit && Distance(name, candidate) is var distance && distance <= limit)
+            if (
+                candidate.Length <= LongestName
+                && Math.Abs(candidate.Length - name.Length) <= limit
+                && Distance(name, candidate) is var distance
+                && distance <= limit
+            )
             {
                 limit = distance - 1;
                 nearest = candidate;

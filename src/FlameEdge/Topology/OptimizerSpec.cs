@@ -6,7 +6,11 @@ namespace FlameEdge.Topology;
 public sealed record OptimizerSpec
 {
     /// <summary>The kinds that change a client's gradients, or what it sends.</summary>
-    public const string FedProx = "fedprox", FedDyn = "feddyn", Scaffold = "scaffold", FedNova = "fednova", FedGft = "fedgft";
+    public const string FedProx = "fedprox",
+        FedDyn = "feddyn",
+        Scaffold = "scaffold",
+        FedNova = "fednova",
+        FedGft = "fedgft";
 
     /// <summary><c>fedavg</c>, <c>fedavgm</c>, <c>fedadagrad</c>, <c>fedadam</c>, <c>fedyogi</c>, <c>fedprox</c>, <c>feddyn</c>, <c>scaffold</c>, <c>fednova</c> or <c>fedgft</c>.</summary>
     public string Kind { get; init; } = "fedavg";

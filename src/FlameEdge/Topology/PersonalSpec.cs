@@ -6,7 +6,9 @@ namespace FlameEdge.Topology;
 public sealed record PersonalSpec
 {
     /// <summary>The kinds: some tensors stay on the client; a whole model held near the shared one; further steps from the last shared one.</summary>
-    public const string FedPer = "fedper", Ditto = "ditto", FineTune = "fine-tune";
+    public const string FedPer = "fedper",
+        Ditto = "ditto",
+        FineTune = "fine-tune";
 
     /// <summary><c>fedper</c>, <c>ditto</c> or <c>fine-tune</c>.</summary>
     public required string Kind { get; init; }
@@ -24,5 +26,6 @@ public sealed record PersonalSpec
     public double HoldOut { get; init; }
 
     /// <summary>All of it in one line.</summary>
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Kind} {string.Join(',', Tensors)} {Lambda} {Steps} {HoldOut}");
+    public override string ToString() =>
+        string.Create(CultureInfo.InvariantCulture, $"{Kind} {string.Join(',', Tensors)} {Lambda} {Steps} {HoldOut}");
 }

@@ -31,15 +31,28 @@ public static class Programs
     public const string Directory = "directory";
 
     /// <summary>All above.</summary>
-    public static IReadOnlySet<string> BuiltIn { get; } = new HashSet<string>(StringComparer.Ordinal) { Trainer, Aggregator, AsynchronousAggregator, MiddleAggregator, Coordinator, RingTrainer, HybridTrainer, Site, Directory };
+    public static IReadOnlySet<string> BuiltIn { get; } =
+        new HashSet<string>(StringComparer.Ordinal)
+        {
+            Trainer,
+            Aggregator,
+            AsynchronousAggregator,
+            MiddleAggregator,
+            Coordinator,
+            RingTrainer,
+            HybridTrainer,
+            Site,
+            Directory,
+        };
 
     /// <summary>What a built-in program reads of its role's settings beside those of training.</summary>
-    public static IReadOnlyList<string> SettingsOf(string? program) => program switch
-    {
-        AsynchronousAggregator => ["buffer", "maxStaleness", "concurrency"],
-        Coordinator => ["stragglerFactor", "longestBackOff", "every"],
-        _ => [],
-    };
+    public static IReadOnlyList<string> SettingsOf(string? program) =>
+        program switch
+        {
+            AsynchronousAggregator => ["buffer", "maxStaleness", "concurrency"],
+            Coordinator => ["stragglerFactor", "longestBackOff", "every"],
+            _ => [],
+        };
 
     /// <summary>
     /// The program that fits exactly these tags; trainers and aggregators take a coordinator's word where they have a channel to one. A role that does more gets a name of its own kind
@@ -49,7 +62,10 @@ public static class Programs
     {
         // A tag that nobody knows is the user's own, and no reason against a program.
         var tags = functionTags.Where(FunctionTags.Known.Contains).ToHashSet(StringComparer.Ordinal);
-        if (tags.SetEquals([FunctionTags.Announce, FunctionTags.Exchange]) || tags.SetEquals([FunctionTags.Announce, FunctionTags.Ask, FunctionTags.Exchange]))
+        if (
+            tags.SetEquals([FunctionTags.Announce, FunctionTags.Exchange])
+            || tags.SetEquals([FunctionTags.Announce, FunctionTags.Ask, FunctionTags.Exchange])
+        )
         {
             return Site;
         }
@@ -88,7 +104,8 @@ public static class Programs
             return core;
         }
 
-        var kind = tags.Contains(FunctionTags.Coordinate) ? "coordinated"
+        var kind =
+            tags.Contains(FunctionTags.Coordinate) ? "coordinated"
             : tags.Contains(FunctionTags.RingAllReduce) ? (core is null ? "ring" : "hybrid")
             : "special";
         return BuiltIn.Contains(role.Value) ? $"{kind}-{role.Value}" : role.Value;

@@ -24,5 +24,6 @@ public sealed record RobustSpec
     internal OwnKind? Own { get; init; }
 
     /// <summary>Kind and settings in one line.</summary>
-    public override string ToString() => Own is not null ? $"{Own}" : string.Create(CultureInfo.InvariantCulture, $"{Kind} {Norm} {Trim} {Attackers} {Keep}");
+    public override string ToString() =>
+        Own is not null ? $"{Own}" : string.Create(CultureInfo.InvariantCulture, $"{Kind} {Norm} {Trim} {Attackers} {Keep}");
 }

@@ -24,5 +24,6 @@ public sealed record SamplerSpec
     public double HardShare { get; init; } = 1;
 
     /// <summary>All of it in one line.</summary>
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Kind} {Window} {LossStep} {DeadlineStep} {HardShare}");
+    public override string ToString() =>
+        string.Create(CultureInfo.InvariantCulture, $"{Kind} {Window} {LossStep} {DeadlineStep} {HardShare}");
 }

@@ -6,7 +6,13 @@ namespace FlameEdge.Topology;
 public sealed record SelectorSpec
 {
     /// <summary>The kinds.</summary>
-    public const string All = "all", Random = "random", PowerOfChoice = "power-of-choice", Oort = "oort", Deadline = "deadline", Budget = "budget", Poisson = "poisson";
+    public const string All = "all",
+        Random = "random",
+        PowerOfChoice = "power-of-choice",
+        Oort = "oort",
+        Deadline = "deadline",
+        Budget = "budget",
+        Poisson = "poisson";
 
     /// <summary>Everybody takes part.</summary>
     public static SelectorSpec Everybody { get; } = new();
@@ -63,7 +69,11 @@ public sealed record SelectorSpec
     public int Drawn => (int)Math.Min(int.MaxValue, Math.Ceiling((Count * OverSelect) - 1e-9));
 
     /// <summary>All of it in one line.</summary>
-    public override string ToString() => Own is not null ? $"{Own}" : Kind == All ? Kind : string.Create(
-        CultureInfo.InvariantCulture,
-        $"{Kind} {Count} {OverSelect} {Of} {Within} {Bytes} {Rate} {Exploration} {ExplorationDecay} {LeastExploration} {CutOff} {StragglerPenalty} {PreferredDuration} {PacerStep} {PacerWindow}");
+    public override string ToString() =>
+        Own is not null ? $"{Own}"
+        : Kind == All ? Kind
+        : string.Create(
+            CultureInfo.InvariantCulture,
+            $"{Kind} {Count} {OverSelect} {Of} {Within} {Bytes} {Rate} {Exploration} {ExplorationDecay} {LeastExploration} {CutOff} {StragglerPenalty} {PreferredDuration} {PacerStep} {PacerWindow}"
+        );
 }

@@ -55,9 +55,7 @@ public sealed class SpecMapping : SpecNode
 
     /// <summary>A mapping of these entries.</summary>
     public SpecMapping(SpecPosition position, IEnumerable<SpecEntry> entries)
-        : this(position, entries.ToList())
-    {
-    }
+        : this(position, entries.ToList()) { }
 
     /// <summary>Takes the list as it is: readers make one per mapping and keep nothing of it.</summary>
     internal SpecMapping(SpecPosition position, List<SpecEntry> owned)

@@ -68,7 +68,8 @@ public sealed class SpecProblems
     }
 
     /// <summary>In one line, without passwords, and without the control characters of a terminal.</summary>
-    private static string Plain(string text) => Passwords.Hide(text.Any(char.IsControl) ? string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter)) : text);
+    private static string Plain(string text) =>
+        Passwords.Hide(text.Any(char.IsControl) ? string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter)) : text);
 
     /// <summary>" (did you mean 'x'?)" with the nearest of <paramref name="candidates"/>, or nothing.</summary>
     internal string Hint(string name, IEnumerable<string> candidates) =>

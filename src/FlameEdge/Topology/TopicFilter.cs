@@ -19,16 +19,17 @@ public static class TopicFilter
 
     /// <summary>Why a text is no filter for sensors' topics; null if it is one.</summary>
     /// <remarks>A filter may begin with <c>+</c> if it cannot match the messages of jobs and of the fleet.</remarks>
-    public static string? Problem(string filter) => filter switch
-    {
-        { Length: 0 or > MaxLength } => $"it must have 1 to {MaxLength} characters",
-        _ when filter.Any(char.IsControl) => "it has control characters",
-        ['/' or '#' or '$', ..] => "its first level must be a name or +",
-        _ when WildcardProblem(filter) is { } problem => problem,
-        ['+', ..] when Array.Exists(s_work, topic => Overlap(filter, $"+/{topic}")) =>
-            "it would bring FlameEdge's own messages too; write out its first or its last level",
-        _ => null,
-    };
+    public static string? Problem(string filter) =>
+        filter switch
+        {
+            { Length: 0 or > MaxLength } => $"it must have 1 to {MaxLength} characters",
+            _ when filter.Any(char.IsControl) => "it has control characters",
+            ['/' or '#' or '$', ..] => "its first level must be a name or +",
+            _ when WildcardProblem(filter) is { } problem => problem,
+            ['+', ..] when Array.Exists(s_work, topic => Overlap(filter, $"+/{topic}")) =>
+                "it would bring FlameEdge's own messages too; write out its first or its last level",
+            _ => null,
+        };
 
     /// <summary>Whether a filter matches all that another filter or a topic matches.</summary>
     /// <remarks>As in MQTT, a wildcard at the start never matches the broker's own topics, which begin with a dollar sign.</remarks>
@@ -42,7 +43,7 @@ public static class TopicFilter
         }
 
         var given = allowed.Split('/');
-var asked = wanted.Split('/');
+        var asked = wanted.Split('/');
         for (var level = 0; level < given.Length; level++)
         {
             if (given[level] == "#")
@@ -89,7 +90,10 @@ var asked = wanted.Split('/');
     {
         // RabbitMQ reads a dot as a slash.
         string[] forms = [filter, filter.Replace('.', '/')];
-        var own = s_work.Concat(s_live).Select(topic => $"{prefix}/{topic}").FirstOrDefault(topic => forms.Any(form => Overlap(form, topic)));
+        var own = s_work
+            .Concat(s_live)
+            .Select(topic => $"{prefix}/{topic}")
+            .FirstOrDefault(topic => forms.Any(form => Overlap(form, topic)));
         return Problem(filter) ?? (own is null ? null : $"it covers the fleet's own topics, such as {own}");
     }
 
@@ -106,11 +110,11 @@ var asked = wanted.Split('/');
     internal static bool Overlap(string one, string other)
     {
         var first = one.Split('/');
-var second = other.Split('/');
+        var second = other.Split('/');
         for (var level = 0; level < Math.Max(first.Length, second.Length); level++)
         {
             var left = first.ElementAtOrDefault(level);
-var right = second.ElementAtOrDefault(level);
+            var right = second.ElementAtOrDefault(level);
             if (left == "#" || right == "#")
             {
                 return true;

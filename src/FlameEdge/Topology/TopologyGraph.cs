@@ -70,5 +70,6 @@ public sealed record ChannelSpec
     public RoleName OtherThan(RoleName role) => Pair.First == role ? Pair.Second : Pair.First;
 
     /// <summary>True where <paramref name="role"/> runs the function <paramref name="tag"/> over this channel.</summary>
-    public bool Has(RoleName role, string tag) => FunctionTags.TryGetValue(role, out var tags) && tags.Contains(tag, StringComparer.Ordinal);
+    public bool Has(RoleName role, string tag) =>
+        FunctionTags.TryGetValue(role, out var tags) && tags.Contains(tag, StringComparer.Ordinal);
 }

@@ -31,7 +31,13 @@ internal static class TrainingChecks
         string[] foreign = training.Optimizer == OptimizerKind.Sgd ? ["beta1", "beta2", "epsilon"] : ["momentum", "nesterov"];
         foreach (var key in foreign)
         {
-            Report(fields, key, training.Optimizer == OptimizerKind.Sgd ? "belongs to optimizer: adam or adamw; remove it" : "belongs to optimizer: sgd; remove it");
+            Report(
+                fields,
+                key,
+                training.Optimizer == OptimizerKind.Sgd
+                    ? "belongs to optimizer: adam or adamw; remove it"
+                    : "belongs to optimizer: sgd; remove it"
+            );
         }
     }
 

@@ -10,7 +10,13 @@ internal static class TrainingReader
     private static readonly string[] s_optimizers = ["sgd", "adam", "adamw"];
 
     /// <summary>What holds where a job learns measured values. One faulty reading pulls less with this loss than with squares.</summary>
-    public static TrainingSpec OfNumbers { get; } = new() { PredictsNumbers = true, Loss = LossKind.Huber, HuberDelta = 0.1 };
+    public static TrainingSpec OfNumbers { get; } =
+        new()
+        {
+            PredictsNumbers = true,
+            Loss = LossKind.Huber,
+            HuberDelta = 0.1,
+        };
 
     /// <param name="node">The settings; null for those of <paramref name="basis"/>.</param>
     /// <param name="basis">What holds where nothing is said.</param>
@@ -19,7 +25,13 @@ internal static class TrainingReader
     /// <param name="isWhole">True if these are all settings. Then a setting without effect is reported.</param>
     /// <param name="kinds">Engines of the program's own; null for settings that have been read before.</param>
     public static TrainingSpec Training(
-        SpecMapping? node, TrainingSpec basis, string element, SpecProblems problems, bool isWhole = false, KindCatalog? kinds = null)
+        SpecMapping? node,
+        TrainingSpec basis,
+        string element,
+        SpecProblems problems,
+        bool isWhole = false,
+        KindCatalog? kinds = null
+    )
     {
         if (node is null)
         {
@@ -33,7 +45,8 @@ internal static class TrainingReader
             PredictsNumbers = basis.PredictsNumbers,
             Loss = fields.OneOf("loss", s_losses) is { } loss ? (LossKind)Array.IndexOf(s_losses, loss) : basis.Loss,
             HuberDelta = fields.Number("huberDelta", value => value > 0, "a number above 0") ?? basis.HuberDelta,
-            Optimizer = fields.OneOf("optimizer", s_optimizers) is { } optimizer ? (OptimizerKind)Array.IndexOf(s_optimizers, optimizer)
+            Optimizer = fields.OneOf("optimizer", s_optimizers) is { } optimizer
+                ? (OptimizerKind)Array.IndexOf(s_optimizers, optimizer)
                 : basis.Optimizer,
             Nesterov = fields["nesterov"] is null ? basis.Nesterov : fields.Flag("nesterov"),
             Beta1 = fields.Number("beta1", value => value is >= 0 and < 1, "a number from 0 to below 1") ?? basis.Beta1,
@@ -57,13 +70,14 @@ internal static class TrainingReader
     public static TrainingSpec Above(TrainingSpec basis, IReadOnlyDictionary<string, string> settings)
     {
         var position = new SpecPosition("settings");
-        var ours = settings.Where(setting => JobKeys.Training.Contains(setting.Key))
+        var ours = settings
+            .Where(setting => JobKeys.Training.Contains(setting.Key))
             .Select(setting => new SpecEntry(new(position, setting.Key), new SpecScalar(position, setting.Value)));
         return Training(new SpecMapping(position, ours), basis, "settings", new());
     }
 
     private static string? Runtime(Fields fields, KindCatalog? kinds) =>
         kinds is null || BuiltInKinds.OwnOf(BuiltInKinds.Runtime, fields["runtime"], fields.Element, kinds, fields.Problems) is not null
-        ? fields.Text("runtime")
-        : fields.OneOf("runtime", [.. BuiltInKinds.Of(BuiltInKinds.Runtime), .. kinds.Names(BuiltInKinds.Runtime)]);
+            ? fields.Text("runtime")
+            : fields.OneOf("runtime", [.. BuiltInKinds.Of(BuiltInKinds.Runtime), .. kinds.Names(BuiltInKinds.Runtime)]);
 }

@@ -27,7 +27,7 @@ internal static class TreeSettings
     public static double ChangedShare(ModelSpec model)
     {
         var trees = model.Trees ?? UsualTrees;
-var depth = model.Depth ?? UsualDepth;
+        var depth = model.Depth ?? UsualDepth;
 
         // A round writes as many splits and leaves as one tree has, the plan, and the counter. One output gives the largest share.
         var tree = (2.0 * ((1 << depth) - 1)) + (1 << depth);

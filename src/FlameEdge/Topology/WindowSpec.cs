@@ -34,7 +34,10 @@ public sealed record WindowSpec
     public IReadOnlyList<string> Features { get; init; } = [];
 
     /// <summary><see cref="Features"/>, or the default.</summary>
-    internal IReadOnlyList<string> UsedFeatures => Features.Count > 0 ? Features : Samples < LeastForSpectra ? Statistics : Known;
+    internal IReadOnlyList<string> UsedFeatures =>
+        Features.Count > 0 ? Features
+        : Samples < LeastForSpectra ? Statistics
+        : Known;
 
     /// <summary>A text that is equal for equal windows.</summary>
     internal string Key => FormattableString.Invariant($"{Samples} {Step ?? Samples} {string.Join(' ', UsedFeatures)}");

@@ -31,7 +31,11 @@ internal sealed class Deadline : IDisposable
     /// <param name="cancellationToken">Gives up; this throws.</param>
     /// <returns>False if the time is over.</returns>
     public static async Task<bool> TryAsync(
-        TimeSpan limit, TimeProvider time, Func<CancellationToken, Task> work, CancellationToken cancellationToken)
+        TimeSpan limit,
+        TimeProvider time,
+        Func<CancellationToken, Task> work,
+        CancellationToken cancellationToken
+    )
     {
         using var deadline = new Deadline(limit, time, cancellationToken);
         try

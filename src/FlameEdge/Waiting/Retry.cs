@@ -12,15 +12,21 @@ internal static class Retry
     /// <param name="time">The clock.</param>
     /// <param name="onRetry">Gets each passing failure before the pause.</param>
     public static ResiliencePipeline While<TException>(
-        Func<TException, bool> isPassing, TimeSpan pause, TimeProvider time, Func<TException, Task>? onRetry = null)
+        Func<TException, bool> isPassing,
+        TimeSpan pause,
+        TimeProvider time,
+        Func<TException, Task>? onRetry = null
+    )
         where TException : Exception =>
         new ResiliencePipelineBuilder { TimeProvider = time }
-            .AddRetry(new RetryStrategyOptions
-            {
-                ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is TException error && isPassing(error)),
-                MaxRetryAttempts = int.MaxValue,
-                Delay = pause,
-                OnRetry = attempt => new(onRetry?.Invoke((TException)attempt.Outcome.Exception!) ?? Task.CompletedTask),
-            })
+            .AddRetry(
+                new RetryStrategyOptions
+                {
+                    ShouldHandle = attempt => ValueTask.FromResult(attempt.Outcome.Exception is TException error && isPassing(error)),
+                    MaxRetryAttempts = int.MaxValue,
+                    Delay = pause,
+                    OnRetry = attempt => new(onRetry?.Invoke((TException)attempt.Outcome.Exception!) ?? Task.CompletedTask),
+                }
+            )
             .Build();
 }

@@ -7,4 +7,11 @@ namespace FlameEdge.Benchmarks.Algorithms;
 /// <param name="Rates">Server rates to choose from, on a seed that is not reported; empty where there is nothing to choose.</param>
 /// <param name="Epochs">Passes over a client's rows a round, in place of the steps of all cases; null for those.</param>
 /// <param name="Steps">Steps that stand for one round: an asynchronous step takes in half of the clients.</param>
-internal sealed record AlgorithmCase(string Name, string Lines = "", string? Topology = null, double[]? Rates = null, int? Epochs = null, int Steps = 1);
+internal sealed record AlgorithmCase(
+    string Name,
+    string Lines = "",
+    string? Topology = null,
+    double[]? Rates = null,
+    int? Epochs = null,
+    int Steps = 1
+);

@@ -14,12 +14,57 @@ internal static class AlgorithmCurves
 
     // Small networks on the devices, some two local epochs a round: clients drift apart.
     private static readonly string[] s_small = ["model.kind=mlp", "training.learningRate=0.1", "training.batchSize=20"];
-    private static readonly int[] s_users = [1, 2, 3, 4, 5, 7, 8, 9, 10, 11, 13, 14, 15, 16, 17, 19, 20, 21, 22, 23, 25, 26, 27, 28, 29, 31, 32, 33, 34, 35];
+    private static readonly int[] s_users =
+    [
+        1,
+        2,
+        3,
+        4,
+        5,
+        7,
+        8,
+        9,
+        10,
+        11,
+        13,
+        14,
+        15,
+        16,
+        17,
+        19,
+        20,
+        21,
+        22,
+        23,
+        25,
+        26,
+        27,
+        28,
+        29,
+        31,
+        32,
+        33,
+        34,
+        35,
+    ];
 
     private static readonly TestBed[] s_beds =
     [
-        new("mnist", "MNIST, ten clients of two shards", "mnist-small", [.. Enumerable.Range(0, 10).Select(client => $"train-{client}")], [.. s_small, "model.hidden=[64]", "training.steps=60", "partition=shards"]),
-        new("wisdm-har", "wisdm-har, thirty users", "wisdm-har", [.. s_users.Select(user => $"user-{user}")], [.. s_small, "model.hidden=[32]", "training.steps=12"], "RESULTANT"),
+        new(
+            "mnist",
+            "MNIST, ten clients of two shards",
+            "mnist-small",
+            [.. Enumerable.Range(0, 10).Select(client => $"train-{client}")],
+            [.. s_small, "model.hidden=[64]", "training.steps=60", "partition=shards"]
+        ),
+        new(
+            "wisdm-har",
+            "wisdm-har, thirty users",
+            "wisdm-har",
+            [.. s_users.Select(user => $"user-{user}")],
+            [.. s_small, "model.hidden=[32]", "training.steps=12"],
+            "RESULTANT"
+        ),
     ];
 
     /// <param name="data">The datasets' folder.</param>
@@ -32,7 +77,11 @@ internal static class AlgorithmCurves
         var families = only.Except(beds.Select(bed => bed.Name)).ToList();
         foreach (var bed in beds.Count > 0 ? beds : [.. s_beds])
         {
-            foreach (var (family, cases) in AlgorithmFamilies.Of(bed.Clients.Count, bed.Attribute).Where(family => families.Count == 0 || families.Contains(family.Name)))
+            foreach (
+                var (family, cases) in AlgorithmFamilies
+                    .Of(bed.Clients.Count, bed.Attribute)
+                    .Where(family => families.Count == 0 || families.Contains(family.Name))
+            )
             {
                 var lines = new List<Line>();
                 foreach (var one in cases)
@@ -49,7 +98,13 @@ internal static class AlgorithmCurves
                 }
 
                 var picture = $"algorithms-{family}-{bed.Name}.png";
-                LearningCurvePlot.Write(Path.Combine(folder, picture), $"{bed.Title}: {family}", "test accuracy, mean of seeds", [.. lines.Select(line => (line.Case.Name, line.Rounds, line.Accuracies))], isShare: true);
+                LearningCurvePlot.Write(
+                    Path.Combine(folder, picture),
+                    $"{bed.Title}: {family}",
+                    "test accuracy, mean of seeds",
+                    [.. lines.Select(line => (line.Case.Name, line.Rounds, line.Accuracies))],
+                    isShare: true
+                );
                 Write(writer, family, bed.Title, picture, lines);
             }
         }
@@ -62,9 +117,9 @@ internal static class AlgorithmCurves
         {
             var accuracy = (await RunAsync(data, bed, one, rate, TuningSeed)).Rounds.TakeLast(5).Average(round => round.Accuracy ?? 0);
             if (accuracy > best.Accuracy)
-{
-best = (rate, accuracy);
-}
+            {
+                best = (rate, accuracy);
+            }
         }
 
         return best.Rate;
@@ -81,12 +136,35 @@ best = (rate, accuracy);
             using var said = new StringWriter();
             string[] arguments =
             [
-                "run", job, "--out", Path.Combine(folder, "out"), "--format", "json",
-                .. bed.Settings.Select(setting => one.Epochs is { } epochs && setting.StartsWith("training.steps=", StringComparison.Ordinal) ? $"training.epochs={epochs}" : setting).Append($"data={Path.Combine(data, bed.Name)}").Append($"seed={seed}").Append($"rounds.count={RoundCount * one.Steps}").SelectMany(setting => new[] { "--set", setting }),
+                "run",
+                job,
+                "--out",
+                Path.Combine(folder, "out"),
+                "--format",
+                "json",
+                .. bed
+                    .Settings.Select(setting =>
+                        one.Epochs is { } epochs && setting.StartsWith("training.steps=", StringComparison.Ordinal)
+                            ? $"training.epochs={epochs}"
+                            : setting
+                    )
+                    .Append($"data={Path.Combine(data, bed.Name)}")
+                    .Append($"seed={seed}")
+                    .Append($"rounds.count={RoundCount * one.Steps}")
+                    .SelectMany(setting => new[] { "--set", setting }),
             ];
             using var talk = new StringWriter();
-            var code = await FlameEdgeHost.RunAsync(arguments, null, null, TextWriter.Synchronized(said), TextWriter.Synchronized(talk), CancellationToken.None);
-            return code == 0 ? JobResult.Read(Path.Combine(folder, "out", "result.json")) : throw new InvalidOperationException($"{bed.Name}, {one.Name} ended with {code}:\n{talk}");
+            var code = await FlameEdgeHost.RunAsync(
+                arguments,
+                null,
+                null,
+                TextWriter.Synchronized(said),
+                TextWriter.Synchronized(talk),
+                CancellationToken.None
+            );
+            return code == 0
+                ? JobResult.Read(Path.Combine(folder, "out", "result.json"))
+                : throw new InvalidOperationException($"{bed.Name}, {one.Name} ended with {code}:\n{talk}");
         }
         finally
         {
@@ -99,7 +177,7 @@ best = (rate, accuracy);
         if (one.Topology is { } topology)
         {
             var start = text.IndexOf("topology:", StringComparison.Ordinal);
-var end = text.IndexOf("datasets:\n", StringComparison.Ordinal);
+            var end = text.IndexOf("datasets:\n", StringComparison.Ordinal);
             text = $"{text[..start]}{Topologies.Over(topology, clients)}\n{text[end..]}";
         }
 
@@ -111,9 +189,9 @@ var end = text.IndexOf("datasets:\n", StringComparison.Ordinal);
 
         // Who counts steps counts no epochs.
         if (one.Epochs is not null)
-{
-text = text.Replace(", steps: 5", string.Empty, StringComparison.Ordinal);
-}
+        {
+            text = text.Replace(", steps: 5", string.Empty, StringComparison.Ordinal);
+        }
 
         return $"{text}\n{one.Lines.Replace("{rate}", rate?.ToString(CultureInfo.InvariantCulture), StringComparison.Ordinal)}\n";
     }
@@ -123,13 +201,21 @@ text = text.Replace(", steps: 5", string.Empty, StringComparison.Ordinal);
         int[] shown = [1, 5, 10, 20, RoundCount];
         writer.WriteLine($"## {char.ToUpperInvariant(family[0])}{family[1..]}: {title}");
         writer.WriteLine();
-        writer.WriteLine($"| | chosen | {string.Join(" | ", shown.Select(round => $"round {round}"))} | least of seeds | workers counted |");
+        writer.WriteLine(
+            $"| | chosen | {string.Join(" | ", shown.Select(round => $"round {round}"))} | least of seeds | workers counted |"
+        );
         writer.WriteLine($"|---|---:|{string.Concat(shown.Select(_ => "---:|"))}---:|---:|");
         foreach (var line in lines)
         {
-            var counted = line.Results.Average(result => result.Rounds.Average(round => round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted)));
-            writer.WriteLine(string.Create(CultureInfo.InvariantCulture,
-                $"| {line.Case.Name} | {line.Rate} | {string.Join(" | ", shown.Select(round => line.Accuracies[round - 1].ToString("0.000", CultureInfo.InvariantCulture)))} | {line.Results.Min(result => result.Rounds[^1].Accuracy ?? 0):0.000} | {counted:0.0} |"));
+            var counted = line.Results.Average(result =>
+                result.Rounds.Average(round => round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted))
+            );
+            writer.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {line.Case.Name} | {line.Rate} | {string.Join(" | ", shown.Select(round => line.Accuracies[round - 1].ToString("0.000", CultureInfo.InvariantCulture)))} | {line.Results.Min(result => result.Rounds[^1].Accuracy ?? 0):0.000} | {counted:0.0} |"
+                )
+            );
         }
 
         writer.WriteLine();
@@ -139,12 +225,28 @@ text = text.Replace(", steps: 5", string.Empty, StringComparison.Ordinal);
 
     /// <summary>Clients with data of their own, and what they learn.</summary>
     /// <param name="Attribute">The feature whose upper half is a group to be fair to; null where rows have no named features.</param>
-    private sealed record TestBed(string Name, string Title, string Job, IReadOnlyList<string> Clients, string[] Settings, string? Attribute = null);
+    private sealed record TestBed(
+        string Name,
+        string Title,
+        string Job,
+        IReadOnlyList<string> Clients,
+        string[] Settings,
+        string? Attribute = null
+    );
 
     private sealed record Line(AlgorithmCase Case, double? Rate, IReadOnlyList<JobResult> Results)
     {
         public IReadOnlyList<double> Rounds { get; } = [.. Enumerable.Range(1, RoundCount).Select(round => (double)round)];
 
-        public IReadOnlyList<double> Accuracies => [.. Enumerable.Range(1, RoundCount).Select(round => Results.Average(result => result.Rounds[Math.Min(result.Rounds.Count, round * Case.Steps) - 1].Accuracy ?? double.NaN))];
+        public IReadOnlyList<double> Accuracies =>
+            [
+                .. Enumerable
+                    .Range(1, RoundCount)
+                    .Select(round =>
+                        Results.Average(result =>
+                            result.Rounds[Math.Min(result.Rounds.Count, round * Case.Steps) - 1].Accuracy ?? double.NaN
+                        )
+                    ),
+            ];
     }
 }

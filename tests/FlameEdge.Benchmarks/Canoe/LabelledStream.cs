@@ -16,7 +16,9 @@ internal sealed record LabelledStream(float[][] Rows, int[] Labels, IReadOnlyLis
     public static LabelledStream Read(string path)
     {
         using var file = File.OpenRead(path);
-        using var text = new StreamReader(path.EndsWith(".gz", StringComparison.Ordinal) ? new GZipStream(file, CompressionMode.Decompress) : file);
+        using var text = new StreamReader(
+            path.EndsWith(".gz", StringComparison.Ordinal) ? new GZipStream(file, CompressionMode.Decompress) : file
+        );
         var rows = new List<float[]>();
         var names = new List<string>();
         while (text.ReadLine() is { } line)
@@ -46,7 +48,12 @@ internal sealed record LabelledStream(float[][] Rows, int[] Labels, IReadOnlyLis
     public LabelledStream Half(int first) => Part(first, 2);
 
     /// <summary>One row of so many, from a first one on.</summary>
-    public LabelledStream Part(int first, int of) => this with { Rows = [.. Rows.Where((_, row) => row % of == first)], Labels = [.. Labels.Where((_, row) => row % of == first)] };
+    public LabelledStream Part(int first, int of) =>
+        this with
+        {
+            Rows = [.. Rows.Where((_, row) => row % of == first)],
+            Labels = [.. Labels.Where((_, row) => row % of == first)],
+        };
 
     /// <summary>The features of some rows, one after the other.</summary>
     public float[] Samples(IEnumerable<int> rows) => [.. rows.SelectMany(row => Rows[row])];

@@ -30,16 +30,42 @@ internal sealed class LatePlay(LabelledStream stream, int late, double labelled 
     public static CanoeSettings LiveSettings { get; } = CanoeTerms.SettingsOf(new() { IsLive = true }) with { Collaborates = false };
 
     /// <summary>Whether a row gets a label.</summary>
-    public static bool IsLabelled(int row, int seed, double share) => share >= 1 || (((uint)row * 2654435761u) ^ ((uint)seed * 40503u)) % 10007 < share * 10007;
+    public static bool IsLabelled(int row, int seed, double share) =>
+        share >= 1 || (((uint)row * 2654435761u) ^ ((uint)seed * 40503u)) % 10007 < share * 10007;
 
     /// <summary>The share of rows that were named rightly, and the bytes that the site and its neighbours sent.</summary>
     public (double Accuracy, long Bytes) Run(PlayedMethod method, IReadOnlyList<Neighbour> neighbours, int seed)
     {
-        var settings = method == PlayedMethod.Packets
-            ? new CanoeSettings { Collaborates = false }
-            : LiveSettings with { IsLive = method == PlayedMethod.Live };
-        LiveNeighbour[] others = [.. neighbours.Select((neighbour, index) => new LiveNeighbour(neighbour, stream, PlayedSite.Make(stream, $"neighbour-{index}", seed, index + 1, settings), seed + index, labelled))];
-        var site = PlayedSite.Make(stream, "here", seed, 0, settings with { Collaborates = method == PlayedMethod.Packets && others.Length > 0 });
+        var settings =
+            method == PlayedMethod.Packets
+                ? new CanoeSettings { Collaborates = false }
+                : LiveSettings with
+                {
+                    IsLive = method == PlayedMethod.Live,
+                };
+        LiveNeighbour[] others =
+        [
+            .. neighbours.Select(
+                (neighbour, index) =>
+                    new LiveNeighbour(
+                        neighbour,
+                        stream,
+                        PlayedSite.Make(stream, $"neighbour-{index}", seed, index + 1, settings),
+                        seed + index,
+                        labelled
+                    )
+            ),
+        ];
+        var site = PlayedSite.Make(
+            stream,
+            "here",
+            seed,
+            0,
+            settings with
+            {
+                Collaborates = method == PlayedMethod.Packets && others.Length > 0,
+            }
+        );
         IPlayer player = method switch
         {
             PlayedMethod.Live => new LivePlayer(_rows, site, others),

@@ -33,7 +33,7 @@ internal static class LiveLearning
     {
         var results = Play(LabelledStream.Read(path));
         var late = s_late[^1];
-var last = s_late.Length - 1;
+        var last = s_late.Length - 1;
         var one = results[s_one][last];
         output.WriteLine("| what | figure | goal |");
         output.WriteLine("|---|---:|---:|");
@@ -42,7 +42,9 @@ var last = s_late.Length - 1;
         output.WriteLine(Text($"| the same, sent | {one.Bytes / 1000:0.0} kB | 50 kB |"));
         output.WriteLine(Text($"| most that a neighbour costs in any row below, against the site alone | {Loss(results):0.000} | 0.01 |"));
         output.WriteLine();
-        output.WriteLine($"| | {string.Join(" | ", s_late.Select(static rows => rows == 0 ? "labels at once" : Text($"{rows} rows late")))} | sent ({late} late) |");
+        output.WriteLine(
+            $"| | {string.Join(" | ", s_late.Select(static rows => rows == 0 ? "labels at once" : Text($"{rows} rows late")))} | sent ({late} late) |"
+        );
         output.WriteLine($"|---|{string.Concat(Enumerable.Repeat("---:|", s_late.Length + 1))}");
         foreach (var played in s_cases)
         {
@@ -52,24 +54,43 @@ var last = s_late.Length - 1;
     }
 
     // Of a live site that has neighbours.
-    private static double Loss(Dictionary<LateCase, LateResult[]> results) => s_cases
-        .Where(static played => played.Method == PlayedMethod.Live && played.Neighbours.Count > 0)
-        .SelectMany(played => results[played].Zip(results[played.Labelled < 1 ? s_fewAlone : s_alone], static (helped, alone) => alone.Mean - helped.Mean))
-        .Append(0).Max();
+    private static double Loss(Dictionary<LateCase, LateResult[]> results) =>
+        s_cases
+            .Where(static played => played.Method == PlayedMethod.Live && played.Neighbours.Count > 0)
+            .SelectMany(played =>
+                results[played].Zip(results[played.Labelled < 1 ? s_fewAlone : s_alone], static (helped, alone) => alone.Mean - helped.Mean)
+            )
+            .Append(0)
+            .Max();
 
     private static Dictionary<LateCase, LateResult[]> Play(LabelledStream stream)
     {
-        var runs = (from played in s_cases from late in s_late from seed in Enumerable.Range(0, Seeds) select (Case: played, Late: late, Seed: seed)).ToArray();
+        var runs = (
+            from played in s_cases
+            from late in s_late
+            from seed in Enumerable.Range(0, Seeds)
+            select (Case: played, Late: late, Seed: seed)
+        ).ToArray();
         var done = new (double Accuracy, long Bytes)[runs.Length];
         Parallel.For(0, runs.Length, new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount }, run =>
         {
             var (played, late, seed) = runs[run];
             done[run] = new LatePlay(stream, late, played.Labelled).Run(played.Method, played.Neighbours, seed);
         });
-        return runs.Zip(done).GroupBy(static pair => pair.First.Case).ToDictionary(static group => group.Key, static group => group
-            .GroupBy(static pair => pair.First.Late, static pair => pair.Second)
-            .Select(static seeds => new LateResult(seeds.Average(static run => run.Accuracy), seeds.Min(static run => run.Accuracy), seeds.Average(static run => (double)run.Bytes)))
-            .ToArray());
+        return runs.Zip(done)
+            .GroupBy(static pair => pair.First.Case)
+            .ToDictionary(
+                static group => group.Key,
+                static group =>
+                    group
+                        .GroupBy(static pair => pair.First.Late, static pair => pair.Second)
+                        .Select(static seeds => new LateResult(
+                            seeds.Average(static run => run.Accuracy),
+                            seeds.Min(static run => run.Accuracy),
+                            seeds.Average(static run => (double)run.Bytes)
+                        ))
+                        .ToArray()
+            );
     }
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

@@ -34,7 +34,11 @@ internal sealed class LivePlayer(LabelledStream rows, PlayedSite played, IReadOn
         if (_site.Ask(_names) is { } asked)
         {
             var lent = others[Array.IndexOf(_names, asked.Helper)].Site.Live.Lend(asked.Wish);
-            Bytes += BytesOfWish + asked.Wish.Conditions.Means.Count + BytesOfAnswer + (lent is null ? 0 : PacketWriter.Write(lent.Model).Length + lent.Conditions.Means.Count);
+            Bytes +=
+                BytesOfWish
+                + asked.Wish.Conditions.Means.Count
+                + BytesOfAnswer
+                + (lent is null ? 0 : PacketWriter.Write(lent.Model).Length + lent.Conditions.Means.Count);
             _site.Receive(asked.Helper, lent, _names.Length);
         }
 

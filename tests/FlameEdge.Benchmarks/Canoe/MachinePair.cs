@@ -19,7 +19,7 @@ internal static class MachinePair
     {
         var settings = VibrationSettings.Of(new Dictionary<string, double> { ["variation"] = variation });
         var rows = new List<float[]>();
-var names = new List<string>();
+        var names = new List<string>();
         VibrationMachine[] machines = [VibrationMachine.Of(settings, 2 * pair), VibrationMachine.Of(settings, (2 * pair) + 1)];
         var draws = new PortableRandom((ulong)pair, (ulong)unknown);
         var states = new VibrationClass[machines.Length];
@@ -29,11 +29,24 @@ var names = new List<string>();
             {
                 if (window % Episode == 0)
                 {
-                    states[machine] = machine == 0 && window == Windows / 2 ? unknown : Next(draws, machine == 0 && window < Windows / 2 ? unknown : null);
+                    states[machine] =
+                        machine == 0 && window == Windows / 2
+                            ? unknown
+                            : Next(draws, machine == 0 && window < Windows / 2 ? unknown : null);
                 }
 
-                var signal = VibrationSignal.Measure(machines[machine], states[machine], settings.Severity, 0, new PortableRandom((ulong)pair, (ulong)unknown, (ulong)machine, (ulong)window));
-                rows.Add(Array.ConvertAll(VibrationFeatures.Of(signal.Samples, signal.SpeedHz, machines[machine].BearingOrder), static value => (float)value));
+                var signal = VibrationSignal.Measure(
+                    machines[machine],
+                    states[machine],
+                    settings.Severity,
+                    0,
+                    new PortableRandom((ulong)pair, (ulong)unknown, (ulong)machine, (ulong)window)
+                );
+                rows.Add(
+                    Array.ConvertAll(VibrationFeatures.Of(signal.Samples, signal.SpeedHz, machines[machine].BearingOrder), static value =>
+                        (float)value
+                    )
+                );
                 names.Add(states[machine].ToString());
             }
         }

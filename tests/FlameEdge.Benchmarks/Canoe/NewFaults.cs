@@ -17,13 +17,22 @@ internal static class NewFaults
     /// <summary>Writes a table: new faults that were found before their first label, and false reports.</summary>
     public static void Run(TextWriter output)
     {
-        output.WriteLine($"| machines differ | new fault named rightly by the neighbour's model | {string.Join(" | ", s_limits.Select(static limit => Text($"{limit.Least} of {NewClassWatch.Recent} windows, {limit.Confidence:0.0} sure")))} |");
+        output.WriteLine(
+            $"| machines differ | new fault named rightly by the neighbour's model | {string.Join(" | ", s_limits.Select(static limit => Text($"{limit.Least} of {NewClassWatch.Recent} windows, {limit.Confidence:0.0} sure")))} |"
+        );
         output.WriteLine($"|---|---:|{string.Concat(Enumerable.Repeat("---:|", s_limits.Length))}");
         foreach (var (name, variation) in new[] { ("not at all", 0.0), ("half as much", 0.5), ("as sensors of one type do", 1.0) })
         {
             var runs = new FaultRun[Pairs * s_faults.Length];
-            Parallel.For(0, runs.Length, new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount }, run => runs[run] = Play(run / s_faults.Length, s_faults[run % s_faults.Length], variation));
-            var cells = s_limits.Select((_, limit) => Text($"{runs.Count(run => run.Found[limit])} of {runs.Length}, {runs.Average(run => (double)run.False[limit]):0.0} false"));
+            Parallel.For(0, runs.Length, new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount }, run =>
+                runs[run] = Play(run / s_faults.Length, s_faults[run % s_faults.Length], variation)
+            );
+            var cells = s_limits.Select(
+                (_, limit) =>
+                    Text(
+                        $"{runs.Count(run => run.Found[limit])} of {runs.Length}, {runs.Average(run => (double)run.False[limit]):0.0} false"
+                    )
+            );
             output.WriteLine(Text($"| {name} | {runs.Average(static run => run.Named) * 100:0} % | {string.Join(" | ", cells)} |"));
         }
     }
@@ -43,9 +52,9 @@ internal static class NewFaults
     {
         var watches = s_limits.Select(limit => new NewClassWatch(limit.Confidence, limit.Least, rows.Classes.Count)).ToArray();
         var found = new bool[watches.Length];
-var wrong = new int[watches.Length];
+        var wrong = new int[watches.Length];
         var right = 0;
-var count = 0;
+        var count = 0;
         var known = new HashSet<int>(rows.Labels[..(WatchedFrom - (Late / 2))]);
         for (var row = WatchedFrom; row < rows.Labels.Length; row++)
         {

@@ -25,7 +25,10 @@ internal sealed class PacketPlayer(LabelledStream rows, Site site, IReadOnlyList
         foreach (var request in site.Learn(rows.Samples(taken), [.. taken.Select(row => rows.Labels[row])]).Requests)
         {
             Bytes += BytesOfRequest;
-            var (helper, packet) = others.Where(other => !request.Excluded.Contains(other.Name)).Select(other => (other.Name, Packet: other.Site.Site.Help(request))).FirstOrDefault(static answer => answer.Packet is not null);
+            var (helper, packet) = others
+                .Where(other => !request.Excluded.Contains(other.Name))
+                .Select(other => (other.Name, Packet: other.Site.Site.Help(request)))
+                .FirstOrDefault(static answer => answer.Packet is not null);
             if (packet is not null)
             {
                 Bytes += packet.Length;

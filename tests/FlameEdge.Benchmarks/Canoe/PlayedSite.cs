@@ -22,7 +22,14 @@ internal sealed record PlayedSite(string Name, LiveSite Live, Site Site, DenseNe
     public static PlayedSite Make(LabelledStream stream, string name, int seed, int number, CanoeSettings settings)
     {
         var width = stream.Rows[0].Length;
-        var setup = new SiteSetup { Name = name, Classes = stream.Classes, SampleShape = [width], Inputs = "live", Seed = (ulong)((seed * 10) + number + 1) };
+        var setup = new SiteSetup
+        {
+            Name = name,
+            Classes = stream.Classes,
+            SampleShape = [width],
+            Inputs = "live",
+            Seed = (ulong)((seed * 10) + number + 1),
+        };
         var network = DenseNetwork.Drawn((ulong)seed + 1, [width, .. s_hidden, stream.Classes.Count]);
         var site = new Site(setup, network, settings, TimeProvider.System);
         var relative = settings.IsLive ? new RelativeSpecialists(setup, new(s_hidden, settings.Extraction), TimeProvider.System) : null;

@@ -30,8 +30,11 @@ internal sealed class CrowdFigures(int agents, string? native, LoopbackBroker br
 
     private readonly Channel<(CrowdProcess From, string Line)> _lines = Channel.CreateUnbounded<(CrowdProcess, string)>();
     private readonly BrokerMeter _meter = new(broker.Port);
-    private readonly CrowdProcess _controller =
-        CrowdProcess.OfMode(["crowd-controller", broker.Address, Path.Combine(folder, "controller")]);
+    private readonly CrowdProcess _controller = CrowdProcess.OfMode([
+        "crowd-controller",
+        broker.Address,
+        Path.Combine(folder, "controller"),
+    ]);
     private readonly List<CrowdProcess> _crowds = [];
     private readonly List<string> _notes = [];
     private CrowdProcess? _top;
@@ -159,12 +162,13 @@ internal sealed class CrowdFigures(int agents, string? native, LoopbackBroker br
             : throw new InvalidOperationException($"a process of agents ended or printed '{next.Line}' in place of '{word}'");
     }
 
-    private async Task<CrowdUse> ReadAsync(int seconds) => await _meter.ReadAsync(seconds) with
-    {
-        Controller = ProcessUse.CpuSecondsOf(_controller.Id),
-        Broker = ProcessUse.CpuSecondsOf(broker.ProcessId),
-        Agents = _crowds.Sum(static crowd => ProcessUse.CpuSecondsOf(crowd.Id)),
-    };
+    private async Task<CrowdUse> ReadAsync(int seconds) =>
+        await _meter.ReadAsync(seconds) with
+        {
+            Controller = ProcessUse.CpuSecondsOf(_controller.Id),
+            Broker = ProcessUse.CpuSecondsOf(broker.ProcessId),
+            Agents = _crowds.Sum(static crowd => ProcessUse.CpuSecondsOf(crowd.Id)),
+        };
 
     private void Note(FormattableString line) => _notes.Add($"- {FormattableString.Invariant(line)}");
 
@@ -172,8 +176,13 @@ internal sealed class CrowdFigures(int agents, string? native, LoopbackBroker br
     {
         double[] figures =
         [
-            use.MessagesIn, use.MessagesOut, use.BytesIn / 1e3, use.BytesOut / 1e3,
-            use.Controller * 1e3, use.Broker * 1e3, use.Agents * 1e3,
+            use.MessagesIn,
+            use.MessagesOut,
+            use.BytesIn / 1e3,
+            use.BytesOut / 1e3,
+            use.Controller * 1e3,
+            use.Broker * 1e3,
+            use.Agents * 1e3,
         ];
 
         // A difference below zero is noise.

@@ -12,7 +12,12 @@ internal sealed class CrowdProcess : IDisposable
     {
         _process = new()
         {
-            StartInfo = new(program, arguments) { RedirectStandardInput = true, RedirectStandardOutput = true, UseShellExecute = false },
+            StartInfo = new(program, arguments)
+            {
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+                UseShellExecute = false,
+            },
         };
 
         // One agent collects its garbage every 4 MB. Hundreds in one process get 32 MB together.
@@ -26,10 +31,13 @@ internal sealed class CrowdProcess : IDisposable
 
     /// <summary>Starts this program again in another mode, or a native program with that mode.</summary>
     public static CrowdProcess OfMode(
-        string[] arguments, ChannelWriter<(CrowdProcess From, string Line)>? lines = null, string? native = null) => new(
-        native ?? "dotnet",
-        native is null ? [typeof(CrowdProcess).Assembly.Location, .. arguments] : arguments,
-        (from, line) => lines?.TryWrite((from, line)));
+        string[] arguments,
+        ChannelWriter<(CrowdProcess From, string Line)>? lines = null,
+        string? native = null
+    ) =>
+        new(native ?? "dotnet", native is null ? [typeof(CrowdProcess).Assembly.Location, .. arguments] : arguments, (from, line) =>
+            lines?.TryWrite((from, line))
+        );
 
     /// <summary>The resident memory of a process, in bytes.</summary>
     public static long ResidentBytesOf(int id)

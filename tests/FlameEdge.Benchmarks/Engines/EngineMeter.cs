@@ -19,11 +19,20 @@ internal static class EngineMeter
     public static void Run(string engine, string model, int batch, double seconds, long steps)
     {
         var data = Noise();
-        using var trainer = Open(engine).Open(
-            new ModelSpec { Kind = model, Hidden = [128] },
-            data.SampleShape,
-            data.ClassCount,
-            new TrainingSpec { BatchSize = batch, Steps = StepsPerCall, LearningRate = 0.01, Momentum = 0.9, Threads = 1 });
+        using var trainer = Open(engine)
+            .Open(
+                new ModelSpec { Kind = model, Hidden = [128] },
+                data.SampleShape,
+                data.ClassCount,
+                new TrainingSpec
+                {
+                    BatchSize = batch,
+                    Steps = StepsPerCall,
+                    LearningRate = 0.01,
+                    Momentum = 0.9,
+                    Threads = 1,
+                }
+            );
         trainer.Initialize(1);
         for (var call = 0; call < Warmup; call++)
         {
@@ -31,36 +40,43 @@ internal static class EngineMeter
         }
 
         var cpu = Environment.CpuUsage.TotalTime;
-var allocated = GC.GetTotalAllocatedBytes(precise: true);
+        var allocated = GC.GetTotalAllocatedBytes(precise: true);
         var done = 0L;
-var early = 0L;
+        var early = 0L;
         while ((Environment.CpuUsage.TotalTime - cpu).TotalSeconds < seconds || done < steps)
         {
             trainer.Train(data, (ulong)done, CancellationToken.None);
             done += StepsPerCall;
             if (early == 0 && done * 10 >= steps)
-{
-early = Status("VmRSS");
-}
+            {
+                early = Status("VmRSS");
+            }
         }
 
         var spent = (Environment.CpuUsage.TotalTime - cpu).TotalSeconds;
         var bytes = GC.GetTotalAllocatedBytes(precise: true) - allocated;
-        Console.WriteLine(JsonSerializer.Serialize(new EngineFigures(done, done * batch / spent, (double)bytes / done, Status("VmHWM"), early, Status("VmRSS"))));
+        Console.WriteLine(
+            JsonSerializer.Serialize(
+                new EngineFigures(done, done * batch / spent, (double)bytes / done, Status("VmHWM"), early, Status("VmRSS"))
+            )
+        );
     }
 
-    private static IEngine Open(string engine) => engine switch
-    {
-        "torch" => new TorchEngine(),
-        "torch-without-onednn" => WithoutOneDnn(),
-        _ => new OnnxEngine(),
-    };
+    private static IEngine Open(string engine) =>
+        engine switch
+        {
+            "torch" => new TorchEngine(),
+            "torch-without-onednn" => WithoutOneDnn(),
+            _ => new OnnxEngine(),
+        };
 
     // As on a processor on which oneDNN computes wrong convolutions.
     private static TorchEngine WithoutOneDnn()
     {
         TorchRuntime.Start();
-        return OneDnn.TrySwitchOff() ? new TorchEngine() : throw new InvalidOperationException("this libtorch cannot compute without oneDNN");
+        return OneDnn.TrySwitchOff()
+            ? new TorchEngine()
+            : throw new InvalidOperationException("this libtorch cannot compute without oneDNN");
     }
 
     private static Dataset Noise()
@@ -76,9 +92,13 @@ early = Status("VmRSS");
     }
 
     // Kilobytes, as Linux counts them for this process.
-    private static long Status(string field) => long.Parse(
-        File.ReadLines("/proc/self/status").First(line => line.StartsWith(field, StringComparison.Ordinal)).Split((char[])[' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1],
-        CultureInfo.InvariantCulture);
+    private static long Status(string field) =>
+        long.Parse(
+            File.ReadLines("/proc/self/status")
+                .First(line => line.StartsWith(field, StringComparison.Ordinal))
+                .Split((char[])[' ', '\t'], StringSplitOptions.RemoveEmptyEntries)[1],
+            CultureInfo.InvariantCulture
+        );
 }
 
 /// <summary>What one process measured.</summary>
@@ -88,4 +108,11 @@ early = Status("VmRSS");
 /// <param name="PeakKilobytes">Largest resident memory of the process.</param>
 /// <param name="EarlyKilobytes">Resident memory after a tenth of the steps asked for.</param>
 /// <param name="LateKilobytes">Resident memory at the end.</param>
-internal sealed record EngineFigures(long Steps, double SamplesPerCpuSecond, double BytesPerStep, long PeakKilobytes, long EarlyKilobytes, long LateKilobytes);
+internal sealed record EngineFigures(
+    long Steps,
+    double SamplesPerCpuSecond,
+    double BytesPerStep,
+    long PeakKilobytes,
+    long EarlyKilobytes,
+    long LateKilobytes
+);

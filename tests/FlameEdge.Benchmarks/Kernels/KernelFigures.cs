@@ -112,20 +112,45 @@ internal sealed class KernelFigures : IDisposable
         foreach (var (name, bytes, _) in _kernels)
         {
             var median = medians[name];
-            writer.WriteLine(string.Create(CultureInfo.InvariantCulture, $"| {name} | {median * 1e3:0.00} | {bytes / median / 1e9:0.0} | {median / best:0.00} | {times[name].Least * 1e3:0.00} | {times[name].Least / least:0.00} |"));
+            writer.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {name} | {median * 1e3:0.00} | {bytes / median / 1e9:0.0} | {median / best:0.00} | {times[name].Least * 1e3:0.00} | {times[name].Least / least:0.00} |"
+                )
+            );
         }
 
         writer.WriteLine();
-        var isKept = Bound("float32 accumulate: bandwidth against the best triad's", best / medians["float32 accumulate"], 1, isAtLeast: true);
-        isKept &= Bound("float32 folded into the exact sum: time against the best triad's", medians["float32: fold into the exact sum"] / best, 1.5, isAtLeast: false);
-        isKept &= Bound("int8 dequantize and accumulate: time against float32 accumulate", medians["int8: decode and accumulate"] / medians["float32 accumulate"], 1, isAtLeast: false);
+        var isKept = Bound(
+            "float32 accumulate: bandwidth against the best triad's",
+            best / medians["float32 accumulate"],
+            1,
+            isAtLeast: true
+        );
+        isKept &= Bound(
+            "float32 folded into the exact sum: time against the best triad's",
+            medians["float32: fold into the exact sum"] / best,
+            1.5,
+            isAtLeast: false
+        );
+        isKept &= Bound(
+            "int8 dequantize and accumulate: time against float32 accumulate",
+            medians["int8: decode and accumulate"] / medians["float32 accumulate"],
+            1,
+            isAtLeast: false
+        );
         isKept &= Bound("top-k 1 %: time against a copy of the tensor", medians["top-k 1 %, find"] / medians["copy"], 3, isAtLeast: false);
         return isKept;
 
         bool Bound(string what, double value, double limit, bool isAtLeast)
         {
             var holds = isAtLeast ? value >= limit : value <= limit;
-            writer.WriteLine(string.Create(CultureInfo.InvariantCulture, $"- {what}: {value:0.00} (wanted: {(isAtLeast ? "at least" : "at most")} {limit:0.0}){(holds ? "" : " **missed**")}"));
+            writer.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"- {what}: {value:0.00} (wanted: {(isAtLeast ? "at least" : "at most")} {limit:0.0}){(holds ? "" : " **missed**")}"
+                )
+            );
             return holds;
         }
     }

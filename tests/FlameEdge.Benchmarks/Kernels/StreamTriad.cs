@@ -49,7 +49,8 @@ internal sealed unsafe class StreamTriad : IDisposable
 
         var share = _length / threads / 32 * 32;
         Parallel.For(0, threads, new ParallelOptions { MaxDegreeOfParallelism = threads }, thread =>
-            Part(thread * share, thread == threads - 1 ? _length : (thread + 1) * share, isNonTemporal));
+            Part(thread * share, thread == threads - 1 ? _length : (thread + 1) * share, isNonTemporal)
+        );
     }
 
     private void Part(int from, int to, bool isNonTemporal)

@@ -56,13 +56,36 @@ internal static class LineModel
     }
 
     private static Task<MqttSession> ConnectAsync(string broker, AgentId agent, LossCounter losses, CancellationToken cancellationToken) =>
-        MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(broker), StartTimeout = TimeSpan.FromMinutes(1) }, agent, loggers: losses, cancellationToken: cancellationToken);
+        MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new Uri(broker), StartTimeout = TimeSpan.FromMinutes(1) },
+            agent,
+            loggers: losses,
+            cancellationToken: cancellationToken
+        );
 
-    private static async Task SendAsync(string way, IChannel channel, WorkerId to, ReadOnlyMemory<byte> model, LossCounter losses, CancellationToken cancellationToken)
+    private static async Task SendAsync(
+        string way,
+        IChannel channel,
+        WorkerId to,
+        ReadOnlyMemory<byte> model,
+        LossCounter losses,
+        CancellationToken cancellationToken
+    )
     {
         var start = Stopwatch.GetTimestamp();
-        await channel.SendAsync(to, new Message { Kind = MessageKind.Update, Round = 1, Body = new ReadOnlySequence<byte>(model) }, cancellationToken);
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{way} {Stopwatch.GetElapsedTime(start).TotalSeconds:0.0} {losses.Losses}"));
+        await channel.SendAsync(
+            to,
+            new Message
+            {
+                Kind = MessageKind.Update,
+                Round = 1,
+                Body = new ReadOnlySequence<byte>(model),
+            },
+            cancellationToken
+        );
+        Console.WriteLine(
+            string.Create(CultureInfo.InvariantCulture, $"{way} {Stopwatch.GetElapsedTime(start).TotalSeconds:0.0} {losses.Losses}")
+        );
     }
 
     private static async Task<byte[]> ReceiveAsync(IChannel channel, CancellationToken cancellationToken)
@@ -81,16 +104,20 @@ internal static class LineModel
         throw new InvalidOperationException("the channel was closed before a model came");
     }
 
-    private static ChannelEndpoint EndOf((WorkerId Worker, AgentId Agent, RoleName Role) self, (WorkerId Worker, AgentId Agent, RoleName Role) other) => new()
-    {
-        Job = new JobId("line"),
-        Channel = new ChannelName("models"),
-        Group = GroupName.Default,
-        Self = self.Worker,
-        Agent = self.Agent,
-        Role = self.Role,
-        OtherRole = other.Role,
-        Placement = new Dictionary<WorkerId, AgentId> { [other.Worker] = other.Agent },
-        Incarnation = 1,
-    };
+    private static ChannelEndpoint EndOf(
+        (WorkerId Worker, AgentId Agent, RoleName Role) self,
+        (WorkerId Worker, AgentId Agent, RoleName Role) other
+    ) =>
+        new()
+        {
+            Job = new JobId("line"),
+            Channel = new ChannelName("models"),
+            Group = GroupName.Default,
+            Self = self.Worker,
+            Agent = self.Agent,
+            Role = self.Role,
+            OtherRole = other.Role,
+            Placement = new Dictionary<WorkerId, AgentId> { [other.Worker] = other.Agent },
+            Incarnation = 1,
+        };
 }

@@ -33,31 +33,48 @@ internal sealed class ExchangingMonitor
     private ExchangingMonitor(IStateStore state, DateTimeOffset start, int model, TextWriter output)
     {
         _output = output;
-_time = new(start);
-_next = model + 1;
+        _time = new(start);
+        _next = model + 1;
         _random = new((int)start.ToUnixTimeSeconds());
         _models = new(state);
-_memories = new(state);
+        _memories = new(state);
 
         // An alarm would widen what an answer is about.
-        var settings = new MonitorSettings { Dataset = Dataset.Name, Model = NumberedModel.Job, SilentAfter = MonitorSettings.Never, QuestionsPerDay = 24, Alarm = new() { RaiseAfter = "365d" } };
-        _run = new(new(MonitorTerms.Of(settings, Dataset), _time), new()
+        var settings = new MonitorSettings
         {
-            Agent = new("line"),
-            Board = new TestBoard { Posted = Notice },
-            State = state,
-            DataFolder = ".",
-            Models = _models,
-            Open = static (_, _, _, _) => new NumberedModel(),
-            IsListening = static () => true,
-            Refuse = static (topic, why, _) => throw new InvalidOperationException($"{topic}: {why}"),
-            Tell = static text => throw new InvalidOperationException(text),
-            Time = _time,
-        });
+            Dataset = Dataset.Name,
+            Model = NumberedModel.Job,
+            SilentAfter = MonitorSettings.Never,
+            QuestionsPerDay = 24,
+            Alarm = new() { RaiseAfter = "365d" },
+        };
+        _run = new(
+            new(MonitorTerms.Of(settings, Dataset), _time),
+            new()
+            {
+                Agent = new("line"),
+                Board = new TestBoard { Posted = Notice },
+                State = state,
+                DataFolder = ".",
+                Models = _models,
+                Open = static (_, _, _, _) => new NumberedModel(),
+                IsListening = static () => true,
+                Refuse = static (topic, why, _) => throw new InvalidOperationException($"{topic}: {why}"),
+                Tell = static text => throw new InvalidOperationException(text),
+                Time = _time,
+            }
+        );
     }
 
     /// <summary>What is watched.</summary>
-    public static TelemetrySettings Dataset { get; } = new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1 };
+    public static TelemetrySettings Dataset { get; } =
+        new()
+        {
+            Name = "presses",
+            Fields = ["x"],
+            Features = ["mean", "std"],
+            DeviceLevel = 1,
+        };
 
     /// <summary>Runs one on a state folder.</summary>
     /// <param name="state">Its state.</param>
@@ -65,10 +82,19 @@ _memories = new(state);
     /// <param name="model">The number of the model that it used last; 0 for none.</param>
     /// <param name="output">Where it writes what people see.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public static async Task RunAsync(IStateStore state, DateTimeOffset start, int model, TextWriter output, CancellationToken cancellationToken)
+    public static async Task RunAsync(
+        IStateStore state,
+        DateTimeOffset start,
+        int model,
+        TextWriter output,
+        CancellationToken cancellationToken
+    )
     {
         var monitor = new ExchangingMonitor(state, start, model, output);
-        await monitor._models.UseAsync(new Dictionary<string, string>(StringComparer.Ordinal) { [Dataset.Name] = NumberedModel.Job }, cancellationToken);
+        await monitor._models.UseAsync(
+            new Dictionary<string, string>(StringComparer.Ordinal) { [Dataset.Name] = NumberedModel.Job },
+            cancellationToken
+        );
         monitor._run.Monitor.Restore(await monitor._memories.LoadAsync(cancellationToken));
         await monitor.OfferAsync(cancellationToken);
         while (true)
@@ -78,7 +104,8 @@ _memories = new(state);
     }
 
     /// <summary>A labelled window in words.</summary>
-    public static string TextOf(string name, float[] window) => string.Create(CultureInfo.InvariantCulture, $"{name} {window[0]:R} {window[1]:R}");
+    public static string TextOf(string name, float[] window) =>
+        string.Create(CultureInfo.InvariantCulture, $"{name} {window[0]:R} {window[1]:R}");
 
     // As an agent does that hears of a new model.
     private async Task OfferAsync(CancellationToken cancellationToken)
@@ -95,7 +122,7 @@ _memories = new(state);
         await PassAsync(s_pause, cancellationToken);
         await OfferAsync(cancellationToken);
         var isFaulty = _random.Next(2) == 1;
-var shownAt = _time.GetUtcNow();
+        var shownAt = _time.GetUtcNow();
 
         // The second value grows day by day: people are asked only about windows that look new.
         float[] window = [(float)((isFaulty ? 7 : 3) + _random.NextDouble()), (float)(shownAt - DateTimeOffset.UnixEpoch).TotalDays];
@@ -105,8 +132,11 @@ var shownAt = _time.GetUtcNow();
 
         var name = isFaulty ? "bearing" : "healthy";
         var from = $"{shownAt:O}";
-var to = $"{_time.GetUtcNow():O}";
-        var answer = _question is { } asked && asked.Time == shownAt ? $$"""{"id":"{{asked.Id}}","class":"{{name}}"}""" : $$"""{"from":"{{from}}","to":"{{to}}","class":"{{name}}"}""";
+        var to = $"{_time.GetUtcNow():O}";
+        var answer =
+            _question is { } asked && asked.Time == shownAt
+                ? $$"""{"id":"{{asked.Id}}","class":"{{name}}"}"""
+                : $$"""{"from":"{{from}}","to":"{{to}}","class":"{{name}}"}""";
         if (_run.Monitor.Requests.Answer(Device, answer) is { } why)
         {
             throw new InvalidOperationException(why);
@@ -145,8 +175,11 @@ var to = $"{_time.GetUtcNow():O}";
         {
             _question = JsonSerializer.Deserialize(text!, LiveJson.Default.LiveQuestion);
         }
-        else if (topic.Kind == LiveKind.Model && text is not null
-            && JsonSerializer.Deserialize(text, LiveJson.Default.LiveModel)?.Model == NumberedModel.NameOf(_next))
+        else if (
+            topic.Kind == LiveKind.Model
+            && text is not null
+            && JsonSerializer.Deserialize(text, LiveJson.Default.LiveModel)?.Model == NumberedModel.NameOf(_next)
+        )
         {
             _output.WriteLine($"model {_next}");
             _next++;

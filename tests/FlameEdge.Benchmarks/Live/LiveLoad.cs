@@ -34,7 +34,10 @@ internal static class LiveLoad
                 await Task.Delay(TimeSpan.FromSeconds(1.2), TimeProvider.System, bound.Token);
                 var start = Stopwatch.GetTimestamp();
                 await sensor.PublishStringAsync("first/device-0/data", $"{{\"x\":[{window}]}}", cancellationToken: bound.Token);
-                while (await states.MoveNextAsync() && JsonSerializer.Deserialize(states.Current.Payload.Span, LiveJson.Default.LiveState)?.Class != name)
+                while (
+                    await states.MoveNextAsync()
+                    && JsonSerializer.Deserialize(states.Current.Payload.Span, LiveJson.Default.LiveState)?.Class != name
+                )
                 {
                     // An earlier one.
                 }
@@ -44,7 +47,9 @@ internal static class LiveLoad
 
             // The first one found nothing warm.
             double[] sorted = [.. times.Skip(1).Order()];
-            output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{sorted[sorted.Length / 2]:0.0} {sorted[(int)(sorted.Length * 0.99)]:0.0}"));
+            output.WriteLine(
+                string.Create(CultureInfo.InvariantCulture, $"{sorted[sorted.Length / 2]:0.0} {sorted[(int)(sorted.Length * 0.99)]:0.0}")
+            );
         }
     }
 
@@ -69,11 +74,15 @@ internal static class LiveLoad
         {
             using var sensor = await SensorAsync(broker, bound.Token);
             var start = Stopwatch.GetTimestamp();
-            for (var done = 0L; done < rate / 2L * seconds;)
+            for (var done = 0L; done < rate / 2L * seconds; )
             {
                 for (var due = (long)(Stopwatch.GetElapsedTime(start).TotalSeconds * rate / 2); done < due; done++)
                 {
-                    await sensor.PublishStringAsync($"{dataset}/device-{done % Devices}/data", string.Create(CultureInfo.InvariantCulture, $"{{\"x\":{done % 7}}}"), cancellationToken: bound.Token);
+                    await sensor.PublishStringAsync(
+                        $"{dataset}/device-{done % Devices}/data",
+                        string.Create(CultureInfo.InvariantCulture, $"{{\"x\":{done % 7}}}"),
+                        cancellationToken: bound.Token
+                    );
                     Interlocked.Increment(ref sent);
                 }
 
@@ -97,7 +106,11 @@ internal static class LiveLoad
     {
         await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.OfFleet(s_agent, BulletinKind.Metrics), cancellationToken))
         {
-            if (FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentMetrics)?.Telemetry is { Count: > 0 } telemetry && telemetry.Values.Sum(static figures => figures.Messages) is var sum && fits(sum))
+            if (
+                FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentMetrics)?.Telemetry is { Count: > 0 } telemetry
+                && telemetry.Values.Sum(static figures => figures.Messages) is var sum
+                && fits(sum)
+            )
             {
                 return sum;
             }

@@ -38,7 +38,7 @@ internal sealed class ModelExchanges
         {
             var play = new ModelExchanges(folder.FullName);
             var kills = 0;
-var settled = default(long?);
+            var settled = default(long?);
 
             // The first model takes nobody's place.
             for (; play._model <= exchanges; kills++)
@@ -48,7 +48,12 @@ var settled = default(long?);
                 settled ??= play._model > Settled ? play.Size() : null;
             }
 
-            output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{play._model - 1} {kills} {play._given} {play._lost} {play.Size() - (settled ?? 0)}"));
+            output.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{play._model - 1} {kills} {play._given} {play._lost} {play.Size() - (settled ?? 0)}"
+                )
+            );
         }
         finally
         {
@@ -71,7 +76,10 @@ var settled = default(long?);
         {
             for (var rest = _random.Next(1, MostLinesOfLife); rest > 0; rest--)
             {
-                Take(await process.StandardOutput.ReadLineAsync().WaitAsync(s_longestLine) ?? throw new InvalidOperationException("the monitor has ended by itself"));
+                Take(
+                    await process.StandardOutput.ReadLineAsync().WaitAsync(s_longestLine)
+                        ?? throw new InvalidOperationException("the monitor has ended by itself")
+                );
             }
 
             await Task.Delay(_random.NextDouble() * s_longestDelay, TimeProvider.System);
@@ -92,7 +100,7 @@ var settled = default(long?);
     private void Take(string line)
     {
         var word = line[..line.IndexOf(' ')];
-var rest = line[(line.IndexOf(' ') + 1)..];
+        var rest = line[(line.IndexOf(' ') + 1)..];
         switch (word)
         {
             case "time":
@@ -112,7 +120,10 @@ var rest = line[(line.IndexOf(' ') + 1)..];
     {
         await using var state = LiteDbStateStore.Open(_folder, NullLogger.Instance);
         var rows = new PeoplesRows(state, ExchangingMonitor.Dataset.Name, RowForm.Of(ExchangingMonitor.Dataset));
-        var kept = (await rows.LearnedAsync(CancellationToken.None)).Concat(await rows.HeldAsideAsync(CancellationToken.None)).Select(static row => ExchangingMonitor.TextOf(row.Class, row.Values)).ToHashSet(StringComparer.Ordinal);
+        var kept = (await rows.LearnedAsync(CancellationToken.None))
+            .Concat(await rows.HeldAsideAsync(CancellationToken.None))
+            .Select(static row => ExchangingMonitor.TextOf(row.Class, row.Values))
+            .ToHashSet(StringComparer.Ordinal);
 
         // The oldest answers of a full class give way, also to answers that came to disk just before a kill and that nobody saw acknowledged. So only a gap is a loss.
         foreach (var one in _answers.GroupBy(static answer => answer.Split(' ')[0]).ToList())
@@ -123,8 +134,11 @@ var rest = line[(line.IndexOf(' ') + 1)..];
             _answers.RemoveAll(answer => answer.Split(' ')[0] == one.Key && !kept.Contains(answer));
         }
 
-        var used = (await new JobModels(state).RecallAsync(ExchangingMonitor.Dataset.Name, NumberedModel.Job, CancellationToken.None)).Current;
-        _model = used == NumberedModel.HashOf(_model + 1) ? _model + 1
+        var used = (
+            await new JobModels(state).RecallAsync(ExchangingMonitor.Dataset.Name, NumberedModel.Job, CancellationToken.None)
+        ).Current;
+        _model =
+            used == NumberedModel.HashOf(_model + 1) ? _model + 1
             : _model == 0 || used == NumberedModel.HashOf(_model) ? _model
             : throw new InvalidOperationException($"the state holds the model {used ?? "none"} after people were told of number {_model}");
     }

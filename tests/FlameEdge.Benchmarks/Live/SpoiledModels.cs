@@ -24,7 +24,10 @@ internal static class SpoiledModels
         var windows = Rows(new Random(1000), 2000).Select(static row => row.Values).ToList();
 
         // People have judged two of the three classes.
-        var judged = Rows(new Random(1001), 60).Where(static row => row.Class < 2).Select(static row => new LabelledRow(row.Values, s_classes[row.Class])).ToList();
+        var judged = Rows(new Random(1001), 60)
+            .Where(static row => row.Class < 2)
+            .Select(static row => new LabelledRow(row.Values, s_classes[row.Class]))
+            .ToList();
         var spoiled = Enumerable.Range(1, Models).Count(seed => TakesOver(() => Spoiled(seed)));
         var sound = Enumerable.Range(1, Models).Count(seed => TakesOver(() => Learned(seed)));
         output.WriteLine($"{spoiled} {sound}");
@@ -45,23 +48,44 @@ internal static class SpoiledModels
 
     private static IWindowClassifier Open(byte[] model) => LiveClassifier.Open(model, "predictor.onnx", s_values, []);
 
-    private static byte[] Spoiled(int seed) => (seed % 4) switch
-    {
-        0 => Learned(seed, change: static (values, random) => random.Shuffle(values)),
-        1 => Learned(seed, change: static (values, random) => values[random.Next(values.Length)] = float.NaN),
-        2 => Learned(seed, missing: seed / 4 % s_classes.Length),
-        _ => Learned(seed, inputs: [.. s_values.Skip(1), s_values[0]]),
-    };
+    private static byte[] Spoiled(int seed) =>
+        (seed % 4) switch
+        {
+            0 => Learned(seed, change: static (values, random) => random.Shuffle(values)),
+            1 => Learned(seed, change: static (values, random) => values[random.Next(values.Length)] = float.NaN),
+            2 => Learned(seed, missing: seed / 4 % s_classes.Length),
+            _ => Learned(seed, inputs: [.. s_values.Skip(1), s_values[0]]),
+        };
 
     // Trained on rows of its own.
     private static byte[] Learned(int seed, Action<float[], Random>? change = null, int? missing = null, string[]? inputs = null)
     {
         var random = new Random(seed);
         var rows = Rows(random, 600).Where(row => row.Class != missing).ToList();
-        var description = new DataDescription { Classes = s_classes, Features = [.. (inputs ?? s_values).Select(static value => new DescribedFeature { Column = value })] };
-        using var trainer = (OnnxTrainer)new OnnxEngine().Open(new ModelSpec { Kind = "mlp", Hidden = [16] }, [Width], s_classes.Length, new TrainingSpec { Epochs = 20 });
+        var description = new DataDescription
+        {
+            Classes = s_classes,
+            Features = [.. (inputs ?? s_values).Select(static value => new DescribedFeature { Column = value })],
+        };
+        using var trainer = (OnnxTrainer)
+            new OnnxEngine().Open(
+                new ModelSpec { Kind = "mlp", Hidden = [16] },
+                [Width],
+                s_classes.Length,
+                new TrainingSpec { Epochs = 20 }
+            );
         trainer.Initialize((ulong)seed);
-        trainer.Train(new Dataset("windows", [Width], s_classes.Length, rows.SelectMany(static row => row.Values).ToArray(), rows.Select(static row => row.Class).ToArray()), (ulong)seed, CancellationToken.None);
+        trainer.Train(
+            new Dataset(
+                "windows",
+                [Width],
+                s_classes.Length,
+                rows.SelectMany(static row => row.Values).ToArray(),
+                rows.Select(static row => row.Class).ToArray()
+            ),
+            (ulong)seed,
+            CancellationToken.None
+        );
         var values = new float[trainer.Layout.Length];
         trainer.Save(values);
         change?.Invoke(values, random);
@@ -74,10 +98,21 @@ internal static class SpoiledModels
     }
 
     // Each class has a centre of its own, and a window in twenty lies far from it.
-    private static IEnumerable<(float[] Values, int Class)> Rows(Random random, int count) => Enumerable.Range(0, count).Select(row =>
-    {
-        var kind = row % s_classes.Length;
-var spread = random.Next(20) == 0 ? 2 : 0.5;
-        return (Enumerable.Range(0, Width).Select(value => (float)((value % s_classes.Length == kind ? 2 : 0) + (spread * (random.NextDouble() + random.NextDouble() - 1)))).ToArray(), kind);
-    });
+    private static IEnumerable<(float[] Values, int Class)> Rows(Random random, int count) =>
+        Enumerable
+            .Range(0, count)
+            .Select(row =>
+            {
+                var kind = row % s_classes.Length;
+                var spread = random.Next(20) == 0 ? 2 : 0.5;
+                return (
+                    Enumerable
+                        .Range(0, Width)
+                        .Select(value =>
+                            (float)((value % s_classes.Length == kind ? 2 : 0) + (spread * (random.NextDouble() + random.NextDouble() - 1)))
+                        )
+                        .ToArray(),
+                    kind
+                );
+            });
 }

@@ -27,21 +27,24 @@ internal static class ManyDevices
         using var folder = new TemporaryFolder();
         await using var state = LiteDbStateStore.Open(folder["state"], NullLogger.Instance);
         var feed = new TestFeed();
-var board = new TestBoard();
-var dataset = Dataset(fields: 2);
+        var board = new TestBoard();
+        var dataset = Dataset(fields: 2);
         await using var collector = new TelemetryCollector(feed, state, TimeProvider.System, output.WriteLine);
-        await using var monitors = new LiveMonitors(collector, new()
-        {
-            Agent = new("line"),
-            Board = board,
-            State = state,
-            DataFolder = folder.Path,
-            Open = static (_, _, _, _) => throw new InvalidOperationException("there is no model"),
-            IsListening = static () => true,
-            Refuse = static (_, _, _) => Task.CompletedTask,
-            Tell = output.WriteLine,
-            Time = TimeProvider.System,
-        });
+        await using var monitors = new LiveMonitors(
+            collector,
+            new()
+            {
+                Agent = new("line"),
+                Board = board,
+                State = state,
+                DataFolder = folder.Path,
+                Open = static (_, _, _, _) => throw new InvalidOperationException("there is no model"),
+                IsListening = static () => true,
+                Refuse = static (_, _, _) => Task.CompletedTask,
+                Tell = output.WriteLine,
+                Time = TimeProvider.System,
+            }
+        );
         await collector.ApplyAsync([dataset], CancellationToken.None);
         await monitors.ApplyAsync([new() { Dataset = dataset.Name }], [dataset], isMetered: false, CancellationToken.None);
         var used = TimeSpan.Zero;
@@ -53,20 +56,25 @@ var dataset = Dataset(fields: 2);
             used = Environment.CpuUsage.TotalTime - before;
         });
         var watched = board.Retained.Keys.Count(static topic => topic is { Kind: LiveKind.State, Level: not LiveTopic.All });
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture,
-            $"{watched} of {devices} devices watched; {used.TotalMilliseconds / MessagesPerSecond / Seconds:0.00} CPU ms a message"));
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{watched} of {devices} devices watched; {used.TotalMilliseconds / MessagesPerSecond / Seconds:0.00} CPU ms a message"
+            )
+        );
         output.WriteLine($"a device after a week: {AgedBytes(2) >> 10} kB with 2 features, {AgedBytes(20) >> 10} kB with 20");
     }
 
-    private static TelemetrySettings Dataset(int fields) => new()
-    {
-        Name = "rooms",
-        Filter = "rooms/+",
-        DeviceLevel = 1,
-        Fields = [.. Enumerable.Range(0, fields).Select(static field => $"v{field}")],
-        Features = ["mean"],
-        Window = new() { Samples = 1 },
-    };
+    private static TelemetrySettings Dataset(int fields) =>
+        new()
+        {
+            Name = "rooms",
+            Filter = "rooms/+",
+            DeviceLevel = 1,
+            Fields = [.. Enumerable.Range(0, fields).Select(static field => $"v{field}")],
+            Features = ["mean"],
+            Window = new() { Samples = 1 },
+        };
 
     private static async Task SendAsync(TestFeed feed, int devices, int messages, CancellationToken cancellationToken)
     {
@@ -80,7 +88,7 @@ var dataset = Dataset(fields: 2);
     private static long AgedBytes(int fields)
     {
         var time = new TestClock();
-var random = new PortableRandom(1);
+        var random = new PortableRandom(1);
         var before = GC.GetTotalMemory(forceFullCollection: true);
         var monitor = new DatasetMonitor(MonitorTerms.Of(new() { Dataset = "rooms" }, Dataset(fields)), time);
         List<HistoryRow> history = [];

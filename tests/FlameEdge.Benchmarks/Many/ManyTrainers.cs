@@ -33,7 +33,7 @@ internal static class ManyTrainers
             rounds: { count: {{Rounds}}, deadline: 5m, patience: 10m }
             """;
         var seconds = new List<double>();
-var peakBytes = 0L;
+        var peakBytes = 0L;
         await ToolRun.RunAsync(folder.Path, job, options, (line, tool) =>
         {
             if (seconds.Count < LastMeasured && line.StartsWith($"round {seconds.Count + 1}/{Rounds} ", StringComparison.Ordinal))
@@ -45,7 +45,11 @@ var peakBytes = 0L;
             }
         });
         var round = (seconds[^1] - seconds[FirstMeasured - 1]) / (LastMeasured - FirstMeasured);
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture,
-            $"{trainers} trainers: {seconds[0]:0.0} CPU s up to round 1, then {round:0.00} CPU s a round; {peakBytes >> 20} MB"));
+        output.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{trainers} trainers: {seconds[0]:0.0} CPU s up to round 1, then {round:0.00} CPU s a round; {peakBytes >> 20} MB"
+            )
+        );
     }
 }

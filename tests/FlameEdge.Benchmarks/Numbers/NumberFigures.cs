@@ -16,19 +16,33 @@ internal static class NumberFigures
     private const double MostAbove = 0.05;
     private static readonly int[] s_seeds = [0, 1];
 
-    private static readonly (string Title, string? Ahead)[] s_tasks = [("the same hour", null), ("1 hour ahead", "1h"), ("6 hours ahead", "6h"), ("24 hours ahead", "24h")];
+    private static readonly (string Title, string? Ahead)[] s_tasks =
+    [
+        ("the same hour", null),
+        ("1 hour ahead", "1h"),
+        ("6 hours ahead", "6h"),
+        ("24 hours ahead", "24h"),
+    ];
 
     public static async Task<bool> RunAsync(string data, TextWriter writer)
     {
-        string[] stations = [.. Directory.EnumerateFiles(data, "*.csv.gz").Select(path => Path.GetFileName(path).Split('.')[0]).Order(StringComparer.Ordinal)];
+        string[] stations =
+        [
+            .. Directory
+                .EnumerateFiles(data, "*.csv.gz")
+                .Select(path => Path.GetFileName(path).Split('.')[0])
+                .Order(StringComparer.Ordinal),
+        ];
         var isKept = true;
-        writer.WriteLine("| | the mean | the last value | each station alone | all data | all data, best pass | **federated** | federated against all data |");
+        writer.WriteLine(
+            "| | the mean | the last value | each station alone | all data | all data, best pass | **federated** | federated against all data |"
+        );
         writer.WriteLine("|---|---|---|---|---|---|---|---|");
         foreach (var (title, ahead) in s_tasks)
         {
             var alone = new List<IReadOnlyList<NumberScore>>();
-var all = new List<IReadOnlyList<NumberScore>>();
-var together = new List<IReadOnlyList<NumberScore>>();
+            var all = new List<IReadOnlyList<NumberScore>>();
+            var together = new List<IReadOnlyList<NumberScore>>();
             foreach (var seed in s_seeds)
             {
                 together.Add(await ScoresAsync(data, stations, stations, ahead, seed, isMerged: false));
@@ -46,27 +60,50 @@ var together = new List<IReadOnlyList<NumberScore>>();
         return isKept;
     }
 
-    private static bool Write(TextWriter writer, string title, List<IReadOnlyList<NumberScore>> alone, List<IReadOnlyList<NumberScore>> all, List<IReadOnlyList<NumberScore>> together)
+    private static bool Write(
+        TextWriter writer,
+        string title,
+        List<IReadOnlyList<NumberScore>> alone,
+        List<IReadOnlyList<NumberScore>> all,
+        List<IReadOnlyList<NumberScore>> together
+    )
     {
         var own = Mean(alone, static run => run[^1]);
-var central = Mean(all, static run => run[^1]);
-var best = Mean(all, static run => run.MinBy(score => score.Mae)!);
-var federated = Mean(together, static run => run[^1]); // Each run has scores.
+        var central = Mean(all, static run => run[^1]);
+        var best = Mean(all, static run => run.MinBy(score => score.Mae)!);
+        var federated = Mean(together, static run => run[^1]); // Each run has scores.
         var rivals = together[0][^1];
         var mae = (federated.Mae / best.Mae) - 1;
-var rmse = (federated.Rmse / best.Rmse) - 1;
-        var isKept = mae <= MostAbove && rmse <= MostAbove && federated.Mae < own.Mae && federated.Mae < rivals.Mean!.Mae && !(federated.Mae >= rivals.Last?.Mae); // Every score has the mean's.
-        writer.WriteLine(string.Create(CultureInfo.InvariantCulture,
-            $"| {title} | {Text(rivals.Mean)} | {(rivals.Last is { } last ? Text(last) : "not known")} | {Text(own)} | {Text(central)} | {Text(best)} | **{Text(federated)}** | {mae * 100:+0.0;-0.0;0.0} / {rmse * 100:+0.0;-0.0;0.0} %{(isKept ? "" : " **missed**")} |"));
+        var rmse = (federated.Rmse / best.Rmse) - 1;
+        var isKept =
+            mae <= MostAbove
+            && rmse <= MostAbove
+            && federated.Mae < own.Mae
+            && federated.Mae < rivals.Mean!.Mae
+            && !(federated.Mae >= rivals.Last?.Mae); // Every score has the mean's.
+        writer.WriteLine(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {title} | {Text(rivals.Mean)} | {(rivals.Last is { } last ? Text(last) : "not known")} | {Text(own)} | {Text(central)} | {Text(best)} | **{Text(federated)}** | {mae * 100:+0.0;-0.0;0.0} / {rmse * 100:+0.0;-0.0;0.0} %{(isKept ? "" : " **missed**")} |"
+            )
+        );
         return isKept;
     }
 
-    private static NumberError Mean(List<IReadOnlyList<NumberScore>> runs, Func<IReadOnlyList<NumberScore>, NumberScore> of) => new(runs.Average(run => of(run).Mae), runs.Average(run => of(run).Rmse));
+    private static NumberError Mean(List<IReadOnlyList<NumberScore>> runs, Func<IReadOnlyList<NumberScore>, NumberScore> of) =>
+        new(runs.Average(run => of(run).Mae), runs.Average(run => of(run).Rmse));
 
     private static string Text(NumberError? error) => string.Create(CultureInfo.InvariantCulture, $"{error?.Mae:0.00} / {error?.Rmse:0.0}");
 
     // The score after each pass.
-    private static async Task<IReadOnlyList<NumberScore>> ScoresAsync(string data, string[] tested, string[] learning, string? ahead, int seed, bool isMerged)
+    private static async Task<IReadOnlyList<NumberScore>> ScoresAsync(
+        string data,
+        string[] tested,
+        string[] learning,
+        string? ahead,
+        int seed,
+        bool isMerged
+    )
     {
         var folder = Directory.CreateTempSubdirectory("number-figures-").FullName;
         try
@@ -90,7 +127,9 @@ var rmse = (federated.Rmse / best.Rmse) - 1;
         var later = ahead is null ? string.Empty : $"ahead: {ahead}, lags: [1h, 2h, 3h], time: [year, month, day, hour], ";
         var columns = $$"""
             label: { column: PM2.5, unit: µg/m³ }, {{later}}require: "*",
-                features: [{{(ahead is null ? string.Empty : "PM10, ")}}SO2, NO2, CO, O3, TEMP, PRES, DEWP, RAIN, WSPM, { compass: wd }, { cycle: hour, period: 24 }, { cycle: month, period: 12, offset: 1 }]
+                features: [{{(
+                ahead is null ? string.Empty : "PM10, "
+            )}}SO2, NO2, CO, O3, TEMP, PRES, DEWP, RAIN, WSPM, { compass: wd }, { cycle: hour, period: 24 }, { cycle: month, period: 12, offset: 1 }]
             """;
         return $$"""
             job: number figures
@@ -101,7 +140,9 @@ var rmse = (federated.Rmse / best.Rmse) - 1;
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
               channels: [{ name: param, pair: [trainer, aggregator] }]
             datasets:
-              - { name: stations, devices: [{{string.Join(", ", learning)}}], merge: {{(isMerged ? "true" : "false")}}, path: "{{data}}/{device}.csv.gz", {{columns}},
+              - { name: stations, devices: [{{string.Join(", ", learning)}}], merge: {{(
+                isMerged ? "true" : "false"
+            )}}, path: "{{data}}/{device}.csv.gz", {{columns}},
                   rows: { before: { year: 2016, month: 3, day: 1 } }, standardize: pooled }
               - { name: test, devices: [{{string.Join(", ", tested)}}], merge: true, path: "{{data}}/{device}.csv.gz", {{columns}},
                   rows: { from: { year: 2016, month: 3, day: 1 } }, standardize: { like: stations } }

@@ -20,7 +20,7 @@ internal static class ReadingFigures
         {
             Make(path, rows);
             var loader = new List<Reading>();
-var library = new List<Reading>();
+            var library = new List<Reading>();
             for (var turn = 0; turn < turns; turn++)
             {
                 loader.Add(Measure("loader", path));
@@ -28,11 +28,18 @@ var library = new List<Reading>();
             }
 
             var size = new FileInfo(path).Length / 1e6;
-var features = rows * Features * sizeof(float) / 1e6;
+            var features = rows * Features * sizeof(float) / 1e6;
             var memory = Median(loader.Select(run => run.Megabytes));
-            output.WriteLine("| file, MB | loader, MB per CPU second | first time | Sep alone | ratio | memory, MB | features, MB | ratio |");
+            output.WriteLine(
+                "| file, MB | loader, MB per CPU second | first time | Sep alone | ratio | memory, MB | features, MB | ratio |"
+            );
             output.WriteLine("|---:|---:|---:|---:|---:|---:|---:|---:|");
-            output.WriteLine(string.Create(CultureInfo.InvariantCulture, $"| {size:0} | {size / Median(loader.Select(run => run.Again)):0} | {size / Median(loader.Select(run => run.First)):0} | {size / Median(library.Select(run => run.Again)):0} | {Median(library.Zip(loader, (other, own) => other.Again / own.Again)):0.00} | {memory:0} | {features:0} | {memory / features:0.0} |"));
+            output.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {size:0} | {size / Median(loader.Select(run => run.Again)):0} | {size / Median(loader.Select(run => run.First)):0} | {size / Median(library.Select(run => run.Again)):0} | {Median(library.Zip(loader, (other, own) => other.Again / own.Again)):0.00} | {memory:0} | {features:0} | {memory / features:0.0} |"
+                )
+            );
         }
         finally
         {
@@ -61,7 +68,9 @@ var features = rows * Features * sizeof(float) / 1e6;
     {
         var before = Environment.CpuUsage.TotalTime;
         var count = how == "loader" ? Load(path) : Parse(path);
-        return count > 0 ? (Environment.CpuUsage.TotalTime - before).TotalSeconds : throw new InvalidOperationException($"{path} has no numbers");
+        return count > 0
+            ? (Environment.CpuUsage.TotalTime - before).TotalSeconds
+            : throw new InvalidOperationException($"{path} has no numbers");
     }
 
     private static void Make(string path, int rows)
@@ -73,7 +82,9 @@ var features = rows * Features * sizeof(float) / 1e6;
         {
             for (var column = 0; column < Features; column += 2)
             {
-                file.Write(string.Create(CultureInfo.InvariantCulture, $"{random.NextDouble() * 100:0.0000},{random.NextDouble() * 1000:0.00},"));
+                file.Write(
+                    string.Create(CultureInfo.InvariantCulture, $"{random.NextDouble() * 100:0.0000},{random.NextDouble() * 1000:0.00},")
+                );
             }
 
             file.WriteLine(row % 3 == 0 ? "worn" : "healthy");
@@ -81,7 +92,20 @@ var features = rows * Features * sizeof(float) / 1e6;
     }
 
     private static int Load(string path) =>
-        new DatasetLoader().Load(new DatasetSpec { Id = new("machine"), Source = new SourceSpec { Format = "csv", Paths = [path], Label = "state" } }).Features.Length;
+        new DatasetLoader()
+            .Load(
+                new DatasetSpec
+                {
+                    Id = new("machine"),
+                    Source = new SourceSpec
+                    {
+                        Format = "csv",
+                        Paths = [path],
+                        Label = "state",
+                    },
+                }
+            )
+            .Features.Length;
 
     private static int Parse(string path)
     {

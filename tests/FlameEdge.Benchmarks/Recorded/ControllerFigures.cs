@@ -35,16 +35,19 @@ internal static class ControllerFigures
             using var agents = new RecordedAgents(count);
             await agents.JoinAsync(broker.Address, CancellationToken.None);
             await output.WriteAsync($"| {count} |");
-            await TaskGroup.RunAsync(
-                CancellationToken.None,
-                agents.BeatAsync,
-                token => MeasureAsync(agents, () => new(broker.Address, folder["controller"]), output, token));
+            await TaskGroup.RunAsync(CancellationToken.None, agents.BeatAsync, token =>
+                MeasureAsync(agents, () => new(broker.Address, folder["controller"]), output, token)
+            );
             await output.WriteLineAsync();
         }
     }
 
     private static async Task MeasureAsync(
-        RecordedAgents agents, Func<ControllerProcess> start, TextWriter output, CancellationToken cancellationToken)
+        RecordedAgents agents,
+        Func<ControllerProcess> start,
+        TextWriter output,
+        CancellationToken cancellationToken
+    )
     {
         using (var controller = start())
         {
@@ -61,7 +64,11 @@ internal static class ControllerFigures
     }
 
     private static async Task MeasureJobAsync(
-        RecordedAgents agents, ControllerProcess controller, TextWriter output, CancellationToken cancellationToken)
+        RecordedAgents agents,
+        ControllerProcess controller,
+        TextWriter output,
+        CancellationToken cancellationToken
+    )
     {
         var before = controller.CpuSeconds;
         await agents.SubmitAsync("recorded", Job, cancellationToken);

@@ -26,7 +26,10 @@ internal sealed class ControllerProcess(string broker, string folder) : IDisposa
     {
         var tool = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
         string[] arguments = [tool, "controller", "--broker", broker, "--state", folder];
-        var process = new Process { StartInfo = new("dotnet", arguments) { RedirectStandardOutput = true, UseShellExecute = false } };
+        var process = new Process
+        {
+            StartInfo = new("dotnet", arguments) { RedirectStandardOutput = true, UseShellExecute = false },
+        };
         process.OutputDataReceived += static (_, line) => Console.Error.WriteLine(line.Data);
         process.Start();
         process.BeginOutputReadLine();

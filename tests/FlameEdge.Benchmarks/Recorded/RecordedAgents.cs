@@ -48,7 +48,7 @@ internal sealed class RecordedAgents(int count) : IDisposable
     {
         using var timer = new PeriodicTimer(s_turn / BeatsOfTurn, TimeProvider.System);
         var start = TimeProvider.System.GetTimestamp();
-        for (long sent = 0; await timer.WaitForNextTickAsync(cancellationToken);)
+        for (long sent = 0; await timer.WaitForNextTickAsync(cancellationToken); )
         {
             for (; sent < TimeProvider.System.GetElapsedTime(start) / s_turn * count; sent++)
             {
@@ -78,19 +78,26 @@ internal sealed class RecordedAgents(int count) : IDisposable
     private static Dictionary<string, string> Labels(int number) =>
         new(StringComparer.Ordinal) { ["group"] = $"g{number / AgentsInGroup}" };
 
-    private static AgentBirth Birth(int number) => new()
-    {
-        Agent = Name(number),
-        Incarnation = 1,
-        Version = "recorded",
-        Hardware = new() { Architecture = "arm64", Cores = 4, MemoryBytes = 1 << 29, FreeStorageBytes = 1 << 30 },
-        Limits = new(),
-        Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "1" },
-        Programs = ["trainer", "aggregator", "middle-aggregator"],
-        Supports = ["dataset-ids", "start", "kinds", "data-rules", "job-slices"],
-        Datasets = [new($"rows-{number}", 100, Labels(number))],
-        DatasetCount = 1,
-    };
+    private static AgentBirth Birth(int number) =>
+        new()
+        {
+            Agent = Name(number),
+            Incarnation = 1,
+            Version = "recorded",
+            Hardware = new()
+            {
+                Architecture = "arm64",
+                Cores = 4,
+                MemoryBytes = 1 << 29,
+                FreeStorageBytes = 1 << 30,
+            },
+            Limits = new(),
+            Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "1" },
+            Programs = ["trainer", "aggregator", "middle-aggregator"],
+            Supports = ["dataset-ids", "start", "kinds", "data-rules", "job-slices"],
+            Datasets = [new($"rows-{number}", 100, Labels(number))],
+            DatasetCount = 1,
+        };
 
     private void Take(string[] topic, byte[] json)
     {
@@ -107,15 +114,19 @@ internal sealed class RecordedAgents(int count) : IDisposable
     private Task ReportAsync(int number, int round, CancellationToken cancellationToken)
     {
         var task = _tasks.GetValueOrDefault(Name(number));
-        var work = (task?.Jobs ?? []).SelectMany(static job => job.Workers, (job, worker) => new WorkReport
-        {
-            Job = job.Job,
-            Generation = job.Generation,
-            Worker = worker.Key,
-            Attempt = worker.Value,
-            Phase = WorkPhase.Running,
-            Round = round,
-        });
+        var work = (task?.Jobs ?? []).SelectMany(
+            static job => job.Workers,
+            (job, worker) =>
+                new WorkReport
+                {
+                    Job = job.Job,
+                    Generation = job.Generation,
+                    Worker = worker.Key,
+                    Attempt = worker.Value,
+                    Phase = WorkPhase.Running,
+                    Round = round,
+                }
+        );
         var state = new AgentState
         {
             Agent = Name(number),

@@ -38,7 +38,8 @@ internal sealed class LoopbackBroker : IDisposable
         var file = Path.Combine(folder, "mosquitto.conf");
         await File.WriteAllTextAsync(
             file,
-            $"listener {port} 127.0.0.1\nallow_anonymous true\npersistence false\nmax_queued_messages 0\nlog_type error\n{settings}\n");
+            $"listener {port} 127.0.0.1\nallow_anonymous true\npersistence false\nmax_queued_messages 0\nlog_type error\n{settings}\n"
+        );
         var broker = new LoopbackBroker(file, port);
         await broker.AnswersAsync();
         return broker;

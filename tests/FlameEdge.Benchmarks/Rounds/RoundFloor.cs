@@ -19,7 +19,13 @@ internal sealed class RoundFloor(string script, LoopbackBroker broker, string fo
             model.SetLength(bytes / pieces);
         }
 
-        using var process = Process.Start(new ProcessStartInfo("bash", [script, $"{broker.Port}", file, $"{trainers}", $"{pieces}"]) { UseShellExecute = false, RedirectStandardOutput = true })!; // Null only with the shell.
+        using var process = Process.Start(
+            new ProcessStartInfo("bash", [script, $"{broker.Port}", file, $"{trainers}", $"{pieces}"])
+            {
+                UseShellExecute = false,
+                RedirectStandardOutput = true,
+            }
+        )!; // Null only with the shell.
         var seconds = await process.StandardOutput.ReadToEndAsync();
         await process.WaitForExitAsync();
         File.Delete(file);

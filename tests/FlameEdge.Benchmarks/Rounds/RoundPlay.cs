@@ -30,7 +30,12 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
         var state = Path.Combine(folder, "state");
         var samples = new List<Sample>();
         var before = ProcessUse.Loopback().Bytes;
-        List<WorkerProcess> processes = [Start([RoundJob.TopWorker]), .. MiddlesByProcess().Select(Start), .. TrainersByProcess().Select(Start)];
+        List<WorkerProcess> processes =
+        [
+            Start([RoundJob.TopWorker]),
+            .. MiddlesByProcess().Select(Start),
+            .. TrainersByProcess().Select(Start),
+        ];
         try
         {
             for (var round = 1; round <= job.Rounds + WarmUp; round++)
@@ -59,12 +64,21 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
         Directory.Delete(state, recursive: true);
         return FiguresOf(played, samples, floors, processes, before);
 
-        WorkerProcess Start(IReadOnlyList<WorkerId> workers) => new(program, broker.Address, job with { Rounds = job.Rounds + WarmUp }, workers, Path.Combine(state, workers[0].Value));
+        WorkerProcess Start(IReadOnlyList<WorkerId> workers) =>
+            new(program, broker.Address, job with { Rounds = job.Rounds + WarmUp }, workers, Path.Combine(state, workers[0].Value));
 
-        IEnumerable<WorkerId[]> TrainersByProcess() => Enumerable.Range(0, job.Trainers).Select(RoundJob.TrainerWorker).Chunk((job.Trainers + played.Processes - 1) / played.Processes);
+        IEnumerable<WorkerId[]> TrainersByProcess() =>
+            Enumerable
+                .Range(0, job.Trainers)
+                .Select(RoundJob.TrainerWorker)
+                .Chunk((job.Trainers + played.Processes - 1) / played.Processes);
 
         // A crowd's middle aggregators share one process, as its trainers do.
-        IEnumerable<WorkerId[]> MiddlesByProcess() => Enumerable.Range(0, job.Groups).Select(RoundJob.MiddleWorker).Chunk(played.Processes < job.Trainers ? Math.Max(1, job.Groups) : 1);
+        IEnumerable<WorkerId[]> MiddlesByProcess() =>
+            Enumerable
+                .Range(0, job.Groups)
+                .Select(RoundJob.MiddleWorker)
+                .Chunk(played.Processes < job.Trainers ? Math.Max(1, job.Groups) : 1);
 
         async Task MeasureFloorAsync(int count)
         {
@@ -77,7 +91,16 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
         Sample Take(string[] line)
         {
             var (bytes, packets) = ProcessUse.Loopback();
-            return new(long.Parse(line[2], CultureInfo.InvariantCulture), processes[0].CpuSeconds, processes.Sum(process => process.CpuSeconds), ProcessUse.CpuSecondsOf(broker.ProcessId), bytes, packets, int.Parse(line[3], CultureInfo.InvariantCulture), line[6]);
+            return new(
+                long.Parse(line[2], CultureInfo.InvariantCulture),
+                processes[0].CpuSeconds,
+                processes.Sum(process => process.CpuSeconds),
+                ProcessUse.CpuSecondsOf(broker.ProcessId),
+                bytes,
+                packets,
+                int.Parse(line[3], CultureInfo.InvariantCulture),
+                line[6]
+            );
         }
 
         async Task UntilMidUploadAsync(long roundBegan, Task round)
@@ -92,7 +115,12 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
     }
 
     private static RoundFigures FiguresOf(
-        RoundCase played, List<Sample> samples, List<double> floors, List<WorkerProcess> processes, long bytesBefore)
+        RoundCase played,
+        List<Sample> samples,
+        List<double> floors,
+        List<WorkerProcess> processes,
+        long bytesBefore
+    )
     {
         var steps = samples.Zip(samples.Skip(1)).Skip(WarmUp - 1).ToList();
         return new RoundFigures
@@ -113,5 +141,14 @@ internal sealed class RoundPlay(string program, string floorScript, string folde
         };
     }
 
-    private readonly record struct Sample(long At, double TopCpu, double AllCpu, double BrokerCpu, long Loopback, long Packets, int Counted, string Model);
+    private readonly record struct Sample(
+        long At,
+        double TopCpu,
+        double AllCpu,
+        double BrokerCpu,
+        long Loopback,
+        long Packets,
+        int Counted,
+        string Model
+    );
 }

@@ -22,7 +22,9 @@ internal static class RoundsBench
         {
             await InFolderAsync(played, async (folder, _) =>
             {
-                output.WriteLine(Row(await new RoundPlay(program, floorScript, folder).RunAsync(played, withFloor: floorScript.Length > 0)));
+                output.WriteLine(
+                    Row(await new RoundPlay(program, floorScript, folder).RunAsync(played, withFloor: floorScript.Length > 0))
+                );
                 output.Flush();
                 return true;
             });
@@ -30,24 +32,36 @@ internal static class RoundsBench
     }
 
     /// <summary>Plays a case undisturbed and once more with the broker killed in the middle of the uploads of its last round; both end with the same model, or this fails.</summary>
-    public static Task<bool> KillAsync(TextWriter output, string program, int rounds, string text) => InFolderAsync(RoundCase.Read(text, rounds), async (folder, played) =>
-    {
-        var play = new RoundPlay(program, string.Empty, folder);
-        var calm = await play.RunAsync(played, withFloor: false);
-        var killed = await play.RunAsync(played, withFloor: false, killInRound: rounds);
-        var uploads = 2.0 * played.Job.Bytes * played.Job.Trainers;
+    public static Task<bool> KillAsync(TextWriter output, string program, int rounds, string text) =>
+        InFolderAsync(RoundCase.Read(text, rounds), async (folder, played) =>
+        {
+            var play = new RoundPlay(program, string.Empty, folder);
+            var calm = await play.RunAsync(played, withFloor: false);
+            var killed = await play.RunAsync(played, withFloor: false, killInRound: rounds);
+            var uploads = 2.0 * played.Job.Bytes * played.Job.Trainers;
 
-        // Of both runs as a whole: the next model is on its way before a round's end is told, so that a single round has no sharp ends.
-        var again = killed.LoopbackBytesInAll - calm.LoopbackBytesInAll;
-        output.WriteLine(string.Create(CultureInfo.InvariantCulture,
-            $"| {played} | {RoundFigures.Median(calm.Seconds):0.00} | {killed.Seconds[^1]:0.00} | {again / 1e6:0.0} | {again / uploads:0.0%} | {killed.Counted} | {(killed.Model == calm.Model ? "identical" : "DIFFERENT")} |"));
-        output.Flush();
-        return killed.Model == calm.Model;
-    });
+            // Of both runs as a whole: the next model is on its way before a round's end is told, so that a single round has no sharp ends.
+            var again = killed.LoopbackBytesInAll - calm.LoopbackBytesInAll;
+            output.WriteLine(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"| {played} | {RoundFigures.Median(calm.Seconds):0.00} | {killed.Seconds[^1]:0.00} | {again / 1e6:0.0} | {again / uploads:0.0%} | {killed.Counted} | {(killed.Model == calm.Model ? "identical" : "DIFFERENT")} |"
+                )
+            );
+            output.Flush();
+            return killed.Model == calm.Model;
+        });
 
     private static async Task<bool> InFolderAsync(RoundCase played, Func<string, RoundCase, Task<bool>> action)
     {
-        var folder = Directory.CreateDirectory(Path.Combine(Directory.Exists(Memory) && played.Job.Bytes < LargeBytes ? Memory : Path.GetTempPath(), $"flameedge-rounds-{Environment.ProcessId}")).FullName;
+        var folder = Directory
+            .CreateDirectory(
+                Path.Combine(
+                    Directory.Exists(Memory) && played.Job.Bytes < LargeBytes ? Memory : Path.GetTempPath(),
+                    $"flameedge-rounds-{Environment.ProcessId}"
+                )
+            )
+            .FullName;
         try
         {
             return await action(folder, played);
@@ -61,9 +75,11 @@ internal static class RoundsBench
     private static string Row(RoundFigures figures)
     {
         var job = figures.Case.Job;
-var bytes = RoundFigures.Median(figures.LoopbackBytes);
+        var bytes = RoundFigures.Median(figures.LoopbackBytes);
         var needed = job.Codec == "float32" ? bytes / job.NeededBytes : double.NaN;
-        return string.Create(CultureInfo.InvariantCulture,
-            $"| {figures.Case} | {RoundFigures.Median(figures.Seconds):0.000} | {RoundFigures.Median(figures.FloorSeconds):0.000} | {figures.Ratio:0.00} | {RoundFigures.Median(figures.AggregatorCpuSeconds):0.00} | {RoundFigures.Median(figures.WorkersCpuSeconds):0.00} | {RoundFigures.Median(figures.BrokerCpuSeconds):0.00} | {bytes / 1e6:0.0} | {needed:0.000} | {figures.AggregatorPeakBytes / 1e6:0} | {figures.TrainerPeakBytes / 1e6:0} | {figures.Counted} | {RoundFigures.Median(figures.LoopbackPackets):0} | {string.Join(" ", figures.Seconds.Select(second => second.ToString("0.00", CultureInfo.InvariantCulture)))} |");
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"| {figures.Case} | {RoundFigures.Median(figures.Seconds):0.000} | {RoundFigures.Median(figures.FloorSeconds):0.000} | {figures.Ratio:0.00} | {RoundFigures.Median(figures.AggregatorCpuSeconds):0.00} | {RoundFigures.Median(figures.WorkersCpuSeconds):0.00} | {RoundFigures.Median(figures.BrokerCpuSeconds):0.00} | {bytes / 1e6:0.0} | {needed:0.000} | {figures.AggregatorPeakBytes / 1e6:0} | {figures.TrainerPeakBytes / 1e6:0} | {figures.Counted} | {RoundFigures.Median(figures.LoopbackPackets):0} | {string.Join(" ", figures.Seconds.Select(second => second.ToString("0.00", CultureInfo.InvariantCulture)))} |"
+        );
     }
 }

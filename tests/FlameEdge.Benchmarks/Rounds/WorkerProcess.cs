@@ -17,9 +17,20 @@ internal sealed class WorkerProcess : IDisposable
     {
         string[] arguments =
         [
-            broker, $"{job.Bytes}", $"{job.Trainers}", $"{job.Groups}", $"{job.Rounds}", job.Codec, job.Backend, folder, .. workers.Select(worker => worker.Value),
+            broker,
+            $"{job.Bytes}",
+            $"{job.Trainers}",
+            $"{job.Groups}",
+            $"{job.Rounds}",
+            job.Codec,
+            job.Backend,
+            folder,
+            .. workers.Select(worker => worker.Value),
         ];
-        _process = new Process { StartInfo = new ProcessStartInfo(program, arguments) { UseShellExecute = false, RedirectStandardOutput = true } };
+        _process = new Process
+        {
+            StartInfo = new ProcessStartInfo(program, arguments) { UseShellExecute = false, RedirectStandardOutput = true },
+        };
         _process.OutputDataReceived += (_, line) =>
         {
             if (line.Data is { } text)

@@ -34,7 +34,13 @@ internal static class TreeSpeed
     {
         var shape = new TreeShape(TreeSettings.UsualTrees, TreeSettings.UsualDepth, Features, rows.ClassCount);
         var loss = rows.HasNumbers ? LossKind.Huber : LossKind.CrossEntropy;
-        var training = new TrainingSpec { PredictsNumbers = rows.HasNumbers, Loss = loss, LearningRate = 0.2, HuberDelta = 0.1 };
+        var training = new TrainingSpec
+        {
+            PredictsNumbers = rows.HasNumbers,
+            Loss = loss,
+            LearningRate = 0.2,
+            HuberDelta = 0.1,
+        };
         using var trainer = new TreeTrainer(shape, training);
         var grower = new TreeGrower(shape, training.LearningRate, 1);
         var model = new ParameterSet(shape.Model);
@@ -53,8 +59,11 @@ internal static class TreeSpeed
 
         var median = times.Skip(FirstMeasured).Order().ElementAt((Rounds - FirstMeasured) / 2);
         var label = rows.HasNumbers ? "a number" : $"{rows.ClassCount} classes";
-        output.WriteLine(FormattableString.Invariant(
-            $"| {label} | {rows.Count} | {median:0.0} | {median * 1e6 / rows.Count:0} | {times[0]:0} | {model.ContentHash()[..8]} |"));
+        output.WriteLine(
+            FormattableString.Invariant(
+                $"| {label} | {rows.Count} | {median:0.0} | {median * 1e6 / rows.Count:0} | {times[0]:0} | {model.ContentHash()[..8]} |"
+            )
+        );
     }
 
     // Normal features. The label follows from four of them and from noise, so that the trees keep finding splits.

@@ -10,7 +10,10 @@ internal sealed class PacedTrainer(RoleContext context) : SynchronousTrainer(con
 {
     private long _begun;
 
-    public override Step Compose() => ((Chain)base.Compose()).InsertBefore("train", new Tasklet("begin", BeginAsync)).InsertAfter("train", new Tasklet("pace", PaceAsync));
+    public override Step Compose() =>
+        ((Chain)base.Compose())
+            .InsertBefore("train", new Tasklet("begin", BeginAsync))
+            .InsertAfter("train", new Tasklet("pace", PaceAsync));
 
     private Task BeginAsync(CancellationToken cancellationToken)
     {
@@ -20,7 +23,9 @@ internal sealed class PacedTrainer(RoleContext context) : SynchronousTrainer(con
 
     private Task PaceAsync(CancellationToken cancellationToken)
     {
-        var isStraggler = Context.Worker.Dataset is { } dataset && int.Parse(dataset.Value.AsSpan(dataset.Value.LastIndexOf('-') + 1), CultureInfo.InvariantCulture) < Setting("stragglers");
+        var isStraggler =
+            Context.Worker.Dataset is { } dataset
+            && int.Parse(dataset.Value.AsSpan(dataset.Value.LastIndexOf('-') + 1), CultureInfo.InvariantCulture) < Setting("stragglers");
         var left = TimeSpan.FromSeconds(Setting("pace") * (isStraggler ? Setting("slower") : 1)) - Stopwatch.GetElapsedTime(_begun);
         return left > TimeSpan.Zero ? Task.Delay(left, TimeProvider.System, cancellationToken) : Task.CompletedTask;
     }

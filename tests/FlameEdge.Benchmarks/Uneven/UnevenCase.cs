@@ -20,24 +20,55 @@ internal sealed record UnevenCase(string Group, string Name, string Topology, st
         SlowRegion("coordinated", Topologies.Coordinated),
         Stragglers("classical", "aggregator }", "aggregator] }", Rounded),
         Stragglers("eager", "aggregator }", "aggregator] }", "rounds: { count: 60, quorum: 70%, eager: true, deadline: 2m }"),
-        Stragglers("asynchronous (FedBuff)", "aggregator, program: asynchronous-aggregator, settings: { buffer: 5 } }", "aggregator] }", "rounds: { count: 120, quorum: 50%, deadline: 2m }"),
-        Stragglers("oort", "aggregator }", "aggregator], selector: { kind: oort, count: 6, overSelect: 1.3, preferredDuration: 1s, exploration: 0.5 } }", "rounds: { count: 60, quorum: 100%, deadline: 2m }"),
-        Stragglers("deadline", "aggregator }", "aggregator], selector: { kind: deadline, count: 7, within: 1s } }", "rounds: { count: 60, quorum: 100%, deadline: 2m }"),
+        Stragglers(
+            "asynchronous (FedBuff)",
+            "aggregator, program: asynchronous-aggregator, settings: { buffer: 5 } }",
+            "aggregator] }",
+            "rounds: { count: 120, quorum: 50%, deadline: 2m }"
+        ),
+        Stragglers(
+            "oort",
+            "aggregator }",
+            "aggregator], selector: { kind: oort, count: 6, overSelect: 1.3, preferredDuration: 1s, exploration: 0.5 } }",
+            "rounds: { count: 60, quorum: 100%, deadline: 2m }"
+        ),
+        Stragglers(
+            "deadline",
+            "aggregator }",
+            "aggregator], selector: { kind: deadline, count: 7, within: 1s } }",
+            "rounds: { count: 60, quorum: 100%, deadline: 2m }"
+        ),
     ];
 
     // Each site has one line, that of the west a tenth of the other's; an aggregator of the site sits at its end of it.
-    private static UnevenCase Slow(string name, string topology) => new("one site's line at a tenth", name, Topologies.Over(topology, s_clients), Rounded, worker => worker.Dataset is { } dataset ? IsWest(dataset) ? "slow" : "fast" : null);
+    private static UnevenCase Slow(string name, string topology) =>
+        new("one site's line at a tenth", name, Topologies.Over(topology, s_clients), Rounded, worker => worker.Dataset is { } dataset
+                ? IsWest(dataset)
+                    ? "slow"
+                    : "fast"
+                : null);
 
-    private static UnevenCase SlowRegion(string name, string topology) => new("one aggregator's line at a tenth", name, Topologies.Over(topology, s_clients), Rounded, worker => worker.Role != "region" ? null : worker.Id == "region_0" ? "slow" : "fast");
+    private static UnevenCase SlowRegion(string name, string topology) =>
+        new("one aggregator's line at a tenth", name, Topologies.Over(topology, s_clients), Rounded, worker => worker.Role != "region"
+                ? null
+            : worker.Id == "region_0" ? "slow"
+            : "fast");
 
-    private static UnevenCase Stragglers(string name, string aggregator, string channel, string rounds) => new("three stragglers at five times the time", name, $$"""
-        topology:
-          roles:
-            - { name: trainer, isDataConsumer: true, program: paced-trainer, settings: { pace: 0.4, slower: 5, stragglers: 3 } }
-            - { name: {{aggregator}}
-          channels:
-            - { name: param, pair: [trainer, {{channel}}
-        """, rounds, static _ => null);
+    private static UnevenCase Stragglers(string name, string aggregator, string channel, string rounds) =>
+        new(
+            "three stragglers at five times the time",
+            name,
+            $$"""
+            topology:
+              roles:
+                - { name: trainer, isDataConsumer: true, program: paced-trainer, settings: { pace: 0.4, slower: 5, stragglers: 3 } }
+                - { name: {{aggregator}}
+              channels:
+                - { name: param, pair: [trainer, {{channel}}
+            """,
+            rounds,
+            static _ => null
+        );
 
     private static bool IsWest(string dataset) => s_clients.Take(5).Contains(dataset);
 }

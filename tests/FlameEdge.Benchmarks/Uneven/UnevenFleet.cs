@@ -30,13 +30,23 @@ internal static partial class UnevenFleet
                 for (var repeat = 0; repeat < repeats; repeat++)
                 {
                     runs.Add(await RunAsync(Path.Combine(data, "mnist"), one, repeat));
-                    Console.Error.WriteLine(string.Create(CultureInfo.InvariantCulture, $"{group.Key}, {one.Name}: {runs[^1].Seconds:0.0} s, {runs[^1].Rounds} rounds"));
+                    Console.Error.WriteLine(
+                        string.Create(
+                            CultureInfo.InvariantCulture,
+                            $"{group.Key}, {one.Name}: {runs[^1].Seconds:0.0} s, {runs[^1].Rounds} rounds"
+                        )
+                    );
                 }
 
                 var seconds = Median([.. runs.Select(run => run.Seconds)]);
                 var rounds = Median([.. runs.Select(run => (double)run.Rounds)]);
                 first ??= seconds;
-                writer.WriteLine(string.Create(CultureInfo.InvariantCulture, $"| {one.Name} | {seconds:0.0} | {rounds:0} | {Median([.. runs.Select(run => run.Seconds / run.Rounds)]):0.00} | {first / seconds:0.00} × |"));
+                writer.WriteLine(
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"| {one.Name} | {seconds:0.0} | {rounds:0} | {Median([.. runs.Select(run => run.Seconds / run.Rounds)]):0.00} | {first / seconds:0.00} × |"
+                    )
+                );
             }
 
             writer.WriteLine();
@@ -52,23 +62,53 @@ internal static partial class UnevenFleet
         try
         {
             var job = Path.Combine(folder, "job.yaml");
-            await File.WriteAllTextAsync(job, $"{await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Uneven", "mnist.yaml"))}\n{one.Topology}\n{one.Rounds}\n");
+            await File.WriteAllTextAsync(
+                job,
+                $"{await File.ReadAllTextAsync(Path.Combine(AppContext.BaseDirectory, "Uneven", "mnist.yaml"))}\n{one.Topology}\n{one.Rounds}\n"
+            );
             using var reached = new CancellationTokenSource(s_longest);
             using var watch = new RoundWatch(reached.CancelAsync);
             var workers = await WorkersAsync(job, data);
             var running = workers.Select(worker => Task.Run(() => WorkAsync(worker))).ToList();
             await Task.WhenAll(running);
-            return watch.Reached ?? throw new InvalidOperationException($"{one.Group}, {one.Name} did not come to {Target:P0}:\n{watch.Text}");
+            return watch.Reached
+                ?? throw new InvalidOperationException($"{one.Group}, {one.Name} did not come to {Target:P0}:\n{watch.Text}");
 
             async Task WorkAsync(UnevenWorker worker)
             {
-                var address = one.UplinkOf(worker) switch { "slow" => slow.Address, "fast" => fast.Address, _ => broker.Address };
+                var address = one.UplinkOf(worker) switch
+                {
+                    "slow" => slow.Address,
+                    "fast" => fast.Address,
+                    _ => broker.Address,
+                };
                 using var other = new StringWriter();
                 var output = worker.Role == "aggregator" ? watch : TextWriter.Synchronized(other);
-                string[] arguments = ["run", job, "--broker", address, "--worker", worker.Id, "--out", Path.Combine(folder, worker.Id), "--set", $"data={data}", "--set", $"seed={seed}"];
+                string[] arguments =
+                [
+                    "run",
+                    job,
+                    "--broker",
+                    address,
+                    "--worker",
+                    worker.Id,
+                    "--out",
+                    Path.Combine(folder, worker.Id),
+                    "--set",
+                    $"data={data}",
+                    "--set",
+                    $"seed={seed}",
+                ];
                 try
                 {
-                    await FlameEdgeHost.RunAsync(arguments, roles => roles.Add("paced-trainer", context => new PacedTrainer(context)), null, output, output, reached.Token);
+                    await FlameEdgeHost.RunAsync(
+                        arguments,
+                        roles => roles.Add("paced-trainer", context => new PacedTrainer(context)),
+                        null,
+                        output,
+                        output,
+                        reached.Token
+                    );
                 }
                 catch (OperationCanceledException)
                 {
@@ -86,14 +126,31 @@ internal static partial class UnevenFleet
     {
         using var said = new StringWriter();
         using var errors = new StringWriter();
-        var code = await FlameEdgeHost.RunAsync(["topology", "expand", job, "--format", "json", "--set", $"data={data}"], roles => roles.Add("paced-trainer", context => new PacedTrainer(context)), null, said, errors, CancellationToken.None);
+        var code = await FlameEdgeHost.RunAsync(
+            ["topology", "expand", job, "--format", "json", "--set", $"data={data}"],
+            roles => roles.Add("paced-trainer", context => new PacedTrainer(context)),
+            null,
+            said,
+            errors,
+            CancellationToken.None
+        );
         if (code != 0)
         {
             throw new InvalidOperationException(errors.ToString());
         }
 
         using var plan = JsonDocument.Parse(said.ToString());
-        return [.. plan.RootElement.GetProperty("workers").EnumerateArray().Select(worker => new UnevenWorker(worker.GetProperty("id").GetString()!, worker.GetProperty("role").GetString()!, worker.GetProperty("dataset").GetString()))]; // As the verb writes them.
+        return
+        [
+            .. plan
+                .RootElement.GetProperty("workers")
+                .EnumerateArray()
+                .Select(worker => new UnevenWorker(
+                    worker.GetProperty("id").GetString()!,
+                    worker.GetProperty("role").GetString()!,
+                    worker.GetProperty("dataset").GetString()
+                )),
+        ]; // As the verb writes them.
     }
 
     private static double Median(double[] values)
@@ -102,7 +159,11 @@ internal static partial class UnevenFleet
         return values[values.Length / 2];
     }
 
-    [GeneratedRegex(@"^round (?<round>\d+)/\d+  accuracy (?<accuracy>[\d.]+).*?  (?<seconds>[\d.]+) s\b", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(
+        @"^round (?<round>\d+)/\d+  accuracy (?<accuracy>[\d.]+).*?  (?<seconds>[\d.]+) s\b",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1000
+    )]
     private static partial Regex RoundLine();
 
     /// <summary>Reads the aggregator's lines as they come.</summary>

@@ -26,7 +26,7 @@ internal sealed class Uplink : IAsyncDisposable
         // A timer comes some milliseconds late: what the line could have carried meanwhile must not be lost to it, beside the piece that waits.
         var burst = PieceBytes + (int)(bytesPerSecond / 50);
         _up = new TokenBucket(bytesPerSecond, burst);
-_down = new TokenBucket(bytesPerSecond, burst);
+        _down = new TokenBucket(bytesPerSecond, burst);
         _listener.Start();
         _accepting = AcceptAsync();
     }
@@ -65,7 +65,7 @@ _down = new TokenBucket(bytesPerSecond, burst);
         using (var closing = CancellationTokenSource.CreateLinkedTokenSource(_ending.Token))
         {
             client.NoDelay = true;
-client.ReceiveBufferSize = SystemBytes;
+            client.ReceiveBufferSize = SystemBytes;
             try
             {
                 await server.ConnectAsync(IPAddress.Loopback, _brokerPort, closing.Token);

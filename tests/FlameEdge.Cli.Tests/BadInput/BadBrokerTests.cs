@@ -27,9 +27,14 @@ public class BadBrokerTests
         using var stopping = new CancellationTokenSource();
         var serving = Task.WhenAll(
             AnswerAllAsync(web, "HTTP/1.1 400 Bad Request\r\nContent-Length: 0\r\n\r\n"u8.ToArray(), stopping.Token),
-            AnswerAllAsync(mail, Encoding.ASCII.GetBytes("220 mail.example ESMTP\r\n" + new string('x', 5000)), stopping.Token));
+            AnswerAllAsync(mail, Encoding.ASCII.GetBytes("220 mail.example ESMTP\r\n" + new string('x', 5000)), stopping.Token)
+        );
 
-        string[] addresses = ["no-such-host.invalid:1883", .. new[] { closed, PortOf(silent), PortOf(web), PortOf(mail) }.Select(port => $"127.0.0.1:{port}")];
+        string[] addresses =
+        [
+            "no-such-host.invalid:1883",
+            .. new[] { closed, PortOf(silent), PortOf(web), PortOf(mail) }.Select(port => $"127.0.0.1:{port}"),
+        ];
         await Task.WhenAll(addresses.Select(IsRefused));
 
         await stopping.CancelAsync();
@@ -43,7 +48,18 @@ public class BadBrokerTests
         taken.Start();
         using var bench = new Bench();
 
-        var outcome = await Outcome.OfAsync("run", bench["job.yaml"], "--out", bench.Out, "--format", "json", "--set", "backend=mqtt", "--port", $"{PortOf(taken)}");
+        var outcome = await Outcome.OfAsync(
+            "run",
+            bench["job.yaml"],
+            "--out",
+            bench.Out,
+            "--format",
+            "json",
+            "--set",
+            "backend=mqtt",
+            "--port",
+            $"{PortOf(taken)}"
+        );
 
         outcome.IsRefusal(ExitCode.PortInUse, $"port {PortOf(taken)}", "taken by another program", "choose another port");
         Outcome.HasNoResults(bench.Out);
@@ -55,7 +71,20 @@ public class BadBrokerTests
     {
         using var bench = new Bench();
 
-        var outcome = await Outcome.OfAsync("run", bench["job.yaml"], "--out", bench.Out, "--format", "json", "--set", "backend=mqtt", "--broker", $"mqtt://{address}", "--worker", "aggregator_0");
+        var outcome = await Outcome.OfAsync(
+            "run",
+            bench["job.yaml"],
+            "--out",
+            bench.Out,
+            "--format",
+            "json",
+            "--set",
+            "backend=mqtt",
+            "--broker",
+            $"mqtt://{address}",
+            "--worker",
+            "aggregator_0"
+        );
 
         outcome.IsRefusal(ExitCode.BrokerUnreachable, "cannot reach the broker", address, "check that it runs, its address");
         Outcome.HasNoResults(bench.Out);

@@ -14,7 +14,15 @@ internal sealed record BadCase(string What, Action<Bench> Spoil, string[] Argume
         using var bench = new Bench();
         Spoil(bench);
 
-        var outcome = await Outcome.OfAsync(["run", bench["job.yaml"], "--out", bench.Out, "--format", "json", .. Arguments.Select(argument => argument.Replace("{folder}", bench["."], StringComparison.Ordinal))]);
+        var outcome = await Outcome.OfAsync([
+            "run",
+            bench["job.yaml"],
+            "--out",
+            bench.Out,
+            "--format",
+            "json",
+            .. Arguments.Select(argument => argument.Replace("{folder}", bench["."], StringComparison.Ordinal)),
+        ]);
 
         outcome.IsRefusal(Code, Named);
         Outcome.HasNoResults(bench.Out);

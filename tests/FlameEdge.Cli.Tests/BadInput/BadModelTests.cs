@@ -8,8 +8,24 @@ public class BadModelTests
         new("an empty file", bench => With(bench, []), [], ExitCode.BadData, "model.onnx", "it contains no graph"),
         new("no model at all", bench => With(bench, "a,b,y\n1,2,0\n"u8.ToArray()), [], ExitCode.BadData, "model.onnx", "not an ONNX file"),
         new("a truncated file", bench => With(bench, OnnxBytes.Classifier()[..^30]), [], ExitCode.BadData, "model.onnx", "cut short"),
-        new("operators nobody can differentiate", bench => With(bench, OnnxBytes.Classifier(2, "LpNormalization", "ReduceProd")), [], ExitCode.BadData, "model.onnx", "LpNormalization 'lpnormalization-0'", "ReduceProd 'reduceprod-1'"),
-        new("samples of another shape", bench => With(bench, OnnxBytes.Classifier(3)), [], ExitCode.BadData, "model.onnx", "samples are [2]", "takes [3]"),
+        new(
+            "operators nobody can differentiate",
+            bench => With(bench, OnnxBytes.Classifier(2, "LpNormalization", "ReduceProd")),
+            [],
+            ExitCode.BadData,
+            "model.onnx",
+            "LpNormalization 'lpnormalization-0'",
+            "ReduceProd 'reduceprod-1'"
+        ),
+        new(
+            "samples of another shape",
+            bench => With(bench, OnnxBytes.Classifier(3)),
+            [],
+            ExitCode.BadData,
+            "model.onnx",
+            "samples are [2]",
+            "takes [3]"
+        ),
     ];
 
     public static TheoryData<string> Rows => [.. Cases.Select(one => one.What)];

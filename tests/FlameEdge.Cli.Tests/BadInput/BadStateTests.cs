@@ -19,7 +19,12 @@ public class BadStateTests
     {
         using var bench = new Bench();
         Directory.CreateDirectory(Path.Combine(bench.Out, "state"));
-        await using var other = new FileStream(Path.Combine(bench.Out, "state", "lock"), FileMode.Create, FileAccess.ReadWrite, FileShare.None);
+        await using var other = new FileStream(
+            Path.Combine(bench.Out, "state", "lock"),
+            FileMode.Create,
+            FileAccess.ReadWrite,
+            FileShare.None
+        );
 
         (await RunAsync(bench)).IsRefusal(ExitCode.BadState, bench.Out, "cannot be locked", "Stop the other process that uses it");
         Outcome.HasNoResults(bench.Out);
@@ -43,8 +48,17 @@ public class BadStateTests
         using var bench = new Bench();
         await StopAfterFirstRoundAsync(bench);
 
-        (await RunAsync(bench, "--resume", "--set", "seed=2")).IsRefusal(ExitCode.BadJob, bench.Out, "belongs to another job", "choose another folder with --out");
-        (await RunAsync(bench, "--resume", "--set", "training.learningRate=0.2")).IsRefusal(ExitCode.BadJob, bench.Out, "belongs to another job");
+        (await RunAsync(bench, "--resume", "--set", "seed=2")).IsRefusal(
+            ExitCode.BadJob,
+            bench.Out,
+            "belongs to another job",
+            "choose another folder with --out"
+        );
+        (await RunAsync(bench, "--resume", "--set", "training.learningRate=0.2")).IsRefusal(
+            ExitCode.BadJob,
+            bench.Out,
+            "belongs to another job"
+        );
 
         var resumed = await RunAsync(bench, "--resume");
         Assert.True(resumed.Code == ExitCode.Ok, resumed.Error);
@@ -78,11 +92,31 @@ public class BadStateTests
     [Theory]
     [InlineData("memory", 4000, 1536)] // Small updates: the documents and blobs of some round find no room.
     [InlineData("mqtt", 40000, 22528)] // Updates of 4 MB, put together in files of the same disk: the model and the trainers' own copies fit, the aggregator's do not.
-    public async Task A_disk_that_fills_up_in_the_middle_stops_the_run_which_goes_on_when_there_is_room(string backend, int width, int kilobytes)
+    public async Task A_disk_that_fills_up_in_the_middle_stops_the_run_which_goes_on_when_there_is_room(
+        string backend,
+        int width,
+        int kilobytes
+    )
     {
         using var disk = SmallDisk.Mount(kilobytes);
         using var bench = new Bench();
-        string[] job = ["run", bench["job.yaml"], "--out", disk["out"], "--format", "json", "--set", "model.kind=mlp", "--set", $"model.hidden=[{width}]", "--set", "rounds.count=6", "--set", $"backend={backend}"];
+        string[] job =
+        [
+            "run",
+            bench["job.yaml"],
+            "--out",
+            disk["out"],
+            "--format",
+            "json",
+            "--set",
+            "model.kind=mlp",
+            "--set",
+            $"model.hidden=[{width}]",
+            "--set",
+            "rounds.count=6",
+            "--set",
+            $"backend={backend}",
+        ];
 
         var stopped = await Outcome.OfAsync(job);
 
@@ -96,14 +130,22 @@ public class BadStateTests
         Outcome.HasNothingHalfWritten(disk["out"]);
     }
 
-    private static Task<Outcome> RunAsync(Bench bench, params string[] more) => Outcome.OfAsync(["run", bench["job.yaml"], "--out", bench.Out, "--format", "json", .. more]);
+    private static Task<Outcome> RunAsync(Bench bench, params string[] more) =>
+        Outcome.OfAsync(["run", bench["job.yaml"], "--out", bench.Out, "--format", "json", .. more]);
 
     // Two hundred rounds, stopped when the first is told.
     private static async Task StopAfterFirstRoundAsync(Bench bench)
     {
         using var stopping = new CancellationTokenSource();
         using var error = new StoppingWriter("round 1/", stopping);
-        var code = await FlameEdgeHost.RunAsync(["run", bench["job.yaml"], "--out", bench.Out, "--format", "json", "--set", "rounds.count=200"], null, null, TextWriter.Null, error, stopping.Token);
+        var code = await FlameEdgeHost.RunAsync(
+            ["run", bench["job.yaml"], "--out", bench.Out, "--format", "json", "--set", "rounds.count=200"],
+            null,
+            null,
+            TextWriter.Null,
+            error,
+            stopping.Token
+        );
         Assert.True(code == ExitCode.Interrupted, error.ToString());
     }
 

@@ -60,7 +60,8 @@ internal sealed class Bench : IDisposable
         Write("job.yaml", FileJob.Replace("SOURCE", source, StringComparison.Ordinal).Replace("MODEL", model, StringComparison.Ordinal));
 
     /// <summary>Rows of three columns, two classes.</summary>
-    public static string Csv(int rows = 40) => "a,b,y\n" + string.Concat(Enumerable.Range(0, rows).Select(row => $"{row % 7},{row % 5},{row % 2}\n"));
+    public static string Csv(int rows = 40) =>
+        "a,b,y\n" + string.Concat(Enumerable.Range(0, rows).Select(row => $"{row % 7},{row % 5},{row % 2}\n"));
 
     public static byte[] Packed(string text)
     {

@@ -37,7 +37,9 @@ public sealed class LargeModelTests : Tool
     private string Job(string path, string width)
     {
         Write("rows.csv", "heat,state\n1,cold\n90,hot\n");
-        return Write("job.yaml", $$"""
+        return Write(
+            "job.yaml",
+            $$"""
             job: large
             topology:
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
@@ -45,6 +47,7 @@ public sealed class LargeModelTests : Tool
             datasets: [{ name: oven, path: {{path}}, label: state }]
             model: { kind: mlp, hidden: [{{width}}, {{width}}] }
             rounds: { count: 1 }
-            """);
+            """
+        );
     }
 }

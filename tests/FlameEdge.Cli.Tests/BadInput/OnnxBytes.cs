@@ -16,7 +16,9 @@ internal static class OnnxBytes
         }
 
         graph.AddRange(Text(2, "test"));
-        graph.AddRange(Field(5, [.. Number(1, features), .. Number(1, 2), .. Number(2, 1), .. Text(8, "w"), .. Field(9, new byte[4 * 2 * features])]));
+        graph.AddRange(
+            Field(5, [.. Number(1, features), .. Number(1, 2), .. Number(2, 1), .. Text(8, "w"), .. Field(9, new byte[4 * 2 * features])])
+        );
         graph.AddRange(Field(11, ValueInfo("x", features)));
         graph.AddRange(Field(12, ValueInfo($"h{operators.Length}", 2)));
         return [.. Number(1, 8), .. Field(7, [.. graph]), .. Field(8, Number(2, 17))];

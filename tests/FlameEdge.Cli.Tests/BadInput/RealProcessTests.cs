@@ -20,7 +20,16 @@ public class RealProcessTests
     public async Task A_second_process_on_the_same_folder_is_refused_and_the_first_goes_on()
     {
         using var bench = new Bench();
-        await using var first = RealProcess.Start("run", bench["job.yaml"], "--out", bench.Out, "--format", "json", "--set", "rounds.count=3000");
+        await using var first = RealProcess.Start(
+            "run",
+            bench["job.yaml"],
+            "--out",
+            bench.Out,
+            "--format",
+            "json",
+            "--set",
+            "rounds.count=3000"
+        );
         await first.SaidAsync("round 1/");
 
         await using var second = RealProcess.Start("run", bench["job.yaml"], "--out", bench.Out, "--format", "json");

@@ -11,8 +11,12 @@ public class WaitingTests
     {
         using var bench = new Bench();
 
-        (await RunAsync(bench, "--worker", "aggregator_0", "--worker", "trainer_1", "--set", "rounds.patience=500ms"))
-            .IsRefusal(ExitCode.TimedOut, "aggregator_0 met 1 of 2 workers", "missing: trainer_0", "Start them, raise rounds.patience or lower rounds.quorum");
+        (await RunAsync(bench, "--worker", "aggregator_0", "--worker", "trainer_1", "--set", "rounds.patience=500ms")).IsRefusal(
+            ExitCode.TimedOut,
+            "aggregator_0 met 1 of 2 workers",
+            "missing: trainer_0",
+            "Start them, raise rounds.patience or lower rounds.quorum"
+        );
         Outcome.HasNoResults(bench.Out);
     }
 
@@ -21,8 +25,11 @@ public class WaitingTests
     {
         using var bench = new Bench();
 
-        (await RunAsync(bench, "--worker", "trainer_0", "--set", "rounds.patience=500ms"))
-            .IsRefusal(ExitCode.TimedOut, "trainer_0 found no aggregator", "Start it, or raise rounds.patience");
+        (await RunAsync(bench, "--worker", "trainer_0", "--set", "rounds.patience=500ms")).IsRefusal(
+            ExitCode.TimedOut,
+            "trainer_0 found no aggregator",
+            "Start it, or raise rounds.patience"
+        );
         Outcome.HasNoResults(bench.Out);
     }
 
@@ -31,7 +38,17 @@ public class WaitingTests
     {
         using var bench = new Bench();
 
-        var failed = await RunAsync(bench, "--set", "rounds.deadline=1ms", "--set", "rounds.maxFailures=2", "--set", "rounds.count=8", "--set", "training.epochs=200");
+        var failed = await RunAsync(
+            bench,
+            "--set",
+            "rounds.deadline=1ms",
+            "--set",
+            "rounds.maxFailures=2",
+            "--set",
+            "rounds.count=8",
+            "--set",
+            "training.epochs=200"
+        );
 
         Assert.True(failed.Code == ExitCode.JobFailed, failed.Error);
         Assert.Contains("2 rounds in a row ended without a quorum of 2 of 2", failed.LastLine, StringComparison.Ordinal);
@@ -41,10 +58,20 @@ public class WaitingTests
         var result = JobResult.Read(Path.Combine(bench.Out, "result.json"));
         Assert.Equal(("failed", 2), (result.State, result.Rounds.Count));
 
-        var resumed = await RunAsync(bench, "--resume", "--set", "rounds.maxFailures=2", "--set", "rounds.count=8", "--set", "training.epochs=200");
+        var resumed = await RunAsync(
+            bench,
+            "--resume",
+            "--set",
+            "rounds.maxFailures=2",
+            "--set",
+            "rounds.count=8",
+            "--set",
+            "training.epochs=200"
+        );
         Assert.True(resumed.Code == ExitCode.Ok, resumed.Error);
         Assert.Equal(8, JsonSerializer.Deserialize(resumed.Output, RoundsJson.Default.JobResult)!.Rounds.Count);
     }
 
-    private static Task<Outcome> RunAsync(Bench bench, params string[] more) => Outcome.OfAsync(["run", bench["job.yaml"], "--out", bench.Out, "--format", "json", .. more]);
+    private static Task<Outcome> RunAsync(Bench bench, params string[] more) =>
+        Outcome.OfAsync(["run", bench["job.yaml"], "--out", bench.Out, "--format", "json", .. more]);
 }

@@ -18,14 +18,26 @@ public sealed class CanoeBenchTests : IDisposable
 
         using var json = JsonDocument.Parse(outcome.Output);
         var canoe = json.RootElement.GetProperty("figures")[0];
-        Assert.Equal(("sensors", "W3", "canoe"), (canoe.GetProperty("dataset").GetString(), canoe.GetProperty("workload").GetString(), canoe.GetProperty("method").GetString()));
+        Assert.Equal(
+            ("sensors", "W3", "canoe"),
+            (canoe.GetProperty("dataset").GetString(), canoe.GetProperty("workload").GetString(), canoe.GetProperty("method").GetString())
+        );
         Assert.Equal([0, 1], canoe.GetProperty("seeds").EnumerateArray().Select(seed => seed.GetProperty("seed").GetInt32()));
-        Assert.Contains(canoe.GetProperty("seeds")[0].GetProperty("story").EnumerateArray(), line => line.GetProperty("kind").GetString() == "packet");
+        Assert.Contains(canoe.GetProperty("seeds")[0].GetProperty("story").EnumerateArray(), line =>
+            line.GetProperty("kind").GetString() == "packet"
+        );
 
         var report = await File.ReadAllTextAsync(_folder["out", "canoe.md"], TestContext.Current.CancellationToken);
-        Assert.Contains($"| canoe | {string.Join(' ', canoe.GetProperty("seeds").EnumerateArray().Select(seed => seed.GetProperty("batches").GetInt32()))} |", report, StringComparison.Ordinal);
+        Assert.Contains(
+            $"| canoe | {string.Join(' ', canoe.GetProperty("seeds").EnumerateArray().Select(seed => seed.GetProperty("batches").GetInt32()))} |",
+            report,
+            StringComparison.Ordinal
+        );
         Assert.Contains("W3, worst seed against isolated", report, StringComparison.Ordinal);
-        var picture = await File.ReadAllBytesAsync(_folder["out", "canoe", "sensors-W3-accuracy.png"], TestContext.Current.CancellationToken);
+        var picture = await File.ReadAllBytesAsync(
+            _folder["out", "canoe", "sensors-W3-accuracy.png"],
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal("PNG"u8, picture.AsSpan(1, 3));
         Assert.Contains("sensors W3 canoe: 2 seeds", outcome.Error, StringComparison.Ordinal);
     }
@@ -34,7 +46,24 @@ public sealed class CanoeBenchTests : IDisposable
     public async Task Stored_streams_give_what_the_fresh_ones_gave()
     {
         var fresh = await BenchAsync("W3", "--seeds", "1", "--first-seed", "7", "--methods", "canoe");
-        Assert.Equal(ExitCode.Ok, (await Outcome.OfAsync("canoe", "streams", "W3", "--dataset", "sensors", "--seeds", "1", "--first-seed", "7", "--out", _folder["streams"])).Code);
+        Assert.Equal(
+            ExitCode.Ok,
+            (
+                await Outcome.OfAsync(
+                    "canoe",
+                    "streams",
+                    "W3",
+                    "--dataset",
+                    "sensors",
+                    "--seeds",
+                    "1",
+                    "--first-seed",
+                    "7",
+                    "--out",
+                    _folder["streams"]
+                )
+            ).Code
+        );
         var stored = await BenchAsync("W3", "--streams", _folder["streams"], "--methods", "canoe");
 
         Assert.Equal(Figures(fresh), Figures(stored));
@@ -54,7 +83,16 @@ public sealed class CanoeBenchTests : IDisposable
     [InlineData(ExitCode.BadJob, "W1", "--broker localhost/mqtt", "write mqtt://host:port")]
     [InlineData(ExitCode.BadData, "W1", "--dataset digits --data .", "digits.csv.gz")]
     public async Task What_cannot_work_is_refused_in_one_line(int code, string workload, string arguments, string named) =>
-        (await Outcome.OfAsync(["canoe", "bench", workload, "--out", _folder["out"], .. arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries)])).IsRefusal(code, named);
+        (
+            await Outcome.OfAsync([
+                "canoe",
+                "bench",
+                workload,
+                "--out",
+                _folder["out"],
+                .. arguments.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+            ])
+        ).IsRefusal(code, named);
 
     [Fact]
     public async Task Who_interrupts_is_obeyed_within_a_batch()
@@ -62,7 +100,14 @@ public sealed class CanoeBenchTests : IDisposable
         using var interrupt = new CancellationTokenSource();
         using var output = new StringWriter();
         using var error = new StringWriter();
-        var running = FlameEdgeHost.RunAsync(["canoe", "bench", "all", "--dataset", "sensors", "--seeds", "1000", "--out", _folder["out"]], null, null, output, TextWriter.Synchronized(error), interrupt.Token);
+        var running = FlameEdgeHost.RunAsync(
+            ["canoe", "bench", "all", "--dataset", "sensors", "--seeds", "1000", "--out", _folder["out"]],
+            null,
+            null,
+            output,
+            TextWriter.Synchronized(error),
+            interrupt.Token
+        );
         await interrupt.CancelAsync();
 
         Assert.Equal(ExitCode.Interrupted, await running.WaitAsync(TimeSpan.FromSeconds(30), TestContext.Current.CancellationToken));
@@ -76,7 +121,11 @@ public sealed class CanoeBenchTests : IDisposable
     [Fact]
     public async Task A_broken_story_is_refused_with_its_line()
     {
-        await File.WriteAllTextAsync(_folder["events.jsonl"], """{"event":"score","site":"site_0","batch":0,"accuracy":0.5}""" + "\nhalf a li", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(
+            _folder["events.jsonl"],
+            """{"event":"score","site":"site_0","batch":0,"accuracy":0.5}""" + "\nhalf a li",
+            TestContext.Current.CancellationToken
+        );
 
         (await Outcome.OfAsync("canoe", "story", _folder.Path)).IsRefusal(ExitCode.BadData, "events.jsonl:2");
     }
@@ -84,7 +133,19 @@ public sealed class CanoeBenchTests : IDisposable
     // At a rate by hand: tuning it takes four times five runs.
     private async Task<Outcome> BenchAsync(params string[] arguments)
     {
-        var outcome = await Outcome.OfAsync(["canoe", "bench", .. arguments, "--dataset", "sensors", "--isolated-rate", "0.05", "--format", "json", "--out", _folder["out"]]);
+        var outcome = await Outcome.OfAsync([
+            "canoe",
+            "bench",
+            .. arguments,
+            "--dataset",
+            "sensors",
+            "--isolated-rate",
+            "0.05",
+            "--format",
+            "json",
+            "--out",
+            _folder["out"],
+        ]);
         Assert.True(outcome.Code == ExitCode.Ok, $"{outcome.Code}: {outcome.Error}");
         return outcome;
     }

@@ -39,9 +39,9 @@ public sealed class FileSearchTests : IDisposable
         var run = await _files.LearnAsync(_files["in/*"], press, "--label", "state");
 
         Assert.Equal(["a"], _files.Devices);
-        Assert.All(
-            ["predicted.csv", "empty.csv", "header.csv", "new.csv", "a (copy).csv", "job.yaml"],
-            name => Assert.Contains($"left out {_files[$"in/{name}"]}", run.Error, StringComparison.Ordinal));
+        Assert.All(["predicted.csv", "empty.csv", "header.csv", "new.csv", "a (copy).csv", "job.yaml"], name =>
+            Assert.Contains($"left out {_files[$"in/{name}"]}", run.Error, StringComparison.Ordinal)
+        );
     }
 
     [Fact]

@@ -90,7 +90,8 @@ public sealed class LabelChoiceTests : IDisposable
                 "  heat            numbers from 0.5 to 8.5",
                 "  shift           3 classes: 0, 1, 2",
             ],
-            run.Error.ReplaceLineEndings("\n").Split('\n')[1..5]);
+            run.Error.ReplaceLineEndings("\n").Split('\n')[1..5]
+        );
     }
 
     private string Labelled(string name, string cells)

@@ -32,7 +32,8 @@ public sealed class MadeJobTests : IDisposable
             model: { kind: trees, trees: 6, depth: 2 }
             seed: 7
             """.ReplaceLineEndings("\n"),
-            string.Join('\n', saved.SkipWhile(line => line != "topology:").SkipLast(1)));
+            string.Join('\n', saved.SkipWhile(line => line != "topology:").SkipLast(1))
+        );
         Assert.Empty(run.Error);
         Assert.All(saved.SkipLast(1), line => Assert.Contains(line, run.Output, StringComparison.Ordinal));
         Assert.Contains("learn-state: completed after 8 rounds, accuracy 1.0000 on 24 rows", run.Output, StringComparison.Ordinal);
@@ -63,7 +64,11 @@ public sealed class MadeJobTests : IDisposable
     {
         // Both states have the values 1 and -1 equally often. Only their order differs.
         var file = _files.Table(
-            "motor.csv", "x,state", row => row < 1600 ? $"{1 - (row % 2 * 2)},fast" : $"{1 - (row / 8 % 2 * 2)},slow", 3200);
+            "motor.csv",
+            "x,state",
+            row => row < 1600 ? $"{1 - (row % 2 * 2)},fast" : $"{1 - (row / 8 % 2 * 2)},slow",
+            3200
+        );
 
         var rows = await _files.LearnAsync(file, "--label", "state");
         var windows = await _files.LearnAsync(file, "--label", "state", "--window", "32");
@@ -89,7 +94,17 @@ public sealed class MadeJobTests : IDisposable
     public async Task Another_kind_of_model_gets_the_settings_that_it_needs()
     {
         var run = await Outcome.OfAsync(
-            "run", _files.Press("a.csv"), "--label", "state", "--set", "model.kind=softmax", "--out", _files.Out, "--format", "json");
+            "run",
+            _files.Press("a.csv"),
+            "--label",
+            "state",
+            "--set",
+            "model.kind=softmax",
+            "--out",
+            _files.Out,
+            "--format",
+            "json"
+        );
 
         Assert.Equal(20, JsonElement.Parse(run.Output).GetProperty("rounds").GetArrayLength());
         Assert.Contains("standardize: pooled", run.Error, StringComparison.Ordinal);
@@ -99,7 +114,7 @@ public sealed class MadeJobTests : IDisposable
     public async Task A_second_run_replaces_its_own_job_and_keeps_an_edited_one()
     {
         var file = _files.Press("a.csv");
-var token = TestContext.Current.CancellationToken;
+        var token = TestContext.Current.CancellationToken;
         await _files.LearnAsync(file, "--label", "state");
         await _files.LearnAsync(file, "--label", "state", "--ignore", "noise");
         var edited = (await File.ReadAllTextAsync(_files.Job, token)).Replace("20%", "30%", StringComparison.Ordinal);
@@ -116,7 +131,7 @@ var token = TestContext.Current.CancellationToken;
     public async Task A_run_that_cannot_resume_leaves_the_saved_job_alone()
     {
         var first = _files.Press("a.csv");
-var token = TestContext.Current.CancellationToken;
+        var token = TestContext.Current.CancellationToken;
         await _files.LearnAsync(first, "--label", "state");
         var saved = await File.ReadAllTextAsync(_files.Job, token);
 

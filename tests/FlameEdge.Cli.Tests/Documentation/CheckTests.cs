@@ -7,7 +7,10 @@ public sealed class CheckTests
     [InlineData("flame-edge job validate job.yaml", null)]
     [InlineData("flame-edge job check job.yaml", "there is no command 'flame-edge job check'")]
     [InlineData("flame-edge run job.yaml --sett rounds.count=3", "'flame-edge run' has no option --sett")]
-    [InlineData("FLAMEEDGE_NAME=desk timeout 5 flame-edge job list --brocker=mqtt://x | head", "'flame-edge job list' has no option --brocker")]
+    [InlineData(
+        "FLAMEEDGE_NAME=desk timeout 5 flame-edge job list --brocker=mqtt://x | head",
+        "'flame-edge job list' has no option --brocker"
+    )]
     [InlineData("(cd fleet && flame-edge-agent serv) &", "there is no command 'flame-edge-agent serv'")]
     [InlineData("dotnet run -c Release --project src/FlameEdge.Cli -- runn samples", "there is no command 'flame-edge runn'")]
     [InlineData("flame-edge run job.yaml --set 'a=[1; flame-edge x]'   # flame-edge nothing", null)]
@@ -29,7 +32,10 @@ public sealed class CheckTests
     [Fact]
     public void Commands_keep_their_lines_beside_here_documents()
     {
-        var commands = ShellCommand.In(["cat > x <<'END'", "flame-edge no command", "END", "flame-edge run \\", "  job.yaml"]).Where(command => command.Ours() is not null).ToList();
+        var commands = ShellCommand
+            .In(["cat > x <<'END'", "flame-edge no command", "END", "flame-edge run \\", "  job.yaml"])
+            .Where(command => command.Ours() is not null)
+            .ToList();
 
         Assert.Equal((3, 3), (Assert.Single(commands).Line, commands[0].Words.Count));
     }
@@ -41,7 +47,10 @@ public sealed class CheckTests
     [InlineData("round 2/20  accuracy 0.64 …", 0)]
     [InlineData("round 1/20", 0)]
     public void Shown_lines_may_differ_in_times_and_ports_alone(string shown, int? missing) =>
-        Assert.Equal(missing, ShownOutput.Missing([shown], "broker mqtt://127.0.0.1:42469/\nround 1/20  accuracy 0.64  loss 0.9  0.31 s\n"));
+        Assert.Equal(
+            missing,
+            ShownOutput.Missing([shown], "broker mqtt://127.0.0.1:42469/\nround 1/20  accuracy 0.64  loss 0.9  0.31 s\n")
+        );
 
     [Theory]
     [InlineData("json", "", "\"a\": [1, …]", true)]

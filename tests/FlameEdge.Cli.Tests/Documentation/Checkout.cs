@@ -31,7 +31,10 @@ internal sealed partial class Checkout : IDisposable
         }
 
         Offer("flame-edge", $"exec timeout {seconds} dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}' \"$@\"");
-        Offer("flame-edge-agent", $"exec timeout {seconds} {(NativeAgent.Published is { } agent ? $"'{agent}'" : $"dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll")}'")} \"$@\"");
+        Offer(
+            "flame-edge-agent",
+            $"exec timeout {seconds} {(NativeAgent.Published is { } agent ? $"'{agent}'" : $"dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll")}'")} \"$@\""
+        );
         Offer("mosquitto", $"exec timeout {seconds} '{Mosquitto.Find()}' \"$@\"");
         foreach (var client in new[] { "mosquitto_pub", "mosquitto_sub" })
         {
@@ -41,7 +44,9 @@ internal sealed partial class Checkout : IDisposable
         // What ./test has built is not built again, and what it has installed is there.
         Offer("apt-get", "exit 0");
         Offer("sudo", "exec \"$@\"");
-        Offer("dotnet", $$"""
+        Offer(
+            "dotnet",
+            $$"""
             PATH=${PATH#*:}
             [ "$1" != build ] || exit 0
             [ "$1" = run ] || exec dotnet "$@"
@@ -56,7 +61,8 @@ internal sealed partial class Checkout : IDisposable
               *) name=$(basename "$project") ;;
             esac
             exec timeout {{seconds}} dotnet "{{SharedData.RepositoryRoot}}/$project/bin/Release/net10.0/$name.dll" "$@"
-            """);
+            """
+        );
     }
 
     /// <summary>The checkout's top folder.</summary>

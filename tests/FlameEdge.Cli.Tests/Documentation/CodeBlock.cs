@@ -12,7 +12,9 @@ internal sealed record CodeBlock(string Page, int Line, string Language, string 
     public string Text => string.Join('\n', Lines) + '\n';
 
     /// <summary>True for commands.</summary>
-    public bool IsShell => Language is "sh" or "bash" or "console" || (Language.Length == 0 && Lines.Any(line => line.StartsWith("flame-edge ", StringComparison.Ordinal)));
+    public bool IsShell =>
+        Language is "sh" or "bash" or "console"
+        || (Language.Length == 0 && Lines.Any(line => line.StartsWith("flame-edge ", StringComparison.Ordinal)));
 
     /// <summary>True where the block is run, here or by <c>./test long docs</c>.</summary>
     public bool Runs => Mark == "run" || Mark.StartsWith("run:", StringComparison.Ordinal);
@@ -21,7 +23,12 @@ internal sealed record CodeBlock(string Page, int Line, string Language, string 
     public bool IsSlow => Options.Contains("slow");
 
     /// <summary>After how many seconds its last command is interrupted, as a reader would with Ctrl+C; null where it ends by itself.</summary>
-    public int? Seconds => Options.Select(option => option.EndsWith(" s", StringComparison.Ordinal) && int.TryParse(option[..^2], out var seconds) ? seconds : (int?)null).FirstOrDefault(seconds => seconds is not null);
+    public int? Seconds =>
+        Options
+            .Select(option =>
+                option.EndsWith(" s", StringComparison.Ordinal) && int.TryParse(option[..^2], out var seconds) ? seconds : (int?)null
+            )
+            .FirstOrDefault(seconds => seconds is not null);
 
     private IEnumerable<string> Options => Runs && Mark.Length > 4 ? Mark[4..].Split(',', StringSplitOptions.TrimEntries) : [];
 }

@@ -9,20 +9,37 @@ namespace FlameEdge.Cli.Tests.Documentation;
 /// <summary>Checks blocks of YAML and JSON: that they can be read at all, and by their mark that a program accepts them.</summary>
 internal static partial class DataBlock
 {
-    private static readonly JsonDocumentOptions s_lenient = new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
+    private static readonly JsonDocumentOptions s_lenient = new()
+    {
+        AllowTrailingCommas = true,
+        CommentHandling = JsonCommentHandling.Skip,
+    };
     private static readonly string s_sample = Path.Combine(SharedData.RepositoryRoot, "samples", "federated-vibration", "job.yaml");
 
     /// <summary>What is wrong with a block; null for nothing.</summary>
-    public static Task<string?> FaultAsync(CodeBlock block) => block.Mark switch
-    {
-        "job" => ExpandAsync(block.Text, block.Language),
-        "topology" => ExpandAsync(Topology().IsMatch(block.Text) ? block.Text : $"topology:\n{string.Concat(block.Lines.Select(line => $"  {line}\n"))}", block.Language),
-        "configuration" => ExplainAsync(block.Text, null),
-        "policy" => ExplainAsync("{}", block.Text),
-        "" or "shows" => Task.FromResult(block.Language switch { "json" => JsonFault(block), "yaml" => YamlFault(block), _ => null }),
-        _ when block.Runs => Task.FromResult<string?>(null),
-        var other => Task.FromResult<string?>($"nobody knows the mark '{other}'; there are run, shows, job, topology, configuration and policy"),
-    };
+    public static Task<string?> FaultAsync(CodeBlock block) =>
+        block.Mark switch
+        {
+            "job" => ExpandAsync(block.Text, block.Language),
+            "topology" => ExpandAsync(
+                Topology().IsMatch(block.Text) ? block.Text : $"topology:\n{string.Concat(block.Lines.Select(line => $"  {line}\n"))}",
+                block.Language
+            ),
+            "configuration" => ExplainAsync(block.Text, null),
+            "policy" => ExplainAsync("{}", block.Text),
+            "" or "shows" => Task.FromResult(
+                block.Language switch
+                {
+                    "json" => JsonFault(block),
+                    "yaml" => YamlFault(block),
+                    _ => null,
+                }
+            ),
+            _ when block.Runs => Task.FromResult<string?>(null),
+            var other => Task.FromResult<string?>(
+                $"nobody knows the mark '{other}'; there are run, shows, job, topology, configuration and policy"
+            ),
+        };
 
     /// <summary>A part of a job is put in the place of that part of samples/federated-vibration.</summary>
     private static async Task<string?> ExpandAsync(string text, string language)
@@ -37,8 +54,12 @@ internal static partial class DataBlock
                 written.Add("evaluation"); // It names one of the datasets.
             }
 
-            var kept = Section().Matches(await File.ReadAllTextAsync(s_sample)).Select(match => match.Value).Where(section => !written.Contains(Key().Match(section).Value));
-            text = $"{text}\n{string.Concat(written.Contains("topology") && written.Contains("datasets") && written.Contains("job") ? [] : kept)}";
+            var kept = Section()
+                .Matches(await File.ReadAllTextAsync(s_sample))
+                .Select(match => match.Value)
+                .Where(section => !written.Contains(Key().Match(section).Value));
+            text =
+                $"{text}\n{string.Concat(written.Contains("topology") && written.Contains("datasets") && written.Contains("job") ? [] : kept)}";
         }
 
         await File.WriteAllTextAsync(job, text);
@@ -50,10 +71,24 @@ internal static partial class DataBlock
     private static async Task<string?> ExplainAsync(string configuration, string? policy)
     {
         using var folder = new TemporaryFolder();
-        await File.WriteAllTextAsync(folder["agent.json"], configuration.TrimStart().StartsWith('{') ? configuration : $"{{{configuration}}}");
+        await File.WriteAllTextAsync(
+            folder["agent.json"],
+            configuration.TrimStart().StartsWith('{') ? configuration : $"{{{configuration}}}"
+        );
         await File.WriteAllTextAsync(folder["policy.json"], policy ?? "{}");
-        string[] policies = policy is not null || configuration.Contains("\"policy\"", StringComparison.Ordinal) ? ["--set", $"policy={folder["policy.json"]}"] : [];
-        var (code, _, error) = await Outcome.OfAsync(["config", "explain", "--config", folder["agent.json"], "--state", folder["state"], .. policies]);
+        string[] policies =
+            policy is not null || configuration.Contains("\"policy\"", StringComparison.Ordinal)
+                ? ["--set", $"policy={folder["policy.json"]}"]
+                : [];
+        var (code, _, error) = await Outcome.OfAsync([
+            "config",
+            "explain",
+            "--config",
+            folder["agent.json"],
+            "--state",
+            folder["state"],
+            .. policies,
+        ]);
         return code == ExitCode.Ok ? null : error.Trim();
     }
 
@@ -61,7 +96,12 @@ internal static partial class DataBlock
     private static string? JsonFault(CodeBlock block)
     {
         var text = Ellipsis().Replace(block.Text, string.Empty);
-        return FaultOf(text) is not { } fault || FaultOf($"{{{text}}}") is null || block.Lines.Where(line => line.Trim().Length > 0).All(line => FaultOf(Ellipsis().Replace(line, string.Empty)) is null) ? null : fault;
+        return
+            FaultOf(text) is not { } fault
+            || FaultOf($"{{{text}}}") is null
+            || block.Lines.Where(line => line.Trim().Length > 0).All(line => FaultOf(Ellipsis().Replace(line, string.Empty)) is null)
+            ? null
+            : fault;
     }
 
     private static string? FaultOf(string json)

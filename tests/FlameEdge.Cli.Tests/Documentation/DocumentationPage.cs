@@ -13,18 +13,30 @@ internal sealed partial class DocumentationPage
         Name = name;
         LineCount = lines.Length;
         (Blocks, Mentions) = Read(name, lines);
-        Unseen = [.. lines.Index().Select(static line => (Line: line.Index + 1, Command: Hidden().Match(line.Item).Groups["command"].Value)).Where(static step => step.Command.Length > 0)];
+        Unseen =
+        [
+            .. lines
+                .Index()
+                .Select(static line => (Line: line.Index + 1, Command: Hidden().Match(line.Item).Groups["command"].Value))
+                .Where(static step => step.Command.Length > 0),
+        ];
     }
 
     /// <summary>All pages, from the repository's root; with <c>FLAMEEDGE_PAGE=docs/x.md</c> that one alone, for people who write it.</summary>
-    public static IReadOnlyList<string> Names { get; } = Environment.GetEnvironmentVariable("FLAMEEDGE_PAGE") is { Length: > 0 } page ? [page] :
-    [
-        "README.md",
-        .. s_folders.SelectMany(folder => Directory.EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, folder), "*.md", SearchOption.AllDirectories))
-            .Select(path => Path.GetRelativePath(SharedData.RepositoryRoot, path).Replace('\\', '/'))
-            .Where(path => !path.Contains("/bin/", StringComparison.Ordinal) && !path.Contains("/obj/", StringComparison.Ordinal))
-            .Order(StringComparer.Ordinal),
-    ];
+    public static IReadOnlyList<string> Names { get; } =
+        Environment.GetEnvironmentVariable("FLAMEEDGE_PAGE") is { Length: > 0 } page
+            ? [page]
+            :
+            [
+                "README.md",
+                .. s_folders
+                    .SelectMany(folder =>
+                        Directory.EnumerateFiles(Path.Combine(SharedData.RepositoryRoot, folder), "*.md", SearchOption.AllDirectories)
+                    )
+                    .Select(path => Path.GetRelativePath(SharedData.RepositoryRoot, path).Replace('\\', '/'))
+                    .Where(path => !path.Contains("/bin/", StringComparison.Ordinal) && !path.Contains("/obj/", StringComparison.Ordinal))
+                    .Order(StringComparer.Ordinal),
+            ];
 
     /// <summary>Its path from the repository's root.</summary>
     public string Name { get; }
@@ -54,18 +66,28 @@ internal sealed partial class DocumentationPage
             if (!fence.Success)
             {
                 var line = index + 1;
-                mentions.AddRange(Mention().Matches(lines[index]).Select(match => (line, match.Groups["command"].Value.Replace("\\|", "|", StringComparison.Ordinal))));
+                mentions.AddRange(
+                    Mention()
+                        .Matches(lines[index])
+                        .Select(match => (line, match.Groups["command"].Value.Replace("\\|", "|", StringComparison.Ordinal)))
+                );
                 continue;
             }
 
             var start = index + 1;
-var indent = fence.Groups["indent"].Length;
-            for (index++; index < lines.Length && lines[index].Trim() != "```"; index++)
-            {
-            }
+            var indent = fence.Groups["indent"].Length;
+            for (index++; index < lines.Length && lines[index].Trim() != "```"; index++) { }
 
             var text = lines[start..index].Select(line => line.Length >= indent ? line[indent..] : line.TrimStart());
-            blocks.Add(new(name, start + 1, fence.Groups["language"].Value, start < 2 ? string.Empty : Comment().Match(lines[start - 2]).Groups["mark"].Value, [.. text]));
+            blocks.Add(
+                new(
+                    name,
+                    start + 1,
+                    fence.Groups["language"].Value,
+                    start < 2 ? string.Empty : Comment().Match(lines[start - 2]).Groups["mark"].Value,
+                    [.. text]
+                )
+            );
         }
 
         return (blocks, mentions);

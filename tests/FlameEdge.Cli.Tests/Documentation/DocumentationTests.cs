@@ -16,9 +16,15 @@ public sealed partial class DocumentationTests
 
     public static TheoryData<string> Pages => [.. DocumentationPage.Names];
 
-    public static TheoryData<string> PagesThatRun => [.. DocumentationPage.Names.Where(name => DocumentationPage.Read(name).Blocks.Any(block => block is { Runs: true, IsSlow: false })).DefaultIfEmpty(None)];
+    public static TheoryData<string> PagesThatRun =>
+        [
+            .. DocumentationPage
+                .Names.Where(name => DocumentationPage.Read(name).Blocks.Any(block => block is { Runs: true, IsSlow: false }))
+                .DefaultIfEmpty(None),
+        ];
 
-    public static TheoryData<string> PagesThatRunSlowly => [.. DocumentationPage.Names.Where(name => DocumentationPage.Read(name).Blocks.Any(block => block.IsSlow)).DefaultIfEmpty(None)];
+    public static TheoryData<string> PagesThatRunSlowly =>
+        [.. DocumentationPage.Names.Where(name => DocumentationPage.Read(name).Blocks.Any(block => block.IsSlow)).DefaultIfEmpty(None)];
 
     [Theory]
     [MemberData(nameof(Pages))]
@@ -85,12 +91,20 @@ public sealed partial class DocumentationTests
 
     private static async Task<IReadOnlyList<string>> FaultsAsync(ShellCommand command)
     {
-        var absent = command.Words.Where(word => RepositoryPath().IsMatch(word) && !Path.Exists(Path.Combine(SharedData.RepositoryRoot, word))).Select(word => $"the repository has no {word}");
-        return command.Ours() is var (program, arguments) && await KnownCommands.FaultAsync(program, arguments) is { } fault ? [fault, .. absent] : [.. absent];
+        var absent = command
+            .Words.Where(word => RepositoryPath().IsMatch(word) && !Path.Exists(Path.Combine(SharedData.RepositoryRoot, word)))
+            .Select(word => $"the repository has no {word}");
+        return command.Ours() is var (program, arguments) && await KnownCommands.FaultAsync(program, arguments) is { } fault
+            ? [fault, .. absent]
+            : [.. absent];
     }
 
     // A path without variables, patterns and names to be filled in.
-    [GeneratedRegex(@"^(samples|brokers|firmware-profiles|docs|src|tests)/(?!.*(/bin/|[A-Z]{4}))[\w./-]+$", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(
+        @"^(samples|brokers|firmware-profiles|docs|src|tests)/(?!.*(/bin/|[A-Z]{4}))[\w./-]+$",
+        RegexOptions.ExplicitCapture,
+        1000
+    )]
     private static partial Regex RepositoryPath();
 }
 

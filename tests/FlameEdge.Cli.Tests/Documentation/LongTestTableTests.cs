@@ -51,10 +51,12 @@ public sealed partial class LongTestTableTests
         Assert.Empty(unknown);
     }
 
-    private static IEnumerable<string> SourceFiles(string folder) => Directory.EnumerateDirectories(folder)
-        .Where(inner => Path.GetFileName(inner) is not ("bin" or "obj"))
-        .SelectMany(SourceFiles)
-        .Concat(Directory.EnumerateFiles(folder));
+    private static IEnumerable<string> SourceFiles(string folder) =>
+        Directory
+            .EnumerateDirectories(folder)
+            .Where(inner => Path.GetFileName(inner) is not ("bin" or "obj"))
+            .SelectMany(SourceFiles)
+            .Concat(Directory.EnumerateFiles(folder));
 
     [GeneratedRegex(@"\./test long (?<name>[a-z][a-z0-9-]*)", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex LongTest();

@@ -13,7 +13,9 @@ internal static partial class PageLinks
         foreach (var (index, line) in File.ReadLines(PathOf(page)).Index())
         {
             isCode ^= line.TrimStart().StartsWith("```", StringComparison.Ordinal);
-            foreach (var target in isCode ? [] : Link().Matches(Code().Replace(line, string.Empty)).Select(match => match.Groups["target"].Value))
+            foreach (
+                var target in isCode ? [] : Link().Matches(Code().Replace(line, string.Empty)).Select(match => match.Groups["target"].Value)
+            )
             {
                 if (FaultOf(page, target) is { } fault)
                 {
@@ -28,7 +30,8 @@ internal static partial class PageLinks
         var parts = target.Split('#', 2);
         var file = parts[0].Length == 0 ? PathOf(page) : Path.GetFullPath(Path.Combine(Path.GetDirectoryName(PathOf(page))!, parts[0])); // A page has a folder.
         return !Path.Exists(file) ? "there is no such file"
-            : parts.Length == 2 && file.EndsWith(".md", StringComparison.Ordinal) && !Headings(file).Contains(parts[1]) ? "there is no such heading"
+            : parts.Length == 2 && file.EndsWith(".md", StringComparison.Ordinal) && !Headings(file).Contains(parts[1])
+                ? "there is no such heading"
             : null;
     }
 

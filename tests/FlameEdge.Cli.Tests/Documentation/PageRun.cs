@@ -20,7 +20,9 @@ internal static partial class PageRun
         await File.WriteAllTextAsync(checkout.Beside("page.sh"), checkout.WithPorts(Script(page, runs)));
 
         // What the page leaves running ends with it: the shell's own jobs, by their numbers.
-        await File.WriteAllTextAsync(checkout.Beside("session.sh"), $$"""
+        await File.WriteAllTextAsync(
+            checkout.Beside("session.sh"),
+            $$"""
             exec 2>&1
             set -m
             end() { trap - ERR; for job in $(jobs -p); do kill -- -$job; done; wait; }
@@ -28,14 +30,21 @@ internal static partial class PageRun
             trap 'code=$?; printf "\n@failed %s %s\n" $LINENO $code; exit 1' ERR
             cd '{{checkout.Folder}}'
             . '{{checkout.Beside("page.sh")}}'
-            """);
-        await using var shell = RunningProgram.Start("/bin/bash", [checkout.Beside("session.sh")], environment => Prepare(environment, checkout));
+            """
+        );
+        await using var shell = RunningProgram.Start("/bin/bash", [checkout.Beside("session.sh")], environment =>
+            Prepare(environment, checkout)
+        );
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         patience.CancelAfter(bound + TimeSpan.FromSeconds(30));
         var (code, output, _) = await shell.EndAsync(patience.Token);
         return Failure().Match(output) is { Success: true } failure
-            ? [$"{page.Name}:{failure.Groups["line"].Value}: the command ended with exit code {failure.Groups["code"].Value}:\n{Last(output[..failure.Index])}"]
-            : code != 0 ? [$"{page.Name}: the shell ended with exit code {code}:\n{Last(output)}"] : [.. Missing(page, runs, output)];
+                ?
+                [
+                    $"{page.Name}:{failure.Groups["line"].Value}: the command ended with exit code {failure.Groups["code"].Value}:\n{Last(output[..failure.Index])}",
+                ]
+            : code != 0 ? [$"{page.Name}: the shell ended with exit code {code}:\n{Last(output)}"]
+            : [.. Missing(page, runs, output)];
     }
 
     /// <summary>Every command keeps the line that it has in the page, so that the shell can name it.</summary>
@@ -58,7 +67,10 @@ internal static partial class PageRun
 
             if (block.Seconds is { } seconds)
             {
-                script[block.Line - 2 + block.Lines.Count] = string.Create(CultureInfo.InvariantCulture, $"timeout -s INT {seconds} {block.Lines[^1]} || [ $? = 124 ]");
+                script[block.Line - 2 + block.Lines.Count] = string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"timeout -s INT {seconds} {block.Lines[^1]} || [ $? = 124 ]"
+                );
             }
         }
 
@@ -70,22 +82,32 @@ internal static partial class PageRun
         CodeBlock? before = null;
         foreach (var block in page.Blocks)
         {
-            if (block.Mark == "shows" && before is { Runs: true } && runs.Contains(before) && ShownOutput.Missing(block.Lines, OutputOf(before, output)) is { } index)
+            if (
+                block.Mark == "shows"
+                && before is { Runs: true }
+                && runs.Contains(before)
+                && ShownOutput.Missing(block.Lines, OutputOf(before, output)) is { } index
+            )
             {
-                yield return string.Create(CultureInfo.InvariantCulture, $"{page.Name}:{block.Line + index}: the output has no line '{block.Lines[index].Trim()}'. It ends with:\n{Last(OutputOf(before, output))}");
+                yield return string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{page.Name}:{block.Line + index}: the output has no line '{block.Lines[index].Trim()}'. It ends with:\n{Last(OutputOf(before, output))}"
+                );
             }
 
             if (block.Mark != "shows")
-{
-before = block;
-}
+            {
+                before = block;
+            }
         }
     }
 
     /// <summary>What a block wrote. Programs in the background may write later, so theirs reaches to the end.</summary>
     private static string OutputOf(CodeBlock block, string output)
     {
-        var text = output[(output.IndexOf(string.Create(CultureInfo.InvariantCulture, $"@begins {block.Line}\n"), StringComparison.Ordinal) + 1)..];
+        var text = output[
+            (output.IndexOf(string.Create(CultureInfo.InvariantCulture, $"@begins {block.Line}\n"), StringComparison.Ordinal) + 1)..
+        ];
         var end = text.IndexOf("\n@begins ", StringComparison.Ordinal);
         return end < 0 || block.Lines.Any(line => line.TrimEnd().EndsWith('&')) ? text : text[..end];
     }

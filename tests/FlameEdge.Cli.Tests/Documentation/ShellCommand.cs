@@ -16,7 +16,7 @@ internal sealed partial record ShellCommand(int Line, IReadOnlyList<string> Word
         for (var index = 0; index < lines.Count; index++)
         {
             var first = index;
-var text = lines[index];
+            var text = lines[index];
             while (text.EndsWith('\\') && index + 1 < lines.Count)
             {
                 text = text[..^1] + lines[++index];
@@ -29,9 +29,7 @@ var text = lines[index];
 
             if (HereDocument().Match(text) is { Success: true } document)
             {
-                while (index + 1 < lines.Count && lines[++index].Trim() != document.Groups["end"].Value)
-                {
-                }
+                while (index + 1 < lines.Count && lines[++index].Trim() != document.Groups["end"].Value) { }
             }
         }
     }
@@ -49,10 +47,14 @@ var text = lines[index];
         {
             var project = words.SkipWhile(word => word != "--project").Skip(1).FirstOrDefault() ?? string.Empty;
             var program = project.EndsWith("FlameEdge.Agent", StringComparison.Ordinal) ? "flame-edge-agent" : "flame-edge";
-            return project.EndsWith("live-pump", StringComparison.Ordinal) || !words.Contains("--") ? null : (program, words[(words.IndexOf("--") + 1)..]);
+            return project.EndsWith("live-pump", StringComparison.Ordinal) || !words.Contains("--")
+                ? null
+                : (program, words[(words.IndexOf("--") + 1)..]);
         }
 
-        return words.Count > 0 && Path.GetFileName(words[0]) is "flame-edge" or "flame-edge-agent" ? (Path.GetFileName(words[0]), words[1..]) : null;
+        return words.Count > 0 && Path.GetFileName(words[0]) is "flame-edge" or "flame-edge-agent"
+            ? (Path.GetFileName(words[0]), words[1..])
+            : null;
     }
 
     private static IEnumerable<List<string>> Split(string text)
@@ -84,14 +86,22 @@ var text = lines[index];
         var text = new StringBuilder();
         foreach (Match part in Quoted().Matches(word))
         {
-            text.Append(part.Groups["single"].Success ? part.Groups["single"].Value : part.Groups["double"].Success ? part.Groups["double"].Value : part.Value);
+            text.Append(
+                part.Groups["single"].Success ? part.Groups["single"].Value
+                : part.Groups["double"].Success ? part.Groups["double"].Value
+                : part.Value
+            );
         }
 
         return text.ToString();
     }
 
     // A redirection takes its file with it; $(…) is part of a word.
-    [GeneratedRegex("""(?<comment>(?<=^|\s)\#.*)|(?<redirection>\d?(&>|>>?|<<?-?)\s*(&\d|[^\s;|&()]+))|(?<operator>\|\||&&|[|&;()])|(?<word>('[^']*'|"[^"]*"|\$\([^)]*\)|\\.|[^\s'"|&;()<>])+)""", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(
+        """(?<comment>(?<=^|\s)\#.*)|(?<redirection>\d?(&>|>>?|<<?-?)\s*(&\d|[^\s;|&()]+))|(?<operator>\|\||&&|[|&;()])|(?<word>('[^']*'|"[^"]*"|\$\([^)]*\)|\\.|[^\s'"|&;()<>])+)""",
+        RegexOptions.ExplicitCapture,
+        1000
+    )]
     private static partial Regex Token();
 
     [GeneratedRegex("""'(?<single>[^']*)'|"(?<double>[^"]*)"|[^'"]+""", RegexOptions.None, 1000)]

@@ -25,7 +25,12 @@ internal static partial class ShownOutput
         new($"^{Regex.Escape(line).Replace("…", ".*", StringComparison.Ordinal)}$", RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1));
 
     /// <summary>Without what differs from run to run: blanks between columns, the length of lines under headings, times, durations and ports.</summary>
-    private static string Plain(string line) => Port().Replace(Duration().Replace(Time().Replace(Rule().Replace(Blanks().Replace(line, " ").Trim(), "─"), "TIME"), "DURATION"), "PORT");
+    private static string Plain(string line) =>
+        Port()
+            .Replace(
+                Duration().Replace(Time().Replace(Rule().Replace(Blanks().Replace(line, " ").Trim(), "─"), "TIME"), "DURATION"),
+                "PORT"
+            );
 
     [GeneratedRegex(@"\s+", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Blanks();

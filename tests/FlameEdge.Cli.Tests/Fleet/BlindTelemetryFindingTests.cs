@@ -43,8 +43,11 @@ public sealed class BlindTelemetryFindingTests
 
     private static Finding FindingOf(string figures)
     {
-        var birth = "{'agent':'gw','incarnation':1,'version':'test','limits':{},"
-            + "'hardware':{'architecture':'x64','cores':1,'memoryBytes':1,'freeStorageBytes':1},'telemetry':{'pumps':{" + figures + "}}}";
+        var birth =
+            "{'agent':'gw','incarnation':1,'version':'test','limits':{},"
+            + "'hardware':{'architecture':'x64','cores':1,'memoryBytes':1,'freeStorageBytes':1},'telemetry':{'pumps':{"
+            + figures
+            + "}}}";
         var read = JsonSerializer.Deserialize(Encoding.UTF8.GetBytes(birth.Replace('\'', '"')), FleetJson.Default.AgentBirth);
         return Assert.Single(TelemetryFindings.Of([read!])); // It is an object.
     }

@@ -44,34 +44,53 @@ public sealed class CertificateVerbTests : Tool
         await InitAsync();
         var tls = new TlsFiles(Of("identity/ca.pem"), Of("identity/issued/broker.pem"), Of("identity/issued/broker.key"));
         await using var broker = await Mosquitto.StartAsync(
-            new MosquittoSetup { Tls = tls, AsksForCertificates = true, AclFile = Write("rights", File.ReadAllText(Of("broker/acl"))) });
+            new MosquittoSetup
+            {
+                Tls = tls,
+                AsksForCertificates = true,
+                AclFile = Write("rights", File.ReadAllText(Of("broker/acl"))),
+            }
+        );
         var address = $"mqtts://localhost:{broker.Port}";
         string[] desk = ["--config", Of("operator/flame-edge.json"), "--broker", address, "--timeout", "120"];
         await using var agent = RunningProgram.Start(
             Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"),
             [
-                "serve", "--name", "press-1", "--broker", address, "--state", Of("press-1/state"),
-                "--set", $"broker.caFile={tls.Authority}",
-                "--set", $"broker.certificateFile={Of("press-1/press-1.pem")}",
-                "--set", $"broker.keyFile={Of("press-1/press-1.key")}",
+                "serve",
+                "--name",
+                "press-1",
+                "--broker",
+                address,
+                "--state",
+                Of("press-1/state"),
+                "--set",
+                $"broker.caFile={tls.Authority}",
+                "--set",
+                $"broker.certificateFile={Of("press-1/press-1.pem")}",
+                "--set",
+                $"broker.keyFile={Of("press-1/press-1.key")}",
             ],
-            RunningProgram.CompileQuickly);
+            RunningProgram.CompileQuickly
+        );
 
         var before = await DoctorAsync("and its request waits");
         Assert.Contains("BAD  certificate of the broker: ends at", before, StringComparison.Ordinal);
         Assert.Contains("BAD  certificate of operator: ends at", before, StringComparison.Ordinal);
         await Eventually.ValueAsync(
             async () => (await RunAsync(["identity", "renew", "--folder", Authority, .. desk])).Output,
-            output => output.Contains("press-1: renewed", StringComparison.Ordinal));
+            output => output.Contains("press-1: renewed", StringComparison.Ordinal)
+        );
         await Eventually.HoldsAsync(() => File.Exists(Of("press-1/state/certificates/renewed.pem")));
         await DoctorAsync($"the first ends at {_past.List().First(identity => identity.Name == "press-1").Expires.UtcDateTime:u}");
 
         await InitAsync();
         Assert.Equal(5, DaysLeft("press-1"));
 
-        Task<string> DoctorAsync(string expected) => Eventually.ValueAsync(
-            async () => (await RunAsync(["doctor", "--state", Folder, .. desk])).Output,
-            output => output.Contains(expected, StringComparison.Ordinal));
+        Task<string> DoctorAsync(string expected) =>
+            Eventually.ValueAsync(
+                async () => (await RunAsync(["doctor", "--state", Folder, .. desk])).Output,
+                output => output.Contains(expected, StringComparison.Ordinal)
+            );
     }
 
     [Fact]
@@ -112,7 +131,8 @@ public sealed class CertificateVerbTests : Tool
     {
         await using var openssl = RunningProgram.Start(
             "openssl",
-            ["verify", "-x509_strict", "-purpose", purpose, "-CAfile", Of("identity/ca.pem"), Of($"identity/issued/{name}.pem")]);
+            ["verify", "-x509_strict", "-purpose", purpose, "-CAfile", Of("identity/ca.pem"), Of($"identity/issued/{name}.pem")]
+        );
 
         var (code, _, error) = await openssl.EndAsync(Token);
 

@@ -10,7 +10,10 @@ public sealed class ConfigItemTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 
     [Theory]
     [InlineData(
-        Posted, "monitors.b.questionsPerDay=5", """{"monitors":[{"dataset":"a","model":"m"},{"dataset":"b","questionsPerDay":5}]}""")]
+        Posted,
+        "monitors.b.questionsPerDay=5",
+        """{"monitors":[{"dataset":"a","model":"m"},{"dataset":"b","questionsPerDay":5}]}"""
+    )]
     [InlineData(Posted, "monitors.a.model", """{"monitors":[{"dataset":"a"},{"dataset":"b"}]}""")]
     [InlineData(Posted, "monitors.a", """{"monitors":[{"dataset":"b"}]}""")]
     [InlineData("{}", "monitors.a.silentAfter=5m", """{"monitors.a.silentAfter":"5m"}""")]
@@ -32,7 +35,8 @@ public sealed class ConfigItemTests(LiveFleet fleet) : IClassFixture<LiveFleet>
             """telemetry.saw={"filter":"shed/saw","fields":["v"],"window":{"samples":8}}""",
             """telemetry.fan={"filter":"shed/fan","fields":["v"],"window":{"samples":8}}""",
             "monitors.saw={}",
-            "monitors.fan={}");
+            "monitors.fan={}"
+        );
         Assert.Equal((0, "shed: in force\n", ""), (added.Code, added.Output, added.Error));
 
         var replaced = await ConfigureAsync("""monitors=[{"dataset":"saw"}]""");

@@ -1,5 +1,4 @@
 using FlameEdge.Testing;
-
 using static FlameEdge.Cli.Tests.Fleet.LiveFleet;
 
 namespace FlameEdge.Cli.Tests.Fleet;
@@ -23,6 +22,9 @@ public class DrainedDeviceTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         Assert.Empty(await DrainedAsync());
     }
 
-    private async Task<IEnumerable<string?>> DrainedAsync() => Json(await fleet.AskAsync("fleet", "list", "--format", "json")).EnumerateArray()
-        .Where(agent => agent.GetProperty("isDrained").GetBoolean()).Select(agent => agent.GetProperty("agent").GetString());
+    private async Task<IEnumerable<string?>> DrainedAsync() =>
+        Json(await fleet.AskAsync("fleet", "list", "--format", "json"))
+            .EnumerateArray()
+            .Where(agent => agent.GetProperty("isDrained").GetBoolean())
+            .Select(agent => agent.GetProperty("agent").GetString());
 }

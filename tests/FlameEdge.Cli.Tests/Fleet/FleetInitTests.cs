@@ -17,7 +17,12 @@ public sealed class FleetInitTests : IDisposable
     {
         await InitAsync("--broker", broker, "--agents", "press-1");
 
-        Assert.Equal(line, Assert.Single(File.ReadLines(_folder["fleet", "broker", "mosquitto.conf"]), found => found.StartsWith("listener", StringComparison.Ordinal)));
+        Assert.Equal(
+            line,
+            Assert.Single(File.ReadLines(_folder["fleet", "broker", "mosquitto.conf"]), found =>
+                found.StartsWith("listener", StringComparison.Ordinal)
+            )
+        );
     }
 
     [Fact]
@@ -30,7 +35,10 @@ public sealed class FleetInitTests : IDisposable
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-2");
 
         Assert.Equal(["boss", "operator", "press-1", "press-2"], Users());
-        Assert.Equal(("{}", key), (File.ReadAllText(_folder["fleet", "press-1", "agent.json"]), File.ReadAllText(_folder["fleet", "press-1", "press-1.key"])));
+        Assert.Equal(
+            ("{}", key),
+            (File.ReadAllText(_folder["fleet", "press-1", "agent.json"]), File.ReadAllText(_folder["fleet", "press-1", "press-1.key"]))
+        );
     }
 
     [Fact]
@@ -38,12 +46,17 @@ public sealed class FleetInitTests : IDisposable
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1,press-2");
         File.WriteAllText(_folder["fleet", "press-1", "policy.json"], """{ "jobs": ["plant-*"], "controllers": ["controller"] }""");
-        File.WriteAllText(_folder["fleet", "policy.json"], File.ReadAllText(_folder["fleet", "policy.json"]).Replace("{", "{ \"requireSigned\": true,", StringComparison.Ordinal));
+        File.WriteAllText(
+            _folder["fleet", "policy.json"],
+            File.ReadAllText(_folder["fleet", "policy.json"]).Replace("{", "{ \"requireSigned\": true,", StringComparison.Ordinal)
+        );
 
         await InitAsync("--broker", "mqtts://localhost", "--operators", "desk");
 
         Assert.Contains("plant-*", File.ReadAllText(_folder["fleet", "press-1", "policy.json"]), StringComparison.Ordinal);
-        Assert.All(["press-1", "press-2", "desk"], name => Assert.Matches("(?s)requireSigned.*\"desk\"|\"desk\".*requireSigned", File.ReadAllText(_folder["fleet", name, "policy.json"])));
+        Assert.All(["press-1", "press-2", "desk"], name =>
+            Assert.Matches("(?s)requireSigned.*\"desk\"|\"desk\".*requireSigned", File.ReadAllText(_folder["fleet", name, "policy.json"]))
+        );
     }
 
     [Fact]
@@ -62,7 +75,7 @@ public sealed class FleetInitTests : IDisposable
     {
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-1");
         var file = _folder["fleet", "broker", "acl"];
-var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter\ntopic read flameedge/fleet/+/metrics\n";
+        var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter\ntopic read flameedge/fleet/+/metrics\n";
         File.WriteAllText(file, narrow);
 
         await InitAsync("--broker", "mqtts://localhost", "--agents", "press-2");
@@ -95,7 +108,10 @@ var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter
         await InitAsync("--broker", "mqtts://localhost:8884", "--agents", "press-1");
         var before = Texts();
 
-        (await Outcome.OfAsync("fleet", "init", "--folder", _folder["fleet"], "--broker", broker, "--agents", "press-2")).IsRefusal(ExitCode.BadJob, message);
+        (await Outcome.OfAsync("fleet", "init", "--folder", _folder["fleet"], "--broker", broker, "--agents", "press-2")).IsRefusal(
+            ExitCode.BadJob,
+            message
+        );
 
         Assert.Equal(before, Texts());
     }
@@ -111,7 +127,9 @@ var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter
 
         foreach (var part in (string[])["--agents", "--controllers", "--operators"])
         {
-            (await Outcome.OfAsync("fleet", "init", "--folder", _folder["fleet"], "--broker", "mqtts://localhost", part, "press-2")).IsRefusal(ExitCode.BadState, "press-2 was retired");
+            (
+                await Outcome.OfAsync("fleet", "init", "--folder", _folder["fleet"], "--broker", "mqtts://localhost", part, "press-2")
+            ).IsRefusal(ExitCode.BadState, "press-2 was retired");
         }
 
         Assert.Equal(before, Texts());
@@ -128,15 +146,26 @@ var narrow = "user press-1\ntopic read only/this\n\n# Für die Halle\nuser meter
     [InlineData("mqtts://localhost", "Press 1", "cannot be a user")]
     public async Task What_cannot_be_a_fleet_is_refused_before_a_file_is_written(string broker, string agents, string message)
     {
-        (await Outcome.OfAsync("fleet", "init", "--folder", _folder["fleet"], "--broker", broker, "--agents", agents)).IsRefusal(ExitCode.BadJob, message);
+        (await Outcome.OfAsync("fleet", "init", "--folder", _folder["fleet"], "--broker", broker, "--agents", agents)).IsRefusal(
+            ExitCode.BadJob,
+            message
+        );
 
         Assert.False(Directory.Exists(_folder["fleet"]));
     }
 
     private SortedDictionary<string, string> Texts() =>
-        new(Directory.EnumerateFiles(_folder["fleet"], "*", SearchOption.AllDirectories).ToDictionary(file => file, File.ReadAllText), StringComparer.Ordinal);
+        new(
+            Directory.EnumerateFiles(_folder["fleet"], "*", SearchOption.AllDirectories).ToDictionary(file => file, File.ReadAllText),
+            StringComparer.Ordinal
+        );
 
-    private string[] Users() => [.. File.ReadLines(_folder["fleet", "broker", "acl"]).Where(line => line.StartsWith("user ", StringComparison.Ordinal)).Select(line => line["user ".Length..])];
+    private string[] Users() =>
+        [
+            .. File.ReadLines(_folder["fleet", "broker", "acl"])
+                .Where(line => line.StartsWith("user ", StringComparison.Ordinal))
+                .Select(line => line["user ".Length..]),
+        ];
 
     private async Task InitAsync(params string[] arguments)
     {

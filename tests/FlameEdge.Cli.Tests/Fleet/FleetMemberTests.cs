@@ -9,8 +9,16 @@ public sealed class FleetMemberTests : IDisposable
 {
     private static readonly string[] s_whole =
     [
-        "--agents", "mill-1", "--people", "shift",
-        "--sensors", "plug-1,plug-2", "--sensor-topics", "tele/%u/#", "--telemetry", "tele/+/SENSOR",
+        "--agents",
+        "mill-1",
+        "--people",
+        "shift",
+        "--sensors",
+        "plug-1,plug-2",
+        "--sensor-topics",
+        "tele/%u/#",
+        "--telemetry",
+        "tele/+/SENSOR",
     ];
 
     private readonly TemporaryFolder _folder = new();
@@ -30,7 +38,8 @@ public sealed class FleetMemberTests : IDisposable
         Assert.EndsWith(
             "\nlistener 8884 127.0.0.1\ncertfile broker.pem\nkeyfile broker.key\npassword_file passwords\n",
             Read("broker", "mosquitto.conf"),
-            StringComparison.Ordinal);
+            StringComparison.Ordinal
+        );
         Assert.Contains("topic read flameedge/live/#", RulesOf("shift"));
         Assert.Contains("shift.key", Read("shift", "flame-edge.json"), StringComparison.Ordinal);
     }
@@ -40,14 +49,15 @@ public sealed class FleetMemberTests : IDisposable
     {
         await InitAsync(s_whole);
         var passwords = Read("broker", "passwords");
-var configuration = Read("broker", "mosquitto.conf");
+        var configuration = Read("broker", "mosquitto.conf");
 
         await AclAsync("--agents", "mill-1", "--telemetry", "hall/Saw 1/#", "--remove");
         await InitAsync("--agents", "mill-2");
 
         Assert.Equal(["controller", "mill-1", "operator", "plug-1", "plug-2", "shift", "mill-2"], Users());
-        Assert.All(["mill-1", "mill-2"],
-            agent => Assert.Equal(["topic read tele/+/SENSOR", "topic read hall/Saw 1/#"], RulesOf(agent)[^2..]));
+        Assert.All(["mill-1", "mill-2"], agent =>
+            Assert.Equal(["topic read tele/+/SENSOR", "topic read hall/Saw 1/#"], RulesOf(agent)[^2..])
+        );
         Assert.Equal((passwords, configuration), (Read("broker", "passwords"), Read("broker", "mosquitto.conf")));
     }
 
@@ -57,7 +67,15 @@ var configuration = Read("broker", "mosquitto.conf");
         await InitAsync(s_whole);
 
         var outcome = await Outcome.OfAsync(
-            "topology", "acl", "--agents", "mill-1", "--policy", _folder["fleet", "policy.json"], "--broker-type", "emqx");
+            "topology",
+            "acl",
+            "--agents",
+            "mill-1",
+            "--policy",
+            _folder["fleet", "policy.json"],
+            "--broker-type",
+            "emqx"
+        );
 
         Assert.Contains("""{allow, {username, "plug-2"}, publish, ["tele/plug-2/#"]}.""", outcome.Output, StringComparison.Ordinal);
     }
@@ -149,12 +167,19 @@ var configuration = Read("broker", "mosquitto.conf");
         new PasswordBook(_folder["fleet", "broker", "passwords"]).IsRight(user, Encoding.UTF8.GetBytes(password));
 
     private string[] Texts() =>
-        [.. Directory.EnumerateFiles(_folder["fleet"], "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
-            .Select(File.ReadAllText)];
+        [
+            .. Directory
+                .EnumerateFiles(_folder["fleet"], "*", SearchOption.AllDirectories)
+                .Order(StringComparer.Ordinal)
+                .Select(File.ReadAllText),
+        ];
 
     private string[] Users() =>
-        [.. File.ReadLines(Rights).Where(static line => line.StartsWith("user ", StringComparison.Ordinal))
-            .Select(static line => line.Split(' ')[1])];
+        [
+            .. File.ReadLines(Rights)
+                .Where(static line => line.StartsWith("user ", StringComparison.Ordinal))
+                .Select(static line => line.Split(' ')[1]),
+        ];
 
     private string[] RulesOf(string user) =>
         [.. File.ReadLines(Rights).SkipWhile(line => line != $"user {user}").Skip(1).TakeWhile(static line => line.Length > 0)];

@@ -21,7 +21,9 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 
         var planned = await fleet.AskAsync("job", "plan", file, "--format", "json");
         Assert.True(Json(planned).GetProperty("fits").GetBoolean(), planned.Output);
-        Assert.All(Json(planned).GetProperty("workers").EnumerateArray(), worker => Assert.Equal("edge-1", worker.GetProperty("agent").GetString()));
+        Assert.All(Json(planned).GetProperty("workers").EnumerateArray(), worker =>
+            Assert.Equal("edge-1", worker.GetProperty("agent").GetString())
+        );
 
         var submitted = await fleet.AskAsync("job", "submit", file, "--with-data", "--format", "json");
         Assert.Equal((0, "demo"), (submitted.Code, Json(submitted).GetProperty("job").GetString()));
@@ -53,7 +55,12 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         Assert.True(new FileInfo(Path.Combine(fleet.PathOf("out"), "model.parameters")).Length > 0);
         var inspected = await Outcome.OfAsync("model", "inspect", Path.Combine(fleet.PathOf("out"), "model.onnx"));
         Assert.True(inspected.Code == 0, inspected.Error);
-        var predicted = await Outcome.OfAsync("model", "predict", Path.Combine(fleet.PathOf("out"), "predictor.onnx"), fleet.PathOf("rows.csv"));
+        var predicted = await Outcome.OfAsync(
+            "model",
+            "predict",
+            Path.Combine(fleet.PathOf("out"), "predictor.onnx"),
+            fleet.PathOf("rows.csv")
+        );
         Assert.True(predicted.Code == 0, predicted.Error);
         Assert.StartsWith("x,y,label,class,confidence\n", predicted.Output, StringComparison.Ordinal);
 
@@ -69,7 +76,12 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         Assert.Contains("short: completed, round 2/2", done.Output, StringComparison.Ordinal);
         Assert.Empty(fleet.ReadableByOthers());
 
-        var other = await fleet.AskAsync("job", "submit", fleet.JobFile("poor", rounds: 2, needs: "{ memory: 900TB }", more: "fleet: { patience: 1s }"), "--watch");
+        var other = await fleet.AskAsync(
+            "job",
+            "submit",
+            fleet.JobFile("poor", rounds: 2, needs: "{ memory: 900TB }", more: "fleet: { patience: 1s }"),
+            "--watch"
+        );
         Assert.Equal(ExitCode.BadJob, other.Code);
         Assert.Contains("memory: needs", other.Output, StringComparison.Ordinal);
     }
@@ -79,9 +91,16 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     {
         Assert.Equal(0, (await fleet.AskAsync("job", "submit", fleet.JobFile("left", rounds: 2), "--with-data", "--watch")).Code);
         var generation = Json(await fleet.AskAsync("job", "show", "left", "--format", "json")).GetProperty("generation").GetString();
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url), Prefix = "outside" }, new("writer"), cancellationToken: TestContext.Current.CancellationToken);
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new(fleet.Url), Prefix = "outside" },
+            new("writer"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
         await PostAsync("alive", """{"session":"s","connection":1,"state":"lost"}""");
-        await PostAsync("state", $$"""{"agent":"gone-1","incarnation":1,"state":"busy","work":[{"job":"left","generation":"{{generation}}","worker":"trainer_7","attempt":1,"phase":"running"}]}""");
+        await PostAsync(
+            "state",
+            $$"""{"agent":"gone-1","incarnation":1,"state":"busy","work":[{"job":"left","generation":"{{generation}}","worker":"trainer_7","attempt":1,"phase":"running"}]}"""
+        );
 
         var show = await fleet.AskAsync("job", "show", "left");
         await PostAsync("alive", "");
@@ -89,16 +108,30 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
 
         Assert.Matches(@"trainer_7 +gone-1 +1 +lost", show.Output);
 
-        Task PostAsync(string kind, string json) => session.PublishAsync($"flameedge/fleet/gone-1/{kind}", Encoding.UTF8.GetBytes(json), retain: true, TestContext.Current.CancellationToken);
+        Task PostAsync(string kind, string json) =>
+            session.PublishAsync(
+                $"flameedge/fleet/gone-1/{kind}",
+                Encoding.UTF8.GetBytes(json),
+                retain: true,
+                TestContext.Current.CancellationToken
+            );
     }
 
     [Fact]
     public async Task Figures_of_a_controller_that_keeps_silent_are_shown_with_their_time()
     {
         // As one does whose disk is full.
-        await using var mute = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url) }, new("mute"), cancellationToken: TestContext.Current.CancellationToken);
+        await using var mute = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new(fleet.Url) },
+            new("mute"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
         var topic = BulletinTopic.OfJob(new("stuck"), new("mute"), BulletinKind.State);
-        await mute.Bulletin.PostAsync(topic, """{"job":"stuck","generation":"g","state":"running","round":7,"rounds":9,"controller":"mute","epoch":1,"time":"2026-03-01T12:00:05Z"}"""u8.ToArray(), TestContext.Current.CancellationToken);
+        await mute.Bulletin.PostAsync(
+            topic,
+            """{"job":"stuck","generation":"g","state":"running","round":7,"rounds":9,"controller":"mute","epoch":1,"time":"2026-03-01T12:00:05Z"}"""u8.ToArray(),
+            TestContext.Current.CancellationToken
+        );
 
         var list = fleet.AskAsync("job", "list", "--controller", "mute", "--format", "json");
         var show = fleet.AskAsync("job", "show", "stuck", "--controller", "mute");
@@ -107,17 +140,30 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         await mute.Bulletin.ClearAsync(topic, TestContext.Current.CancellationToken);
 
         const string doubt = "controller 'mute' does not answer, and its log says why; at 2026-03-01 12:00:05Z the job was running";
-        Assert.Equal(("unknown", 7, doubt), (stuck.GetProperty("state").GetString(), stuck.GetProperty("round").GetInt32(), stuck.GetProperty("reason").GetString()));
+        Assert.Equal(
+            ("unknown", 7, doubt),
+            (stuck.GetProperty("state").GetString(), stuck.GetProperty("round").GetInt32(), stuck.GetProperty("reason").GetString())
+        );
         Assert.Equal($"warning: {doubt}\n", (await show).Error);
     }
 
     [Fact]
     public async Task Who_is_interrupted_while_watching_is_told_that_the_job_goes_on()
     {
-        var watched = await fleet.AskUntilAsync("long: running", "job", "submit", fleet.JobFile("long", rounds: 1_000_000), "--with-data", "--watch");
+        var watched = await fleet.AskUntilAsync(
+            "long: running",
+            "job",
+            "submit",
+            fleet.JobFile("long", rounds: 1_000_000),
+            "--with-data",
+            "--watch"
+        );
 
         Assert.Equal(ExitCode.Interrupted, watched.Code);
-        Assert.Equal("interrupted; 'long' continues: `flame-edge job watch long` shows it again, `flame-edge job stop long` ends it", watched.LastLine);
+        Assert.Equal(
+            "interrupted; 'long' continues: `flame-edge job watch long` shows it again, `flame-edge job stop long` ends it",
+            watched.LastLine
+        );
         await fleet.StateAsync("long", "running");
         Assert.Equal(0, (await fleet.AskAsync("job", "delete", "long")).Code);
     }
@@ -140,29 +186,72 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         Assert.Contains("edge-1", (await list).Output, StringComparison.Ordinal);
         Assert.Equal("edge-1", Json(await show).GetProperty("birth").GetProperty("agent").GetString());
         Assert.Equal("no agent is drained", (await fleet.AskAsync("fleet", "drain", "edge-1", "--undo")).Output.Trim());
-        (await fleet.AskAsync("fleet", "drain", "edge-1", "--controller", "nobody")).IsRefusal(ExitCode.BadJob, "controller 'nobody' has never connected to this broker");
+        (await fleet.AskAsync("fleet", "drain", "edge-1", "--controller", "nobody")).IsRefusal(
+            ExitCode.BadJob,
+            "controller 'nobody' has never connected to this broker"
+        );
     }
 
     [Fact]
     public async Task Keys_of_a_devices_configuration_are_set_and_removed_and_the_others_stay()
     {
         await using var device = await fleet.JoinAsync("room-1");
-        var set = await fleet.AskAsync("fleet", "config", "room-*", "--set", "labels.room=kitchen", "--set", "labels.floor=2", "--set", "limits.trainingWindows=[\"22:00-06:00\"]");
+        var set = await fleet.AskAsync(
+            "fleet",
+            "config",
+            "room-*",
+            "--set",
+            "labels.room=kitchen",
+            "--set",
+            "labels.floor=2",
+            "--set",
+            "limits.trainingWindows=[\"22:00-06:00\"]"
+        );
         Assert.Equal((0, "room-1: in force\n"), (set.Code, set.Output));
 
-        Assert.Equal(0, (await fleet.AskAsync("fleet", "config", "room-1", "--set", "labels.floor=3", "--set", "limits.workers=2", "--remove", "limits.trainingWindows")).Code);
-        Assert.Equal("""room-1: {"labels":{"room":"kitchen","floor":"3"},"limits":{"workers":2}}""", (await fleet.AskAsync("fleet", "config", "room-?")).Output.Trim());
-        Assert.Equal("kitchen", Json(await fleet.AskAsync("fleet", "show", "room-1")).GetProperty("birth").GetProperty("labels").GetProperty("room").GetString());
+        Assert.Equal(
+            0,
+            (
+                await fleet.AskAsync(
+                    "fleet",
+                    "config",
+                    "room-1",
+                    "--set",
+                    "labels.floor=3",
+                    "--set",
+                    "limits.workers=2",
+                    "--remove",
+                    "limits.trainingWindows"
+                )
+            ).Code
+        );
+        Assert.Equal(
+            """room-1: {"labels":{"room":"kitchen","floor":"3"},"limits":{"workers":2}}""",
+            (await fleet.AskAsync("fleet", "config", "room-?")).Output.Trim()
+        );
+        Assert.Equal(
+            "kitchen",
+            Json(await fleet.AskAsync("fleet", "show", "room-1")).GetProperty("birth").GetProperty("labels").GetProperty("room").GetString()
+        );
 
         // A text as it is saved is what another broker gets.
         var saved = await fleet.AskAsync("fleet", "config", "*", "--format", "json");
         File.WriteAllText(fleet.PathOf("texts.json"), saved.Output);
         Assert.Equal(0, (await fleet.AskAsync("fleet", "config", "room-1", "--replace", "--set", "labels.room=hall")).Code);
-        Assert.Equal((0, "room-1: in force\n"), await fleet.AskAsync("fleet", "config", "*", "--from", fleet.PathOf("texts.json")) is var back ? (back.Code, back.Output) : default);
+        Assert.Equal(
+            (0, "room-1: in force\n"),
+            await fleet.AskAsync("fleet", "config", "*", "--from", fleet.PathOf("texts.json")) is var back
+                ? (back.Code, back.Output)
+                : default
+        );
         Assert.Equal(saved.Output, (await fleet.AskAsync("fleet", "config", "*", "--format", "json")).Output);
 
         await device.StopAsync();
-        Assert.Contains("room-1: posted; it is offline", (await fleet.AskAsync("fleet", "config", "room-1", "--remove", "labels.floor")).Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "room-1: posted; it is offline",
+            (await fleet.AskAsync("fleet", "config", "room-1", "--remove", "labels.floor")).Output,
+            StringComparison.Ordinal
+        );
         await fleet.AskAsync("fleet", "forget", "room-1");
         await fleet.UntilNothingStandsAsync("room-1");
     }
@@ -200,9 +289,15 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     [Fact]
     public async Task Nothing_is_retired_without_a_controller_or_before_all_parts_can_be_done()
     {
-        (await fleet.AskAsync("fleet", "forget", "edge-1", "--controller", "nobody", "--timeout", "1")).IsRefusal(ExitCode.TimedOut, "controller 'nobody' did not answer");
+        (await fleet.AskAsync("fleet", "forget", "edge-1", "--controller", "nobody", "--timeout", "1")).IsRefusal(
+            ExitCode.TimedOut,
+            "controller 'nobody' did not answer"
+        );
         (await fleet.AskAsync("fleet", "forget", "controller")).IsRefusal(ExitCode.BadJob, "'controller' is a controller or an operator");
-        (await fleet.AskAsync("fleet", "forget", "edge-1", "--rights", fleet.PathOf("rights"))).IsRefusal(ExitCode.BadJob, "--broker-type is missing");
+        (await fleet.AskAsync("fleet", "forget", "edge-1", "--rights", fleet.PathOf("rights"))).IsRefusal(
+            ExitCode.BadJob,
+            "--broker-type is missing"
+        );
         Assert.Contains("edge-1", (await fleet.AskAsync("fleet", "list", "--format", "json")).Output, StringComparison.Ordinal);
     }
 
@@ -248,8 +343,11 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
             fleet.AskAsync("job", "show", "nothing"),
             fleet.AskAsync("job", "pause", "nowhere"),
             fleet.AskAsync("job", "resume", "nowhere"),
-            fleet.AskAsync("job", "stop", "nowhere"));
-        Assert.All(refusals[..2], refusal => refusal.IsRefusal(ExitCode.BadJob, "there is no agent", "did you mean 'edge-1'?", "fleet list"));
+            fleet.AskAsync("job", "stop", "nowhere")
+        );
+        Assert.All(refusals[..2], refusal =>
+            refusal.IsRefusal(ExitCode.BadJob, "there is no agent", "did you mean 'edge-1'?", "fleet list")
+        );
         Assert.All(refusals[2..5], refusal => refusal.IsRefusal(ExitCode.BadJob, "has no job 'nothing'", "job list"));
         Assert.All(refusals[5..], refusal => refusal.IsRefusal(ExitCode.BadJob, "there is no job 'nowhere' here"));
     }
@@ -272,12 +370,27 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     public async Task The_doctor_names_agents_that_refuse_their_configuration_with_the_reason()
     {
         await using var device = await fleet.JoinAsync("odd-1");
-        await using var session = new OperatorSession(await OperatorSession.VisitAsync(new MqttOptions { Broker = new(fleet.Url) }, "desk", TimeSpan.FromSeconds(10), TimeProvider.System, null, TestContext.Current.CancellationToken), new("controller"), TimeSpan.FromSeconds(10));
+        await using var session = new OperatorSession(
+            await OperatorSession.VisitAsync(
+                new MqttOptions { Broker = new(fleet.Url) },
+                "desk",
+                TimeSpan.FromSeconds(10),
+                TimeProvider.System,
+                null,
+                TestContext.Current.CancellationToken
+            ),
+            new("controller"),
+            TimeSpan.FromSeconds(10)
+        );
 
         var odd = await AskAsync("""{"limits":{"workers":"many"}}""");
         Assert.Equal(ExitCode.BadJob, odd.Code);
         Assert.Contains("BAD  configuration of odd-1: limits.workers is refused: ", odd.Output, StringComparison.Ordinal);
-        Assert.Contains("BAD  configuration of odd-1: the posted text is refused: ", (await AskAsync("limits")).Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "BAD  configuration of odd-1: the posted text is refused: ",
+            (await AskAsync("limits")).Output,
+            StringComparison.Ordinal
+        );
         Assert.DoesNotContain("configuration", (await AskAsync("{}")).Output, StringComparison.Ordinal);
         await device.StopAsync();
         await fleet.AskAsync("fleet", "forget", "odd-1");
@@ -286,8 +399,19 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
         async Task<Outcome> AskAsync(string text)
         {
             var json = Encoding.UTF8.GetBytes(text);
-            await session.Bulletin.PostAsync(BulletinTopic.OfFleet(new("odd-1"), BulletinKind.Config), json, TestContext.Current.CancellationToken);
-            Assert.Single(await ConfigAnswers.ReadAsync(session, new Dictionary<string, byte[]> { ["odd-1"] = json }, TimeSpan.FromSeconds(20), TestContext.Current.CancellationToken));
+            await session.Bulletin.PostAsync(
+                BulletinTopic.OfFleet(new("odd-1"), BulletinKind.Config),
+                json,
+                TestContext.Current.CancellationToken
+            );
+            Assert.Single(
+                await ConfigAnswers.ReadAsync(
+                    session,
+                    new Dictionary<string, byte[]> { ["odd-1"] = json },
+                    TimeSpan.FromSeconds(20),
+                    TestContext.Current.CancellationToken
+                )
+            );
             return await fleet.AskAsync("doctor", "--state", fleet.PathOf("doctor"));
         }
     }
@@ -297,22 +421,42 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     {
         var hub = new AgentId("hub");
         var topic = BulletinTopic.OfFleet(hub, BulletinKind.Birth);
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new(fleet.Url) }, hub, cancellationToken: TestContext.Current.CancellationToken);
-        await session.Bulletin.PostAsync(topic, """
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new(fleet.Url) },
+            hub,
+            cancellationToken: TestContext.Current.CancellationToken
+        );
+        await session.Bulletin.PostAsync(
+            topic,
+            """
             { "agent": "hub", "incarnation": 1, "version": "test", "hardware": { "architecture": "x64", "cores": 1, "memoryBytes": 1, "freeStorageBytes": 1 }, "limits": {}, "telemetry": {
                 "ovens": { "messages": 900, "rows": { "cold": 3, "hot": 40 }, "dropped": { "malformed door": 2 } },
                 "drills": { "messages": 50, "rows": { "sharp": 9 }, "dropped": { "malformed speed": 50 } },
                 "saws": { "messages": 20, "rows": {}, "dropped": { "malformed speed": 20 } },
                 "taps": { "messages": 0, "rows": {}, "dropped": {} } } }
-            """u8.ToArray(), TestContext.Current.CancellationToken);
+            """u8.ToArray(),
+            TestContext.Current.CancellationToken
+        );
 
         var asked = await fleet.AskAsync("doctor", "--state", fleet.PathOf("doctor"));
         await session.Bulletin.ClearAsync(topic, TestContext.Current.CancellationToken);
 
         Assert.Equal(ExitCode.BadData, asked.Code);
-        Assert.Contains("ok   telemetry ovens on hub: 43 rows (hot 40, cold 3) of 900 messages; dropped: malformed door 2", asked.Output, StringComparison.Ordinal);
-        Assert.Contains("BAD  telemetry drills on hub: 9 rows (sharp 9) of 50 messages; dropped: malformed speed 50", asked.Output, StringComparison.Ordinal);
-        Assert.Contains("BAD  telemetry saws on hub: no rows of 20 messages; dropped: malformed speed 20; the log of hub shows", asked.Output, StringComparison.Ordinal);
+        Assert.Contains(
+            "ok   telemetry ovens on hub: 43 rows (hot 40, cold 3) of 900 messages; dropped: malformed door 2",
+            asked.Output,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "BAD  telemetry drills on hub: 9 rows (sharp 9) of 50 messages; dropped: malformed speed 50",
+            asked.Output,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "BAD  telemetry saws on hub: no rows of 20 messages; dropped: malformed speed 20; the log of hub shows",
+            asked.Output,
+            StringComparison.Ordinal
+        );
         Assert.Contains("BAD  telemetry taps on hub: no rows of 0 messages; no message since", asked.Output, StringComparison.Ordinal);
     }
 
@@ -320,14 +464,21 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     public async Task A_controller_that_does_not_answer_is_waited_for_as_long_as_was_said()
     {
         var start = System.Diagnostics.Stopwatch.StartNew();
-        (await fleet.AskAsync("job", "stop", "demo", "--controller", "nobody", "--timeout", "0.5")).IsRefusal(ExitCode.TimedOut, "'nobody' did not answer within 0.5 s", "--controller");
+        (await fleet.AskAsync("job", "stop", "demo", "--controller", "nobody", "--timeout", "0.5")).IsRefusal(
+            ExitCode.TimedOut,
+            "'nobody' did not answer within 0.5 s",
+            "--controller"
+        );
         Assert.InRange(start.Elapsed.TotalSeconds, 0.4, 10);
     }
 
     [Fact]
     public async Task A_broker_that_is_not_there_has_its_own_exit_code()
     {
-        (await Outcome.OfAsync("job", "list", "--broker", "mqtt://127.0.0.1:1", "--timeout", "0.5")).IsRefusal(ExitCode.BrokerUnreachable, "127.0.0.1:1");
+        (await Outcome.OfAsync("job", "list", "--broker", "mqtt://127.0.0.1:1", "--timeout", "0.5")).IsRefusal(
+            ExitCode.BrokerUnreachable,
+            "127.0.0.1:1"
+        );
     }
 
     [Theory]
@@ -353,15 +504,35 @@ public class FleetVerbTests(LiveFleet fleet) : IClassFixture<LiveFleet>
     public async Task An_operators_visit_leaves_nothing_at_the_broker()
     {
         Assert.Equal(0, (await fleet.AskAsync("job", "list", "--name", "visitor")).Code);
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(fleet.Url) }, new AgentId("observer"), cancellationToken: TestContext.Current.CancellationToken);
-        Assert.Null(await session.Bulletin.ReadAsync(BulletinTopic.OfFleet(new AgentId("visitor"), BulletinKind.Alive), TimeSpan.FromSeconds(0.5), TestContext.Current.CancellationToken));
-        Assert.NotNull(await session.Bulletin.ReadAsync(BulletinTopic.OfFleet(new AgentId("edge-1"), BulletinKind.Alive), TimeSpan.FromSeconds(5), TestContext.Current.CancellationToken));
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new Uri(fleet.Url) },
+            new AgentId("observer"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
+        Assert.Null(
+            await session.Bulletin.ReadAsync(
+                BulletinTopic.OfFleet(new AgentId("visitor"), BulletinKind.Alive),
+                TimeSpan.FromSeconds(0.5),
+                TestContext.Current.CancellationToken
+            )
+        );
+        Assert.NotNull(
+            await session.Bulletin.ReadAsync(
+                BulletinTopic.OfFleet(new AgentId("edge-1"), BulletinKind.Alive),
+                TimeSpan.FromSeconds(5),
+                TestContext.Current.CancellationToken
+            )
+        );
     }
 
     private async Task CheckpointAsync(string job)
     {
         await fleet.StateAsync(job, "running");
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(fleet.Url) }, new AgentId("observer"), cancellationToken: TestContext.Current.CancellationToken);
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new Uri(fleet.Url) },
+            new AgentId("observer"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
         using var bound = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
         bound.CancelAfter(TimeSpan.FromSeconds(30));
         await foreach (var notice in session.Bulletin.WatchAsync(BulletinTopic.AnyOfJob(new JobId(job), BulletinKind.Spec), bound.Token))

@@ -28,7 +28,8 @@ public sealed class ForbiddenWriteTests : IDisposable
     public async Task A_broker_with_logins_must_refuse_it(string protocol, bool hasRights, string line)
     {
         await using var broker = await Mosquitto.StartAsync(
-            new MosquittoSetup { PasswordFile = _folder["passwords"], AclFile = hasRights ? _folder["acl"] : null });
+            new MosquittoSetup { PasswordFile = _folder["passwords"], AclFile = hasRights ? _folder["acl"] : null }
+        );
 
         var output = await DoctorAsync(broker.Port, "--protocol", protocol, "--name", "desk", "--password-file", _folder["secret"]);
 
@@ -44,6 +45,16 @@ public sealed class ForbiddenWriteTests : IDisposable
     }
 
     private async Task<string> DoctorAsync(int port, params string[] more) =>
-        (await Outcome.OfAsync(
-            ["doctor", "--broker", $"mqtt://127.0.0.1:{port}", "--state", _folder["state"], "--timeout", "120", .. more])).Output;
+        (
+            await Outcome.OfAsync([
+                "doctor",
+                "--broker",
+                $"mqtt://127.0.0.1:{port}",
+                "--state",
+                _folder["state"],
+                "--timeout",
+                "120",
+                .. more,
+            ])
+        ).Output;
 }

@@ -31,21 +31,27 @@ public sealed class FullDatasetTests
 
         Assert.Equal(
             "telemetry 'pumps': more than 2 devices send, and the others are not read; raise 'maxDevices', or forget unused devices",
-            (await StateAsync(person, AgentCondition.Alert, bound.Token)).Reason);
+            (await StateAsync(person, AgentCondition.Alert, bound.Token)).Reason
+        );
         await ConfigureAsync(person, places: 3, bound.Token);
         Assert.Null((await StateAsync(person, AgentCondition.Ready, bound.Token)).Reason);
     }
 
-    private static Task ConfigureAsync(MqttSession person, int places, CancellationToken cancellationToken) => person.Bulletin.PostAsync(
-        BulletinTopic.OfFleet(s_edge, BulletinKind.Config),
-        Encoding.UTF8.GetBytes($$"""
-            { "telemetry": [{ "name": "pumps", "filter": "pump/+", "deviceLevel": 1, "fields": ["bar"], "window": { "samples": 1 },
-                              "features": ["mean"], "maxDevices": {{places}} }] }
-            """),
-        cancellationToken);
+    private static Task ConfigureAsync(MqttSession person, int places, CancellationToken cancellationToken) =>
+        person.Bulletin.PostAsync(
+            BulletinTopic.OfFleet(s_edge, BulletinKind.Config),
+            Encoding.UTF8.GetBytes(
+                $$"""
+                { "telemetry": [{ "name": "pumps", "filter": "pump/+", "deviceLevel": 1, "fields": ["bar"], "window": { "samples": 1 },
+                                  "features": ["mean"], "maxDevices": {{places}} }] }
+                """
+            ),
+            cancellationToken
+        );
 
     private static async Task<AgentState> StateAsync(MqttSession person, AgentCondition condition, CancellationToken cancellationToken) =>
-        await person.Bulletin.WatchAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.State), cancellationToken)
+        await person
+            .Bulletin.WatchAsync(BulletinTopic.OfFleet(s_edge, BulletinKind.State), cancellationToken)
             .Select(static notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentState))
             .OfType<AgentState>()
             .FirstAsync(state => state.State == condition, cancellationToken);

@@ -15,7 +15,10 @@ public sealed class HistoryPolicyTests(LiveFleet fleet) : IClassFixture<LiveFlee
         await File.WriteAllTextAsync(fleet.PathOf("open.json"), "{}", token);
         await using var agent = await fleet.JoinAsync("vault", "--set", $"policy={fleet.PathOf("closed.json")}");
         await using var sender = await MqttSession.ConnectAsync(
-            new MqttOptions { Broker = new(fleet.Url) }, new("sender"), cancellationToken: token);
+            new MqttOptions { Broker = new(fleet.Url) },
+            new("sender"),
+            cancellationToken: token
+        );
         await using var client = new FlameEdgeClient(fleet.Url);
         var config = $$"""
             { "history": true, "policy": "{{fleet.PathOf("open.json")}}", "monitors": [{ "dataset": "pumps" }],
@@ -25,11 +28,14 @@ public sealed class HistoryPolicyTests(LiveFleet fleet) : IClassFixture<LiveFlee
         await sender.PublishAsync("flameedge/fleet/vault/config", System.Text.Encoding.UTF8.GetBytes(config), retain: true, token);
         var found = client.WatchAsync(cancellationToken: token).FirstAsync(static device => device.Id == "pump-1", token).AsTask();
         await Eventually.RepeatAsync(
-            () => sender.PublishAsync("vault/pump-1", """{"flow":3}"""u8.ToArray(), retain: false, token), until: found);
+            () => sender.PublishAsync("vault/pump-1", """{"flow":3}"""u8.ToArray(), retain: false, token),
+            until: found
+        );
         var pump = await found;
 
-        var error = await Assert.ThrowsAsync<ChannelException>(
-            async () => await client.ReadHistoryAsync(pump, TimeSpan.FromHours(1), token).ToListAsync(token));
+        var error = await Assert.ThrowsAsync<ChannelException>(async () =>
+            await client.ReadHistoryAsync(pump, TimeSpan.FromHours(1), token).ToListAsync(token)
+        );
 
         Assert.Equal(ChannelFault.Refused, error.Fault);
         Assert.Contains("the device's policy does not allow 'history'", error.Message, StringComparison.Ordinal);

@@ -15,15 +15,22 @@ public sealed class LiveFleet : TestFleet
     }
 
     /// <summary>What the controller and the agent have written and other users of the machine could read.</summary>
-    public IEnumerable<string> ReadableByOthers() => new[] { PathOf("controller"), PathOf("agent") }
-        .SelectMany(path => Directory.EnumerateFileSystemEntries(path, "*", SearchOption.AllDirectories).Append(path))
-        .Where(path => !OperatingSystem.IsWindows() && File.Exists(path) && (File.GetUnixFileMode(path) & (UnixFileMode.GroupRead | UnixFileMode.OtherRead)) != UnixFileMode.None);
+    public IEnumerable<string> ReadableByOthers() =>
+        new[] { PathOf("controller"), PathOf("agent") }
+            .SelectMany(path => Directory.EnumerateFileSystemEntries(path, "*", SearchOption.AllDirectories).Append(path))
+            .Where(path =>
+                !OperatingSystem.IsWindows()
+                && File.Exists(path)
+                && (File.GetUnixFileMode(path) & (UnixFileMode.GroupRead | UnixFileMode.OtherRead)) != UnixFileMode.None
+            );
 
     /// <summary>The file of a job of one trainer and one aggregator, both here.</summary>
     public string JobFile(string name, int rounds, string needs = "{}", string more = "")
     {
         var path = PathOf($"{name}.yaml");
-        File.WriteAllText(path, $$"""
+        File.WriteAllText(
+            path,
+            $$"""
             job: {{name}}
             topology:
               roles:
@@ -36,7 +43,8 @@ public sealed class LiveFleet : TestFleet
             model: { kind: softmax, input: [2], classes: 2 }
             rounds: { count: {{rounds}} }
             {{more}}
-            """.ReplaceLineEndings("\n"));
+            """.ReplaceLineEndings("\n")
+        );
         return path;
     }
 
@@ -58,13 +66,21 @@ public sealed class LiveFleet : TestFleet
     /// <summary>Waits until no retained message speaks of this agent any more.</summary>
     public async Task UntilNothingStandsAsync(string name)
     {
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(Url), Prefix = "outside" }, new("looker"));
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new Uri(Url), Prefix = "outside" },
+            new("looker")
+        );
         await Eventually.HoldsAsync(async () =>
         {
             using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(1));
             try
             {
-                await foreach (var message in session.Feed.WatchAsync([$"flameedge/fleet/{name}/+", $"flameedge/here/+/+/+/{name}/+", $"flameedge/job/+/{name}/+"], bound.Token))
+                await foreach (
+                    var message in session.Feed.WatchAsync(
+                        [$"flameedge/fleet/{name}/+", $"flameedge/here/+/+/+/{name}/+", $"flameedge/job/+/{name}/+"],
+                        bound.Token
+                    )
+                )
                 {
                     if (message.IsRetained)
                     {

@@ -25,22 +25,29 @@ public sealed class MonitorFindingTests
         Assert.StartsWith("5 more cannot see", findings[^1].Text, StringComparison.Ordinal);
     }
 
-    private static AgentBirth Birth(string agent, string? blind) => new()
-    {
-        Agent = agent,
-        Incarnation = 1,
-        Version = "test",
-        Hardware = new() { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 0 },
-        Limits = new(),
-        Telemetry = new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal)
+    private static AgentBirth Birth(string agent, string? blind) =>
+        new()
         {
-            ["ovens"] = new()
+            Agent = agent,
+            Incarnation = 1,
+            Version = "test",
+            Hardware = new()
             {
-                Messages = 40,
-                Rows = new Dictionary<string, int>(StringComparer.Ordinal),
-                Dropped = new Dictionary<string, long>(StringComparer.Ordinal),
-                Blind = blind,
+                Architecture = "x64",
+                Cores = 1,
+                MemoryBytes = 1,
+                FreeStorageBytes = 0,
             },
-        },
-    };
+            Limits = new(),
+            Telemetry = new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal)
+            {
+                ["ovens"] = new()
+                {
+                    Messages = 40,
+                    Rows = new Dictionary<string, int>(StringComparer.Ordinal),
+                    Dropped = new Dictionary<string, long>(StringComparer.Ordinal),
+                    Blind = blind,
+                },
+            },
+        };
 }

@@ -130,8 +130,10 @@ public sealed class RightsFileTests : IDisposable
     {
         Text = $"user meter\ntopci {new string('x', 500)}\n";
 
-        (await CallAsync("mosquitto", "mill-1"))
-            .IsRefusal(ExitCode.BadJob, $"would reject the line 'topci {new string('x', 53)}…': it must");
+        (await CallAsync("mosquitto", "mill-1")).IsRefusal(
+            ExitCode.BadJob,
+            $"would reject the line 'topci {new string('x', 53)}…': it must"
+        );
     }
 
     [Fact]

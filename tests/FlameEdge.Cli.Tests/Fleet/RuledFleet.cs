@@ -21,10 +21,11 @@ internal sealed class RuledFleet : IAsyncDisposable
     private Task _watching = Task.CompletedTask;
     private Task<int> _agent = Task.FromResult(0);
 
-    private RuledFleet(string? profile, bool isSigned) {
-_profile = profile;
-_isSigned = isSigned;
-}
+    private RuledFleet(string? profile, bool isSigned)
+    {
+        _profile = profile;
+        _isSigned = isSigned;
+    }
 
     /// <summary>The controller's exit code, once it has ended.</summary>
     public Task<int> Controller { get; private set; } = Task.FromResult(0);
@@ -37,7 +38,13 @@ _isSigned = isSigned;
     /// <summary>Starts a fleet at a broker without TLS.</summary>
     public static async Task<RuledFleet> StartAsync(BrokerProcess broker, string? profile = null)
     {
-        var fleet = new RuledFleet(profile is null ? null : Path.Combine(SharedData.RepositoryRoot, "brokers", profile, "profile.json"), isSigned: false) { _broker = broker };
+        var fleet = new RuledFleet(
+            profile is null ? null : Path.Combine(SharedData.RepositoryRoot, "brokers", profile, "profile.json"),
+            isSigned: false
+        )
+        {
+            _broker = broker,
+        };
         await fleet.StartAsync();
         return fleet;
     }
@@ -53,18 +60,49 @@ _isSigned = isSigned;
             await Outcome.OfAsync("identity", "issue", name, "--folder", fleet._folder["identity"]);
         }
 
-        fleet._broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = new(fleet._folder["identity", "ca.pem"], fleet.Identity("broker.pem"), fleet.Identity("broker.key")) });
+        fleet._broker = await Mosquitto.StartAsync(
+            new MosquittoSetup
+            {
+                Tls = new(fleet._folder["identity", "ca.pem"], fleet.Identity("broker.pem"), fleet.Identity("broker.key")),
+            }
+        );
         await fleet.StartAsync();
         return fleet;
     }
 
     /// <summary>Runs a verb of the tool as the operator <c>desk</c>.</summary>
-    public Task<Outcome> AskAsync(params string[] args) => Outcome.OfAsync([.. args, "--broker", Url, "--name", "desk", "--controller", "boss", "--policy", _folder["policy.json"], .. Profile("--broker-profile"), .. Files("desk")]);
+    public Task<Outcome> AskAsync(params string[] args) =>
+        Outcome.OfAsync([
+            .. args,
+            "--broker",
+            Url,
+            "--name",
+            "desk",
+            "--controller",
+            "boss",
+            "--policy",
+            _folder["policy.json"],
+            .. Profile("--broker-profile"),
+            .. Files("desk"),
+        ]);
 
     /// <summary>Signs a message with the tool, as somebody who uses another MQTT client does.</summary>
     public async Task<string> SignAsync(string name, string topic, string text)
     {
-        var start = new ProcessStartInfo("dotnet", [Path.Combine(AppContext.BaseDirectory, "flame-edge.dll"), "identity", "sign", "--topic", topic, "--cert-file", Identity($"{name}.pem"), "--key-file", Identity($"{name}.key")])
+        var start = new ProcessStartInfo(
+            "dotnet",
+            [
+                Path.Combine(AppContext.BaseDirectory, "flame-edge.dll"),
+                "identity",
+                "sign",
+                "--topic",
+                topic,
+                "--cert-file",
+                Identity($"{name}.pem"),
+                "--key-file",
+                Identity($"{name}.key"),
+            ]
+        )
         {
             UseShellExecute = false,
             RedirectStandardInput = true,
@@ -80,10 +118,12 @@ _isSigned = isSigned;
     }
 
     /// <summary>Sends a message in anybody's name.</summary>
-    public Task ForgeAsync(string topic, string text, bool isRetained) => _forger!.PublishAsync($"flameedge/{topic}", Encoding.UTF8.GetBytes(text), isRetained, _stopping.Token); // not null: it is started
+    public Task ForgeAsync(string topic, string text, bool isRetained) =>
+        _forger!.PublishAsync($"flameedge/{topic}", Encoding.UTF8.GetBytes(text), isRetained, _stopping.Token); // not null: it is started
 
     /// <summary>Waits for a message.</summary>
-    public Task<string> HearAsync(string topic, string part) => HearAsync(topic, text => text.Contains(part, StringComparison.Ordinal), part);
+    public Task<string> HearAsync(string topic, string part) =>
+        HearAsync(topic, text => text.Contains(part, StringComparison.Ordinal), part);
 
     /// <summary>Waits until the controller has read everything that was sent before.</summary>
     public async Task SettleAsync()
@@ -103,13 +143,19 @@ _isSigned = isSigned;
     /// <summary>The file of a job that needs nothing but this fleet.</summary>
     public string JobFile(string name)
     {
-        File.WriteAllText(_folder["rows.csv"], "x,y,label\n" + string.Concat(Enumerable.Range(0, 40).Select(row => $"{row % 7},{row % 5},{row % 2}\n")));
-        File.WriteAllText(_folder[$"{name}.json"], $$"""
+        File.WriteAllText(
+            _folder["rows.csv"],
+            "x,y,label\n" + string.Concat(Enumerable.Range(0, 40).Select(row => $"{row % 7},{row % 5},{row % 2}\n"))
+        );
+        File.WriteAllText(
+            _folder[$"{name}.json"],
+            $$"""
             { "job": "{{name}}",
               "topology": { "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ], "channels": [ { "name": "param", "pair": ["trainer", "aggregator"] } ] },
               "datasets": [ { "name": "{{name}}-rows", "path": "rows.csv", "label": "label" } ],
               "model": { "kind": "softmax", "input": [2], "classes": 2 }, "rounds": { "count": 2 } }
-            """);
+            """
+        );
         return _folder[$"{name}.json"];
     }
 
@@ -138,24 +184,75 @@ _isSigned = isSigned;
 
     private async Task JoinAsync()
     {
-        File.WriteAllText(_folder["policy.json"], $$"""{ "controllers": ["boss", "boss-2"], "operators": ["desk"], "requireSigned": {{(_isSigned ? "true" : "false")}} }""");
-        _forger = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(Url), BrokerProfile = _profile, Prefix = "outside", CaFile = _isSigned ? _folder["identity", "ca.pem"] : null }, new("forger"));
+        File.WriteAllText(
+            _folder["policy.json"],
+            $$"""{ "controllers": ["boss", "boss-2"], "operators": ["desk"], "requireSigned": {{(_isSigned ? "true" : "false")}} }"""
+        );
+        _forger = await MqttSession.ConnectAsync(
+            new MqttOptions
+            {
+                Broker = new Uri(Url),
+                BrokerProfile = _profile,
+                Prefix = "outside",
+                CaFile = _isSigned ? _folder["identity", "ca.pem"] : null,
+            },
+            new("forger")
+        );
         _watching = WatchAsync();
         Directory.CreateDirectory(_folder["data"]);
         Controller = FlameEdgeHost.RunAsync(
-            ["controller", "--name", "boss", "--broker", Url, "--state", _folder["boss"], "--policy", _folder["policy.json"],
-            .. Profile("--broker-profile"), .. Files("boss")], null, null, _output, _output, _stopping.Token);
+            [
+                "controller",
+                "--name",
+                "boss",
+                "--broker",
+                Url,
+                "--state",
+                _folder["boss"],
+                "--policy",
+                _folder["policy.json"],
+                .. Profile("--broker-profile"),
+                .. Files("boss"),
+            ],
+            null,
+            null,
+            _output,
+            _output,
+            _stopping.Token
+        );
         string[] trust = _isSigned ? ["--set", $"broker.caFile={_folder["identity", "ca.pem"]}"] : [];
         string[] adapted = _profile is null ? [] : ["--set", $"broker.profile={_profile}"];
         _agent = AgentHost.RunAsync(
-            ["serve", "--name", "press-1", "--broker", Url, "--state", _folder["press-1"], "--data", _folder["data"], "--set",
-            $"policy={_folder["policy.json"]}", .. adapted, .. trust], null, null, _output, _output, _stopping.Token);
+            [
+                "serve",
+                "--name",
+                "press-1",
+                "--broker",
+                Url,
+                "--state",
+                _folder["press-1"],
+                "--data",
+                _folder["data"],
+                "--set",
+                $"policy={_folder["policy.json"]}",
+                .. adapted,
+                .. trust,
+            ],
+            null,
+            null,
+            _output,
+            _output,
+            _stopping.Token
+        );
         await HearAsync("fleet/press-1/task", "\"boss\"");
     }
 
     private string[] Profile(string option) => _profile is null ? [] : [option, _profile];
 
-    private string[] Files(string name) => _isSigned ? ["--ca-file", _folder["identity", "ca.pem"], "--cert-file", Identity($"{name}.pem"), "--key-file", Identity($"{name}.key")] : [];
+    private string[] Files(string name) =>
+        _isSigned
+            ? ["--ca-file", _folder["identity", "ca.pem"], "--cert-file", Identity($"{name}.pem"), "--key-file", Identity($"{name}.key")]
+            : [];
 
     private string Identity(string file) => _folder["identity", "issued", file];
 

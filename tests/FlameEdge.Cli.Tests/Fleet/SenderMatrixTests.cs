@@ -6,7 +6,8 @@ namespace FlameEdge.Cli.Tests.Fleet;
 /// <summary>Who may say what, at each broker: <c>press-1</c> is an agent, <c>boss</c> the running controller, <c>boss-2</c> a listed one, <c>desk</c> an operator. Judged by what an observer receives.</summary>
 public class SenderMatrixTests
 {
-    private const string Hardware = """ "version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{} """;
+    private const string Hardware =
+        """ "version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{} """;
 
     private static readonly (string Topic, string Text)[] s_withoutEffect =
     [
@@ -61,7 +62,11 @@ public class SenderMatrixTests
 
         await RequireRefusedAsync(fleet, """{"epoch":0,"controller":"boss-2","revision":1}""", "follows boss with epoch");
         await RequireRefusedAsync(fleet, """{"epoch":9000,"controller":"press-2","revision":1}""", "does not allow the controller");
-        await fleet.ForgeAsync("fleet/press-1/config", """{"datasets":[{"name":"d","path":"/outside.csv","label":"y","classes":2}],"labels":{"site":"north"}}""", isRetained: true);
+        await fleet.ForgeAsync(
+            "fleet/press-1/config",
+            """{"datasets":[{"name":"d","path":"/outside.csv","label":"y","classes":2}],"labels":{"site":"north"}}""",
+            isRetained: true
+        );
         await fleet.HearAsync("fleet/press-1/state", "\"refused\":[{\"key\":\"datasets");
         await fleet.HearAsync("fleet/press-1/birth", "\"north\"");
 

@@ -30,9 +30,17 @@ public partial class SignedFleetTests
 
         await fleet.ForgeAsync("fleet/press-1/config", """{"labels":{"site":"north"}}""", isRetained: true);
         await fleet.HearAsync("fleet/press-1/state", "it is not signed");
-        await fleet.ForgeAsync("fleet/press-1/config", await fleet.SignAsync("desk", "fleet/press-1/config", """{"labels":{"site":"south"}}"""), isRetained: true);
+        await fleet.ForgeAsync(
+            "fleet/press-1/config",
+            await fleet.SignAsync("desk", "fleet/press-1/config", """{"labels":{"site":"south"}}"""),
+            isRetained: true
+        );
         await fleet.HearAsync("fleet/press-1/birth", "\"south\"");
-        await fleet.ForgeAsync("fleet/press-1/config", await fleet.SignAsync("press-1", "fleet/press-1/config", """{"labels":{"site":"west"}}"""), isRetained: true);
+        await fleet.ForgeAsync(
+            "fleet/press-1/config",
+            await fleet.SignAsync("press-1", "fleet/press-1/config", """{"labels":{"site":"west"}}"""),
+            isRetained: true
+        );
         await fleet.HearAsync("fleet/press-1/state", "which is not an operator");
     }
 

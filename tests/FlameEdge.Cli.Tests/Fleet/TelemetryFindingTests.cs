@@ -20,7 +20,13 @@ public sealed class TelemetryFindingTests
             Agent = "line-1",
             Incarnation = 1,
             Version = "test",
-            Hardware = new() { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 0 },
+            Hardware = new()
+            {
+                Architecture = "x64",
+                Cores = 1,
+                MemoryBytes = 1,
+                FreeStorageBytes = 0,
+            },
             Limits = new(),
             Telemetry = new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal) { ["oven"] = figures },
         };

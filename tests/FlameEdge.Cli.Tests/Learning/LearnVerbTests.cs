@@ -24,8 +24,11 @@ public sealed class LearnVerbTests
         (await plant.LearnAsync("cnd")).IsRefusal(ExitCode.BadJob, "no gateway has the dataset 'cnd'", "They have: cnc");
         (await plant.LearnAsync("../Cnc #")).IsRefusal(ExitCode.BadJob, "They have: cnc");
         (await plant.LearnAsync("cnc")).IsRefusal(ExitCode.BadJob, "only gw-1 can learn 'cnc'", "flame-edge learn cnc --shared");
-        (await plant.LearnAsync("cnc", "--shared", "--controller", "other"))
-            .IsRefusal(ExitCode.TimedOut, "controller 'other' did not answer", "'flame-edge controller' starts one");
+        (await plant.LearnAsync("cnc", "--shared", "--controller", "other")).IsRefusal(
+            ExitCode.TimedOut,
+            "controller 'other' did not answer",
+            "'flame-edge controller' starts one"
+        );
 
         await plant.StopAsync("gw-1");
         (await plant.LearnAsync("cnc")).IsRefusal(ExitCode.BadJob, "Start gw-1 again");
@@ -83,9 +86,10 @@ public sealed class LearnVerbTests
 
         SiteTable.Write(output, workers);
 
-        var lines = from line in output.ToString().Split('\n')
-                    where line.Any(char.IsLetter)
-                    select string.Join('|', line.Split("  ", StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries));
+        var lines =
+            from line in output.ToString().Split('\n')
+            where line.Any(char.IsLetter)
+            select string.Join('|', line.Split("  ", StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries));
         Assert.Equal(
             [
                 "gateway|ok|bearing|leak",
@@ -95,7 +99,8 @@ public sealed class LearnVerbTests
                 "gw-2 has 4.",
                 "gw-3 has not reported its rows: it waits for the others, or runs an earlier version.",
             ],
-            lines);
+            lines
+        );
     }
 
     [Fact]

@@ -31,13 +31,24 @@ public sealed class LearningFleetTests
 
     private static AgentReading Gateway(string name, bool hasClasses = true, string model = "cnc")
     {
-        TelemetryFigures figures = new() { Messages = 1, Rows = new Dictionary<string, int>(), Dropped = new Dictionary<string, long>() };
+        TelemetryFigures figures = new()
+        {
+            Messages = 1,
+            Rows = new Dictionary<string, int>(),
+            Dropped = new Dictionary<string, long>(),
+        };
         AgentBirth birth = new()
         {
             Agent = name,
             Incarnation = 1,
             Version = "test",
-            Hardware = new() { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 1 },
+            Hardware = new()
+            {
+                Architecture = "x64",
+                Cores = 1,
+                MemoryBytes = 1,
+                FreeStorageBytes = 1,
+            },
             Limits = new(),
             Telemetry = new Dictionary<string, TelemetryFigures> { ["cnc"] = figures },
             Unlabelled = hasClasses ? ["cnc"] : null,

@@ -31,7 +31,10 @@ internal sealed class Plant : IAsyncDisposable
     {
         await _fleet.InitializeAsync();
         _person = await MqttSession.ConnectAsync(
-            new MqttOptions { Broker = new(_fleet.Url), Prefix = "outside" }, new("person"), cancellationToken: _stopping.Token);
+            new MqttOptions { Broker = new(_fleet.Url), Prefix = "outside" },
+            new("person"),
+            cancellationToken: _stopping.Token
+        );
         _listening = ListenAsync();
         foreach (var gateway in gateways)
         {
@@ -44,7 +47,9 @@ internal sealed class Plant : IAsyncDisposable
     {
         // A test sends faster than a machine, so an alarm waits for one second in place of 30.
         var file = _fleet.PathOf($"{gateway}.json");
-        await File.WriteAllTextAsync(file, $$"""
+        await File.WriteAllTextAsync(
+            file,
+            $$"""
             {
               "telemetry": [{
                 "name": "cnc", "filter": "plant/{{gateway}}/+", "deviceLevel": 2, "fields": ["load", "vibration", "coolant"],
@@ -52,7 +57,9 @@ internal sealed class Plant : IAsyncDisposable
               }],
               "monitors": [{ "dataset": "cnc", "model": "cnc", "alarm": { "raiseAfter": "1s" } }]
             }
-            """, _stopping.Token);
+            """,
+            _stopping.Token
+        );
         _agents[gateway] = new(gateway, _fleet.Url, _fleet.PathOf(gateway), _fleet.PathOf("data"), Log, "--config", file);
         await UntilAsync($"fleet/{gateway}/birth", static birth => birth["telemetry"]?["cnc"] is not null && birth["uses"] is not null);
     }
@@ -69,20 +76,24 @@ internal sealed class Plant : IAsyncDisposable
         _fleet.AskAsync(["learn", .. arguments, "--folder", _fleet.PathOf("jobs")]);
 
     /// <summary>Lets the machines send until the last message on a topic fits.</summary>
-    public Task UntilAsync(string topic, Func<JsonNode, bool> fits, Func<Task>? meanwhile = null) => Eventually.HoldsAsync(
-        async () =>
-        {
-            await SendAsync();
-            await (meanwhile?.Invoke() ?? Task.CompletedTask);
-            return Last(topic) is { } message && fits(message);
-        },
-        () => $"{string.Join('\n', _last.Select(static one => $"{one.Key} {one.Value?.ToJsonString()}").Order())}\n{_fleet.Output}{Log}",
-        topic);
+    public Task UntilAsync(string topic, Func<JsonNode, bool> fits, Func<Task>? meanwhile = null) =>
+        Eventually.HoldsAsync(
+            async () =>
+            {
+                await SendAsync();
+                await (meanwhile?.Invoke() ?? Task.CompletedTask);
+                return Last(topic) is { } message && fits(message);
+            },
+            () =>
+                $"{string.Join('\n', _last.Select(static one => $"{one.Key} {one.Value?.ToJsonString()}").Order())}\n{_fleet.Output}{Log}",
+            topic
+        );
 
     /// <summary>Waits until a gateway's site reports something about a class.</summary>
-    public Task UntilKnownAsync(string gateway, string name, Func<JsonNode, bool> fits) => UntilAsync(
-        $"fleet/{gateway}/state",
-        state => state["work"]?.AsArray().FirstOrDefault()?["known"]?.AsArray().Any(one => $"{one!["name"]}" == name && fits(one)) == true);
+    public Task UntilKnownAsync(string gateway, string name, Func<JsonNode, bool> fits) =>
+        UntilAsync($"fleet/{gateway}/state", state =>
+            state["work"]?.AsArray().FirstOrDefault()?["known"]?.AsArray().Any(one => $"{one!["name"]}" == name && fits(one)) == true
+        );
 
     /// <summary>Labels a machine from this moment on, until the label has 30 rows.</summary>
     public async Task LabelAsync(string machine, string name)
@@ -96,7 +107,8 @@ internal sealed class Plant : IAsyncDisposable
         await UntilAsync(
             $"{topic}/state",
             state => $"{state["answer"]?["class"]}" == name && (int)state["answer"]!["rows"]! >= 30,
-            () => ++sent % 40 == 0 ? _person.PublishAsync(answers, answer, false, _stopping.Token) : Task.CompletedTask);
+            () => ++sent % 40 == 0 ? _person.PublishAsync(answers, answer, false, _stopping.Token) : Task.CompletedTask
+        );
     }
 
     /// <summary>The last message on a topic; null for none, or an empty one.</summary>

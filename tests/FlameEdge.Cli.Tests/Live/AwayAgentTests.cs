@@ -55,9 +55,11 @@ public sealed class AwayAgentTests : IDisposable
         {
             await person.Live.PostAsync(s_commands, "test"u8.ToArray(), Stop);
             await UntilListedAsync("oven-1: test alarm");
-            await Eventually.HoldsAsync(async () => await DoctorAsync() is var said
+            await Eventually.HoldsAsync(async () =>
+                await DoctorAsync() is var said
                 && said.Contains("BAD  state of bakery: its database was found damaged", StringComparison.Ordinal)
-                && said.Contains("burnt 1", StringComparison.Ordinal));
+                && said.Contains("burnt 1", StringComparison.Ordinal)
+            );
         }
 
         // Without the devices' own files, only their list is left.
@@ -66,7 +68,8 @@ public sealed class AwayAgentTests : IDisposable
         await using (Join())
         {
             await Eventually.HoldsAsync(() =>
-                _log.ToString().Contains("does not know: ovens/oven-1, ovens/oven-2", StringComparison.Ordinal));
+                _log.ToString().Contains("does not know: ovens/oven-1, ovens/oven-2", StringComparison.Ordinal)
+            );
             Assert.Equal(string.Empty, await ListAsync());
         }
     }
@@ -205,12 +208,14 @@ public sealed class AwayAgentTests : IDisposable
 
     private async Task<string> DoctorAsync() => (await Outcome.OfAsync("doctor", "--broker", _url, "--state", _folder["other"])).Output;
 
-    private Task UntilListedAsync(string text, Func<Task>? send = null, params string[] more) => Eventually.HoldsAsync(
-        async () =>
-        {
-            await (send?.Invoke() ?? Task.CompletedTask);
-            return (await ListAsync(more)).Contains(text, StringComparison.Ordinal);
-        },
-        _log.ToString,
-        text);
+    private Task UntilListedAsync(string text, Func<Task>? send = null, params string[] more) =>
+        Eventually.HoldsAsync(
+            async () =>
+            {
+                await (send?.Invoke() ?? Task.CompletedTask);
+                return (await ListAsync(more)).Contains(text, StringComparison.Ordinal);
+            },
+            _log.ToString,
+            text
+        );
 }

@@ -49,13 +49,17 @@ public sealed class FirstDayTextTests
     }
 
     [Fact]
-    public void An_answer_confirms_the_time_before_it_too() => Assert.Equal(
-        "Kept at 1970-01-01 00:00: 58 rows of bearing, 57 of ok.",
-        _text.Answer(new("bearing", 58, DateTimeOffset.UnixEpoch) { Before = "ok", BeforeRows = 57 }));
+    public void An_answer_confirms_the_time_before_it_too() =>
+        Assert.Equal(
+            "Kept at 1970-01-01 00:00: 58 rows of bearing, 57 of ok.",
+            _text.Answer(new("bearing", 58, DateTimeOffset.UnixEpoch) { Before = "ok", BeforeRows = 57 })
+        );
 
-    private static LiveMessage Learning(string until) => Message(
-        "press-1",
-        "line-1",
-        LiveKind.State,
-        $$"""{"device":"press-1","since":"2026-03-01T12:00:00Z","learningUntil":"2026-03-{{until}}:00Z"}""");
+    private static LiveMessage Learning(string until) =>
+        Message(
+            "press-1",
+            "line-1",
+            LiveKind.State,
+            $$"""{"device":"press-1","since":"2026-03-01T12:00:00Z","learningUntil":"2026-03-{{until}}:00Z"}"""
+        );
 }

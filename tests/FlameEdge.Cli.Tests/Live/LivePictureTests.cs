@@ -20,7 +20,10 @@ public class LivePictureTests
         Assert.Equal(DeviceCondition.Unknown, Assert.Single(_picture.Take(new("line-1"), isLost: true)).Condition);
         Assert.Empty(_picture.Take(new("line-1"), isLost: true));
         Assert.Equal(DeviceCondition.Unknown, _picture.Take(StateOf("press-2"))?.Condition);
-        Assert.Equal([DeviceCondition.Alarm, DeviceCondition.Ok], _picture.Take(new("line-1"), isLost: false).Select(device => device.Condition));
+        Assert.Equal(
+            [DeviceCondition.Alarm, DeviceCondition.Ok],
+            _picture.Take(new("line-1"), isLost: false).Select(device => device.Condition)
+        );
     }
 
     [Fact]
@@ -52,7 +55,10 @@ public class LivePictureTests
 
     [Theory]
     [InlineData(LiveKind.Alarm, """{"text":"hot","severity":"major","time":"2026-03-01T12:00:00Z","kind":"unusual","because":[null]}""")]
-    [InlineData(LiveKind.Alarm, """{"text":"hot","severity":"major","time":"2026-03-01T12:00:00Z","kind":"unusual","because":[{"is":1}]}""")]
+    [InlineData(
+        LiveKind.Alarm,
+        """{"text":"hot","severity":"major","time":"2026-03-01T12:00:00Z","kind":"unusual","because":[{"is":1}]}"""
+    )]
     [InlineData(LiveKind.Question, """{"id":"w81","guess":"bearing"}""")]
     [InlineData(LiveKind.Question, """{"id":"w81","guess":"bearing","classes":["healthy",null],"because":[]}""")]
     [InlineData(LiveKind.Question, """{"id":"w81","guess":"bearing","classes":["healthy"],"because":[{}]}""")]
@@ -76,7 +82,9 @@ public class LivePictureTests
     [Fact]
     public void Json_has_keys_that_this_version_does_not_know()
     {
-        var device = _picture.Take(Message("press-1", "line-1", LiveKind.State, """{"device":"press-1","since":"2026-03-01T12:00:00Z","colour":"ü"}"""));
+        var device = _picture.Take(
+            Message("press-1", "line-1", LiveKind.State, """{"device":"press-1","since":"2026-03-01T12:00:00Z","colour":"ü"}""")
+        );
 
         using var json = JsonDocument.Parse(DeviceJson.Line(device!)); // not null: the message is new
         Assert.Equal("ü", json.RootElement.GetProperty("state").GetProperty("colour").GetString());

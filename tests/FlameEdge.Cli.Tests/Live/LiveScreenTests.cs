@@ -27,7 +27,8 @@ public class LiveScreenTests
     [Fact]
     public void Measured_values_stand_beside_what_is_expected_with_their_unit()
     {
-        const string State = """{"device":"press-1","since":"2026-03-01T12:00:00Z","numbers":{"power":{"unit":"kW","value":3.4,"expected":3.1,"forecast":3.9},"flow":{"expected":0.25},"heat":null}}""";
+        const string State =
+            """{"device":"press-1","since":"2026-03-01T12:00:00Z","numbers":{"power":{"unit":"kW","value":3.4,"expected":3.1,"forecast":3.9},"flow":{"expected":0.25},"heat":null}}""";
         _screen.Devices.Update(Of(StateOf("press-2"), Message("press-1", "line-1", LiveKind.State, State)));
 
         var lines = Lines(160);
@@ -76,8 +77,14 @@ public class LiveScreenTests
         Assert.Null(Press('0'));
         var request = Press('2')!; // not null: it would fail here
         using var answer = JsonDocument.Parse(request.Text);
-        Assert.Equal((new LiveTopic(new("line-1"), "presses", "press-2", LiveKind.Answer), "worn \"bearing\""), (request.Topic, request.Words));
-        Assert.Equal(("w81", "worn \"bearing\""), (answer.RootElement.GetProperty("id").GetString(), answer.RootElement.GetProperty("class").GetString()));
+        Assert.Equal(
+            (new LiveTopic(new("line-1"), "presses", "press-2", LiveKind.Answer), "worn \"bearing\""),
+            (request.Topic, request.Words)
+        );
+        Assert.Equal(
+            ("w81", "worn \"bearing\""),
+            (answer.RootElement.GetProperty("id").GetString(), answer.RootElement.GetProperty("class").GetString())
+        );
         Assert.Equal("usual", Press('u')?.Text);
     }
 
@@ -130,7 +137,13 @@ public class LiveScreenTests
     public void The_picture_fits_the_terminal(int width, int height)
     {
         var reason = new FlameEdge.Live.LiveReason("vibration.x std", 0.41, [0.08, 0.15]) { AlarmAbove = 0.31 };
-        _screen.Devices.Update(Of([.. Enumerable.Range(10, 80).Select(number => StateOf($"press-{number}", text: new string('x', 300))), AlarmOf("press-10", $"press-10: {new string('x', 300)}", "major", reason, reason, reason, reason), QuestionOf("press-10", "w81", [.. Enumerable.Range(1, 12).Select(number => $"class {number} {new string('x', 30)}")])]));
+        _screen.Devices.Update(
+            Of([
+                .. Enumerable.Range(10, 80).Select(number => StateOf($"press-{number}", text: new string('x', 300))),
+                AlarmOf("press-10", $"press-10: {new string('x', 300)}", "major", reason, reason, reason, reason),
+                QuestionOf("press-10", "w81", [.. Enumerable.Range(1, 12).Select(number => $"class {number} {new string('x', 30)}")]),
+            ])
+        );
 
         var lines = Shown(_screen.Render(width, height), width).Split('\n');
 
@@ -143,17 +156,32 @@ public class LiveScreenTests
     public void Text_of_users_is_shown_and_never_obeyed()
     {
         const string Text = "[red]hot[/] \u001b[2J\u009b1m\u202Eabc\r\n\u2028ü 冷";
-        var devices = Of(StateOf("press-1", name: Text, text: Text), AlarmOf("press-1", Text, "major", new FlameEdge.Live.LiveReason(Text, 1, [])), QuestionOf("press-1", Text, Text));
+        var devices = Of(
+            StateOf("press-1", name: Text, text: Text),
+            AlarmOf("press-1", Text, "major", new FlameEdge.Live.LiveReason(Text, 1, [])),
+            QuestionOf("press-1", Text, Text)
+        );
         _screen.Devices.Update(devices);
 
-        foreach (var shown in new[] { Shown(_screen.Render(200, 24), 200), new DeviceText(TimeProvider.System).Line(devices[0]), DeviceJson.Line(devices[0]) })
+        foreach (
+            var shown in new[]
+            {
+                Shown(_screen.Render(200, 24), 200),
+                new DeviceText(TimeProvider.System).Line(devices[0]),
+                DeviceJson.Line(devices[0]),
+            }
+        )
         {
             Assert.Contains("[red]hot[/] ", shown, StringComparison.Ordinal);
             Assert.DoesNotContain(shown, letter => (char.IsControl(letter) && letter is not '\n') || letter is '\u202E' or '\u2028');
         }
     }
 
-    private string[] Lines(int width = 100) => Shown(_screen.Render(width, 24), width).Split('\n', StringSplitOptions.RemoveEmptyEntries).Where(line => !string.IsNullOrWhiteSpace(line)).ToArray();
+    private string[] Lines(int width = 100) =>
+        Shown(_screen.Render(width, 24), width)
+            .Split('\n', StringSplitOptions.RemoveEmptyEntries)
+            .Where(line => !string.IsNullOrWhiteSpace(line))
+            .ToArray();
 
     private DeviceRequest? Press(char letter) => _screen.Press(new(letter, ConsoleKey.None, shift: false, alt: false, control: false));
 

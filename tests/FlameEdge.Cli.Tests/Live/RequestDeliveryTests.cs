@@ -13,7 +13,12 @@ namespace FlameEdge.Cli.Tests.Live;
 public sealed class RequestDeliveryTests
 {
     private static readonly LiveTopic s_answers = new(new("bakery"), "ovens", "oven-1", LiveKind.Answer);
-    private static readonly LiveState s_atCluster = new() { Device = "oven-1", Since = default, Cluster = true };
+    private static readonly LiveState s_atCluster = new()
+    {
+        Device = "oven-1",
+        Since = default,
+        Cluster = true,
+    };
     private static readonly TimeSpan s_betweenPings = TimeSpan.FromSeconds(1);
 
     private readonly TestClock _clock = new();
@@ -79,8 +84,10 @@ public sealed class RequestDeliveryTests
         }
 
         public IAsyncEnumerable<LiveMessage> WatchAsync(
-            AgentId? agent, IReadOnlyList<LiveKind> kinds, CancellationToken cancellationToken) =>
-            _pongs.Reader.ReadAllAsync(cancellationToken);
+            AgentId? agent,
+            IReadOnlyList<LiveKind> kinds,
+            CancellationToken cancellationToken
+        ) => _pongs.Reader.ReadAllAsync(cancellationToken);
 
         public Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken) => throw new NotSupportedException();
 

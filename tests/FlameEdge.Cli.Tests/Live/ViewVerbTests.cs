@@ -35,9 +35,15 @@ public class ViewVerbTests
         var (code, output, error) = await tool.EndAsync();
 
         Assert.Equal((ExitCode.BadJob, string.Empty), (code, output));
-        Assert.StartsWith("other machines can reach --address 0.0.0.0, so the page needs a password and TLS", error, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "other machines can reach --address 0.0.0.0, so the page needs a password and TLS",
+            error,
+            StringComparison.Ordinal
+        );
     }
 
-    private static Task UntilGoneAsync(HttpClient browser, Uri address) => Eventually.HoldsAsync(async () =>
-        await Record.ExceptionAsync(async () => (await browser.GetAsync(address)).Dispose()) is HttpRequestException);
+    private static Task UntilGoneAsync(HttpClient browser, Uri address) =>
+        Eventually.HoldsAsync(async () =>
+            await Record.ExceptionAsync(async () => (await browser.GetAsync(address)).Dispose()) is HttpRequestException
+        );
 }

@@ -13,7 +13,11 @@ public sealed class MetricsPageTests
     public void The_page_lists_every_instrument_with_its_unit_and_kind()
     {
         using var probe = new MetricsProbe();
-        foreach (var type in new[] { typeof(JobRunner), typeof(MqttSession) }.SelectMany(one => one.Assembly.GetTypes()).Where(type => type.Name.EndsWith("Metrics", StringComparison.Ordinal) || type.Name == "FlameEdgeMeter"))
+        foreach (
+            var type in new[] { typeof(JobRunner), typeof(MqttSession) }
+                .SelectMany(one => one.Assembly.GetTypes())
+                .Where(type => type.Name.EndsWith("Metrics", StringComparison.Ordinal) || type.Name == "FlameEdgeMeter")
+        )
         {
             RuntimeHelpers.RunClassConstructor(type.TypeHandle);
         }
@@ -26,12 +30,14 @@ public sealed class MetricsPageTests
         var ours = probe.Instruments.Values.Where(one => !one.Name.StartsWith("example.", StringComparison.Ordinal));
         Assert.Equal(
             ours.Select(one => $"| `{one.Name}` | {one.Unit} | {KindOf(one)} | {one.Description}").Order(StringComparer.Ordinal),
-            listed.Order(StringComparer.Ordinal));
+            listed.Order(StringComparer.Ordinal)
+        );
     }
 
-    private static string KindOf(Instrument instrument) => instrument.GetType().Name.Split('`')[0].Replace("Observable", string.Empty, StringComparison.Ordinal) switch
-    {
-        "UpDownCounter" => "up-down counter",
-        var kind => kind.ToLowerInvariant(),
-    };
+    private static string KindOf(Instrument instrument) =>
+        instrument.GetType().Name.Split('`')[0].Replace("Observable", string.Empty, StringComparison.Ordinal) switch
+        {
+            "UpDownCounter" => "up-down counter",
+            var kind => kind.ToLowerInvariant(),
+        };
 }

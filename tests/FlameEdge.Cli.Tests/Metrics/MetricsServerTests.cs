@@ -33,7 +33,10 @@ public sealed class MetricsServerTests
         async Task<HttpStatusCode> GetAsync(string path, string host)
         {
             // On a connection of its own: behind a refused name, .NET's listener may answer the next request with nothing.
-            using var request = new HttpRequestMessage(HttpMethod.Get, path) { Headers = { Host = $"{host}:{port}", ConnectionClose = true } };
+            using var request = new HttpRequestMessage(HttpMethod.Get, path)
+            {
+                Headers = { Host = $"{host}:{port}", ConnectionClose = true },
+            };
             using var answer = await client.SendAsync(request, TestContext.Current.CancellationToken);
             return answer.StatusCode;
         }
@@ -45,17 +48,29 @@ public sealed class MetricsServerTests
         using var meter = new Meter("FlameEdge");
         var text = await ReadAsync(meter);
 
-        Assert.Contains("# TYPE example_io_bytes_total counter\nexample_io_bytes_total{example_name=\"a \\\"b\\\" \\\\ \\n\"} 5\n", text, StringComparison.Ordinal);
-        Assert.Contains("# HELP example_share_ratio A share.\n# TYPE example_share_ratio gauge\nexample_share_ratio 0.25\n", text, StringComparison.Ordinal);
+        Assert.Contains(
+            "# TYPE example_io_bytes_total counter\nexample_io_bytes_total{example_name=\"a \\\"b\\\" \\\\ \\n\"} 5\n",
+            text,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "# HELP example_share_ratio A share.\n# TYPE example_share_ratio gauge\nexample_share_ratio 0.25\n",
+            text,
+            StringComparison.Ordinal
+        );
         Assert.Contains("example_things 7\n", text, StringComparison.Ordinal);
-        Assert.Contains("""
+        Assert.Contains(
+            """
             example_wait_seconds_bucket{le="1"} 1
             example_wait_seconds_bucket{le="10"} 2
             example_wait_seconds_bucket{le="+Inf"} 3
             example_wait_seconds_sum 102.5
             example_wait_seconds_count 3
 
-            """.ReplaceLineEndings("\n"), text, StringComparison.Ordinal);
+            """.ReplaceLineEndings("\n"),
+            text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -65,13 +80,25 @@ public sealed class MetricsServerTests
         Assert.SkipUnless(File.Exists(Promtool), "promtool is missing: apt-get install prometheus");
         using var meter = new Meter("FlameEdge");
 
-        using var checker = Process.Start(new ProcessStartInfo(Promtool, "check metrics") { UseShellExecute = false, RedirectStandardInput = true, RedirectStandardError = true, RedirectStandardOutput = true })!;
+        using var checker = Process.Start(
+            new ProcessStartInfo(Promtool, "check metrics")
+            {
+                UseShellExecute = false,
+                RedirectStandardInput = true,
+                RedirectStandardError = true,
+                RedirectStandardOutput = true,
+            }
+        )!;
         await checker.StandardInput.WriteAsync(await ReadAsync(meter));
         checker.StandardInput.Close();
-        var said = await checker.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken) + await checker.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
+        var said =
+            await checker.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken)
+            + await checker.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
 
         // OpenTelemetry's names for counts end like this.
-        Assert.All(said.Split('\n', StringSplitOptions.RemoveEmptyEntries), line => Assert.EndsWith("should not have \"_count\" suffix", line, StringComparison.Ordinal));
+        Assert.All(said.Split('\n', StringSplitOptions.RemoveEmptyEntries), line =>
+            Assert.EndsWith("should not have \"_count\" suffix", line, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -79,12 +106,18 @@ public sealed class MetricsServerTests
     {
         using var meter = new Meter("FlameEdge");
         string[] agents = ["a", "b"];
-        meter.CreateObservableGauge("example.up", () => agents.Select(agent => new Measurement<int>(1, new KeyValuePair<string, object?>("agent", agent))));
+        meter.CreateObservableGauge("example.up", () =>
+            agents.Select(agent => new Measurement<int>(1, new KeyValuePair<string, object?>("agent", agent)))
+        );
         var port = FreePort();
         await using var server = new MetricsServer(port);
         using var client = new HttpClient();
 
-        Assert.Contains("example_up{agent=\"b\"} 1\n", await client.GetStringAsync($"http://localhost:{port}/metrics", TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.Contains(
+            "example_up{agent=\"b\"} 1\n",
+            await client.GetStringAsync($"http://localhost:{port}/metrics", TestContext.Current.CancellationToken),
+            StringComparison.Ordinal
+        );
         agents = ["a"];
         var text = await client.GetStringAsync($"http://localhost:{port}/metrics", TestContext.Current.CancellationToken);
 
@@ -100,7 +133,13 @@ public sealed class MetricsServerTests
         sent.Add(5, new KeyValuePair<string, object?>("example.name", "a \"b\" \\ \n"));
         meter.CreateGauge<double>("example.share", "1", "A share.").Record(0.25);
         meter.CreateUpDownCounter<int>("example.things", "{thing}", "Things.").Add(7);
-        var wait = meter.CreateHistogram("example.wait", "s", "Waiting.", tags: null, new InstrumentAdvice<double> { HistogramBucketBoundaries = [1, 10] });
+        var wait = meter.CreateHistogram(
+            "example.wait",
+            "s",
+            "Waiting.",
+            tags: null,
+            new InstrumentAdvice<double> { HistogramBucketBoundaries = [1, 10] }
+        );
         Array.ForEach([0.5, 2, 100], value => wait.Record(value));
         using var client = new HttpClient();
         return await client.GetStringAsync($"http://localhost:{port}/metrics", TestContext.Current.CancellationToken);

@@ -49,7 +49,8 @@ public sealed class OtlpExportTests
                 {
                     environment[parts[0]] = parts[1].Replace("URL", $"http://127.0.0.1:{port}", StringComparison.Ordinal);
                 }
-            });
+            }
+        );
         var (code, _, error) = await run.EndAsync();
         collector.Stop();
         await collecting;
@@ -69,7 +70,8 @@ public sealed class OtlpExportTests
                     received.AddOrUpdate(
                         context.Request.Url!.AbsolutePath + context.Request.Headers["hall"],
                         _ => Encoding.Latin1.GetString(body.ToArray()),
-                        (_, before) => before + Encoding.Latin1.GetString(body.ToArray()));
+                        (_, before) => before + Encoding.Latin1.GetString(body.ToArray())
+                    );
                     context.Response.Close();
                 }
             }

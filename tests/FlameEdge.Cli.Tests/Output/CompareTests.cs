@@ -19,7 +19,11 @@ public sealed class CompareTests : IDisposable
         var compared = await Outcome.OfAsync("compare", _folder["long"] + "/", _folder["short"], "--plot", _folder["new", "curves.png"]);
 
         Assert.True(compared.Code == ExitCode.Ok, compared.Error);
-        var rows = compared.Output.Split('\n').Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries)).Where(words => words is [_, _, _, "177", ..]).ToList();
+        var rows = compared
+            .Output.Split('\n')
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .Where(words => words is [_, _, _, "177", ..])
+            .ToList();
         Assert.Equal([(_folder["long"], "3"), (_folder["short"], "1")], rows.Select(words => (words[0], words[4])));
         Assert.True(new FileInfo(_folder["new", "curves.png"]).Length > 5_000, "the picture is empty");
     }

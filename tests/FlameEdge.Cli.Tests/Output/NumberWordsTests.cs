@@ -9,7 +9,16 @@ namespace FlameEdge.Cli.Tests.Output;
 public sealed class NumberWordsTests : IDisposable
 {
     private static readonly string[] s_wrong = ["accuracy", "class", "nats"];
-    private static readonly JobStatus s_classes = new() { Job = "presses", Generation = "g", State = JobPhase.Running, Accuracy = 0.5, EvaluationRows = 9, Controller = "c", Epoch = 1 };
+    private static readonly JobStatus s_classes = new()
+    {
+        Job = "presses",
+        Generation = "g",
+        State = JobPhase.Running,
+        Accuracy = 0.5,
+        EvaluationRows = 9,
+        Controller = "c",
+        Epoch = 1,
+    };
     private readonly TemporaryFolder _folder = new();
 
     public void Dispose() => _folder.Dispose();
@@ -17,8 +26,18 @@ public sealed class NumberWordsTests : IDisposable
     [Fact]
     public async Task A_run_and_its_comparison_speak_of_errors()
     {
-        File.WriteAllLines(_folder["meter.csv"], ["load,power", .. Enumerable.Range(0, 40).Select(row => string.Create(CultureInfo.InvariantCulture, $"{row % 9},{100.5 + (10 * (row % 9)) + (row % 2)}"))]);
-        await File.WriteAllTextAsync(_folder["job.yaml"], """
+        File.WriteAllLines(
+            _folder["meter.csv"],
+            [
+                "load,power",
+                .. Enumerable
+                    .Range(0, 40)
+                    .Select(row => string.Create(CultureInfo.InvariantCulture, $"{row % 9},{100.5 + (10 * (row % 9)) + (row % 2)}")),
+            ]
+        );
+        await File.WriteAllTextAsync(
+            _folder["job.yaml"],
+            """
             job: meter
             predict: number
             backend: memory
@@ -29,7 +48,9 @@ public sealed class NumberWordsTests : IDisposable
             model: { kind: linear }
             training: { loss: mean-squared, learningRate: 0.3, steps: 20 }
             rounds: { count: 2 }
-            """, TestContext.Current.CancellationToken);
+            """,
+            TestContext.Current.CancellationToken
+        );
 
         var run = await Outcome.OfAsync("run", _folder["job.yaml"], "--out", _folder["out"]);
         var compared = await Outcome.OfAsync("compare", _folder["out"]);
@@ -37,7 +58,13 @@ public sealed class NumberWordsTests : IDisposable
         Assert.True(run.Code == ExitCode.Ok, run.Error);
         Assert.Contains("meter: completed after 2 rounds, power error 0.", run.Output, StringComparison.Ordinal);
         Assert.Contains(" kW ", compared.Output, StringComparison.Ordinal);
-        Assert.All(s_wrong, word => Assert.DoesNotContain(word, (run.Output + run.Error + compared.Output).Replace(_folder.Path, "", StringComparison.Ordinal), StringComparison.OrdinalIgnoreCase));
+        Assert.All(s_wrong, word =>
+            Assert.DoesNotContain(
+                word,
+                (run.Output + run.Error + compared.Output).Replace(_folder.Path, "", StringComparison.Ordinal),
+                StringComparison.OrdinalIgnoreCase
+            )
+        );
     }
 
     [Fact]

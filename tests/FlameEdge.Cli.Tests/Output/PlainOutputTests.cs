@@ -10,7 +10,9 @@ public sealed class PlainOutputTests : Tool
     public async Task Names_of_a_job_and_its_data_reach_no_terminal_with_their_control_characters()
     {
         var rows = Write("rows.csv", $"heat{Odd},state\n1,cold\n2,cold\n90,{Odd}hot\n91,{Odd}hot\n");
-        var job = Write("job.yaml", """
+        var job = Write(
+            "job.yaml",
+            """
             job: "oven \e[2J"
             topology:
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
@@ -18,7 +20,8 @@ public sealed class PlainOutputTests : Tool
             datasets: [{ name: oven, path: rows.csv, label: state, standardize: pooled }]
             model: { kind: softmax }
             rounds: { count: 1 }
-            """);
+            """
+        );
         var results = Path.Combine(Folder, "out");
 
         var run = await Outcome.OfAsync("run", job, "--out", results);

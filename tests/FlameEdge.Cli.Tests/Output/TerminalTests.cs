@@ -29,7 +29,11 @@ public class TerminalTests
 
     [Theory]
     [InlineData("worn", "worn     2      0.5000      0.5000   1", "as worn 2")]
-    [InlineData("bearing of the spindle", "1 bearing of the …   2      0.5000      0.5000   1      1      0      0      0      0      0      0", "as 8")]
+    [InlineData(
+        "bearing of the spindle",
+        "1 bearing of the …   2      0.5000      0.5000   1      1      0      0      0      0      0      0",
+        "as 8"
+    )]
     public void Classes_whose_names_have_no_room_are_numbered(string name, string line, string head)
     {
         using var output = new StringWriter();

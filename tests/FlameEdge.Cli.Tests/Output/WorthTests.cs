@@ -39,7 +39,8 @@ public sealed class WorthTests : IDisposable
                 "Accuracy alone misleads: always answering 'ok' gives 0.9000. The model finds 0 of the 10 rows of the rare class 'worn'.",
                 .. doubts.Select(static doubt => $"warning: {doubt}"),
             ],
-            run.Output.TrimEnd().Split('\n')[^5..^1]);
+            run.Output.TrimEnd().Split('\n')[^5..^1]
+        );
         var result = JobResult.Read(_folder["out", "result.json"]);
         Assert.Equal(("completed", string.Join("; ", doubts)), (result.State, result.Reason));
         Assert.Equal(doubts, result.Doubts);
@@ -56,7 +57,8 @@ public sealed class WorthTests : IDisposable
 
         Assert.Equal(
             ["The trees learned most from: repair [h] 100 %", "Are these known when you predict? If not, list them under ignore."],
-            run.Output.TrimEnd().Split('\n')[^3..^1]);
+            run.Output.TrimEnd().Split('\n')[^3..^1]
+        );
         var result = JobResult.Read(_folder["out", "result.json"]);
         Assert.Equal([new("repair [h]", 1), new FeatureShare("level", 0)], result.Importance);
         Assert.Equal((null, null), (result.Reason, result.Doubts));
@@ -85,7 +87,10 @@ public sealed class WorthTests : IDisposable
         var id = TestJobs.Data(0);
         var job = TestJobs.Flat(1, new(), new()).Job with
         {
-            Datasets = new Dictionary<DatasetId, DatasetSpec> { [id] = new() { Id = id, Source = source } },
+            Datasets = new Dictionary<DatasetId, DatasetSpec>
+            {
+                [id] = new() { Id = id, Source = source },
+            },
         };
 
         Assert.EndsWith(advice, WorthText.Advice(job, hasWindows), StringComparison.Ordinal);
@@ -96,7 +101,14 @@ public sealed class WorthTests : IDisposable
     {
         using var output = new StringWriter(CultureInfo.InvariantCulture);
         FeatureShare[] shares =
-            [new("[red]a", 0.6), new("b\u001b[2J\n", 0.3), new("c", 0.08), new("d", 0.016), new("e", 0.003), new("f", 0.001)];
+        [
+            new("[red]a", 0.6),
+            new("b\u001b[2J\n", 0.3),
+            new("c", 0.08),
+            new("d", 0.016),
+            new("e", 0.003),
+            new("f", 0.001),
+        ];
 
         WorthText.Write(output, null, shares);
 
@@ -132,11 +144,25 @@ public sealed class WorthTests : IDisposable
     [Fact]
     public void The_picture_of_accuracy_has_a_level_line_for_the_most_frequent_class()
     {
-        var first = new RoundResult { Round = 1, Outcome = RoundOutcome.Completed, Base = "", Model = "", Verdicts = [], Accuracy = 0.6 };
+        var first = new RoundResult
+        {
+            Round = 1,
+            Outcome = RoundOutcome.Completed,
+            Base = "",
+            Model = "",
+            Verdicts = [],
+            Accuracy = 0.6,
+        };
         var last = first with { Round = 2, Accuracy = 1, Matrix = ConfusionMatrix.Of([80, 0, 0, 20]) };
         var result = new JobResult
         {
-            Job = "j", Title = "j", State = "completed", Runtime = "", Workers = 2, Model = "", Rounds = [first, last],
+            Job = "j",
+            Title = "j",
+            State = "completed",
+            Runtime = "",
+            Workers = 2,
+            Model = "",
+            Rounds = [first, last],
         };
 
         LearningCurves.Of(result).Single(static plot => plot.Name == "accuracy.png").Write(_folder["accuracy.png"]);
@@ -157,7 +183,9 @@ public sealed class WorthTests : IDisposable
     private async Task<Outcome> RunAsync(string head, IEnumerable<string> rows, string model)
     {
         await File.WriteAllLinesAsync(_folder["press.csv"], rows.Prepend(head), TestContext.Current.CancellationToken);
-        await File.WriteAllTextAsync(_folder["job.yaml"], $$"""
+        await File.WriteAllTextAsync(
+            _folder["job.yaml"],
+            $$"""
             job: press
             backend: memory
             topology:
@@ -165,7 +193,9 @@ public sealed class WorthTests : IDisposable
               channels: [{ name: param, pair: [trainer, aggregator] }]
             datasets: [{ name: press, path: press.csv, label: state, holdOut: 20%, standardize: pooled }]
             model: {{model}}
-            """, TestContext.Current.CancellationToken);
+            """,
+            TestContext.Current.CancellationToken
+        );
         var run = await Outcome.OfAsync("run", _folder["job.yaml"], "--out", _folder["out"]);
         Assert.True(run.Code == ExitCode.Ok, run.Error);
         return run;

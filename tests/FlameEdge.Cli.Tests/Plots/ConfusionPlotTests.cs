@@ -18,7 +18,13 @@ public sealed class ConfusionPlotTests : IDisposable
 
         using var picture = SKBitmap.Decode(_path);
         Assert.Equal((LearningCurvePlot.Width, LearningCurvePlot.Height), (picture.Width, picture.Height));
-        float[] brightness = [Brightness(picture, 0.25, 0.2), Brightness(picture, 0.75, 0.2), Brightness(picture, 0.25, 0.7), Brightness(picture, 0.75, 0.7)];
+        float[] brightness =
+        [
+            Brightness(picture, 0.25, 0.2),
+            Brightness(picture, 0.75, 0.2),
+            Brightness(picture, 0.25, 0.7),
+            Brightness(picture, 0.75, 0.7),
+        ];
         Assert.True(brightness[1] < 60 && brightness[2] < 60, $"full cells are pale: {string.Join(' ', brightness)}");
         Assert.True(brightness[0] > 90 && brightness[3] > 90, $"empty cells are dark: {string.Join(' ', brightness)}");
     }

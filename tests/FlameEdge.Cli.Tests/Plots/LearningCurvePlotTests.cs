@@ -34,7 +34,10 @@ public sealed class LearningCurvePlotTests : IDisposable
 
         // The frame's left line is the axis. A row in a thousand is no leap.
         using var picture = Decode();
-        var frame = Enumerable.Range(0, LearningCurvePlot.Width / 4).Select(x => Enumerable.Range(0, LearningCurvePlot.Height).Where(y => picture.GetPixel(x, y).Red < 100).ToList()).MaxBy(dark => dark.Count)!;
+        var frame = Enumerable
+            .Range(0, LearningCurvePlot.Width / 4)
+            .Select(x => Enumerable.Range(0, LearningCurvePlot.Height).Where(y => picture.GetPixel(x, y).Red < 100).ToList())
+            .MaxBy(dark => dark.Count)!;
         Assert.InRange(ColouredHeights(picture)[0], frame[0] - 3, frame[0] + (frame.Count / 20));
     }
 
@@ -77,7 +80,12 @@ public sealed class LearningCurvePlotTests : IDisposable
     {
         double[] rounds = [.. Enumerable.Range(1, count)];
 
-        LearningCurvePlot.Write(_path, "t", "y", [("short", rounds, [.. rounds.Select(_ => 0.5)]), ("gap", [1, 2, 3], [0.1, double.NaN, double.PositiveInfinity])]);
+        LearningCurvePlot.Write(
+            _path,
+            "t",
+            "y",
+            [("short", rounds, [.. rounds.Select(_ => 0.5)]), ("gap", [1, 2, 3], [0.1, double.NaN, double.PositiveInfinity])]
+        );
 
         using var picture = Decode();
         Assert.Equal(LearningCurvePlot.Width, picture.Width);

@@ -32,14 +32,18 @@ public sealed class WatchFileTests : Tool
 
         string[] expected =
         [
-            "press.csv: 1 584 rows, one every 10 min; 2 values.", "Each row is a window, with mean", "  2026-03-11 00:00   7 h      oil",
-            "raise 1 alarm of the kind 'silent'", "Known faults: 1 of 1 found, 30 s after their start",
+            "press.csv: 1 584 rows, one every 10 min; 2 values.",
+            "Each row is a window, with mean",
+            "  2026-03-11 00:00   7 h      oil",
+            "raise 1 alarm of the kind 'silent'",
+            "Known faults: 1 of 1 found, 30 s after their start",
         ];
         Assert.Equal(ExitCode.Ok, code);
         Assert.All(expected, part => Assert.Contains(part, output, StringComparison.Ordinal));
         Assert.Contains("These count as faults: \"hot\".", error, StringComparison.Ordinal);
-        Assert.Contains(
-            Lines("alarms.csv"), static line => line.StartsWith("press,unusual,2026-03-11T00:00:30Z,", StringComparison.Ordinal));
+        Assert.Contains(Lines("alarms.csv"), static line =>
+            line.StartsWith("press,unusual,2026-03-11T00:00:30Z,", StringComparison.Ordinal)
+        );
         Assert.Equal("PNG"u8, File.ReadAllBytes(Path.Combine(Folder, "alarms.png")).AsSpan(1, 3));
     }
 
@@ -64,8 +68,10 @@ public sealed class WatchFileTests : Tool
             file.Write(File.ReadAllBytes(Recording()));
         }
 
-        var faults = Write("faults.csv",
-            "device,from,to,what\nPress 2,2026-03-11,2026-03-11,hot\npress,2026-03-05,2026-03-05,none\nx,2026-03-05,2026-03-06,");
+        var faults = Write(
+            "faults.csv",
+            "device,from,to,what\nPress 2,2026-03-11,2026-03-11,hot\npress,2026-03-05,2026-03-05,none\nx,2026-03-05,2026-03-06,"
+        );
         var scores = Path.Combine(Folder, "scores.csv");
 
         var (_, output, _) = await WatchAsync("--file", Recording(), packed, "--faults", faults, "--scores", scores, "--format", "json");
@@ -77,8 +83,9 @@ public sealed class WatchFileTests : Tool
         Assert.Equal([null, "2026-03-11T00:00:30Z"], found);
         Assert.Contains("Known faults of other devices are left out: 1, of x.", output, StringComparison.Ordinal);
         Assert.Equal(1 + (2 * Rows), Lines("scores.csv").Length);
-        var cells =
-            Lines("scores.csv").Single(static line => line.StartsWith("press,2026-03-11T01:00:00Z", StringComparison.Ordinal)).Split(',');
+        var cells = Lines("scores.csv")
+            .Single(static line => line.StartsWith("press,2026-03-11T01:00:00Z", StringComparison.Ordinal))
+            .Split(',');
         Assert.True(double.Parse(cells[2], CultureInfo.InvariantCulture) > 1 && cells[3] == "1");
     }
 
@@ -89,12 +96,15 @@ public sealed class WatchFileTests : Tool
     {
         var (_, output, _) = await WatchAsync("--file", Recording(), "--set", window, "--set", alarm, "--false-alarms-per-week", "0.1");
 
-        var pasted =
-            ConfigLayer.OfJson("file", "agent.json", Encoding.UTF8.GetBytes(output[output.IndexOf("\n{", StringComparison.Ordinal)..]));
+        var pasted = ConfigLayer.OfJson(
+            "file",
+            "agent.json",
+            Encoding.UTF8.GetBytes(output[output.IndexOf("\n{", StringComparison.Ordinal)..])
+        );
         var agent = new AgentConfiguration([pasted, ConfigLayer.OfCommandLine([("name", "line-3", "--name")])], new());
         Assert.Empty(agent.Faults);
         var dataset = Assert.Single(agent.Settings.Telemetry.Sources);
-var monitor = Assert.Single(agent.Settings.Watched.Monitors);
+        var monitor = Assert.Single(agent.Settings.Watched.Monitors);
         Assert.Equal(["oil", "load [%]"], dataset.Fields);
         Assert.Equal((3, "2m", 0.1), (dataset.Window.Samples, monitor.Alarm.RaiseAfter, monitor.Alarm.FalseAlarmsPerWeek));
     }

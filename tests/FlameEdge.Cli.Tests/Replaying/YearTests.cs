@@ -27,7 +27,13 @@ public sealed class YearTests : Tool
     private static string RowOf(int row, PortableRandom random)
     {
         var day = (double)row / RowsPerDay;
-        var state = day switch { >= 68 and < 70 => "bearing", >= 167.3 and < 167.8 => "leak", >= 280 and < 281 => "hot", _ => "ok" };
+        var state = day switch
+        {
+            >= 68 and < 70 => "bearing",
+            >= 167.3 and < 167.8 => "leak",
+            >= 280 and < 281 => "hot",
+            _ => "ok",
+        };
         var warmth = (3 * Math.Sin(day * Math.Tau)) - (5 * Math.Cos(day * Math.Tau / 365));
         double[] values =
         [

@@ -24,14 +24,20 @@ public sealed class MyOwnRoleTests : IDisposable
     {
         await using var cautious = RunningProgram.Start(s_program, ["run", s_job, "--out", _folder["cautious"], "--set", "rounds.count=3"]);
         var clipped = await cautious.EndAsync();
-        await using var bold = RunningProgram.Start(s_program, ["run", s_job, "--out", _folder["bold"], "--set", "rounds.count=3", "--set", "topology.roles.trainer.settings.maxNorm=1000"]);
+        await using var bold = RunningProgram.Start(
+            s_program,
+            ["run", s_job, "--out", _folder["bold"], "--set", "rounds.count=3", "--set", "topology.roles.trainer.settings.maxNorm=1000"]
+        );
         var free = await bold.EndAsync();
 
         Assert.Equal((ExitCode.Ok, ExitCode.Ok), (clipped.Code, free.Code));
         Assert.Contains(string.Create(CultureInfo.InvariantCulture, $"to {MaxNorm}"), clipped.Output, StringComparison.Ordinal);
         Assert.DoesNotContain("clipped", free.Output, StringComparison.Ordinal);
         Assert.All(Result("cautious").Rounds, round => Assert.InRange(round.Norm, 0, (MaxNorm * round.Round) + Rounding));
-        Assert.True(Result("bold").Rounds[0].Norm > MaxNorm + Rounding, $"nothing was there to be clipped: {Result("bold").Rounds[0].Norm}");
+        Assert.True(
+            Result("bold").Rounds[0].Norm > MaxNorm + Rounding,
+            $"nothing was there to be clipped: {Result("bold").Rounds[0].Norm}"
+        );
     }
 
     [Fact]
@@ -43,9 +49,19 @@ public sealed class MyOwnRoleTests : IDisposable
 
         await using var tool = RealProcess.Start([.. job, "--out", _folder["top"], "--worker", "aggregator_0"]);
         var broker = (await tool.SaidAsync("broker mqtt://")).Split(' ')[1];
-        await using var own = RunningProgram.Start(s_program, [.. job, "--out", _folder["trainers"], "--broker", broker, .. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" })]);
+        await using var own = RunningProgram.Start(
+            s_program,
+            [
+                .. job,
+                "--out",
+                _folder["trainers"],
+                "--broker",
+                broker,
+                .. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" }),
+            ]
+        );
         var top = await tool.EndAsync();
-var trainers = await own.EndAsync();
+        var trainers = await own.EndAsync();
 
         Assert.True((top.Code, trainers.Code) == (ExitCode.Ok, ExitCode.Ok), $"{top.Code}: {top.Error}\n{trainers.Code}: {trainers.Error}");
         Assert.Contains("clipped a change", trainers.Output, StringComparison.Ordinal);
@@ -56,8 +72,15 @@ var trainers = await own.EndAsync();
     [Fact]
     public async Task The_plain_tool_refuses_what_it_lacks_and_names_it()
     {
-        (await Outcome.OfAsync("job", "validate", s_job)).IsRefusal(ExitCode.BadJob, "role 'trainer'", "this program does not include the program 'cautious-trainer'");
-        (await Outcome.OfAsync("run", s_job, "--out", _folder["none"], "--format", "json")).IsRefusal(ExitCode.BadJob, "this program does not include the program 'cautious-trainer'");
+        (await Outcome.OfAsync("job", "validate", s_job)).IsRefusal(
+            ExitCode.BadJob,
+            "role 'trainer'",
+            "this program does not include the program 'cautious-trainer'"
+        );
+        (await Outcome.OfAsync("run", s_job, "--out", _folder["none"], "--format", "json")).IsRefusal(
+            ExitCode.BadJob,
+            "this program does not include the program 'cautious-trainer'"
+        );
         await using var own = RunningProgram.Start(s_program, ["job", "validate", s_job]);
         Assert.Equal(ExitCode.Ok, (await own.EndAsync()).Code);
     }

@@ -23,7 +23,14 @@ public sealed class MyOwnRuleTests : IDisposable
 
         await using var top = RunningProgram.Start(s_program, [.. job, "--out", _folder["top"], "--worker", "aggregator_0", "--port", "0"]);
         var broker = (await top.SaidAsync("broker mqtt://")).Split(' ')[1];
-        var trainers = await Outcome.OfAsync([.. job, "--out", _folder["trainers"], "--broker", broker, .. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" })]);
+        var trainers = await Outcome.OfAsync([
+            .. job,
+            "--out",
+            _folder["trainers"],
+            "--broker",
+            broker,
+            .. Enumerable.Range(0, 8).SelectMany(index => new[] { "--worker", $"trainer_{index}" }),
+        ]);
 
         Assert.Equal((ExitCode.Ok, ""), (trainers.Code, trainers.Error));
         Assert.Equal(ExitCode.Ok, (await top.EndAsync()).Code);
@@ -47,7 +54,10 @@ public sealed class MyOwnRuleTests : IDisposable
     public async Task The_plain_tool_names_the_rule_it_lacks()
     {
         (await Outcome.OfAsync("job", "validate", s_job)).IsRefusal(ExitCode.BadJob, "'mid-range'");
-        (await Outcome.OfAsync("run", s_job, "--out", _folder["none"], "--worker", "aggregator_0")).IsRefusal(ExitCode.BadJob, "role 'aggregator' needs the robust rule 'mid-range', which this program does not have");
+        (await Outcome.OfAsync("run", s_job, "--out", _folder["none"], "--worker", "aggregator_0")).IsRefusal(
+            ExitCode.BadJob,
+            "role 'aggregator' needs the robust rule 'mid-range', which this program does not have"
+        );
         Assert.Equal(ExitCode.Ok, (await Outcome.OfAsync("job", "json", s_job)).Code);
         await using var own = RunningProgram.Start(s_program, ["job", "validate", s_job]);
         Assert.Equal(ExitCode.Ok, (await own.EndAsync()).Code);

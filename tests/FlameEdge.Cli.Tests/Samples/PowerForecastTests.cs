@@ -13,11 +13,21 @@ public class PowerForecastTests : Tool
         var sample = Path.Combine(SharedData.RepositoryRoot, "samples", "power-forecast");
 
         var run = await Outcome.OfAsync("run", sample, "--out", Folder);
-        var predicted = await Outcome.OfAsync("model", "predict", Path.Combine(Folder, "predictor.onnx"), Path.Combine(sample, "latest.csv"), "--format", "json");
+        var predicted = await Outcome.OfAsync(
+            "model",
+            "predict",
+            Path.Combine(Folder, "predictor.onnx"),
+            Path.Combine(sample, "latest.csv"),
+            "--format",
+            "json"
+        );
 
         Assert.True((run.Code, predicted.Code) == (ExitCode.Ok, ExitCode.Ok), $"{run.Error}{predicted.Error}");
         Assert.Contains("kW on 736 rows", run.Output, StringComparison.Ordinal);
-        Assert.Equal(["error.png", "loss.png", "predicted.png"], Directory.EnumerateFiles(Folder, "*.png").Select(Path.GetFileName).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["error.png", "loss.png", "predicted.png"],
+            Directory.EnumerateFiles(Folder, "*.png").Select(Path.GetFileName).Order(StringComparer.Ordinal)
+        );
         var score = Assert.Single(JobResult.Read(Path.Combine(Folder, "result.json")).Rounds[^1].Numbers!);
         Assert.Null(score.Doubt);
         Assert.InRange(score.Mae, 0.4, 0.7); // Measured: 0.564; the last value is 1 kW off.

@@ -12,10 +12,10 @@ public sealed class AllProfilesTests : IDisposable
 {
     private const double Fastest = 1000;
 
-    private static readonly Dictionary<string, SensorProfile> s_profiles =
-        Directory.EnumerateDirectories(Path.Combine(SharedData.RepositoryRoot, "firmware-profiles"))
-            .Where(static folder => !File.Exists(Path.Combine(folder, "publish.props")))
-            .ToDictionary(static folder => folder, static folder => SensorProfile.Read(Path.Combine(folder, "profile.json")));
+    private static readonly Dictionary<string, SensorProfile> s_profiles = Directory
+        .EnumerateDirectories(Path.Combine(SharedData.RepositoryRoot, "firmware-profiles"))
+        .Where(static folder => !File.Exists(Path.Combine(folder, "publish.props")))
+        .ToDictionary(static folder => folder, static folder => SensorProfile.Read(Path.Combine(folder, "profile.json")));
 
     private readonly TemporaryFolder _folder = new();
 
@@ -35,13 +35,15 @@ public sealed class AllProfilesTests : IDisposable
         await using var controller = RealProcess.Start("controller", "--broker", broker, "--state", _folder["controller"]);
         await using var agent = RunningProgram.Start(
             Path.Combine(AppContext.BaseDirectory, "flame-edge-agent.dll"),
-            ["serve", "--config", _folder["agent.json"], "--name", "gw-1", "--state", _folder["state"], "--broker", broker]);
+            ["serve", "--config", _folder["agent.json"], "--name", "gw-1", "--state", _folder["state"], "--broker", broker]
+        );
         await agent.SaidAsync("has joined the fleet");
         await using var sensors = Simulate(broker);
 
         Assert.Equal(
             s_profiles.Values.Select(static one => FieldsOf(JsonNode.Parse($"{one.Settings}")?["telemetry"]?[0])).Order(),
-            DatasetsOf(settings).Select(FieldsOf).Order());
+            DatasetsOf(settings).Select(FieldsOf).Order()
+        );
         await Eventually.HoldsAsync(async () =>
         {
             var devices = (await Outcome.OfAsync("live", "--list", "--broker", broker)).Output;
@@ -79,10 +81,26 @@ public sealed class AllProfilesTests : IDisposable
     }
 
     // They start after their listener, because a Sparkplug node names its values only in its first message.
-    private static BackgroundLoop Simulate(string broker) => new(token => Task.WhenAll(s_profiles.Select(profile =>
-    {
-        var speed = Math.Min(Fastest, profile.Value.Telemetry.IntervalSeconds ?? 1).ToString(CultureInfo.InvariantCulture);
-        string[] command = ["sensor", "simulate", profile.Key, "--device", DeviceOf(profile.Key), "--speed", speed, "--broker", broker];
-        return FlameEdgeHost.RunAsync(command, null, null, TextWriter.Null, TextWriter.Null, token);
-    })));
+    private static BackgroundLoop Simulate(string broker) =>
+        new(token =>
+            Task.WhenAll(
+                s_profiles.Select(profile =>
+                {
+                    var speed = Math.Min(Fastest, profile.Value.Telemetry.IntervalSeconds ?? 1).ToString(CultureInfo.InvariantCulture);
+                    string[] command =
+                    [
+                        "sensor",
+                        "simulate",
+                        profile.Key,
+                        "--device",
+                        DeviceOf(profile.Key),
+                        "--speed",
+                        speed,
+                        "--broker",
+                        broker,
+                    ];
+                    return FlameEdgeHost.RunAsync(command, null, null, TextWriter.Null, TextWriter.Null, token);
+                })
+            )
+        );
 }

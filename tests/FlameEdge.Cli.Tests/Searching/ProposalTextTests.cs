@@ -40,7 +40,8 @@ public sealed class ProposalTextTests
             Left out: energy, parts (counters); linkquality (radio); zigbee2mqtt/Hall light (measures nothing).
 
             """,
-            Screen(_heard.Propose(settings: null)));
+            Screen(_heard.Propose(settings: null))
+        );
     }
 
     [Fact]

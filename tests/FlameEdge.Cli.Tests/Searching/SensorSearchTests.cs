@@ -28,7 +28,8 @@ public sealed class SensorSearchTests : Tool
 
         var proposal = await Eventually.ValueAsync(
             () => Task.FromResult(search.Propose(settings: null)),
-            static found => found is { Topics: 2, LeftOut.Count: 1, Notes.Count: 1 });
+            static found => found is { Topics: 2, LeftOut.Count: 1, Notes.Count: 1 }
+        );
         var dataset = Assert.Single(proposal.Datasets);
         Assert.Equal("saw plant/saw-2 7", $"{dataset.Name} {dataset.Telemetry["filter"]} {dataset.Telemetry["window"]?["samples"]}");
         Assert.Equal([("saw-1", "watched by gw-1")], proposal.LeftOut);
@@ -44,8 +45,9 @@ public sealed class SensorSearchTests : Tool
         await using var broker = await EmbeddedBroker.StartAsync(new() { PasswordFile = passwords, Access = rights });
         var options = new MqttOptions { Broker = broker.Uri, PasswordFile = Write("password", "secret") };
 
-        var refusal = await Assert.ThrowsAsync<ChannelException>(
-            () => SensorSearch.StartAsync(options, [], "gw-2", new TestClock(), Cancel));
+        var refusal = await Assert.ThrowsAsync<ChannelException>(() =>
+            SensorSearch.StartAsync(options, [], "gw-2", new TestClock(), Cancel)
+        );
         await using var search = await SensorSearch.StartAsync(options, ["plant/#"], "gw-2", new TestClock(), Cancel);
 
         Assert.Contains("all topics (#); name your sensors' topics with a filter", refusal.Message, StringComparison.Ordinal);
@@ -64,7 +66,8 @@ public sealed class SensorSearchTests : Tool
         // On a slow machine the retained message may miss so short a time.
         var outcome = await Eventually.ValueAsync(
             () => Outcome.OfAsync("watch", "zigbee2mqtt/#", "--list", "--listen", "100ms", "--broker", broker.Uri.OriginalString),
-            static found => !found.Output.Contains("No message", StringComparison.Ordinal));
+            static found => !found.Output.Contains("No message", StringComparison.Ordinal)
+        );
 
         Assert.Equal(ExitCode.Ok, outcome.Code);
         var settings = JsonNode.Parse(outcome.Output[outcome.Output.IndexOf('{', StringComparison.Ordinal)..]);
@@ -89,7 +92,16 @@ public sealed class SensorSearchTests : Tool
         var profile = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles", "stm32");
 
         var outcome = await Outcome.OfAsync(
-            "sensor", "simulate", profile, "--speed", "1000", "--for", "0.1", "--broker", broker.Uri.OriginalString);
+            "sensor",
+            "simulate",
+            profile,
+            "--speed",
+            "1000",
+            "--for",
+            "0.1",
+            "--broker",
+            broker.Uri.OriginalString
+        );
 
         Assert.Equal((ExitCode.Ok, string.Empty), (outcome.Code, outcome.Error));
     }

@@ -27,12 +27,16 @@ public sealed class ControllerChoiceTests
     }
 
     [Fact]
-    public void A_controller_of_another_name_is_never_replaced() => Assert.StartsWith(
-        "The fleet has the controller 'boss'",
-        new ControllerChoice([BirthOf("boss")], s_usual).Obstacle(isAnswering: false, hasJobs: true),
-        StringComparison.Ordinal);
+    public void A_controller_of_another_name_is_never_replaced() =>
+        Assert.StartsWith(
+            "The fleet has the controller 'boss'",
+            new ControllerChoice([BirthOf("boss")], s_usual).Obstacle(isAnswering: false, hasJobs: true),
+            StringComparison.Ordinal
+        );
 
-    private static Bulletin BirthOf(string name) => new(
-        BulletinTopic.OfFleet(new(name), BulletinKind.Birth),
-        Encoding.UTF8.GetBytes($$"""{"controller":"{{name}}","epoch":3,"session":"a1"}"""));
+    private static Bulletin BirthOf(string name) =>
+        new(
+            BulletinTopic.OfFleet(new(name), BulletinKind.Birth),
+            Encoding.UTF8.GetBytes($$"""{"controller":"{{name}}","epoch":3,"session":"a1"}""")
+        );
 }

@@ -9,7 +9,12 @@ namespace FlameEdge.Cli.Tests.Watching;
 /// <summary>The files that <c>watch</c> writes.</summary>
 public sealed class GatewayFileTests : IDisposable
 {
-    private static readonly MqttOptions s_plant = new() { Broker = new("mqtt://plant.example:1884"), User = "line", Prefix = "works" };
+    private static readonly MqttOptions s_plant = new()
+    {
+        Broker = new("mqtt://plant.example:1884"),
+        User = "line",
+        Prefix = "works",
+    };
     private readonly TemporaryFolder _folder = new();
     private readonly GatewayFile _file;
 
@@ -79,15 +84,17 @@ public sealed class GatewayFileTests : IDisposable
         Assert.EndsWith("need --broker mqtt://test.example", warning, StringComparison.Ordinal);
         Assert.Equal(
             """{"broker":"mqtt://plant.example:1884","prefix":"works","user":"line"}""",
-            JsonNode.Parse(File.ReadAllText(path))!.ToJsonString());
+            JsonNode.Parse(File.ReadAllText(path))!.ToJsonString()
+        );
     }
 
-    private static JsonObject Dataset(string name, string field) => new()
-    {
-        ["name"] = name,
-        ["filter"] = $"{name}/1",
-        ["fields"] = new JsonArray(field),
-        ["window"] = new JsonObject { ["samples"] = 1 },
-        ["features"] = new JsonArray("mean"),
-    };
+    private static JsonObject Dataset(string name, string field) =>
+        new()
+        {
+            ["name"] = name,
+            ["filter"] = $"{name}/1",
+            ["fields"] = new JsonArray(field),
+            ["window"] = new JsonObject { ["samples"] = 1 },
+            ["features"] = new JsonArray("mean"),
+        };
 }

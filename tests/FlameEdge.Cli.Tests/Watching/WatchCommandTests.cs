@@ -62,17 +62,20 @@ public sealed class WatchCommandTests : IDisposable
         Assert.DoesNotContain("secret", outcome.Error, StringComparison.Ordinal);
     }
 
-    private RunningProgram Start(string arguments) => RunningProgram.Start(
-        "/bin/sh",
-        ["-c", $"cd '{_folder.Path}' && exec dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}' {arguments}"],
-        RunningProgram.CompileQuickly);
+    private RunningProgram Start(string arguments) =>
+        RunningProgram.Start(
+            "/bin/sh",
+            ["-c", $"cd '{_folder.Path}' && exec dotnet '{Path.Combine(AppContext.BaseDirectory, "flame-edge.dll")}' {arguments}"],
+            RunningProgram.CompileQuickly
+        );
 
     // Through the settings that watch has written for later commands.
-    private Task UntilListedAsync(string device) => Eventually.HoldsAsync(async () =>
-    {
-        var listed = await Outcome.OfAsync("live", "--list", "--config", _folder["flame-edge.json"]);
-        return listed.Output.Contains(device, StringComparison.Ordinal);
-    });
+    private Task UntilListedAsync(string device) =>
+        Eventually.HoldsAsync(async () =>
+        {
+            var listed = await Outcome.OfAsync("live", "--list", "--config", _folder["flame-edge.json"]);
+            return listed.Output.Contains(device, StringComparison.Ordinal);
+        });
 
     private async Task SendAsync(OperatorSession session, CancellationToken cancellationToken)
     {

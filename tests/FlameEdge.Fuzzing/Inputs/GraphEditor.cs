@@ -80,16 +80,19 @@ internal static class GraphEditor
     private static object Copy(object value) =>
         value is IMessage message ? message.Descriptor.Parser.ParseFrom(message.ToByteArray()) : value;
 
-    private static IEnumerable<Place> PlacesIn(IMessage owner) => owner.Descriptor.Fields.InFieldNumberOrder()
-        .SelectMany(field => ValuesOf(owner, field).Select((value, index) => new Place(owner, field, index, value)))
-        .SelectMany(static place => place.Value is IMessage inner ? PlacesIn(inner).Prepend(place) : [place]);
+    private static IEnumerable<Place> PlacesIn(IMessage owner) =>
+        owner
+            .Descriptor.Fields.InFieldNumberOrder()
+            .SelectMany(field => ValuesOf(owner, field).Select((value, index) => new Place(owner, field, index, value)))
+            .SelectMany(static place => place.Value is IMessage inner ? PlacesIn(inner).Prepend(place) : [place]);
 
-    private static IEnumerable<object> ValuesOf(IMessage owner, FieldDescriptor field) => field.Accessor.GetValue(owner) switch
-    {
-        IList list => list.Cast<object>(),
-        { } value when !field.HasPresence || field.Accessor.HasValue(owner) => [value],
-        _ => [],
-    };
+    private static IEnumerable<object> ValuesOf(IMessage owner, FieldDescriptor field) =>
+        field.Accessor.GetValue(owner) switch
+        {
+            IList list => list.Cast<object>(),
+            { } value when !field.HasPresence || field.Accessor.HasValue(owner) => [value],
+            _ => [],
+        };
 
     private sealed record Place(IMessage Owner, FieldDescriptor Field, int Index, object Value);
 }

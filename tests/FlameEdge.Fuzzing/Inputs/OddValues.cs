@@ -4,8 +4,32 @@ namespace FlameEdge.Fuzzing.Inputs;
 internal static class OddValues
 {
     public static long[] Numbers { get; } =
-        [0, 1, -1, 2, -2, 3, 4, 5, 7, 9, 11, 13, 18, 64, 255, 1000, 65_536, 1 << 20, int.MaxValue, int.MinValue, 1L << 32, (1L << 53) - 1,
-            long.MaxValue, long.MinValue];
+    [
+        0,
+        1,
+        -1,
+        2,
+        -2,
+        3,
+        4,
+        5,
+        7,
+        9,
+        11,
+        13,
+        18,
+        64,
+        255,
+        1000,
+        65_536,
+        1 << 20,
+        int.MaxValue,
+        int.MinValue,
+        1L << 32,
+        (1L << 53) - 1,
+        long.MaxValue,
+        long.MinValue,
+    ];
 
     public static string[] Json { get; } =
     [

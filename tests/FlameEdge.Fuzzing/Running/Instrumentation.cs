@@ -40,18 +40,24 @@ internal static unsafe class Instrumentation
     }
 
     /// <summary>The instrumented blocks of each method of a parser.</summary>
-    public static Dictionary<string, int> BlocksOf(Parser parser) => MethodsOf(parser)
-        .GroupBy(static method => method.FullName, static method => method.Body.Instructions.Count(EndsCounting), StringComparer.Ordinal)
-        .ToDictionary(static method => method.Key, static method => method.Sum(), StringComparer.Ordinal);
+    public static Dictionary<string, int> BlocksOf(Parser parser) =>
+        MethodsOf(parser)
+            .GroupBy(
+                static method => method.FullName,
+                static method => method.Body.Instructions.Count(EndsCounting),
+                StringComparer.Ordinal
+            )
+            .ToDictionary(static method => method.Key, static method => method.Sum(), StringComparer.Ordinal);
 
     /// <summary>The keys and other short texts in the code of a parser. AFL++ cannot see what .NET compares a text with.</summary>
-    public static IEnumerable<string> WordsOf(Parser parser) => MethodsOf(parser)
-        .SelectMany(static method => method.Body.Instructions)
-        .Select(static instruction => instruction.Operand)
-        .OfType<string>()
-        .Where(static word => word.Length is > 0 and <= LongestWord)
-        .Where(static word => word.All(static one => one is > ' ' and <= '~' and not ('"' or '\\')))
-        .Distinct(StringComparer.Ordinal);
+    public static IEnumerable<string> WordsOf(Parser parser) =>
+        MethodsOf(parser)
+            .SelectMany(static method => method.Body.Instructions)
+            .Select(static instruction => instruction.Operand)
+            .OfType<string>()
+            .Where(static word => word.Length is > 0 and <= LongestWord)
+            .Where(static word => word.All(static one => one is > ' ' and <= '~' and not ('"' or '\\')))
+            .Distinct(StringComparer.Ordinal);
 
     // The reader of ONNX's protobuf is generated, and uses edges that our checks need.
     private static bool IsOurs(string type) =>
@@ -60,9 +66,10 @@ internal static unsafe class Instrumentation
     private static bool EndsCounting(Instruction instruction) =>
         instruction.OpCode == OpCodes.Stsfld && instruction.Operand is IField field && field.Name == nameof(Trace.PrevLocation);
 
-    private static IEnumerable<MethodDef> MethodsOf(Parser parser) => s_assemblies
-        .SelectMany(static assembly => ModuleDefMD.Load(Path.Combine(AppContext.BaseDirectory, assembly)).GetTypes())
-        .Where(type => parser.Owns(type.FullName))
-        .SelectMany(static type => type.Methods)
-        .Where(static method => method.HasBody);
+    private static IEnumerable<MethodDef> MethodsOf(Parser parser) =>
+        s_assemblies
+            .SelectMany(static assembly => ModuleDefMD.Load(Path.Combine(AppContext.BaseDirectory, assembly)).GetTypes())
+            .Where(type => parser.Owns(type.FullName))
+            .SelectMany(static type => type.Methods)
+            .Where(static method => method.HasBody);
 }

@@ -19,10 +19,13 @@ internal sealed class ParserFolder
     public byte[][] Seeds => [.. InputsIn("seeds", "*.seed").Select(static input => input[1..])];
 
     /// <summary>How many inputs AFL++ has tried.</summary>
-    public long Runs => long.Parse(
-        File.ReadLines(this["afl/default/fuzzer_stats"]).First(static line => line.StartsWith("execs_done", StringComparison.Ordinal))
-            .Split(':')[1],
-        CultureInfo.InvariantCulture);
+    public long Runs =>
+        long.Parse(
+            File.ReadLines(this["afl/default/fuzzer_stats"])
+                .First(static line => line.StartsWith("execs_done", StringComparison.Ordinal))
+                .Split(':')[1],
+            CultureInfo.InvariantCulture
+        );
 
     public string this[string name] => Path.Combine(_path, name);
 
@@ -46,9 +49,10 @@ internal sealed class ParserFolder
         File.WriteAllLines(this["dictionary"], Words.Union(OddValues.Texts, StringComparer.Ordinal).Select(Quoted));
     }
 
-    public IEnumerable<byte[]> InputsIn(string folder, string pattern) => Directory.Exists(this[folder])
-        ? Directory.GetFiles(this[folder], pattern).Order(StringComparer.Ordinal).Select(File.ReadAllBytes)
-        : [];
+    public IEnumerable<byte[]> InputsIn(string folder, string pattern) =>
+        Directory.Exists(this[folder])
+            ? Directory.GetFiles(this[folder], pattern).Order(StringComparer.Ordinal).Select(File.ReadAllBytes)
+            : [];
 
     private static string Quoted(string word) => $"\"{string.Concat(Parts.Bytes(word).Select(static one => $"\\x{one:x2}"))}\"";
 }

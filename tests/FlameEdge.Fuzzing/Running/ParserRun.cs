@@ -28,9 +28,10 @@ internal sealed class ParserRun(Parser parser, ParserFolder folder, string findi
     }
 
     /// <summary>The bytes that the parser gets for an input.</summary>
-    public byte[] ContentOf(byte[] input) => input is [> 0 and var seed, .. var edits] && parser.Editor is { } editor
-        ? editor(_seeds[(seed - 1) % _seeds.Length], Edit.AllIn(edits), _words)
-        : input[Math.Min(1, input.Length)..];
+    public byte[] ContentOf(byte[] input) =>
+        input is [> 0 and var seed, .. var edits] && parser.Editor is { } editor
+            ? editor(_seeds[(seed - 1) % _seeds.Length], Edit.AllIn(edits), _words)
+            : input[Math.Min(1, input.Length)..];
 
     public void Try(byte[] input)
     {
@@ -50,11 +51,13 @@ internal sealed class ParserRun(Parser parser, ParserFolder folder, string findi
         }
     }
 
-    private static string PlaceOf(Exception error) => new StackTrace(error).GetFrames()
-        .Select(static frame => frame.GetMethod())
-        .Where(static method => method?.DeclaringType?.Namespace?.StartsWith("FlameEdge", StringComparison.Ordinal) == true)
-        .Select(static method => $"{method!.DeclaringType!.Name}.{method.Name}")
-        .FirstOrDefault("a library");
+    private static string PlaceOf(Exception error) =>
+        new StackTrace(error)
+            .GetFrames()
+            .Select(static frame => frame.GetMethod())
+            .Where(static method => method?.DeclaringType?.Namespace?.StartsWith("FlameEdge", StringComparison.Ordinal) == true)
+            .Select(static method => $"{method!.DeclaringType!.Name}.{method.Name}")
+            .FirstOrDefault("a library");
 
     private long AllocatedBy(byte[] content)
     {

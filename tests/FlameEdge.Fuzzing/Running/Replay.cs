@@ -14,9 +14,11 @@ internal static class Replay
         var (edges, reached) = Cover(inputs, new ParserRun(parser, folder, "open").Try);
         var blocks = Instrumentation.BlocksOf(parser);
         var own = reached.Count(block => blocks.ContainsKey(block.Method));
-var all = blocks.Values.Sum();
+        var all = blocks.Values.Sum();
         return string.Create(
-            CultureInfo.InvariantCulture, $"{parser.Name} | {folder.Runs:N0} | {edges:N0} | {100.0 * own / all:0} % of {all:N0}");
+            CultureInfo.InvariantCulture,
+            $"{parser.Name} | {folder.Runs:N0} | {edges:N0} | {100.0 * own / all:0} % of {all:N0}"
+        );
     }
 
     private static (int Edges, ICollection<(int Number, string Method)> Blocks) Cover(IEnumerable<byte[]> inputs, Action<byte[]> run)

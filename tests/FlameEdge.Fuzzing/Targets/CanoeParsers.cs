@@ -19,7 +19,12 @@ internal static class CanoeParsers
         var sites = new Lazy<CanoeSites>(static () => new());
         var record = new SiteRecord
         {
-            Site = Site, Incarnation = 1, ModelHash = 2, Lineage = 3, InputContract = 4, Batches = 5,
+            Site = Site,
+            Incarnation = 1,
+            ModelHash = 2,
+            Lineage = 3,
+            InputContract = 4,
+            Batches = 5,
             Classes = [ClassRecord.Of(1, 40, 0.5)],
         };
         var request = new KnowledgeRequest
@@ -35,20 +40,39 @@ internal static class CanoeParsers
         };
         return
         [
-            new("knowledge packet", "Collaborative.Packets.PacketReader Collaborative.Packets.PacketSignature",
-                () => Unsealed([.. new[] { "channels", "scattered", "refresh", "signed", "model" }.Select(PacketSamples.Bytes),
-                    .. sites.Value.Answers]),
-                input => Restore(PacketSamples.Sealed(input)), typeof(PayloadException)) { Share = 8 },
-            new("packet that a site judges", "Collaborative.Boosting Collaborative.ModelIntake Collaborative.RefreshIntake",
-                () => Unsealed(sites.Value.Answers), input => sites.Value.Deliver(PacketSamples.Sealed(input), Steps),
-                typeof(PayloadException)) { Share = 8 },
+            new(
+                "knowledge packet",
+                "Collaborative.Packets.PacketReader Collaborative.Packets.PacketSignature",
+                () =>
+                    Unsealed([
+                        .. new[] { "channels", "scattered", "refresh", "signed", "model" }.Select(PacketSamples.Bytes),
+                        .. sites.Value.Answers,
+                    ]),
+                input => Restore(PacketSamples.Sealed(input)),
+                typeof(PayloadException)
+            )
+            {
+                Share = 8,
+            },
+            new(
+                "packet that a site judges",
+                "Collaborative.Boosting Collaborative.ModelIntake Collaborative.RefreshIntake",
+                () => Unsealed(sites.Value.Answers),
+                input => sites.Value.Deliver(PacketSamples.Sealed(input), Steps),
+                typeof(PayloadException)
+            )
+            {
+                Share = 8,
+            },
             Of("record of a site", "Record", RecordMessage.Write(record), input => RecordMessage.Read(input, Site, 1)),
             Of("request for knowledge", "Request", RequestMessage.Write(request), input => RequestMessage.Read(input, Site)),
             Of("ranking of helpers", "Ranking", RankingMessage.Write(1, [new(Site, [1, 2], 0.5)]), input => RankingMessage.Read(input)),
-            Of("judgement", "Judgement", JudgementMessage.Write(new(Site, "site_2", 1, 2, Refusal.Harmful, -1)),
-                input => JudgementMessage.Read(input, Site)),
-            Of("request for a model", "Wish", WishMessage.Write(1, new(new(new sbyte[] { 1, -1 }), 1)),
-                input => WishMessage.Read(input, 2)),
+            Of("judgement", "Judgement", JudgementMessage.Write(new(Site, "site_2", 1, 2, Refusal.Harmful, -1)), input =>
+                JudgementMessage.Read(input, Site)
+            ),
+            Of("request for a model", "Wish", WishMessage.Write(1, new(new(new sbyte[] { 1, -1 }), 1)), input =>
+                WishMessage.Read(input, 2)
+            ),
             Of("list of classes", "Classes", ClassesMessage.Write(["bearing", "Öl"]), input => ClassesMessage.Read(input)),
         ];
     }

@@ -18,7 +18,7 @@ internal sealed class CanoeSites
     public CanoeSites()
     {
         var target = New("target");
-var helper = New("helper");
+        var helper = New("helper");
         Learn(target, 0, Corners.WarmUp);
         Learn(helper, Corners.WarmUp, HelperBatches);
         target.IsAsking = true;
@@ -54,14 +54,26 @@ var helper = New("helper");
         return site;
     }
 
-    public static Site New(string name) => new(
-        new() { Name = name, Classes = ["c0", "c1", "c2"], SampleShape = [2], Inputs = "corners" },
-        DenseNetwork.Drawn(1, [2, 12, 8, 3]),
-        new() { ReplayPerClass = Batch },
-        new TestClock())
-    { IsAsking = false };
+    public static Site New(string name) =>
+        new(
+            new()
+            {
+                Name = name,
+                Classes = ["c0", "c1", "c2"],
+                SampleShape = [2],
+                Inputs = "corners",
+            },
+            DenseNetwork.Drawn(1, [2, 12, 8, 3]),
+            new() { ReplayPerClass = Batch },
+            new TestClock()
+        )
+        {
+            IsAsking = false,
+        };
 
-    private SiteStep Learn(Site site, int first, int count) => Enumerable.Range(first, count)
-        .Select(batch => site.Learn(_rows.Features.Slice(2 * Batch * batch, 2 * Batch), _rows.Labels.Span.Slice(Batch * batch, Batch)))
-        .ToList()[^1];
+    private SiteStep Learn(Site site, int first, int count) =>
+        Enumerable
+            .Range(first, count)
+            .Select(batch => site.Learn(_rows.Features.Slice(2 * Batch * batch, 2 * Batch), _rows.Labels.Span.Slice(Batch * batch, Batch)))
+            .ToList()[^1];
 }

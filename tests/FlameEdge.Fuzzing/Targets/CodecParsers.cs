@@ -16,22 +16,27 @@ internal static class CodecParsers
     private const double Share = 0.25;
 
     public static Parser[] All() =>
-    [
-        Of("float32", "Float32Values", UpdateCodec.Plain),
-        Of("float16", "Float16Values", new(new Float16Values())),
-        Of("bfloat16", "BFloat16Values", new(new BFloat16Values())),
-        Of("int8", "Int8Values", new(new Int8Values(Block))),
-        Of("sign", "SignValues", new(new SignValues(Block))),
-        Of("top-k", "IndexList", new(new Float32Values(), Share)),
-        Of("delta, top-k and int8", "IndexList", new(new Int8Values(Block), Share, isDelta: true)),
-    ];
+        [
+            Of("float32", "Float32Values", UpdateCodec.Plain),
+            Of("float16", "Float16Values", new(new Float16Values())),
+            Of("bfloat16", "BFloat16Values", new(new BFloat16Values())),
+            Of("int8", "Int8Values", new(new Int8Values(Block))),
+            Of("sign", "SignValues", new(new SignValues(Block))),
+            Of("top-k", "IndexList", new(new Float32Values(), Share)),
+            Of("delta, top-k and int8", "IndexList", new(new Int8Values(Block), Share, isDelta: true)),
+        ];
 
-    private static Parser Of(string name, string type, UpdateCodec codec) => new(
-        name,
-        string.Join(' ', new[] { type, "UpdateCodec", "PayloadHeader", "EncodedTiles" }.Select(static own => $"Parameters.Codecs.{own}")),
-        () => new[] { 1, 10, 70, 600 }.Select(count => Encode(codec, count)),
-        input => Decode(codec, input),
-        typeof(PayloadException));
+    private static Parser Of(string name, string type, UpdateCodec codec) =>
+        new(
+            name,
+            string.Join(
+                ' ',
+                new[] { type, "UpdateCodec", "PayloadHeader", "EncodedTiles" }.Select(static own => $"Parameters.Codecs.{own}")
+            ),
+            () => new[] { 1, 10, 70, 600 }.Select(count => Encode(codec, count)),
+            input => Decode(codec, input),
+            typeof(PayloadException)
+        );
 
     private static byte[] Encode(UpdateCodec codec, int count)
     {

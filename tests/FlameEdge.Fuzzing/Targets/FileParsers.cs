@@ -19,34 +19,61 @@ internal static class FileParsers
     private static readonly SourceSpec s_chosen = s_plain with
     {
         Features =
-            [new() { Column = "a" }, new() { Column = "wd", Kind = "compass" }, new() { Column = "year", Kind = "cycle", Period = 4 }],
+        [
+            new() { Column = "a" },
+            new() { Column = "wd", Kind = "compass" },
+            new()
+            {
+                Column = "year",
+                Kind = "cycle",
+                Period = 4,
+            },
+        ],
         Rows = new() { Before = [new("year", 2015)] },
     };
 
     private static readonly SourceSpec s_timed = s_plain with
     {
-        PredictsNumbers = true, Time = ["at"], Ahead = TimeSpan.FromMinutes(1), Lags = [TimeSpan.FromMinutes(1)],
+        PredictsNumbers = true,
+        Time = ["at"],
+        Ahead = TimeSpan.FromMinutes(1),
+        Lags = [TimeSpan.FromMinutes(1)],
     };
 
     public static Parser[] All() =>
-    [
-        Of("CSV file", "Data.Csv", Tables, input => Load(s_plain, "a.csv", input)),
-        Of("CSV file with chosen columns", "Data.Csv", () => [Parts.Of(Weather)], input => Load(s_chosen, "a.csv", input)),
-        Of("CSV file with times", "Data.Csv.Times", Series, input => Load(s_timed, "a.csv", input)),
-        Of("CSV file by released rules", "Data.Released", () => [Parts.Of(Weather)],
-            input => new DatasetLoader().LoadReleased(DatasetOf(s_chosen, "a.csv", input))),
-        Of("IDX file", "Data.IdxFile Data.IdxRows",
-            () => [Parts.Join([0, 0, 8, 2, 0, 0, 0, 2, 0, 0, 0, 1, 5, 6], [0, 0, 8, 1, 0, 0, 0, 2, 0, 1])], LoadImages),
-        Of("gzip file", "Data.CheckedGzipStream", () => [Packed(Parts.Of(Weather))], input => Load(s_chosen, "a.csv.gz", input)),
-        Of("rows in JSON", "Data.Csv.JsonRows", () => [Parts.Of("[{'a':1,'b':'x'},{'b':null,'c':true}]"), Parts.Of("{'a':1}\n{'a':2}")],
-            input => JsonRows.Read(Scratch.Write("a.json", input)).Open().Dispose()) with { Editor = JsonEditor.Apply },
-    ];
+        [
+            Of("CSV file", "Data.Csv", Tables, input => Load(s_plain, "a.csv", input)),
+            Of("CSV file with chosen columns", "Data.Csv", () => [Parts.Of(Weather)], input => Load(s_chosen, "a.csv", input)),
+            Of("CSV file with times", "Data.Csv.Times", Series, input => Load(s_timed, "a.csv", input)),
+            Of(
+                "CSV file by released rules",
+                "Data.Released",
+                () => [Parts.Of(Weather)],
+                input => new DatasetLoader().LoadReleased(DatasetOf(s_chosen, "a.csv", input))
+            ),
+            Of(
+                "IDX file",
+                "Data.IdxFile Data.IdxRows",
+                () => [Parts.Join([0, 0, 8, 2, 0, 0, 0, 2, 0, 0, 0, 1, 5, 6], [0, 0, 8, 1, 0, 0, 0, 2, 0, 1])],
+                LoadImages
+            ),
+            Of("gzip file", "Data.CheckedGzipStream", () => [Packed(Parts.Of(Weather))], input => Load(s_chosen, "a.csv.gz", input)),
+            Of(
+                "rows in JSON",
+                "Data.Csv.JsonRows",
+                () => [Parts.Of("[{'a':1,'b':'x'},{'b':null,'c':true}]"), Parts.Of("{'a':1}\n{'a':2}")],
+                input => JsonRows.Read(Scratch.Write("a.json", input)).Open().Dispose()
+            ) with
+            {
+                Editor = JsonEditor.Apply,
+            },
+        ];
 
     public static IEnumerable<DataReport> Reports() =>
-    [
-        new DatasetLoader().Survey(DatasetOf(s_chosen, "a.csv", Parts.Of(Weather)) with { ReportsSums = true }),
-        new DatasetLoader().Survey(DatasetOf(s_timed, "b.csv", Series().First())),
-    ];
+        [
+            new DatasetLoader().Survey(DatasetOf(s_chosen, "a.csv", Parts.Of(Weather)) with { ReportsSums = true }),
+            new DatasetLoader().Survey(DatasetOf(s_timed, "b.csv", Series().First())),
+        ];
 
     public static IEnumerable<DataDescription> Descriptions() =>
         Reports().Select(static report => DescriptionMerge.Of([new("rows", report)]).Description);
@@ -55,17 +82,19 @@ internal static class FileParsers
         new(name, code, seeds, read, typeof(DatasetException)) { Share = name.StartsWith("CSV", StringComparison.Ordinal) ? 2 : 1 };
 
     private static IEnumerable<byte[]> Tables() =>
-    [
-        Parts.Of("a,b,label\n1,2.5,0\n3,NA,1\n"),
-        Parts.Of("Export of press 4\n\na;on;label\r\n1,5;yes;'no fault'\r\n2,25;no;'worn'\r\n"),
-        Parts.Of("a\tb\tlabel\n1\t2\tx\n3\t4\ty\n"),
-    ];
+        [
+            Parts.Of("a,b,label\n1,2.5,0\n3,NA,1\n"),
+            Parts.Of("Export of press 4\n\na;on;label\r\n1,5;yes;'no fault'\r\n2,25;no;'worn'\r\n"),
+            Parts.Of("a\tb\tlabel\n1\t2\tx\n3\t4\ty\n"),
+        ];
 
-    private static IEnumerable<byte[]> Series() => new[] { "2026-01-01T12:0#:00+01:00", "21.05.2026 08:0#", "5/21/2026 8:0#:00 PM" }
-        .Select(static form => Enumerable.Range(0, 6)
-            .Select(minute => $"{form.Replace('#', (char)('0' + minute))},{minute},{minute % 4}.5\n"))
-        .Append(Enumerable.Range(0, 6).Select(static minute => $"{1_767_268_800 + (60 * minute)},{minute},{minute % 4}.5\n"))
-        .Select(static rows => Parts.Of("at,a,label\n" + string.Concat(rows)));
+    private static IEnumerable<byte[]> Series() =>
+        new[] { "2026-01-01T12:0#:00+01:00", "21.05.2026 08:0#", "5/21/2026 8:0#:00 PM" }
+            .Select(static form =>
+                Enumerable.Range(0, 6).Select(minute => $"{form.Replace('#', (char)('0' + minute))},{minute},{minute % 4}.5\n")
+            )
+            .Append(Enumerable.Range(0, 6).Select(static minute => $"{1_767_268_800 + (60 * minute)},{minute},{minute % 4}.5\n"))
+            .Select(static rows => Parts.Of("at,a,label\n" + string.Concat(rows)));
 
     private static void LoadImages(byte[] input)
     {
@@ -75,13 +104,14 @@ internal static class FileParsers
 
     private static void Load(SourceSpec source, string file, byte[] input) => new DatasetLoader().Load(DatasetOf(source, file, input));
 
-    private static DatasetSpec DatasetOf(SourceSpec source, string file, byte[] input) => new()
-    {
-        Id = new("rows"),
-        Source = source with { Paths = [Scratch.Write(file, input)] },
-        Standardize = new() { Kind = "local" },
-        PredictsNumbers = source.PredictsNumbers,
-    };
+    private static DatasetSpec DatasetOf(SourceSpec source, string file, byte[] input) =>
+        new()
+        {
+            Id = new("rows"),
+            Source = source with { Paths = [Scratch.Write(file, input)] },
+            Standardize = new() { Kind = "local" },
+            PredictsNumbers = source.PredictsNumbers,
+        };
 
     private static byte[] Packed(byte[] content)
     {

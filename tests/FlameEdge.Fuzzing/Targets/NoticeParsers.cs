@@ -25,47 +25,104 @@ internal static class NoticeParsers
     private static IEnumerable<Parser> Parsers()
     {
         var signer = new SignedNotices();
-        yield return Of("birth of an agent", $"{Intake} Control.Fleet.AgentBirth", BulletinTopic.OfFleet(new("a"), BulletinKind.Birth),
-            () => [FleetJson.Write(ScriptedFleet.Birth("a", "d-0"), FleetJson.Default.AgentBirth)]);
-        yield return Of("state of an agent", $"{Intake} Control.Fleet.AgentState", BulletinTopic.OfFleet(new("a"), BulletinKind.State),
-            () => [PlayedController.StateOfAgent()]);
-        yield return Of("task", $"{Intake} Control.Fleet.AgentTask", BulletinTopic.OfFleet(new("a"), BulletinKind.Task),
-            () => [FleetJson.Write(PlayedController.Running().TaskOf("a")!, FleetJson.Default.AgentTask)]);
-        yield return Of("request of an operator", "Control.Jobs.OperatorIntake Control.Jobs.JobRequests Control.Jobs.SubmissionChecks",
+        yield return Of(
+            "birth of an agent",
+            $"{Intake} Control.Fleet.AgentBirth",
+            BulletinTopic.OfFleet(new("a"), BulletinKind.Birth),
+            () => [FleetJson.Write(ScriptedFleet.Birth("a", "d-0"), FleetJson.Default.AgentBirth)]
+        );
+        yield return Of(
+            "state of an agent",
+            $"{Intake} Control.Fleet.AgentState",
+            BulletinTopic.OfFleet(new("a"), BulletinKind.State),
+            () => [PlayedController.StateOfAgent()]
+        );
+        yield return Of("task", $"{Intake} Control.Fleet.AgentTask", BulletinTopic.OfFleet(new("a"), BulletinKind.Task), () =>
+            [FleetJson.Write(PlayedController.Running().TaskOf("a")!, FleetJson.Default.AgentTask)]
+        );
+        yield return Of(
+            "request of an operator",
+            "Control.Jobs.OperatorIntake Control.Jobs.JobRequests Control.Jobs.SubmissionChecks",
             BulletinTopic.OfJob(new("demo"), new("op"), BulletinKind.Desired),
-            () => [Parts.Of(ScriptedFleet.Job(datasets: "[{'name':'all','onBoard':'d-*'}]")), Parts.Of("{'state':'stop'}")]);
-        yield return Of("configuration of a controller", "Control.Jobs.OperatorIntake Control.Jobs.FleetRoster",
+            () => [Parts.Of(ScriptedFleet.Job(datasets: "[{'name':'all','onBoard':'d-*'}]")), Parts.Of("{'state':'stop'}")]
+        );
+        yield return Of(
+            "configuration of a controller",
+            "Control.Jobs.OperatorIntake Control.Jobs.FleetRoster",
             BulletinTopic.OfFleet(new("controller"), BulletinKind.Config),
-            () => [Parts.Of("{'draining':['a'],'replaced':{'b':'c'},'forgotten':{'a':true}}")]);
-        yield return Of("result of a round", "Rounds.ConfusionMatrixJson Control.Jobs.TopAggregatorReport Control.Jobs.JobProgress",
+            () => [Parts.Of("{'draining':['a'],'replaced':{'b':'c'},'forgotten':{'a':true}}")]
+        );
+        yield return Of(
+            "result of a round",
+            "Rounds.ConfusionMatrixJson Control.Jobs.TopAggregatorReport Control.Jobs.JobProgress",
             BulletinTopic.OfJob(new("demo"), new("a"), BulletinKind.Round),
-            () => [Parts.Of("{'state':'running','round':1,'accuracy':0.5,'seconds':1,'counted':2,'evaluationRows':4,"
-                + "'matrix':{'classes':[{'name':'x'},{'name':'y'}],'counts':[[1,1],[1,1]]}}")]);
+            () =>
+                [
+                    Parts.Of(
+                        "{'state':'running','round':1,'accuracy':0.5,'seconds':1,'counted':2,'evaluationRows':4,"
+                            + "'matrix':{'classes':[{'name':'x'},{'name':'y'}],'counts':[[1,1],[1,1]]}}"
+                    ),
+                ]
+        );
         yield return new("all keys of the fleet's notices", "Control.Fleet.FleetJson", FleetNotices, ReadAsEveryNotice);
-        yield return new("slice of a job", "Control.Jobs.Slices.JobSlice Control.Jobs.Slices.SliceJson",
+        yield return new(
+            "slice of a job",
+            "Control.Jobs.Slices.JobSlice Control.Jobs.Slices.SliceJson",
             () => [Parts.Of("{'slice':{'quorum':2,'parts':[{'groups':{'p':'g'},'workers':[['trainer_1','b','d-1','d']],'like':'d-0'}]}}")],
-            ReadSlice, typeof(TopologyException));
-        yield return new("signature", "Mqtt.Signing.SignedText Channels.NoticeTime",
-            () => [signer.Sign(Parts.Of("{'a':1}")), Parts.Of("{'a':[1]}")], signer.Check);
-        yield return new("presence", "Channels.Presence.PresenceJson Channels.Presence.PeerAddress Channels.ReplicaChoice",
+            ReadSlice,
+            typeof(TopologyException)
+        );
+        yield return new(
+            "signature",
+            "Mqtt.Signing.SignedText Channels.NoticeTime",
+            () => [signer.Sign(Parts.Of("{'a':1}")), Parts.Of("{'a':[1]}")],
+            signer.Check
+        );
+        yield return new(
+            "presence",
+            "Channels.Presence.PresenceJson Channels.Presence.PeerAddress Channels.ReplicaChoice",
             () => [Parts.Of("{'session':'s','connection':1,'state':'online','incarnation':1,'samples':9,'to':'a','run':'r','peer':{}}")],
-            input => _ = (PresenceJson.ReadAlive(input), PresenceJson.ReadHere(input), PresenceJson.ReadGiven(input)));
-        yield return new("head of a model or an update", "Federated.Exchange.FederatedJson",
+            input => _ = (PresenceJson.ReadAlive(input), PresenceJson.ReadHere(input), PresenceJson.ReadGiven(input))
+        );
+        yield return new(
+            "head of a model or an update",
+            "Federated.Exchange.FederatedJson",
             () => [Parts.Of("{'run':'r','base':'b','remainingSeconds':1,'stepExponent':1,'weightLimit':1,'largestValue':1,'samples':1}")],
-            input => _ = (FederatedJson.Read(input, FederatedJson.Default.ModelHead),
-                FederatedJson.Read(input, FederatedJson.Default.UpdateHead)),
-            typeof(PayloadException));
-        yield return new("description of data", "Models.Description.DescriptionLimits Models.Description.ExactMomentsJson",
-            () => FileParsers.Descriptions().Select(DescriptionText.Write), input => DescriptionText.ReadDescription(input),
-            typeof(PayloadException));
-        yield return new("report on data", "Models.Description.DescriptionLimits Models.Description.DescriptionMerge",
+            input =>
+                _ = (
+                    FederatedJson.Read(input, FederatedJson.Default.ModelHead),
+                    FederatedJson.Read(input, FederatedJson.Default.UpdateHead)
+                ),
+            typeof(PayloadException)
+        );
+        yield return new(
+            "description of data",
+            "Models.Description.DescriptionLimits Models.Description.ExactMomentsJson",
+            () => FileParsers.Descriptions().Select(DescriptionText.Write),
+            input => DescriptionText.ReadDescription(input),
+            typeof(PayloadException)
+        );
+        yield return new(
+            "report on data",
+            "Models.Description.DescriptionLimits Models.Description.DescriptionMerge",
             () => FileParsers.Reports().Select(DescriptionText.Write),
             input => DescriptionMerge.Of([new("a", DescriptionText.ReadReport(input))]),
-            typeof(PayloadException), typeof(DatasetException));
-        yield return new("answer or command of a person", "Live.Answers.AnswerText Live.Devices.AnswerReader Live.Devices.DeviceCommands",
-            () => new[] { "{'from':'2026-01-01T11:00:00Z','to':'2026-01-01T12:00:01Z','class':'bad'}", "usual", "pause 8h", "history 8h a" }
-                .Select(static text => Parts.Of(text)),
-            input => Ask(Encoding.UTF8.GetString(input)));
+            typeof(PayloadException),
+            typeof(DatasetException)
+        );
+        yield return new(
+            "answer or command of a person",
+            "Live.Answers.AnswerText Live.Devices.AnswerReader Live.Devices.DeviceCommands",
+            () =>
+                new[]
+                {
+                    "{'from':'2026-01-01T11:00:00Z','to':'2026-01-01T12:00:01Z','class':'bad'}",
+                    "usual",
+                    "pause 8h",
+                    "history 8h a",
+                }.Select(static text => Parts.Of(text)),
+            input => Ask(Encoding.UTF8.GetString(input))
+        );
     }
 
     private static Parser Of(string name, string code, BulletinTopic topic, Func<IEnumerable<byte[]>> seeds) =>
@@ -85,7 +142,14 @@ internal static class NoticeParsers
     private static void ReadSlice(byte[] input)
     {
         using var text = System.Text.Json.JsonDocument.Parse(ScriptedFleet.Job());
-        var document = new JobDocument { Job = "demo", Generation = "", Revision = 0, Text = text.RootElement, Workers = [] };
+        var document = new JobDocument
+        {
+            Job = "demo",
+            Generation = "",
+            Revision = 0,
+            Text = text.RootElement,
+            Workers = [],
+        };
         if (JobSlice.In(input) is { } slice)
         {
             _ = FlameEdge.Hosting.Agents.JobText.Read(slice.AddTo(document), "/data", new(), slice);
@@ -95,7 +159,7 @@ internal static class NoticeParsers
     private static void Ask(string text)
     {
         var clock = new TestClock();
-var dataset = PayloadParsers.Timed.Settings;
+        var dataset = PayloadParsers.Timed.Settings;
         var terms = MonitorTerms.Of(new() { Dataset = dataset.Name }, dataset);
         var monitor = new DatasetMonitor(terms, clock);
         monitor.Restore([]);

@@ -22,41 +22,73 @@ internal static class OnnxParsers
     private static readonly int[] s_image = [1, 4, 4];
 
     public static Parser[] All() =>
-    [
-        Of("model file", "Onnx.Graphs Onnx.Declared", () => [.. Classifiers(), .. Operators()], input => TrainableFile.Read(FileOf(input))),
-        Of("gradients of a model", "Onnx.Gradients Onnx.Graphs", Operators, input => ModelInspection.Of(FileOf(input))),
-        Of("model for training", "Onnx.Declared Onnx.Training", Classifiers,
-            input => new OnnxEngine().Open(new() { Kind = "onnx", Path = FileOf(input) }, s_image, Classes, new()).Dispose()),
-        Of("predictor", "Onnx.Predicting.PredictorFile Onnx.Predicting.Predictor Onnx.Predicting.RowInputs", Predictors, Open),
-    ];
+        [
+            Of(
+                "model file",
+                "Onnx.Graphs Onnx.Declared",
+                () => [.. Classifiers(), .. Operators()],
+                input => TrainableFile.Read(FileOf(input))
+            ),
+            Of("gradients of a model", "Onnx.Gradients Onnx.Graphs", Operators, input => ModelInspection.Of(FileOf(input))),
+            Of("model for training", "Onnx.Declared Onnx.Training", Classifiers, input =>
+                new OnnxEngine().Open(new() { Kind = "onnx", Path = FileOf(input) }, s_image, Classes, new()).Dispose()
+            ),
+            Of("predictor", "Onnx.Predicting.PredictorFile Onnx.Predicting.Predictor Onnx.Predicting.RowInputs", Predictors, Open),
+        ];
 
     private static Parser Of(string name, string code, Func<IEnumerable<byte[]>> seeds, Action<byte[]> read) =>
         new(name, code, seeds, read, typeof(ModelMismatchException)) { Editor = GraphEditor.Apply };
 
     private static string FileOf(byte[] input) => Scratch.Write("model.onnx", input);
 
-    private static IEnumerable<byte[]> Operators() => RuleCases.All.Values.Select(static rule => ModelBytes.Of(
-        ["N", .. rule.Sample.Cast<object>()],
-        (writer, x) => rule.Build(writer, x + ModelBytes.Weight(writer, 1)),
-        rule.Opset).ToByteArray());
+    private static IEnumerable<byte[]> Operators() =>
+        RuleCases.All.Values.Select(static rule =>
+            ModelBytes
+                .Of(["N", .. rule.Sample.Cast<object>()], (writer, x) => rule.Build(writer, x + ModelBytes.Weight(writer, 1)), rule.Opset)
+                .ToByteArray()
+        );
 
     private static IEnumerable<byte[]> Classifiers() =>
-    [
-        Export(new() { Kind = "mlp", Hidden = [2] }, s_image, Classes),
-        .. new[] { OldestOpset, 11, 17 }.Select(static opset => ModelBytes.Of(["N", .. s_image.Cast<object>()], static (writer, x) =>
-        {
-            var convolved = writer.Op("Conv", x, ModelBytes.Weight(writer, 2, 1, 3, 3));
-            var normal = writer.Op("BatchNormalization", [convolved, .. Enumerable.Range(0, 4).Select(_ => writer.Tensor([2], [1, 2]))]);
-            var flat = writer.Op("Dropout", writer.Op("Flatten", writer.Op("GlobalAveragePool", writer.Op("Clip", normal))));
-            return writer.Op("Gemm", flat, ModelBytes.Weight(writer, 2, Classes), ModelBytes.Weight(writer, Classes));
-        }, opset).ToByteArray()),
-    ];
+        [
+            Export(new() { Kind = "mlp", Hidden = [2] }, s_image, Classes),
+            .. new[] { OldestOpset, 11, 17 }.Select(static opset =>
+                ModelBytes
+                    .Of(
+                        ["N", .. s_image.Cast<object>()],
+                        static (writer, x) =>
+                        {
+                            var convolved = writer.Op("Conv", x, ModelBytes.Weight(writer, 2, 1, 3, 3));
+                            var normal = writer.Op(
+                                "BatchNormalization",
+                                [convolved, .. Enumerable.Range(0, 4).Select(_ => writer.Tensor([2], [1, 2]))]
+                            );
+                            var flat = writer.Op(
+                                "Dropout",
+                                writer.Op("Flatten", writer.Op("GlobalAveragePool", writer.Op("Clip", normal)))
+                            );
+                            return writer.Op("Gemm", flat, ModelBytes.Weight(writer, 2, Classes), ModelBytes.Weight(writer, Classes));
+                        },
+                        opset
+                    )
+                    .ToByteArray()
+            ),
+        ];
 
-    private static IEnumerable<byte[]> Predictors() => FileParsers.Descriptions().Take(1).Select(static description => PredictorModel.Of(
-        Export(new() { Kind = "mlp", Hidden = [2] }, [description.Width], description.Count),
-        description with { Standardize = "none" },
-        new TrainingSpec().Loss,
-        new("weather", 1, "0af3")));
+    private static IEnumerable<byte[]> Predictors() =>
+        FileParsers
+            .Descriptions()
+            .Take(1)
+            .Select(static description =>
+                PredictorModel.Of(
+                    Export(new() { Kind = "mlp", Hidden = [2] }, [description.Width], description.Count),
+                    description with
+                    {
+                        Standardize = "none",
+                    },
+                    new TrainingSpec().Loss,
+                    new("weather", 1, "0af3")
+                )
+            );
 
     private static byte[] Export(ModelSpec model, int[] shape, int classes)
     {

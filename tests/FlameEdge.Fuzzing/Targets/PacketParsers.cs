@@ -31,28 +31,52 @@ internal static class PacketParsers
     private static readonly byte[] s_body = [.. Enumerable.Range(0, Chunks * ChunkBytes).Select(static index => (byte)index)];
 
     public static Parser[] All() =>
-    [
-        new("packet header", "Channels.Transfer.PacketHeader", () => Transfers().SelectMany(Parts.Split),
-            input => PacketHeader.Read(Sealed(input), out _), typeof(PayloadException)),
-        new("packets of a transfer", "Channels.Transfer", Transfers, input => Task.Run(() => TakeAsync(input)).GetAwaiter().GetResult())
-        {
-            Share = 10,
-        },
-        new("request for chunks", "Channels.Transfer.ChunkRequest", () => [Request()],
-            input => ChunkRequest.Read(input, input.Length * Chunks, static _ => { }), typeof(PayloadException)),
-        new("frame of a direct connection", "Mqtt.Direct.PeerFrame", () => [Frame()],
-            input => PeerFrame.ReadHead([.. input, .. new byte[PeerFrame.HeaderBytes]], PeerFrame.LongestPacket), typeof(PayloadException)),
-        new("fixed header of MQTT", "Mqtt.FixedHeader", () => [[0x30, 0x80, 0x01]],
-            input => FixedHeader.TryRead(input, out _), typeof(MqttProtocolViolationException)),
-        new("difference of two files", "Control.Content.ContentDifference", Differences,
-            input => ContentDifference.Apply(new(s_body), input)?.ToArray()),
-    ];
+        [
+            new(
+                "packet header",
+                "Channels.Transfer.PacketHeader",
+                () => Transfers().SelectMany(Parts.Split),
+                input => PacketHeader.Read(Sealed(input), out _),
+                typeof(PayloadException)
+            ),
+            new("packets of a transfer", "Channels.Transfer", Transfers, input => Task.Run(() => TakeAsync(input)).GetAwaiter().GetResult())
+            {
+                Share = 10,
+            },
+            new(
+                "request for chunks",
+                "Channels.Transfer.ChunkRequest",
+                () => [Request()],
+                input => ChunkRequest.Read(input, input.Length * Chunks, static _ => { }),
+                typeof(PayloadException)
+            ),
+            new(
+                "frame of a direct connection",
+                "Mqtt.Direct.PeerFrame",
+                () => [Frame()],
+                input => PeerFrame.ReadHead([.. input, .. new byte[PeerFrame.HeaderBytes]], PeerFrame.LongestPacket),
+                typeof(PayloadException)
+            ),
+            new(
+                "fixed header of MQTT",
+                "Mqtt.FixedHeader",
+                () =>
+                    [
+                        [0x30, 0x80, 0x01],
+                    ],
+                input => FixedHeader.TryRead(input, out _),
+                typeof(MqttProtocolViolationException)
+            ),
+            new("difference of two files", "Control.Content.ContentDifference", Differences, input =>
+                ContentDifference.Apply(new(s_body), input)?.ToArray()
+            ),
+        ];
 
     // The worker is sending a message of its own, so that requests and receipts have something to answer.
     private static async Task TakeAsync(byte[] input)
     {
         var fleet = new Fleet(1);
-var clock = new TestClock();
+        var clock = new TestClock();
         var options = new TransferOptions { ChunkBytes = ChunkBytes, MaximumAssemblyBytes = LargestMessage };
         Task sending;
         await using (var exchange = new Exchange(fleet.AggregatorEnd(), new SilentPort(), options, () => 1, clock, NullLogger.Instance))
@@ -108,7 +132,8 @@ var clock = new TestClock();
             ContentHash = ContentHash.Of([], new(s_body)),
         };
         var offer = whole with { Kind = PacketKind.Offer, ChunkBytes = ChunkBytes, ChunkCount = Chunks };
-        var chunks = s_body.Chunk(ChunkBytes)
+        var chunks = s_body
+            .Chunk(ChunkBytes)
             .Select((chunk, index) => Packet(offer with { Kind = PacketKind.Chunk, ChunkIndex = index }, chunk));
         yield return Parts.Join(Packet(whole, s_body), Packet(whole with { MessageId = 2 }, s_body));
         yield return Parts.Join(chunks.Prepend(Packet(offer, [])));

@@ -13,59 +13,88 @@ internal static class PayloadParsers
     private const long Start = 1_767_268_800;
     private const int Messages = 6;
 
-    public static PlayedSensors Timed => new(
-        Plain + Labelled + "'fields':['x','m.y'],'timeField':'t','rateHz':2,'window':{'seconds':2},'bands':[0,0.5,1]",
-        ["s/a"],
-        Each(second => $"{{'t':{(Start + second) * 1000},'x':[{second},2.5],'m':{{'y':'3'}}}}"));
+    public static PlayedSensors Timed =>
+        new(
+            Plain + Labelled + "'fields':['x','m.y'],'timeField':'t','rateHz':2,'window':{'seconds':2},'bands':[0,0.5,1]",
+            ["s/a"],
+            Each(second => $"{{'t':{(Start + second) * 1000},'x':[{second},2.5],'m':{{'y':'3'}}}}")
+        );
 
-    public static PlayedSensors Forecast => new(
-        Plain + "'fields':['x','n'],'counters':['n'],'timeField':'t','window':{'seconds':1},'features':['mean'],"
-            + "'label':{'field':'x'},'ahead':'2s','lags':['1s'],'hold':'5s'",
-        ["s/a"],
-        Each(second => $"{{'t':'2026-01-01T12:00:0{second}Z','x':{second},'n':{second * 10}}}"));
+    public static PlayedSensors Forecast =>
+        new(
+            Plain
+                + "'fields':['x','n'],'counters':['n'],'timeField':'t','window':{'seconds':1},'features':['mean'],"
+                + "'label':{'field':'x'},'ahead':'2s','lags':['1s'],'hold':'5s'",
+            ["s/a"],
+            Each(second => $"{{'t':'2026-01-01T12:00:0{second}Z','x':{second},'n':{second * 10}}}")
+        );
 
-    public static PlayedSensors Sparkplug => new(
-        Labelled + "'format':'sparkplug','filter':'spBv1.0/#','fields':['x'],'window':{'samples':4}",
-        [.. "NBIRTH/n NDATA/n NDATA/n DBIRTH/n/d DDATA/n/d NDATA/n DDEATH/n/d NDEATH/n".Split(' ')
-            .Select(static end => $"spBv1.0/g/{end}")],
-        SparkplugReports());
+    public static PlayedSensors Sparkplug =>
+        new(
+            Labelled + "'format':'sparkplug','filter':'spBv1.0/#','fields':['x'],'window':{'samples':4}",
+            [
+                .. "NBIRTH/n NDATA/n NDATA/n DBIRTH/n/d DDATA/n/d NDATA/n DDEATH/n/d NDEATH/n"
+                    .Split(' ')
+                    .Select(static end => $"spBv1.0/g/{end}"),
+            ],
+            SparkplugReports()
+        );
 
-    private static PlayedSensors Lists => new(
-        "'filter':'s/+','fields':['x.v','values.id=7.v'],'deviceField':'bn','timeField':'t','window':{'samples':2},"
-            + "'classes':['ok','bad'],'label':{'field':'state'}",
-        ["s/a"],
-        Parts.Of(
-            $"[{{'bn':'a','bt':{Start},'bv':1,'n':'x','v':2,'t':0}},{{'n':'x','v':3,'t':1}},{{'n':'state','vs':'ok'}}]",
-            $"{{'bn':'a','t':{Start + 2},'state':'bad','values':[{{'id':7,'v':{{'value':1}},'q':true}},{{'tag':'b','quality':'bad'}}]}}"));
+    private static PlayedSensors Lists =>
+        new(
+            "'filter':'s/+','fields':['x.v','values.id=7.v'],'deviceField':'bn','timeField':'t','window':{'samples':2},"
+                + "'classes':['ok','bad'],'label':{'field':'state'}",
+            ["s/a"],
+            Parts.Of(
+                $"[{{'bn':'a','bt':{Start},'bv':1,'n':'x','v':2,'t':0}},{{'n':'x','v':3,'t':1}},{{'n':'state','vs':'ok'}}]",
+                $"{{'bn':'a','t':{Start + 2},'state':'bad','values':[{{'id':7,'v':{{'value':1}},'q':true}},{{'tag':'b','quality':'bad'}}]}}"
+            )
+        );
 
-    private static PlayedSensors Values => new(
-        Plain + "'fields':['x','y'],'topics':{'y':'y/+'},'window':{'samples':2},'classes':['ok','bad'],'label':{'topic':'l/+'},"
-            + "'offlineTopic':'o/+'",
-        ["l/a", "y/a", "s/a", "y/a", "s/a", "o/a"],
-        Parts.Of("ok", "{'value':52.1}", "1.5", "ON", "2", "offline"));
+    private static PlayedSensors Values =>
+        new(
+            Plain
+                + "'fields':['x','y'],'topics':{'y':'y/+'},'window':{'samples':2},'classes':['ok','bad'],'label':{'topic':'l/+'},"
+                + "'offlineTopic':'o/+'",
+            ["l/a", "y/a", "s/a", "y/a", "s/a", "o/a"],
+            Parts.Of("ok", "{'value':52.1}", "1.5", "ON", "2", "offline")
+        );
 
-    private static PlayedSensors Csv => new(
-        Plain + Labelled + "'format':'csv','columns':['t','x','y'],'fields':['x','y'],'timeField':'t','window':{'samples':2}",
-        ["s/a"],
-        Each(second => $"{Start + second},{second},\n{Start + second}.5,'1',-2e3"));
+    private static PlayedSensors Csv =>
+        new(
+            Plain + Labelled + "'format':'csv','columns':['t','x','y'],'fields':['x','y'],'timeField':'t','window':{'samples':2}",
+            ["s/a"],
+            Each(second => $"{Start + second},{second},\n{Start + second}.5,'1',-2e3")
+        );
 
-    private static PlayedSensors Influx => new(
-        Labelled + "'format':'influx','filter':'s/+','deviceField':'host','fields':['x','y'],'window':{'samples':2}",
-        ["s/a"],
-        Each(second => $"air,host=a\\ b x={second},y=2i,on=true,note='a b' {Start + second}000000000\n# a comment"));
+    private static PlayedSensors Influx =>
+        new(
+            Labelled + "'format':'influx','filter':'s/+','deviceField':'host','fields':['x','y'],'window':{'samples':2}",
+            ["s/a"],
+            Each(second => $"air,host=a\\ b x={second},y=2i,on=true,note='a b' {Start + second}000000000\n# a comment")
+        );
 
     public static Parser[] All() =>
-    [
-        Of("JSON payload", "JsonPayload JsonFields JsonNames SampleMaker", Timed) with { Editor = JsonEditor.Apply },
-        Of("JSON with counters and lags", "JsonPayload JsonFields JsonNames SampleMaker", Forecast) with { Editor = JsonEditor.Apply },
-        Of("SenML and tag lists", "SenmlRecords JsonTagList", Lists) with { Editor = JsonEditor.Apply },
-        Of("plain value", "ValuePayload PayloadReader", Values),
-        Of("CSV payload", "CsvPayload", Csv),
-        Of("Influx line protocol", "InfluxPayload InfluxLine", Influx),
-        Of("Sparkplug B", "Sparkplug", Sparkplug),
-        new("finding sensors", "Telemetry.Finding", () => [Timed.Seed, Lists.Seed], Find) { Editor = JsonEditor.Apply },
-        new("finding sensors without JSON", "Telemetry.Finding", () => [Values.Seed, Csv.Seed, Influx.Seed, Sparkplug.Seed], Find),
-    ];
+        [
+            Of("JSON payload", "JsonPayload JsonFields JsonNames SampleMaker", Timed) with
+            {
+                Editor = JsonEditor.Apply,
+            },
+            Of("JSON with counters and lags", "JsonPayload JsonFields JsonNames SampleMaker", Forecast) with
+            {
+                Editor = JsonEditor.Apply,
+            },
+            Of("SenML and tag lists", "SenmlRecords JsonTagList", Lists) with
+            {
+                Editor = JsonEditor.Apply,
+            },
+            Of("plain value", "ValuePayload PayloadReader", Values),
+            Of("CSV payload", "CsvPayload", Csv),
+            Of("Influx line protocol", "InfluxPayload InfluxLine", Influx),
+            Of("Sparkplug B", "Sparkplug", Sparkplug),
+            new("finding sensors", "Telemetry.Finding", () => [Timed.Seed, Lists.Seed], Find) { Editor = JsonEditor.Apply },
+            new("finding sensors without JSON", "Telemetry.Finding", () => [Values.Seed, Csv.Seed, Influx.Seed, Sparkplug.Seed], Find),
+        ];
 
     // Each message comes on a topic of each shape.
     private static void Find(byte[] input)
@@ -81,11 +110,13 @@ internal static class PayloadParsers
         _ = new DatasetProposal(survey.Read().Topics, new(["#"], messages.Count));
     }
 
-    private static Parser Of(string name, string types, PlayedSensors sensors) => new(
-        name,
-        string.Join(' ', types.Split(' ').Select(static type => $"Telemetry.Payloads.{type}")),
-        () => [sensors.Seed],
-        input => sensors.Play(input, new()));
+    private static Parser Of(string name, string types, PlayedSensors sensors) =>
+        new(
+            name,
+            string.Join(' ', types.Split(' ').Select(static type => $"Telemetry.Payloads.{type}")),
+            () => [sensors.Seed],
+            input => sensors.Play(input, new())
+        );
 
     private static byte[] Each(Func<int, string> message) => Parts.Of(Enumerable.Range(0, Messages).Select(message));
 
@@ -93,11 +124,15 @@ internal static class PayloadParsers
     private static byte[] SparkplugReports()
     {
         SparkplugReports[] senders = [new(), new()];
-        return Parts.Join(Enumerable.Range(0, Messages).Select(second =>
-        {
-            var payload = senders[second is 3 or 4 ? 1 : 0].Next(string.Empty, (Start + second) * 1000, [("x", second)]).Payload;
-            payload[^1] = (byte)second;
-            return payload;
-        }));
+        return Parts.Join(
+            Enumerable
+                .Range(0, Messages)
+                .Select(second =>
+                {
+                    var payload = senders[second is 3 or 4 ? 1 : 0].Next(string.Empty, (Start + second) * 1000, [("x", second)]).Payload;
+                    payload[^1] = (byte)second;
+                    return payload;
+                })
+        );
     }
 }

@@ -33,19 +33,31 @@ internal static class PlayedController
         var job = task.Jobs[0];
         var work = job.Workers.Keys.Select(worker => new WorkReport
         {
-            Job = job.Job, Generation = job.Generation, Worker = worker, Attempt = 1, Phase = WorkPhase.Running, Round = 1,
+            Job = job.Job,
+            Generation = job.Generation,
+            Worker = worker,
+            Attempt = 1,
+            Phase = WorkPhase.Running,
+            Round = 1,
         });
         var state = new AgentState
         {
-            Agent = "a", Incarnation = 1, State = AgentCondition.Busy, Epoch = task.Epoch, Revision = task.Revision, Work = [.. work],
+            Agent = "a",
+            Incarnation = 1,
+            State = AgentCondition.Busy,
+            Epoch = task.Epoch,
+            Revision = task.Revision,
+            Work = [.. work],
         };
         return FleetJson.Write(state, FleetJson.Default.AgentState);
     }
 
     /// <summary>What the controller stores: its own document, then that of the job.</summary>
-    public static byte[] Stored() => Parts.Join(
-        new ControllerCore(new()).Claim()[0].Document!.Value.ToArray(),
-        JsonSerializer.SerializeToUtf8Bytes(Running().Core.Lives["demo"].Record, ControllerJson.Default.JobRecord));
+    public static byte[] Stored() =>
+        Parts.Join(
+            new ControllerCore(new()).Claim()[0].Document!.Value.ToArray(),
+            JsonSerializer.SerializeToUtf8Bytes(Running().Core.Lives["demo"].Record, ControllerJson.Default.JobRecord)
+        );
 
     public static void Load(byte[] input)
     {

@@ -26,25 +26,40 @@ internal static class SettingsParsers
         var local = new AgentConfiguration([], new());
         Parser[] json =
         [
-            new("job in JSON", "Topology.Reading Topology.Checks Topology.JobKeys", () => Jobs().Select(AsJson),
-                input => ReadJob("job.json", input))
+            new(
+                "job in JSON",
+                "Topology.Reading Topology.Checks Topology.JobKeys",
+                () => Jobs().Select(AsJson),
+                input => ReadJob("job.json", input)
+            )
             {
                 SpareBytes = JobBytes,
                 Share = 4,
             },
             new("folder of Flame", "Topology.Flame", () => [FlameFolder()], ReadFlameFolder) { SpareBytes = JobBytes },
-            new("configuration of an agent", "Agent.Configuration Telemetry.TelemetryChecks Telemetry.WindowChecks Live.Settings",
+            new(
+                "configuration of an agent",
+                "Agent.Configuration Telemetry.TelemetryChecks Telemetry.WindowChecks Live.Settings",
                 Configurations,
-                input => TopicConfiguration.Of(local.With(ConfigLayer.OfJson("file", "agent.json", input)), local, new(), input))
+                input => TopicConfiguration.Of(local.With(ConfigLayer.OfJson("file", "agent.json", input)), local, new(), input)
+            )
             {
                 Share = 3,
             },
-            new("policy", "Agent.Configuration.AgentPolicy Topology.Reading.JsonKeys Topology.Reading.JsonFile",
+            new(
+                "policy",
+                "Agent.Configuration.AgentPolicy Topology.Reading.JsonKeys Topology.Reading.JsonFile",
                 () => [Parts.Of("{'controllers':['boss'],'operators':['ann'],'requireSigned':true,'most':{'threads':2},'jobs':['a*']}")],
-                input => AgentPolicy.ReadOfFleet(Scratch.Write("policy.json", input)), typeof(TopologyException)),
-            new("firmware profile",
+                input => AgentPolicy.ReadOfFleet(Scratch.Write("policy.json", input)),
+                typeof(TopologyException)
+            ),
+            new(
+                "firmware profile",
                 "Control.Profiles.ProfileFile Control.Profiles.FirmwareProfileChecks Control.Profiles.SensorProfileChecks",
-                () => Samples("firmware-profiles", "profile.json"), ReadProfile, typeof(TopologyException)),
+                () => Samples("firmware-profiles", "profile.json"),
+                ReadProfile,
+                typeof(TopologyException)
+            ),
             new("rights file of a broker", "Mqtt.Access.Files", RightsFiles, RewriteRights),
         ];
         return
@@ -57,7 +72,8 @@ internal static class SettingsParsers
     private static AccessList Users => new([new("ann", ["flameedge/fleet/ann/#"], ["plant/+/heat"])]);
 
     private static IEnumerable<byte[]> Samples(string folder, string pattern) =>
-        Directory.GetFiles(folder, pattern, SearchOption.AllDirectories)
+        Directory
+            .GetFiles(folder, pattern, SearchOption.AllDirectories)
             .Where(static path => !path.Contains("/bin/", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal)
             .Select(static path => File.ReadLines(path).Where(static line => !line.TrimStart().StartsWith('#')))
@@ -79,16 +95,18 @@ internal static class SettingsParsers
     private static void ReadJob(string file, byte[] input) =>
         new JobSource(YamlSpecReader.Read).Read(Scratch.Write(file, input), [], programs: null);
 
-    private static byte[] FlameFolder() => Parts.Of(
-        "{'name':'two','roles':[{'name':'trainer','isDataConsumer':true,'groupAssociation':[{'param':'eu'}]},"
-            + "{'name':'aggregator','replica':1,'groupAssociation':[{'param':'eu'}]}],"
-            + "'channels':[{'name':'param','pair':['trainer','aggregator'],'groupBy':{'type':'tag','value':['eu']},"
-            + "'funcTags':{'trainer':['fetch','upload'],'aggregator':['distribute','aggregate']}}]}",
-        "{'name':'two','backend':'mqtt','dataSpecPath':'dataSpec.json','modelSpecPath':'modelSpec.json'}",
-        "[{'role':'trainer','datasetGroups':{'eu':['d1','d2']}}]",
-        "{'hyperparameters':{'rounds':7,'batchSize':8},'selector':{'sort':'default','kwargs':{}},"
-            + "'optimizer':{'sort':'fedavg','kwargs':{}}}",
-        "{'d1':{'id':'d1','url':'file://1','realm':'default/eu','computeId':'gateway'},'d2':{'url':'file://2'}}");
+    private static byte[] FlameFolder() =>
+        Parts.Of(
+            "{'name':'two','roles':[{'name':'trainer','isDataConsumer':true,'groupAssociation':[{'param':'eu'}]},"
+                + "{'name':'aggregator','replica':1,'groupAssociation':[{'param':'eu'}]}],"
+                + "'channels':[{'name':'param','pair':['trainer','aggregator'],'groupBy':{'type':'tag','value':['eu']},"
+                + "'funcTags':{'trainer':['fetch','upload'],'aggregator':['distribute','aggregate']}}]}",
+            "{'name':'two','backend':'mqtt','dataSpecPath':'dataSpec.json','modelSpecPath':'modelSpec.json'}",
+            "[{'role':'trainer','datasetGroups':{'eu':['d1','d2']}}]",
+            "{'hyperparameters':{'rounds':7,'batchSize':8},'selector':{'sort':'default','kwargs':{}},"
+                + "'optimizer':{'sort':'fedavg','kwargs':{}}}",
+            "{'d1':{'id':'d1','url':'file://1','realm':'default/eu','computeId':'gateway'},'d2':{'url':'file://2'}}"
+        );
 
     private static void ReadFlameFolder(byte[] input)
     {
@@ -98,12 +116,14 @@ internal static class SettingsParsers
     }
 
     private static IEnumerable<byte[]> Configurations() =>
-    [
-        .. Samples("samples", "agent.json"),
-        .. Samples("samples", "telemetry.json"),
-        Parts.Of("{'broker':{'url':'mqtt://localhost:1883'},'limits':{'memoryBytes':'300MB','threads':2},'labels':{'hall':'a'},"
-            + "'datasets':[{'name':'d','path':'d.csv','label':'y'}],'monitors.pumps.model':'pumps@3fa1c0de'}"),
-    ];
+        [
+            .. Samples("samples", "agent.json"),
+            .. Samples("samples", "telemetry.json"),
+            Parts.Of(
+                "{'broker':{'url':'mqtt://localhost:1883'},'limits':{'memoryBytes':'300MB','threads':2},'labels':{'hall':'a'},"
+                    + "'datasets':[{'name':'d','path':'d.csv','label':'y'}],'monitors.pumps.model':'pumps@3fa1c0de'}"
+            ),
+        ];
 
     private static void ReadProfile(byte[] input)
     {

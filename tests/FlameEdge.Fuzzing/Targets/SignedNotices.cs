@@ -16,8 +16,11 @@ internal sealed class SignedNotices
     private readonly ECDsa _key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
     private readonly X509Certificate2 _certificate;
 
-    public SignedNotices() => _certificate = new CertificateRequest("CN=boss", _key, HashAlgorithmName.SHA256)
-        .CreateSelfSigned(_clock.GetUtcNow().AddDays(-1), _clock.GetUtcNow().AddDays(1));
+    public SignedNotices() =>
+        _certificate = new CertificateRequest("CN=boss", _key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            _clock.GetUtcNow().AddDays(-1),
+            _clock.GetUtcNow().AddDays(1)
+        );
 
     public byte[] Sign(byte[] body)
     {

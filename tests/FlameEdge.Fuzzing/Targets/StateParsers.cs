@@ -19,33 +19,65 @@ internal static class StateParsers
     private const string Rows = "telemetry";
     private const int Chunks = 4;
 
-    private static readonly PacketHeader s_offer = new() { Kind = PacketKind.Offer, Incarnation = 1, MessageId = 1, ChunkCount = Chunks };
+    private static readonly PacketHeader s_offer = new()
+    {
+        Kind = PacketKind.Offer,
+        Incarnation = 1,
+        MessageId = 1,
+        ChunkCount = Chunks,
+    };
 
     public static Parser[] All()
     {
         var sensors = PayloadParsers.Timed;
         return
         [
-            new("memory of a Canoe site", "Collaborative.Snapshots.SnapshotReader", Snapshots,
-                input => RecallAsync(input).GetAwaiter().GetResult(), typeof(StateException)),
+            new(
+                "memory of a Canoe site",
+                "Collaborative.Snapshots.SnapshotReader",
+                Snapshots,
+                input => RecallAsync(input).GetAwaiter().GetResult(),
+                typeof(StateException)
+            ),
             Of("open windows", Windows, sensors, "plant.readings"),
             Of("last values and counters", Windows, PayloadParsers.Forecast, "plant.readings"),
             Of("Sparkplug aliases", "Telemetry.Payloads.Sparkplug.SparkplugSenders", PayloadParsers.Sparkplug, "plant.births"),
-            new("collected rows", "Telemetry.Collecting.TelemetryStore Telemetry.Collecting.TelemetryForm",
-                () => [StoreRowsAsync(sensors).GetAwaiter().GetResult()], input => LoadRowsAsync(sensors, input).GetAwaiter().GetResult(),
-                typeof(StateException)) { Editor = JsonEditor.Apply },
-            new("jobs of a controller", "Control.Jobs.ControllerJson", () => [PlayedController.Stored()], PlayedController.Load,
-                typeof(StateException)) { Editor = JsonEditor.Apply },
-            new("journal of a transfer", "Channels.Transfer.AssemblyJournal", () => [Journal()],
-                input => AssemblyJournal.Open(Scratch.Write("journal", input), s_offer, new(Chunks)).Dispose()),
+            new(
+                "collected rows",
+                "Telemetry.Collecting.TelemetryStore Telemetry.Collecting.TelemetryForm",
+                () => [StoreRowsAsync(sensors).GetAwaiter().GetResult()],
+                input => LoadRowsAsync(sensors, input).GetAwaiter().GetResult(),
+                typeof(StateException)
+            )
+            {
+                Editor = JsonEditor.Apply,
+            },
+            new(
+                "jobs of a controller",
+                "Control.Jobs.ControllerJson",
+                () => [PlayedController.Stored()],
+                PlayedController.Load,
+                typeof(StateException)
+            )
+            {
+                Editor = JsonEditor.Apply,
+            },
+            new(
+                "journal of a transfer",
+                "Channels.Transfer.AssemblyJournal",
+                () => [Journal()],
+                input => AssemblyJournal.Open(Scratch.Write("journal", input), s_offer, new(Chunks)).Dispose()
+            ),
         ];
     }
 
-    private static Parser Of(string name, string code, PlayedSensors sensors, string key) => new(
-        name,
-        code,
-        () => [StoreAsync(sensors, key).GetAwaiter().GetResult()],
-        input => LoadAsync(sensors, key, input).GetAwaiter().GetResult());
+    private static Parser Of(string name, string code, PlayedSensors sensors, string key) =>
+        new(
+            name,
+            code,
+            () => [StoreAsync(sensors, key).GetAwaiter().GetResult()],
+            input => LoadAsync(sensors, key, input).GetAwaiter().GetResult()
+        );
 
     private static IEnumerable<byte[]> Snapshots()
     {
@@ -58,7 +90,7 @@ internal static class StateParsers
     private static async Task RecallAsync(byte[] input)
     {
         var state = new MemoryStateStore();
-var owner = new WorkerId("site_0");
+        var owner = new WorkerId("site_0");
         var blob = await state.BlobsOf(owner).PutAsync(new(input), default);
         await state.CommitAsync([new(SiteMemory.Collection, owner.Value, Parts.Of($"{{'blob':'{blob}'}}"))], default);
         await new SiteMemory(state, owner).RecallAsync(CanoeSites.New("target"), null, default);
@@ -67,7 +99,7 @@ var owner = new WorkerId("site_0");
     private static async Task<byte[]> StoreAsync(PlayedSensors sensors, string key)
     {
         var state = new MemoryStateStore();
-var clock = new TestClock();
+        var clock = new TestClock();
         await new IntakeStore(state, sensors.Settings, sensors.Play(sensors.Seed, clock).Intake, clock).SaveAsync(0, true, default);
         var json = await state.ReadAsync(PacedDocument.Collection, key, default);
         return JsonSerializer.Deserialize(json, CheckedBytesJson.Default.CheckedBytes)!.Bytes!;
@@ -76,7 +108,7 @@ var clock = new TestClock();
     private static async Task LoadAsync(PlayedSensors sensors, string key, byte[] input)
     {
         var state = new MemoryStateStore();
-var clock = new TestClock();
+        var clock = new TestClock();
         clock.Advance(TimeSpan.FromSeconds(Parts.Split(sensors.Seed).Count));
         await new PacedDocument(state, key, clock).SaveAsync(input, default);
         await new IntakeStore(state, sensors.Settings, new(sensors.Settings, clock, static _ => { }), clock).LoadAsync(0, default);
@@ -96,12 +128,12 @@ var clock = new TestClock();
     private static async Task LoadRowsAsync(PlayedSensors sensors, byte[] input)
     {
         var state = new MemoryStateStore();
-var settings = sensors.Settings;
-        var documents = Parts.Split(input)
+        var settings = sensors.Settings;
+        var documents = Parts
+            .Split(input)
             .Select(static (json, index) => new StateChange(Rows, index == 0 ? "plant" : $"plant.{index}", json));
         await state.CommitAsync([.. documents], default);
-        await new TelemetryStore(state, settings)
-            .LoadAsync(new(settings.Reservoir, settings.Classes.Count), new(mostTopics: 256), default);
+        await new TelemetryStore(state, settings).LoadAsync(new(settings.Reservoir, settings.Classes.Count), new(mostTopics: 256), default);
     }
 
     private static byte[] Journal()

@@ -79,9 +79,10 @@ public sealed class BackgroundFailureTests : IAsyncDisposable
         await RequireSecondCallAsync(isRefusal: false);
     }
 
-    private Task<bool> FailOnceAsync(bool isRefusal) => Interlocked.Increment(ref _calls) > 1
-        ? Task.FromResult(true)
-        : Task.FromException<bool>(isRefusal ? new ChannelException("refused") : new NotSupportedException("injected"));
+    private Task<bool> FailOnceAsync(bool isRefusal) =>
+        Interlocked.Increment(ref _calls) > 1
+            ? Task.FromResult(true)
+            : Task.FromException<bool>(isRefusal ? new ChannelException("refused") : new NotSupportedException("injected"));
 
     private async Task RequireSecondCallAsync(bool isRefusal)
     {

@@ -86,22 +86,25 @@ public sealed class BadLineTests : IAsyncLifetime
         var births = session.Bulletin.WatchAsync(s_birth, Never).GetAsyncEnumerator(Never);
         var states = session.Bulletin.WatchAsync(s_state, Never).GetAsyncEnumerator(Never);
         var birth = births.MoveNextAsync().AsTask();
-var state = states.MoveNextAsync().AsTask();
+        var state = states.MoveNextAsync().AsTask();
         await session.Bulletin.PostAsync(s_birth, "1"u8.ToArray(), Never);
         await session.Bulletin.PostAsync(s_state, "1"u8.ToArray(), Never);
         await Task.WhenAll(birth, state);
         // A notice can overtake it. The next one is that to the new connection.
         await Eventually.HoldsAsync(() => Line.Count(PacketType.SubAck) >= subscribed);
         birth = births.MoveNextAsync().AsTask();
-state = states.MoveNextAsync().AsTask();
+        state = states.MoveNextAsync().AsTask();
 
         Line.Answer(PacketType.SubAck, reason: 0x87);
         Line.End();
 
         // The broker has subscribed us whatever the line says: what counts is that we go on and try again.
-        await _clock.SkipPausesAsync(s_longestPause, () => _log.Lines.Any(text =>
-            text.StartsWith("The broker refuses client press-1 a subscription to flameedge/fleet/press-1/", StringComparison.Ordinal)
-            && text.EndsWith("trying again every 5 min.", StringComparison.Ordinal)));
+        await _clock.SkipPausesAsync(s_longestPause, () =>
+            _log.Lines.Any(text =>
+                text.StartsWith("The broker refuses client press-1 a subscription to flameedge/fleet/press-1/", StringComparison.Ordinal)
+                && text.EndsWith("trying again every 5 min.", StringComparison.Ordinal)
+            )
+        );
         await session.Bulletin.PostAsync(s_birth, "{}"u8.ToArray(), Never);
         await session.Bulletin.PostAsync(s_state, "{}"u8.ToArray(), Never);
         await Task.WhenAll(birth, state);
@@ -159,7 +162,10 @@ state = states.MoveNextAsync().AsTask();
         Assert.Equal(connects, Line.Connects);
         if (protocol == "3.1.1")
         {
-            Assert.Equal(["The message on plant/camera has 21,000,016 bytes and is ignored: at most 20,971,520 are accepted."], _log.Warnings);
+            Assert.Equal(
+                ["The message on plant/camera has 21,000,016 bytes and is ignored: at most 20,971,520 are accepted."],
+                _log.Warnings
+            );
         }
     }
 
@@ -168,7 +174,11 @@ state = states.MoveNextAsync().AsTask();
     {
         var session = await ConnectAsync(configure: static options => options.PostsState = true);
         await session.Bulletin.PostAsync(s_state, """{"state":"ready"}"""u8.ToArray(), Never);
-        await using var reader = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{_broker!.Port}") }, new AgentId("reader"), cancellationToken: Never);
+        await using var reader = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{_broker!.Port}") },
+            new AgentId("reader"),
+            cancellationToken: Never
+        );
         var states = new ConcurrentQueue<string>();
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(Never);
         var reading = ReadAsync(reader, states, stopping.Token);
@@ -186,9 +196,17 @@ state = states.MoveNextAsync().AsTask();
     public async Task A_workers_former_number_is_found_where_retained_messages_come_behind_live_ones()
     {
         var end = new Fleet(1).TrainerEnd(0) with { Incarnation = 7 };
-        await using var former = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{_broker!.Port}") }, end.Agent, cancellationToken: Never);
+        await using var former = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{_broker!.Port}") },
+            end.Agent,
+            cancellationToken: Never
+        );
         await using var worker = await Seat.TakeAsync(new MqttChannelBackend(former), end);
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}") }, s_self, cancellationToken: Never);
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}") },
+            s_self,
+            cancellationToken: Never
+        );
 
         Line.HoldsRetained = true;
 
@@ -230,10 +248,17 @@ state = states.MoveNextAsync().AsTask();
 
     private async Task<MqttSession> ConnectAsync(string name = "press-1", Action<MqttOptions>? configure = null)
     {
-        var options = new MqttOptions { Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}"), ConnectTimeout = TimeSpan.FromMinutes(5),
-            StartTimeout = TimeSpan.FromMinutes(10), KeepAlive = TimeSpan.FromMinutes(10) };
+        var options = new MqttOptions
+        {
+            Broker = new Uri($"mqtt://127.0.0.1:{Line.Port}"),
+            ConnectTimeout = TimeSpan.FromMinutes(5),
+            StartTimeout = TimeSpan.FromMinutes(10),
+            KeepAlive = TimeSpan.FromMinutes(10),
+        };
         configure?.Invoke(options);
-        _sessions.Add(await _clock.SkipPausesAsync(s_longestPause, MqttSession.ConnectAsync(options, new AgentId(name), _clock, _log, Never)));
+        _sessions.Add(
+            await _clock.SkipPausesAsync(s_longestPause, MqttSession.ConnectAsync(options, new AgentId(name), _clock, _log, Never))
+        );
         return _sessions[^1];
     }
 }

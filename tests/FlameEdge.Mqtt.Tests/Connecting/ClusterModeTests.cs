@@ -110,8 +110,9 @@ public sealed class ClusterModeTests : IAsyncLifetime
         var options = Options();
         options.StartTimeout = TimeSpan.FromSeconds(5);
 
-        var error = await Assert.ThrowsAsync<ChannelException>(
-            () => _clock.SkipPausesAsync(options.StartTimeout, MqttSession.ConnectAsync(options, s_agent, _clock, _log, Token)));
+        var error = await Assert.ThrowsAsync<ChannelException>(() =>
+            _clock.SkipPausesAsync(options.StartTimeout, MqttSession.ConnectAsync(options, s_agent, _clock, _log, Token))
+        );
 
         Assert.All(_nodes, node => Assert.Contains($"127.0.0.1:{node.Port}", error.Message, StringComparison.Ordinal));
     }
@@ -123,9 +124,9 @@ public sealed class ClusterModeTests : IAsyncLifetime
     {
         var options = Options();
         options.OtherBrokers = [];
-options.IsCluster = true;
-options.PostsState = true;
-options.Protocol = protocol;
+        options.IsCluster = true;
+        options.PostsState = true;
+        options.Protocol = protocol;
         await using var session = await ConnectAsync(options);
         await using var person = await MqttSession.ConnectAsync(Direct(), new("person"), cancellationToken: Token);
         var commands = new LiveTopic(s_agent, "ovens", "oven-1", LiveKind.Command);
@@ -159,23 +160,26 @@ options.Protocol = protocol;
         Assert.Collection(
             probe.Faults,
             fault => Assert.StartsWith($"127.0.0.1:{_nodes[0].Port} cannot be used (", fault, StringComparison.Ordinal),
-            fault => Assert.EndsWith($":{other.Port}: they are not nodes of one cluster", fault, StringComparison.Ordinal));
+            fault => Assert.EndsWith($":{other.Port}: they are not nodes of one cluster", fault, StringComparison.Ordinal)
+        );
     }
 
     private MqttOptions Direct() => new() { Broker = new($"mqtt://127.0.0.1:{_broker.Port}") };
 
-    private MqttOptions Options() => new()
-    {
-        Brokers = new([.. _nodes.Select(static node => new Uri($"mqtt://127.0.0.1:{node.Port}"))]),
-        ConnectTimeout = s_timeout,
-        StartTimeout = s_timeout,
-        KeepAlive = s_timeout,
-    };
+    private MqttOptions Options() =>
+        new()
+        {
+            Brokers = new([.. _nodes.Select(static node => new Uri($"mqtt://127.0.0.1:{node.Port}"))]),
+            ConnectTimeout = s_timeout,
+            StartTimeout = s_timeout,
+            KeepAlive = s_timeout,
+        };
 
     private Task<MqttSession> ConnectAsync(MqttOptions options) =>
         _clock.SkipPausesAsync(s_quickPause, MqttSession.ConnectAsync(options, s_agent, _clock, _log, Token));
 
     private Task UntilAtAsync(MqttSession session, int node) =>
-        _clock.SkipPausesAsync(
-            s_quickPause, () => _nodes[node].Present == Connections && session is { IsConnected: true, IsListening: true });
+        _clock.SkipPausesAsync(s_quickPause, () =>
+            _nodes[node].Present == Connections && session is { IsConnected: true, IsListening: true }
+        );
 }

@@ -63,8 +63,7 @@ public sealed class ConnectionWatchTests
             _watch.Heard();
             fault = _watch.Look(out _);
             looks++;
-        }
-        while (fault is null && looks < 1000);
+        } while (fault is null && looks < 1000);
 
         Assert.Equal("the broker has not acknowledged a packet for 60 s", fault);
         Assert.InRange(looks * _watch.LookEvery.TotalSeconds, 60, 62);
@@ -90,8 +89,7 @@ public sealed class ConnectionWatchTests
         do
         {
             looks.Add((_watch.Look(out var mustAsk), mustAsk));
-        }
-        while (!until(looks[^1].Fault) && looks.Count < 1000);
+        } while (!until(looks[^1].Fault) && looks.Count < 1000);
 
         return looks;
     }

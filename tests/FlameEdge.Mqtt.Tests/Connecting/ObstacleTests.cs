@@ -59,7 +59,10 @@ public sealed class ObstacleTests : IAsyncLifetime
     public async Task A_channel_whose_subscription_was_refused_can_join_again_and_leave(byte reason, int accepted, bool isTemporary)
     {
         await using var hub = await MqttSession.ConnectAsync(
-            new() { Broker = new($"mqtt://127.0.0.1:{_broker.Port}") }, _fleet.AggregatorAgent, cancellationToken: Token);
+            new() { Broker = new($"mqtt://127.0.0.1:{_broker.Port}") },
+            _fleet.AggregatorAgent,
+            cancellationToken: Token
+        );
         await using var above = new MqttChannelBackend(hub);
         await using var aggregator = await Seat.TakeAsync(above, _fleet.AggregatorEnd());
         await using var backend = new MqttChannelBackend(_session);

@@ -15,20 +15,19 @@ public sealed class ReconnectPolicyTests
         AssertWithin(0, 7, policy => policy.AfterLoss(LossKind.Broker, s_long));
 
     [Fact]
-    public void A_client_whose_line_failed_comes_back_at_once() =>
-        AssertWithin(0, 0.5, policy => policy.AfterLoss(LossKind.Line, s_long));
+    public void A_client_whose_line_failed_comes_back_at_once() => AssertWithin(0, 0.5, policy => policy.AfterLoss(LossKind.Line, s_long));
 
     [Fact]
     public void Further_attempts_come_every_6_to_12_s_however_long_the_outage_lasts() => AssertWithin(6, 12, policy =>
-    {
-        policy.AfterLoss(LossKind.Broker, s_long);
-        for (var attempt = 0; attempt < 100; attempt++)
         {
-            policy.AfterFailure();
-        }
+            policy.AfterLoss(LossKind.Broker, s_long);
+            for (var attempt = 0; attempt < 100; attempt++)
+            {
+                policy.AfterFailure();
+            }
 
-        return policy.AfterFailure();
-    });
+            return policy.AfterFailure();
+        });
 
     [Theory]
     [InlineData(1, 6, 12)]
@@ -36,23 +35,24 @@ public sealed class ReconnectPolicyTests
     [InlineData(3, 24, 48)]
     [InlineData(4, 30, 60)]
     [InlineData(1000, 30, 60)]
-    public void Connections_that_end_within_10_s_double_the_pause_up_to_a_minute(int losses, double least, double most) => AssertWithin(least, most, policy =>
-    {
-        for (var loss = 1; loss < losses; loss++)
+    public void Connections_that_end_within_10_s_double_the_pause_up_to_a_minute(int losses, double least, double most) =>
+        AssertWithin(least, most, policy =>
         {
-            policy.AfterLoss(LossKind.Line, s_short);
-        }
+            for (var loss = 1; loss < losses; loss++)
+            {
+                policy.AfterLoss(LossKind.Line, s_short);
+            }
 
-        return policy.AfterLoss(LossKind.Line, s_short);
-    });
+            return policy.AfterLoss(LossKind.Line, s_short);
+        });
 
     [Fact]
     public void A_connection_that_lasted_10_s_forgets_earlier_losses() => AssertWithin(0, 7, policy =>
-    {
-        policy.AfterLoss(LossKind.Broker, s_short);
-        policy.AfterLoss(LossKind.Broker, s_short);
-        return policy.AfterLoss(LossKind.Broker, ReconnectPolicy.Proved);
-    });
+        {
+            policy.AfterLoss(LossKind.Broker, s_short);
+            policy.AfterLoss(LossKind.Broker, s_short);
+            return policy.AfterLoss(LossKind.Broker, ReconnectPolicy.Proved);
+        });
 
     [Fact]
     public void A_client_whose_name_was_taken_waits_30_to_60_s() =>
@@ -78,7 +78,8 @@ public sealed class ReconnectPolicyTests
     [InlineData(600)]
     public void A_thousand_connections_are_back_within_15_s_of_the_brokers_return_with_at_most_200_connects_a_second(double outage)
     {
-        List<double> attempts = [], returns = [];
+        List<double> attempts = [],
+            returns = [];
         var seeds = new Random(1);
         for (var client = 0; client < 1000; client++)
         {
@@ -112,7 +113,8 @@ public sealed class ReconnectPolicyTests
         Assert.True(policy.AfterLoss(LossKind.Broker, s_long) <= quick);
     }
 
-    private static ReconnectPolicy Default(int seed) => new(TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(10), isSet: false, new Random(seed));
+    private static ReconnectPolicy Default(int seed) =>
+        new(TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(10), isSet: false, new Random(seed));
 
     /// <summary>Every pause is within the range, and together they fill it.</summary>
     private static void AssertWithin(double least, double most, Func<ReconnectPolicy, TimeSpan> pause)

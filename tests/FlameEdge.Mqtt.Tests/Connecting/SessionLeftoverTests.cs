@@ -30,7 +30,9 @@ public sealed class SessionLeftoverTests
     {
         await using var broker = await Mosquitto.StartAsync();
 
-        await using (var session = await ConnectAsync(broker, static options => (options.IsVisit, options.SessionExpiry) = (true, TimeSpan.Zero)))
+        await using (
+            var session = await ConnectAsync(broker, static options => (options.IsVisit, options.SessionExpiry) = (true, TimeSpan.Zero))
+        )
         {
             await session.Control.RenewAsync(TestContext.Current.CancellationToken);
         }
@@ -49,7 +51,12 @@ public sealed class SessionLeftoverTests
     private static async Task<bool> HasSessionAsync(Mosquitto broker)
     {
         using var client = new MqttClientFactory().CreateMqttClient();
-        var options = new MqttClientOptionsBuilder().WithTcpServer("127.0.0.1", broker.Port).WithProtocolVersion(MqttProtocolVersion.V311).WithClientId(Id).WithCleanSession(false).Build();
+        var options = new MqttClientOptionsBuilder()
+            .WithTcpServer("127.0.0.1", broker.Port)
+            .WithProtocolVersion(MqttProtocolVersion.V311)
+            .WithClientId(Id)
+            .WithCleanSession(false)
+            .Build();
         var answer = await client.ConnectAsync(options, TestContext.Current.CancellationToken);
         await client.DisconnectAsync(new MqttClientDisconnectOptions(), TestContext.Current.CancellationToken);
         return answer.IsSessionPresent;

@@ -21,8 +21,15 @@ public sealed class SlowLineTests
         await using var line = new LineProxy(() => broker.Port) { BytesPerSecond = BytesPerSecond };
         var log = new TestLog();
         var fleet = new Fleet(1);
-        await using var hub = await MqttSession.ConnectAsync(new() { Broker = new($"mqtt://127.0.0.1:{broker.Port}") }, fleet.AggregatorAgent);
-        await using var device = await MqttSession.ConnectAsync(new() { Broker = new($"mqtt://127.0.0.1:{line.Port}"), KeepAlive = s_keepAlive }, fleet.TrainerAgent(0), loggers: log);
+        await using var hub = await MqttSession.ConnectAsync(
+            new() { Broker = new($"mqtt://127.0.0.1:{broker.Port}") },
+            fleet.AggregatorAgent
+        );
+        await using var device = await MqttSession.ConnectAsync(
+            new() { Broker = new($"mqtt://127.0.0.1:{line.Port}"), KeepAlive = s_keepAlive },
+            fleet.TrainerAgent(0),
+            loggers: log
+        );
         await using var aggregator = await Seat.TakeAsync(new MqttChannelBackend(hub), fleet.AggregatorEnd());
         await using var trainer = await Seat.TakeAsync(new MqttChannelBackend(device), fleet.TrainerEnd(0));
         await trainer.MeetsAsync(Fleet.Aggregator);
@@ -30,7 +37,18 @@ public sealed class SlowLineTests
         var model = new byte[ModelBytes];
         new Random(1).NextBytes(model);
 
-        await trainer.Channel.SendAsync(Fleet.Aggregator, new Message { Kind = MessageKind.Update, Round = 1, Body = new ReadOnlySequence<byte>(model) }, CancellationToken.None).WaitAsync(Seat.Bound);
+        await trainer
+            .Channel.SendAsync(
+                Fleet.Aggregator,
+                new Message
+                {
+                    Kind = MessageKind.Update,
+                    Round = 1,
+                    Body = new ReadOnlySequence<byte>(model),
+                },
+                CancellationToken.None
+            )
+            .WaitAsync(Seat.Bound);
 
         Assert.Equal(connects, line.Connects);
         Assert.Empty(log.Warnings);

@@ -51,7 +51,8 @@ public class BrokerRelayTests
                 [WireKind.Session] = s_connect.Length + accepted,
                 [WireKind.KeepAlive] = 4,
             }.OrderBy(pair => pair.Key.ToString(), StringComparer.Ordinal),
-            relay.Bytes.OrderBy(pair => pair.Key.ToString(), StringComparer.Ordinal));
+            relay.Bytes.OrderBy(pair => pair.Key.ToString(), StringComparer.Ordinal)
+        );
     }
 
     [Fact]
@@ -62,7 +63,13 @@ public class BrokerRelayTests
         using var odd = new TcpClient();
         await odd.ConnectAsync("127.0.0.1", relay.Uri.Port, TestContext.Current.CancellationToken);
         await SendAsync(odd, [0x30, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF], 100);
-        Assert.Equal(0, await odd.GetStream().ReadAsync(new byte[10], TestContext.Current.CancellationToken).AsTask().WaitAsync(s_bound, TestContext.Current.CancellationToken));
+        Assert.Equal(
+            0,
+            await odd.GetStream()
+                .ReadAsync(new byte[10], TestContext.Current.CancellationToken)
+                .AsTask()
+                .WaitAsync(s_bound, TestContext.Current.CancellationToken)
+        );
 
         using var sound = new TcpClient();
         await sound.ConnectAsync("127.0.0.1", relay.Uri.Port, TestContext.Current.CancellationToken);
@@ -72,13 +79,26 @@ public class BrokerRelayTests
 
     [Fact]
     public void What_is_encrypted_cannot_be_counted() =>
-        Assert.Contains("without TLS only", Assert.Throws<ChannelException>(() => BrokerRelay.Start(new("mqtts://localhost:8883"))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "without TLS only",
+            Assert.Throws<ChannelException>(() => BrokerRelay.Start(new("mqtts://localhost:8883"))).Message,
+            StringComparison.Ordinal
+        );
 
     // QoS 0, no properties.
     private static byte[] Publish(string topic, int payload)
     {
         var body = 2 + topic.Length + 1 + payload;
-        return [0x30, .. body < 128 ? new[] { (byte)body } : [(byte)(0x80 | (body & 0x7F)), (byte)(body >> 7)], (byte)(topic.Length >> 8), (byte)topic.Length, .. Encoding.UTF8.GetBytes(topic), 0, .. new byte[payload]];
+        return
+        [
+            0x30,
+            .. body < 128 ? new[] { (byte)body } : [(byte)(0x80 | (body & 0x7F)), (byte)(body >> 7)],
+            (byte)(topic.Length >> 8),
+            (byte)topic.Length,
+            .. Encoding.UTF8.GetBytes(topic),
+            0,
+            .. new byte[payload],
+        ];
     }
 
     private static async Task SendAsync(TcpClient client, byte[] bytes, int pieceBytes)
@@ -94,9 +114,17 @@ public class BrokerRelayTests
     private static async Task<int> ReadAsync(TcpClient client, byte until)
     {
         var head = new byte[2];
-        await client.GetStream().ReadExactlyAsync(head, TestContext.Current.CancellationToken).AsTask().WaitAsync(s_bound, TestContext.Current.CancellationToken);
+        await client
+            .GetStream()
+            .ReadExactlyAsync(head, TestContext.Current.CancellationToken)
+            .AsTask()
+            .WaitAsync(s_bound, TestContext.Current.CancellationToken);
         Assert.Equal(until, head[0]);
-        await client.GetStream().ReadExactlyAsync(new byte[head[1]], TestContext.Current.CancellationToken).AsTask().WaitAsync(s_bound, TestContext.Current.CancellationToken);
+        await client
+            .GetStream()
+            .ReadExactlyAsync(new byte[head[1]], TestContext.Current.CancellationToken)
+            .AsTask()
+            .WaitAsync(s_bound, TestContext.Current.CancellationToken);
         return 2 + head[1];
     }
 }

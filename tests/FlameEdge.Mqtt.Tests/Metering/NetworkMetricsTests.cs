@@ -12,7 +12,13 @@ public sealed class NetworkMetricsTests
         var stop = TestContext.Current.CancellationToken;
         using var probe = new MetricsProbe();
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
-        await using (var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = broker.Uri }, new AgentId("metered"), cancellationToken: stop))
+        await using (
+            var session = await MqttSession.ConnectAsync(
+                new MqttOptions { Broker = broker.Uri },
+                new AgentId("metered"),
+                cancellationToken: stop
+            )
+        )
         {
             await session.PublishAsync("a/topic", new byte[54_321], retain: false, stop);
         }

@@ -54,7 +54,13 @@ public sealed class BrokerRenewalTests : IAsyncLifetime
 
         await File.WriteAllTextAsync(_identities["acl"], ReleasedRights, Token);
         _broker = await Mosquitto.StartAsync(
-            new MosquittoSetup { Tls = _identities.Broker, AsksForCertificates = true, AclFile = _identities["acl"] });
+            new MosquittoSetup
+            {
+                Tls = _identities.Broker,
+                AsksForCertificates = true,
+                AclFile = _identities["acl"],
+            }
+        );
     }
 
     public async ValueTask DisposeAsync()
@@ -72,7 +78,10 @@ public sealed class BrokerRenewalTests : IAsyncLifetime
     public async Task Request_and_answer_wait_at_the_broker_for_the_side_that_is_away()
     {
         await using var desk = await MqttSession.ConnectAsync(
-            _identities.OptionsOf("desk", _broker!.Port), new AgentId("desk"), cancellationToken: Token);
+            _identities.OptionsOf("desk", _broker!.Port),
+            new AgentId("desk"),
+            cancellationToken: Token
+        );
         await using (await ConnectAsync("press-1"))
         {
             await UntilAsync(desk, member => member.IsAsking);
@@ -96,7 +105,10 @@ public sealed class BrokerRenewalTests : IAsyncLifetime
     public async Task A_controller_renews_its_own_certificate_and_signs_its_tasks_with_the_new_one()
     {
         await using var desk = await MqttSession.ConnectAsync(
-            _identities.OptionsOf("desk", _broker!.Port), new AgentId("desk"), cancellationToken: Token);
+            _identities.OptionsOf("desk", _broker!.Port),
+            new AgentId("desk"),
+            cancellationToken: Token
+        );
         await using var boss = await ConnectAsync("boss");
         await boss.Bulletin.PostAsync(BulletinTopic.OfFleet(new("press-1"), BulletinKind.Task), "{}"u8.ToArray(), Token);
         await using var tasks = new TaskGroup(static _ => { }, Token);
@@ -107,8 +119,13 @@ public sealed class BrokerRenewalTests : IAsyncLifetime
         using var renewed = boss.Connects.Credentials.Certificate()!;
         var shown = System.Text.Encoding.ASCII.GetBytes(Convert.ToBase64String(renewed.RawData));
         Assert.Equal(_identities.Authority.Folder.Find("boss")!.Serial, renewed.SerialNumber);
-        Assert.True(await desk.Own.WatchAsync(["flameedge/fleet/press-1/task"], Token)
-            .AnyAsync(task => task.Payload.Span.IndexOf(shown) >= 0, Token).AsTask().WaitAsync(Eventually.Limit, Token));
+        Assert.True(
+            await desk
+                .Own.WatchAsync(["flameedge/fleet/press-1/task"], Token)
+                .AnyAsync(task => task.Payload.Span.IndexOf(shown) >= 0, Token)
+                .AsTask()
+                .WaitAsync(Eventually.Limit, Token)
+        );
     }
 
     [Fact]
@@ -129,7 +146,10 @@ public sealed class BrokerRenewalTests : IAsyncLifetime
     public async Task A_device_whose_old_rights_hide_the_answer_reports_that_they_need_writing()
     {
         await using var desk = await MqttSession.ConnectAsync(
-            _identities.OptionsOf("desk", _broker!.Port), new AgentId("desk"), cancellationToken: Token);
+            _identities.OptionsOf("desk", _broker!.Port),
+            new AgentId("desk"),
+            cancellationToken: Token
+        );
         var clock = new TestClock(TimeProvider.System.GetUtcNow());
         await using var press = await ConnectAsync("press-2", clock);
 

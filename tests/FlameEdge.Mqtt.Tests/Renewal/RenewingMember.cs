@@ -17,7 +17,13 @@ internal sealed class RenewingMember : IDisposable
     {
         _time = time;
         Name = identity.Name;
-        Options = new() { CaFile = caFile, CertificateFile = _folder["own.pem"], KeyFile = _folder["own.key"], RenewalFolder = State };
+        Options = new()
+        {
+            CaFile = caFile,
+            CertificateFile = _folder["own.pem"],
+            KeyFile = _folder["own.key"],
+            RenewalFolder = State,
+        };
         Credentials = new(Options, time);
         Files = new(State);
         Copy(identity);

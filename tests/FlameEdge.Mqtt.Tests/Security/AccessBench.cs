@@ -17,19 +17,27 @@ internal sealed class AccessBench : IAsyncDisposable
 
     public IEnumerable<(string Topic, string Text)> Received => _received;
 
-    public static async Task<AccessBench> ConnectAsync(MqttOptions options, string user, MqttProtocolVersion version, string? clientId = null, (string Topic, string Text)? will = null)
+    public static async Task<AccessBench> ConnectAsync(
+        MqttOptions options,
+        string user,
+        MqttProtocolVersion version,
+        string? clientId = null,
+        (string Topic, string Text)? will = null
+    )
     {
         var bench = new AccessBench();
         bench._client.ApplicationMessageReceivedAsync += arrived =>
         {
-            bench._received.Enqueue((arrived.ApplicationMessage.Topic, arrived.ApplicationMessage.ConvertPayloadToString() ?? string.Empty));
+            bench._received.Enqueue(
+                (arrived.ApplicationMessage.Topic, arrived.ApplicationMessage.ConvertPayloadToString() ?? string.Empty)
+            );
             return Task.CompletedTask;
         };
         var plan = new ClientOptionsBuilder(options, new(user), TimeProvider.System).Passing(clientId ?? user, version).Options;
         if (will is { } last)
         {
             plan.WillTopic = last.Topic;
-plan.WillPayload = System.Text.Encoding.UTF8.GetBytes(last.Text);
+            plan.WillPayload = System.Text.Encoding.UTF8.GetBytes(last.Text);
         }
 
         // With a token, the client ignores the short timeout of its options, which a busy broker may miss.
@@ -40,10 +48,12 @@ plan.WillPayload = System.Text.Encoding.UTF8.GetBytes(last.Text);
     public bool IsConnected => _client.IsConnected;
 
     public async Task SubscribeAsync(string filter) =>
-        await IgnoringAsync(
-            () => _client.SubscribeAsync(filter, MqttQualityOfServiceLevel.AtLeastOnce, TestContext.Current.CancellationToken));
+        await IgnoringAsync(() =>
+            _client.SubscribeAsync(filter, MqttQualityOfServiceLevel.AtLeastOnce, TestContext.Current.CancellationToken)
+        );
 
-    public async Task PublishAsync(string topic, string text, bool retain = false) => await IgnoringAsync(() => _client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
+    public async Task PublishAsync(string topic, string text, bool retain = false) =>
+        await IgnoringAsync(() => _client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
 
     /// <summary>Waits until a text has arrived; where the client may have been thrown out, until that at the latest.</summary>
     public Task UntilAsync(string text, bool mayBeThrownOut = false) =>

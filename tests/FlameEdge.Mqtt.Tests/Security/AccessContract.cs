@@ -41,13 +41,15 @@ public abstract class AccessContract : IAsyncLifetime
             Identities.Issue(name);
         }
 
-        Rules = AccessRules.For(new AccessRequest
-        {
-            Agents = [new("attacker"), new("victim"), new("top")],
-            Controllers = [new("boss")],
-            Operators = [new("desk")],
-            Jobs = [AccessJobs.Mine],
-        });
+        Rules = AccessRules.For(
+            new AccessRequest
+            {
+                Agents = [new("attacker"), new("victim"), new("top")],
+                Controllers = [new("boss")],
+                Operators = [new("desk")],
+                Jobs = [AccessJobs.Mine],
+            }
+        );
         Rules = new([.. Rules.Users, new UserAccess("observer", ["#"], ["#"])]);
         _port = await StartAsync();
     }
@@ -162,12 +164,27 @@ public abstract class AccessContract : IAsyncLifetime
             (agent, "flameedge/fleet/attacker/alive", top, "flameedge/fleet/+/alive"),
             (boss, "flameedge/fleet/attacker/task", agent, "flameedge/fleet/attacker/task"),
             (boss, "flameedge/job/mine/boss/state", agent, "flameedge/job/mine/+/state"),
-            (boss, "flameedge/data/mine/spec/default/boss/controller_0/attacker_0", agent, "flameedge/data/mine/spec/default/+/+/attacker_0"),
-            (agent, "flameedge/data/mine/spec/default/attacker/attacker_0/controller_0", boss, "flameedge/data/+/spec/default/+/+/controller_0"),
+            (
+                boss,
+                "flameedge/data/mine/spec/default/boss/controller_0/attacker_0",
+                agent,
+                "flameedge/data/mine/spec/default/+/+/attacker_0"
+            ),
+            (
+                agent,
+                "flameedge/data/mine/spec/default/attacker/attacker_0/controller_0",
+                boss,
+                "flameedge/data/+/spec/default/+/+/controller_0"
+            ),
             (desk, "flameedge/fleet/attacker/config", agent, "flameedge/fleet/attacker/config"),
             (desk, "flameedge/job/mine/desk/desired", boss, "flameedge/job/+/+/desired"),
             (desk, "flameedge/data/mine/spec/default/desk/desk_0/controller_0", boss, "flameedge/data/+/spec/default/+/+/controller_0"),
-            (agent, "flameedge/data/mine/param/default/attacker/trainer_0/aggregator_0", top, "flameedge/data/mine/param/default/+/+/aggregator_0"),
+            (
+                agent,
+                "flameedge/data/mine/param/default/attacker/trainer_0/aggregator_0",
+                top,
+                "flameedge/data/mine/param/default/+/+/aggregator_0"
+            ),
             (top, "flameedge/data/mine/param/default/top/aggregator_0/trainer", agent, "flameedge/data/mine/param/default/+/+/trainer"),
             (top, "flameedge/here/mine/param/default/top/aggregator_0", agent, "flameedge/here/mine/param/default/top/aggregator_0"),
             (boss, "flameedge/here/mine/param/default/top/aggregator_0", agent, "flameedge/here/mine/param/default/+/+"),

@@ -7,14 +7,16 @@ namespace FlameEdge.Mqtt.Tests.Security;
 /// <summary>What is written for each product, letter by letter, and how filters relate.</summary>
 public class AccessGoldenTests
 {
-    private static readonly AccessList s_list = AccessRules.For(new AccessRequest
-    {
-        Agents = [new("attacker"), new("top")],
-        Controllers = [new("boss")],
-        Operators = [new("desk")],
-        Jobs = [AccessJobs.Mine, AccessJobs.Movable],
-        Telemetry = ["plant/%u/vibration"],
-    });
+    private static readonly AccessList s_list = AccessRules.For(
+        new AccessRequest
+        {
+            Agents = [new("attacker"), new("top")],
+            Controllers = [new("boss")],
+            Operators = [new("desk")],
+            Jobs = [AccessJobs.Mine, AccessJobs.Movable],
+            Telemetry = ["plant/%u/vibration"],
+        }
+    );
 
     public static TheoryData<string> Products => [.. AccessWriters.All.Keys];
 
@@ -75,12 +77,18 @@ public class AccessGoldenTests
     [InlineData("//sensors/temp", "/./.sensors.temp")]
     [InlineData("cold-1.temp", "cold-1//temp")]
     [InlineData("plant/1.2/+/#", "plant.1//2.*.>")]
-    public void A_topic_is_the_subject_that_the_documentation_of_NATS_gives_it(string topic, string subject) => Assert.Equal(subject, NatsAccess.Subject(topic));
+    public void A_topic_is_the_subject_that_the_documentation_of_NATS_gives_it(string topic, string subject) =>
+        Assert.Equal(subject, NatsAccess.Subject(topic));
 
     [Fact]
     public void A_controller_may_clear_announcements_under_the_fleet_s_discovery_prefix()
     {
-        var request = new AccessRequest { Agents = [], Controllers = [new("boss")], Discovery = "home/found" };
+        var request = new AccessRequest
+        {
+            Agents = [],
+            Controllers = [new("boss")],
+            Discovery = "home/found",
+        };
 
         var controller = Assert.Single(AccessRules.For(request).Users);
 
@@ -91,7 +99,11 @@ public class AccessGoldenTests
 
     [Fact]
     public void On_NATS_rights_for_all_below_a_level_hold_for_the_level_too() =>
-        Assert.Contains("[\"a\", \"a.>\", \"$MQTT.sub.>\"]", AccessWriters.All["nats"].Write(new AccessList([new UserAccess("x", ["b"], ["a/#"])])), StringComparison.Ordinal);
+        Assert.Contains(
+            "[\"a\", \"a.>\", \"$MQTT.sub.>\"]",
+            AccessWriters.All["nats"].Write(new AccessList([new UserAccess("x", ["b"], ["a/#"])])),
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("a/+/c|a/#|b-1/c")]

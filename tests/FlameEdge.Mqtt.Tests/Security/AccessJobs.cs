@@ -15,27 +15,45 @@ internal static class AccessJobs
     /// <summary>The same with an aggregator that may run anywhere.</summary>
     public static JobPlan Movable { get; } = Of("movable", aggregatorOn: null);
 
-    private static JobPlan Of(string name, string? aggregatorOn) => new(
-        new JobSpec
-        {
-            Name = new JobId(name),
-            Title = name,
-            Graph = new TopologyGraph
+    private static JobPlan Of(string name, string? aggregatorOn) =>
+        new(
+            new JobSpec
             {
-                Roles = [Role(s_trainer), Role(s_aggregator)],
-                Channels = [new ChannelSpec { Name = s_param, Pair = (s_trainer, s_aggregator), Groups = [GroupName.Default], FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>>() }],
+                Name = new JobId(name),
+                Title = name,
+                Graph = new TopologyGraph
+                {
+                    Roles = [Role(s_trainer), Role(s_aggregator)],
+                    Channels =
+                    [
+                        new ChannelSpec
+                        {
+                            Name = s_param,
+                            Pair = (s_trainer, s_aggregator),
+                            Groups = [GroupName.Default],
+                            FunctionTags = new Dictionary<RoleName, IReadOnlyList<string>>(),
+                        },
+                    ],
+                },
+                Datasets = new Dictionary<DatasetId, DatasetSpec>(),
             },
-            Datasets = new Dictionary<DatasetId, DatasetSpec>(),
-        },
-        [Worker(s_trainer, 0, "attacker"), Worker(s_trainer, 1, "victim"), Worker(s_aggregator, 0, aggregatorOn)]);
+            [Worker(s_trainer, 0, "attacker"), Worker(s_trainer, 1, "victim"), Worker(s_aggregator, 0, aggregatorOn)]
+        );
 
-    private static RoleSpec Role(RoleName name) => new() { Name = name, Program = name.Value, GroupAssociation = [] };
+    private static RoleSpec Role(RoleName name) =>
+        new()
+        {
+            Name = name,
+            Program = name.Value,
+            GroupAssociation = [],
+        };
 
-    private static WorkerPlan Worker(RoleName role, int index, string? agent) => new()
-    {
-        Id = WorkerId.Of(role, index),
-        Role = role,
-        Agent = agent is null ? null : new AgentId(agent),
-        Groups = new Dictionary<ChannelName, GroupName> { [s_param] = GroupName.Default },
-    };
+    private static WorkerPlan Worker(RoleName role, int index, string? agent) =>
+        new()
+        {
+            Id = WorkerId.Of(role, index),
+            Role = role,
+            Agent = agent is null ? null : new AgentId(agent),
+            Groups = new Dictionary<ChannelName, GroupName> { [s_param] = GroupName.Default },
+        };
 }

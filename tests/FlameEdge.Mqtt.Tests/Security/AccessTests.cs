@@ -18,7 +18,14 @@ public sealed class MosquittoAccessTests : AccessContract
     {
         var list = Identities["acl"];
         await File.WriteAllTextAsync(list, AccessWriters.All["mosquitto"].Write(Rules));
-        _broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = Identities.Broker, AsksForCertificates = true, AclFile = list });
+        _broker = await Mosquitto.StartAsync(
+            new MosquittoSetup
+            {
+                Tls = Identities.Broker,
+                AsksForCertificates = true,
+                AclFile = list,
+            }
+        );
         return _broker.Port;
     }
 
@@ -78,20 +85,30 @@ public sealed class DynamicSecurityTests : AccessContract
     public async Task Whatever_a_user_loses_is_listed()
     {
         await using var administrator = await ConnectAsync("admin", "admin_control");
-        await administrator.PublishAsync(DynamicSecurityAccess.CommandTopic, """
+        await administrator.PublishAsync(
+            DynamicSecurityAccess.CommandTopic,
+            """
             {"commands":[
               {"command":"createRole","rolename":"extra"},
               {"command":"addClientRole","username":"victim","rolename":"extra","priority":5},
               {"command":"addRoleACL","rolename":"flameedge-victim","acltype":"subscribePattern","topic":"#","allow":true},
               {"command":"addRoleACL","rolename":"flameedge-victim","acltype":"publishClientSend","topic":"secret","allow":false}]}
-            """);
+            """
+        );
         await using var store = await ConnectAsync();
 
         var difference = AccessDifference.Of(Rules, await store.ReadAsync(Rules, CancellationToken.None));
         Assert.Empty(await store.GiveAsync(difference.Changed, CancellationToken.None));
         var after = AccessDifference.Of(Rules, await store.ReadAsync(Rules, CancellationToken.None));
 
-        Assert.Equal(["taken away: victim subscribes to #", "taken away: victim has the rule publishClientSend secret deny", "taken away: victim has the role extra"], difference.Lines);
+        Assert.Equal(
+            [
+                "taken away: victim subscribes to #",
+                "taken away: victim has the rule publishClientSend secret deny",
+                "taken away: victim has the role extra",
+            ],
+            difference.Lines
+        );
         Assert.Equal((0, 0), (after.Changed.Count, after.Lines.Count));
     }
 
@@ -104,7 +121,8 @@ public sealed class DynamicSecurityTests : AccessContract
         Assert.Empty(await store.GiveAsync(Rules.Users, CancellationToken.None));
     }
 
-    private Task<DynamicSecurityStore> ConnectAsync() => DynamicSecurityStore.ConnectAsync(Identities.OptionsOf("admin", _broker!.Port), "admin", CancellationToken.None); // Set before every test.
+    private Task<DynamicSecurityStore> ConnectAsync() =>
+        DynamicSecurityStore.ConnectAsync(Identities.OptionsOf("admin", _broker!.Port), "admin", CancellationToken.None); // Set before every test.
 
     private protected override async Task<int> StartAsync()
     {
@@ -113,7 +131,14 @@ public sealed class DynamicSecurityTests : AccessContract
         await File.WriteAllTextAsync(file, Administrator);
         const string Plugin = "/usr/lib/x86_64-linux-gnu/mosquitto_dynamic_security.so";
         Assert.SkipUnless(File.Exists(Plugin), "mosquitto has no dynamic security plugin here");
-        _broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = Identities.Broker, AsksForCertificates = true, DynamicSecurity = (Plugin, file) });
+        _broker = await Mosquitto.StartAsync(
+            new MosquittoSetup
+            {
+                Tls = Identities.Broker,
+                AsksForCertificates = true,
+                DynamicSecurity = (Plugin, file),
+            }
+        );
         Assert.Empty(await DynamicSecurity.ApplyAsync(Identities.OptionsOf("admin", _broker.Port), "admin", Rules, CancellationToken.None));
         return _broker.Port;
     }
@@ -135,7 +160,13 @@ public sealed class EmbeddedAccessTests : AccessContract
 
         for (var attempt = 0; attempt < 2; attempt++)
         {
-            await Assert.ThrowsAsync<ChannelException>(() => session.Bulletin.PostAsync(BulletinTopic.OfFleet(new AgentId("top"), BulletinKind.Event), "{}"u8.ToArray(), CancellationToken.None));
+            await Assert.ThrowsAsync<ChannelException>(() =>
+                session.Bulletin.PostAsync(
+                    BulletinTopic.OfFleet(new AgentId("top"), BulletinKind.Event),
+                    "{}"u8.ToArray(),
+                    CancellationToken.None
+                )
+            );
         }
 
         await log.UntilAsync(line => line.Contains("The broker refuses client victim", StringComparison.Ordinal));
@@ -154,13 +185,15 @@ public sealed class EmbeddedAccessTests : AccessContract
     {
         var list = Identities["access.json"];
         await File.WriteAllTextAsync(list, AccessWriters.All["embedded"].Write(Rules));
-        _broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions
-        {
-            CaFile = Identities.CaFile,
-            CertificateFile = Identities.Broker.Certificate,
-            KeyFile = Identities.Broker.Key,
-            Access = AccessList.Read(list),
-        });
+        _broker = await EmbeddedBroker.StartAsync(
+            new EmbeddedBrokerOptions
+            {
+                CaFile = Identities.CaFile,
+                CertificateFile = Identities.Broker.Certificate,
+                KeyFile = Identities.Broker.Key,
+                Access = AccessList.Read(list),
+            }
+        );
         return _broker.Port;
     }
 
@@ -221,7 +254,9 @@ public sealed class EmbeddedPasswordTests : AccessContract
     {
         await File.WriteAllTextAsync(Identities["bad"], line);
 
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { PasswordFile = Identities["bad"] }));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() =>
+            EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions { PasswordFile = Identities["bad"] })
+        );
 
         Assert.Contains($"{Identities["bad"]}:1 is no NAME:", failure.Message, StringComparison.Ordinal);
     }
@@ -235,14 +270,16 @@ public sealed class EmbeddedPasswordTests : AccessContract
             book.Set(user.User, $"{user.User}'s");
         }
 
-        _broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions
-        {
-            CaFile = Identities.CaFile,
-            CertificateFile = Identities.Broker.Certificate,
-            KeyFile = Identities.Broker.Key,
-            PasswordFile = Identities["passwords"],
-            Access = Rules,
-        });
+        _broker = await EmbeddedBroker.StartAsync(
+            new EmbeddedBrokerOptions
+            {
+                CaFile = Identities.CaFile,
+                CertificateFile = Identities.Broker.Certificate,
+                KeyFile = Identities.Broker.Key,
+                PasswordFile = Identities["passwords"],
+                Access = Rules,
+            }
+        );
         return _broker.Port;
     }
 
@@ -265,13 +302,18 @@ public sealed class RabbitMqAccessTests(SharedRabbitMq rabbit) : AccessContract
     {
         var failure = await Assert.ThrowsAsync<ChannelException>(() => rabbit.ApplyAsync(Rules, "guess"));
 
-        Assert.Matches("^RabbitMQ's management at http://127.0.0.1:.* gives no rights \\(it does not accept guest: use a user with the tag administrator, and its password file\\)$", failure.Message);
+        Assert.Matches(
+            "^RabbitMQ's management at http://127.0.0.1:.* gives no rights \\(it does not accept guest: use a user with the tag administrator, and its password file\\)$",
+            failure.Message
+        );
     }
 
     [Fact]
     public async Task Rights_that_are_taken_away_are_gone_at_the_next_connect()
     {
-        await rabbit.ApplyAsync(new([.. Rules.Users.Where(user => user.User != "victim"), new UserAccess("victim", ["flameedge/fleet/victim/event"], [])]));
+        await rabbit.ApplyAsync(
+            new([.. Rules.Users.Where(user => user.User != "victim"), new UserAccess("victim", ["flameedge/fleet/victim/event"], [])])
+        );
         await using var observer = await ConnectAsync("observer");
         await observer.SubscribeAsync("#");
 

@@ -34,12 +34,28 @@ public sealed class NoticeSignerTests : IDisposable
         var text = Encoding.UTF8.GetString(signed);
         using var strangers = new TestIdentities();
         strangers.Issue("boss");
-        using var stranger = new NoticeSigner(new Credentials(strangers.OptionsOf("boss", 1), TimeProvider.System), TimeProvider.System, NullLogger.Instance);
+        using var stranger = new NoticeSigner(
+            new Credentials(strangers.OptionsOf("boss", 1), TimeProvider.System),
+            TimeProvider.System,
+            NullLogger.Instance
+        );
 
-        RequireFault("belongs to another text", Read(Encoding.UTF8.GetBytes(text.Replace("\"epoch\":4", "\"epoch\":5", StringComparison.Ordinal))));
-        RequireFault("belongs to another text", Read(Encoding.UTF8.GetBytes(text.Replace("\"number\":1", "\"number\":2", StringComparison.Ordinal))));
-        RequireFault("belongs to another text", SignerOf("boss").Read(BulletinTopic.OfFleet(new("press-2"), BulletinKind.Task), "fleet/press-2/task", signed));
-        RequireFault("another form", Read(Encoding.UTF8.GetBytes(text.Replace(SignedText.Protected, "eyJhbGciOiJub25lIn0", StringComparison.Ordinal))));
+        RequireFault(
+            "belongs to another text",
+            Read(Encoding.UTF8.GetBytes(text.Replace("\"epoch\":4", "\"epoch\":5", StringComparison.Ordinal)))
+        );
+        RequireFault(
+            "belongs to another text",
+            Read(Encoding.UTF8.GetBytes(text.Replace("\"number\":1", "\"number\":2", StringComparison.Ordinal)))
+        );
+        RequireFault(
+            "belongs to another text",
+            SignerOf("boss").Read(BulletinTopic.OfFleet(new("press-2"), BulletinKind.Task), "fleet/press-2/task", signed)
+        );
+        RequireFault(
+            "another form",
+            Read(Encoding.UTF8.GetBytes(text.Replace(SignedText.Protected, "eyJhbGciOiJub25lIn0", StringComparison.Ordinal)))
+        );
         RequireFault("not issued by this fleet's authority", Read(stranger.Sign(Place, "{}"u8)!));
     }
 
@@ -47,7 +63,11 @@ public sealed class NoticeSignerTests : IDisposable
     public void A_certificate_that_has_expired_or_belongs_to_a_broker_signs_nothing()
     {
         PrivateAuthority.Open(Path.GetDirectoryName(_identities.CaFile)!, TestIdentities.Past).Issue(new IdentityRequest("old"));
-        using var old = new NoticeSigner(new Credentials(_identities.OptionsOf("old", 1), TestIdentities.Past), TestIdentities.Past, NullLogger.Instance);
+        using var old = new NoticeSigner(
+            new Credentials(_identities.OptionsOf("old", 1), TestIdentities.Past),
+            TestIdentities.Past,
+            NullLogger.Instance
+        );
         RequireFault("not valid now", Read(old.Sign(Place, "{}"u8)!));
         RequireFault("not issued by this fleet's authority", Read(SignerOf("broker").Sign(Place, "{}"u8)!));
     }
@@ -81,7 +101,11 @@ public sealed class NoticeSignerTests : IDisposable
 
     private NoticeSigner SignerOf(string? name)
     {
-        var signer = new NoticeSigner(new Credentials(_identities.OptionsOf(name, 1), TimeProvider.System), TimeProvider.System, NullLogger.Instance);
+        var signer = new NoticeSigner(
+            new Credentials(_identities.OptionsOf(name, 1), TimeProvider.System),
+            TimeProvider.System,
+            NullLogger.Instance
+        );
         _signers.Add(signer);
         return signer;
     }

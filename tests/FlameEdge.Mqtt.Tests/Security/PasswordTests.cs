@@ -20,15 +20,18 @@ public sealed class PasswordTests : IDisposable
     {
         await using var broker = await StartAsync();
         var options = Options(broker.Port, protocol, "secret");
-        await using (await MqttSession.ConnectAsync(options, new AgentId("alpha")))
-        {
-        }
+        await using (await MqttSession.ConnectAsync(options, new AgentId("alpha"))) { }
 
         options.PasswordFile = Written("wrong", "guess");
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => MqttSession.ConnectAsync(options, new AgentId("alpha")).WaitAsync(Seat.Bound));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() =>
+            MqttSession.ConnectAsync(options, new AgentId("alpha")).WaitAsync(Seat.Bound)
+        );
 
         Assert.Equal(ChannelFault.BrokerUnreachable, failure.Fault);
-        Assert.Matches(@"^the broker at 127\.0\.0\.1:\d+ refuses client alpha \((NotAuthorized|BadUserNameOrPassword)\); check user, password and access rights$", failure.Message);
+        Assert.Matches(
+            @"^the broker at 127\.0\.0\.1:\d+ refuses client alpha \((NotAuthorized|BadUserNameOrPassword)\); check user, password and access rights$",
+            failure.Message
+        );
     }
 
     [Fact]
@@ -38,10 +41,21 @@ public sealed class PasswordTests : IDisposable
         await using var broker = await StartAsync(list);
         await using var session = await MqttSession.ConnectAsync(Options(broker.Port, "5", "secret"), new AgentId("alpha"));
 
-        var failure = await Assert.ThrowsAsync<ChannelException>(
-            () => session.Bulletin.PostAsync(BulletinTopic.OfFleet(new AgentId("beta"), BulletinKind.Birth), "{}"u8.ToArray(), CancellationToken.None).WaitAsync(Seat.Bound));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() =>
+            session
+                .Bulletin.PostAsync(
+                    BulletinTopic.OfFleet(new AgentId("beta"), BulletinKind.Birth),
+                    "{}"u8.ToArray(),
+                    CancellationToken.None
+                )
+                .WaitAsync(Seat.Bound)
+        );
 
-        Assert.Contains("refuses client alpha a packet on flameedge/fleet/beta/birth (NotAuthorized); check its access rights", failure.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "refuses client alpha a packet on flameedge/fleet/beta/birth (NotAuthorized); check its access rights",
+            failure.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -50,15 +64,29 @@ public sealed class PasswordTests : IDisposable
         var list = Written("acl", "user alpha\ntopic readwrite flameedge/fleet/alpha/alive\n");
         await using var broker = await StartAsync(list);
         await using var session = await MqttSession.ConnectAsync(Options(broker.Port, "5", "secret"), new AgentId("alpha"));
-        await Assert.ThrowsAsync<ChannelException>(
-            () => session.Bulletin.PostAsync(BulletinTopic.OfFleet(new AgentId("alpha"), BulletinKind.Birth), "{}"u8.ToArray(), CancellationToken.None).WaitAsync(Seat.Bound));
+        await Assert.ThrowsAsync<ChannelException>(() =>
+            session
+                .Bulletin.PostAsync(
+                    BulletinTopic.OfFleet(new AgentId("alpha"), BulletinKind.Birth),
+                    "{}"u8.ToArray(),
+                    CancellationToken.None
+                )
+                .WaitAsync(Seat.Bound)
+        );
 
         await broker.KillAsync();
         await broker.StartAgainAsync();
 
         // Answered only over a new connection, whose first act is to repeat what was posted.
-        await Assert.ThrowsAsync<ChannelException>(
-            () => session.Bulletin.PostAsync(BulletinTopic.OfFleet(new AgentId("alpha"), BulletinKind.State), "{}"u8.ToArray(), CancellationToken.None).WaitAsync(Seat.Bound));
+        await Assert.ThrowsAsync<ChannelException>(() =>
+            session
+                .Bulletin.PostAsync(
+                    BulletinTopic.OfFleet(new AgentId("alpha"), BulletinKind.State),
+                    "{}"u8.ToArray(),
+                    CancellationToken.None
+                )
+                .WaitAsync(Seat.Bound)
+        );
     }
 
     [Fact]
@@ -67,7 +95,9 @@ public sealed class PasswordTests : IDisposable
         var options = Options(1, "5", "secret");
         options.PasswordFile = _folder["nowhere"];
 
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => MqttSession.ConnectAsync(options, new AgentId("alpha")).WaitAsync(Seat.Bound));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() =>
+            MqttSession.ConnectAsync(options, new AgentId("alpha")).WaitAsync(Seat.Bound)
+        );
 
         Assert.StartsWith($"the password file {options.PasswordFile} cannot be read", failure.Message, StringComparison.Ordinal);
     }
@@ -80,7 +110,10 @@ public sealed class PasswordTests : IDisposable
         await tool.WaitForExitAsync(TestContext.Current.CancellationToken);
         var book = new PasswordBook(_folder["theirs"]);
 
-        Assert.Equal((true, false, false), (book.IsRight("alpha", "secret"u8), book.IsRight("alpha", "guess"u8), book.IsRight("beta", "secret"u8)));
+        Assert.Equal(
+            (true, false, false),
+            (book.IsRight("alpha", "secret"u8), book.IsRight("alpha", "guess"u8), book.IsRight("beta", "secret"u8))
+        );
     }
 
     public void Dispose() => _folder.Dispose();
@@ -91,12 +124,13 @@ public sealed class PasswordTests : IDisposable
         return _folder[file];
     }
 
-    private MqttOptions Options(int port, string protocol, string password) => new()
-    {
-        Broker = new Uri($"mqtt://127.0.0.1:{port}"),
-        Protocol = protocol,
-        PasswordFile = Written("password", password),
-    };
+    private MqttOptions Options(int port, string protocol, string password) =>
+        new()
+        {
+            Broker = new Uri($"mqtt://127.0.0.1:{port}"),
+            Protocol = protocol,
+            PasswordFile = Written("password", password),
+        };
 
     private async Task<Mosquitto> StartAsync(string? accessList = null)
     {

@@ -58,7 +58,11 @@ public sealed class PrivateAuthorityTests : IDisposable
 
         Assert.Equal(issued.Expires, authority.Retire("press-1"));
         Assert.False(File.Exists(issued.KeyFile));
-        Assert.Contains("press-1 was retired", Assert.Throws<StateException>(() => authority.Issue(new IdentityRequest("press-1"))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "press-1 was retired",
+            Assert.Throws<StateException>(() => authority.Issue(new IdentityRequest("press-1"))).Message,
+            StringComparison.Ordinal
+        );
         Assert.Equal(issued.Expires, authority.Retire("press-1"));
 
         Assert.True(authority.TakeBack("press-1"));
@@ -79,7 +83,10 @@ public sealed class PrivateAuthorityTests : IDisposable
 
         Assert.NotEqual(first.Serial, second.Serial);
         Assert.NotEqual(firstKey, File.ReadAllText(second.KeyFile!)); // The present one has a key.
-        Assert.Equal([(second.Serial, true), (first.Serial, false)], authority.List().Select(identity => (identity.Serial, identity.KeyFile is not null)));
+        Assert.Equal(
+            [(second.Serial, true), (first.Serial, false)],
+            authority.List().Select(identity => (identity.Serial, identity.KeyFile is not null))
+        );
         Assert.Throws<StateException>(() => authority.Issue(new IdentityRequest("press-1")));
     }
 

@@ -14,7 +14,7 @@ public sealed class RightsProbeTests
     public async Task A_probe_without_an_answer_ends_by_the_clock_of_its_session()
     {
         var clock = new TestClock();
-var token = TestContext.Current.CancellationToken;
+        var token = TestContext.Current.CancellationToken;
         await using var broker = await Mosquitto.StartAsync();
         await using var line = new LineProxy(() => broker.Port);
         var options = new MqttOptions { Broker = new($"mqtt://127.0.0.1:{line.Port}") };

@@ -24,7 +24,12 @@ public sealed class SensorFilterTests
     [InlineData("%u/#", "own topics")]
     public void A_filter_that_is_malformed_or_covers_the_fleet_is_refused(string filter, string reason)
     {
-        var request = new AccessRequest { Prefix = "works", Agents = [new("works")], Telemetry = [filter] };
+        var request = new AccessRequest
+        {
+            Prefix = "works",
+            Agents = [new("works")],
+            Telemetry = [filter],
+        };
 
         Assert.Contains(reason, Assert.Throws<TopologyException>(() => AccessRules.For(request)).Message, StringComparison.Ordinal);
     }

@@ -11,9 +11,18 @@ public class SignedTextTests
     private static readonly SignedMember s_signature = new(SignedText.Protected, new(1766100000000, ["AAAA"]), "c2ln");
 
     [Theory]
-    [InlineData("""{"a":1}""", """{"a":1,"signed":{"protected":"eyJhbGciOiJFUzI1NiJ9","header":{"number":1766100000000,"x5c":["AAAA"]},"signature":"c2ln"}}""")]
-    [InlineData("{}", """{"signed":{"protected":"eyJhbGciOiJFUzI1NiJ9","header":{"number":1766100000000,"x5c":["AAAA"]},"signature":"c2ln"}}""")]
-    [InlineData("{ \"a\": [1, 2]\n}\n", "{ \"a\": [1, 2],\"signed\":{\"protected\":\"eyJhbGciOiJFUzI1NiJ9\",\"header\":{\"number\":1766100000000,\"x5c\":[\"AAAA\"]},\"signature\":\"c2ln\"}}")]
+    [InlineData(
+        """{"a":1}""",
+        """{"a":1,"signed":{"protected":"eyJhbGciOiJFUzI1NiJ9","header":{"number":1766100000000,"x5c":["AAAA"]},"signature":"c2ln"}}"""
+    )]
+    [InlineData(
+        "{}",
+        """{"signed":{"protected":"eyJhbGciOiJFUzI1NiJ9","header":{"number":1766100000000,"x5c":["AAAA"]},"signature":"c2ln"}}"""
+    )]
+    [InlineData(
+        "{ \"a\": [1, 2]\n}\n",
+        "{ \"a\": [1, 2],\"signed\":{\"protected\":\"eyJhbGciOiJFUzI1NiJ9\",\"header\":{\"number\":1766100000000,\"x5c\":[\"AAAA\"]},\"signature\":\"c2ln\"}}"
+    )]
     public void The_signature_is_the_last_member(string text, string message)
     {
         var body = SignedText.Body(Encoding.UTF8.GetBytes(text))!;
@@ -56,17 +65,27 @@ public class SignedTextTests
     }
 
     [Fact]
-    public void A_signature_with_null_for_its_certificate_has_another_form() => Assert.Contains(
-        "another form",
-        NoticeSigner.Fault("fleet/a/task", [], s_signature with { Header = new(1, [null!]) }, [], TimeProvider.System, out _),
-        StringComparison.Ordinal);
+    public void A_signature_with_null_for_its_certificate_has_another_form() =>
+        Assert.Contains(
+            "another form",
+            NoticeSigner.Fault("fleet/a/task", [], s_signature with { Header = new(1, [null!]) }, [], TimeProvider.System, out _),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void Any_object_comes_back_as_it_was_signed()
     {
-        var values = Gen.OneOf(Gen.String.Select(text => JsonSerializer.Serialize(text)), Gen.Double.Where(double.IsFinite).Select(number => JsonSerializer.Serialize(number)), Gen.Const("{\"signed\":[null]}"), Gen.Const("[]"));
-        var objects = Gen.Select(Gen.String[0, 5], values, Gen.OneOf(Gen.Const(""), Gen.Const(" "), Gen.Const("\n\t"))).Array[0, 6]
-            .Select(members => $"{{{string.Join(",", members.Select(member => $"{member.Item3}{JsonSerializer.Serialize(member.Item1)}:{member.Item2}{member.Item3}"))}}}");
+        var values = Gen.OneOf(
+            Gen.String.Select(text => JsonSerializer.Serialize(text)),
+            Gen.Double.Where(double.IsFinite).Select(number => JsonSerializer.Serialize(number)),
+            Gen.Const("{\"signed\":[null]}"),
+            Gen.Const("[]")
+        );
+        var objects = Gen.Select(Gen.String[0, 5], values, Gen.OneOf(Gen.Const(""), Gen.Const(" "), Gen.Const("\n\t")))
+            .Array[0, 6]
+            .Select(members =>
+                $"{{{string.Join(",", members.Select(member => $"{member.Item3}{JsonSerializer.Serialize(member.Item1)}:{member.Item2}{member.Item3}"))}}}"
+            );
         objects.Sample(
             text =>
             {
@@ -74,9 +93,12 @@ public class SignedTextTests
                 var (back, signature) = SignedText.Split(SignedText.Join(body, s_signature))!.Value;
                 return back.AsSpan().SequenceEqual(body) && signature?.Signature == s_signature.Signature;
             },
-            iter: 500, seed: "0000KOIPe036");
+            iter: 500,
+            seed: "0000KOIPe036"
+        );
     }
 
     [Fact]
-    public void Any_bytes_are_read_without_a_fault() => Gen.Byte.Array[0, 60].Sample(bytes => SignedText.Split(bytes) is null || bytes.Length > 0, iter: 2000, seed: "0000KOIPe036");
+    public void Any_bytes_are_read_without_a_fault() =>
+        Gen.Byte.Array[0, 60].Sample(bytes => SignedText.Split(bytes) is null || bytes.Length > 0, iter: 2000, seed: "0000KOIPe036");
 }

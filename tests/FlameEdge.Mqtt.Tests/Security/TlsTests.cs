@@ -40,7 +40,9 @@ public sealed class TlsTests : IAsyncLifetime
 
         await using var session = await MqttSession.ConnectAsync(options, new AgentId("alpha"));
 
-        await session.Bulletin.PostAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Birth), "{}"u8.ToArray(), CancellationToken.None).WaitAsync(Seat.Bound);
+        await session
+            .Bulletin.PostAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Birth), "{}"u8.ToArray(), CancellationToken.None)
+            .WaitAsync(Seat.Bound);
         Assert.True(session.IsConnected);
     }
 
@@ -52,7 +54,10 @@ public sealed class TlsTests : IAsyncLifetime
         var options = _identities.OptionsOf("alpha", Port);
         options.CaFile = _identities["other/ca.pem"];
 
-        return IsRefused(options, $"the broker at localhost:{Port} is not trusted: its certificate (CN=broker) is not signed by an authority in {options.CaFile}");
+        return IsRefused(
+            options,
+            $"the broker at localhost:{Port} is not trusted: its certificate (CN=broker) is not signed by an authority in {options.CaFile}"
+        );
     }
 
     [Fact]
@@ -108,7 +113,9 @@ public sealed class TlsTests : IAsyncLifetime
     public async Task An_expired_certificate_of_the_broker_is_not_trusted()
     {
         _identities.Issue("alpha");
-        PrivateAuthority.Open(_identities["identity"], TestIdentities.Past).Issue(new IdentityRequest("old-broker") { IsServer = true, Hosts = ["localhost"] });
+        PrivateAuthority
+            .Open(_identities["identity"], TestIdentities.Past)
+            .Issue(new IdentityRequest("old-broker") { IsServer = true, Hosts = ["localhost"] });
         await using var old = await Mosquitto.StartAsync(new MosquittoSetup { Tls = _identities.FilesOf("old-broker") });
 
         await IsRefused(_identities.OptionsOf("alpha", old.Port), "which is not now: have a new one issued");
@@ -144,9 +151,14 @@ public sealed class TlsTests : IAsyncLifetime
         var former = _identities.Issue("alpha");
         var options = _identities.OptionsOf("alpha", Port);
         options.CredentialsCheck = TimeSpan.FromMilliseconds(100);
-        await using var observer = await MqttSession.ConnectAsync(_identities.OptionsOf(_identities.Issued("observer"), Port), new AgentId("observer"));
+        await using var observer = await MqttSession.ConnectAsync(
+            _identities.OptionsOf(_identities.Issued("observer"), Port),
+            new AgentId("observer")
+        );
         await using var session = await MqttSession.ConnectAsync(options, new AgentId("alpha"), loggers: log);
-        var signs = observer.Bulletin.WatchAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Alive), TestContext.Current.CancellationToken).GetAsyncEnumerator();
+        var signs = observer
+            .Bulletin.WatchAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Alive), TestContext.Current.CancellationToken)
+            .GetAsyncEnumerator();
         Assert.Equal((session.SessionId, 1, AliveNote.Online), await NextSignAsync(signs));
 
         var replaced = _identities.Authority.Rotate("alpha", TimeSpan.FromDays(1));
@@ -155,7 +167,9 @@ public sealed class TlsTests : IAsyncLifetime
         Assert.Equal((session.SessionId, 2, AliveNote.Online), await NextSignAsync(signs));
         await log.UntilAsync(line => line.Contains("the connections are renewed", StringComparison.Ordinal));
         Assert.Equal(former.Certificate, replaced.CertificateFile);
-        await session.Bulletin.PostAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Event), "{}"u8.ToArray(), CancellationToken.None).WaitAsync(Seat.Bound);
+        await session
+            .Bulletin.PostAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Event), "{}"u8.ToArray(), CancellationToken.None)
+            .WaitAsync(Seat.Bound);
         await signs.DisposeAsync();
     }
 
@@ -166,7 +180,9 @@ public sealed class TlsTests : IAsyncLifetime
         _identities.AuthorityAt(daysAgo: 25).Issue(new IdentityRequest("alpha"));
         await using var session = await MqttSession.ConnectAsync(_identities.OptionsOf("alpha", Port), new AgentId("alpha"), loggers: log);
 
-        await log.UntilAsync(line => line.Contains($"The certificate {_identities.FilesOf("alpha").Certificate} ends at ", StringComparison.Ordinal));
+        await log.UntilAsync(line =>
+            line.Contains($"The certificate {_identities.FilesOf("alpha").Certificate} ends at ", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -182,7 +198,9 @@ public sealed class TlsTests : IAsyncLifetime
         await log.UntilAsync(line => line.Contains("The present connections are kept", StringComparison.Ordinal));
 
         Assert.True(session.IsConnected);
-        await session.Bulletin.PostAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Event), "{}"u8.ToArray(), CancellationToken.None).WaitAsync(Seat.Bound);
+        await session
+            .Bulletin.PostAsync(BulletinTopic.OfFleet(session.Agent, BulletinKind.Event), "{}"u8.ToArray(), CancellationToken.None)
+            .WaitAsync(Seat.Bound);
     }
 
     [Fact]

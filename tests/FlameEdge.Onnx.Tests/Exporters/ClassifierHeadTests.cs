@@ -18,9 +18,16 @@ public class ClassifierHeadTests
         Assert.Equal(Learning.Of(Keras(classes: 3, end: "")).Values, Learning.Of(Keras(classes: 3, end: "Softmax")).Values);
 
     [Fact]
-    public void The_scale_of_a_keras_normalization_is_no_weight() => Assert.Equal(
-        ["seq/dense/MatMul/ReadVariableOp:0", "seq/dense/BiasAdd/ReadVariableOp:0", "seq/out/MatMul/ReadVariableOp:0", "seq/out/BiasAdd/ReadVariableOp:0"],
-        Learning.Of(Keras(classes: 3, end: "Softmax")).Names);
+    public void The_scale_of_a_keras_normalization_is_no_weight() =>
+        Assert.Equal(
+            [
+                "seq/dense/MatMul/ReadVariableOp:0",
+                "seq/dense/BiasAdd/ReadVariableOp:0",
+                "seq/out/MatMul/ReadVariableOp:0",
+                "seq/out/BiasAdd/ReadVariableOp:0",
+            ],
+            Learning.Of(Keras(classes: 3, end: "Softmax")).Names
+        );
 
     [Fact]
     public void A_grey_image_whose_channel_comes_last_takes_samples_with_the_channel_first()
@@ -28,8 +35,19 @@ public class ClassifierHeadTests
         // As tf2onnx writes a convolution of Keras: the image is turned for Conv, and what follows is turned back.
         var model = ModelBytes.Of(["unk__6", 6, 6, 1], (writer, x) =>
         {
-            var convolved = writer.Op("Relu", writer.Op("Conv", x.Transpose(0, 3, 1, 2), ModelBytes.Weight(writer, 2, 1, 3, 3), ModelBytes.Weight(writer, 2)));
-            return writer.Op("Softmax", writer.Op("Gemm", convolved.Transpose(0, 2, 3, 1).Reshape(-1, 32), ModelBytes.Weight(writer, 32, 3), ModelBytes.Weight(writer, 3)));
+            var convolved = writer.Op(
+                "Relu",
+                writer.Op("Conv", x.Transpose(0, 3, 1, 2), ModelBytes.Weight(writer, 2, 1, 3, 3), ModelBytes.Weight(writer, 2))
+            );
+            return writer.Op(
+                "Softmax",
+                writer.Op(
+                    "Gemm",
+                    convolved.Transpose(0, 2, 3, 1).Reshape(-1, 32),
+                    ModelBytes.Weight(writer, 32, 3),
+                    ModelBytes.Weight(writer, 3)
+                )
+            );
         });
 
         Assert.Equal(4, Learning.Of(model, TestModels.Clusters(40, 3, seed: 3, shape: [1, 6, 6])).Names.Length);
@@ -48,7 +66,16 @@ public class ClassifierHeadTests
     {
         var model = Keras(classes: 3, end: "");
         var logits = model.Graph.Output[0].Name;
-        model.Graph.Node.Add(new NodeProto { OpType = "ArgMax", Name = "ArgMax", Input = { logits }, Output = { "labels" }, Attribute = { Attributes.Of("axis", 1L) } });
+        model.Graph.Node.Add(
+            new NodeProto
+            {
+                OpType = "ArgMax",
+                Name = "ArgMax",
+                Input = { logits },
+                Output = { "labels" },
+                Attribute = { Attributes.Of("axis", 1L) },
+            }
+        );
         model.Graph.Output.Add(GraphWriter.ValueInfo("labels", DataType.Int64, ["unk__6", 1]));
 
         Assert.Equal(Learning.Of(Keras(classes: 3, end: "")).Values, Learning.Of(model).Values);
@@ -77,7 +104,12 @@ public class ClassifierHeadTests
             for (var row = 0; row < s_two.Count; row++)
             {
                 var second = 1 / (1 + MathF.Exp(logits[2 * row] - logits[(2 * row) + 1]));
-                var expected = exporter switch { "keras" => before[row], "one logit" => 1 / (1 + MathF.Exp(-before[row])), _ => before[(2 * row) + 1] };
+                var expected = exporter switch
+                {
+                    "keras" => before[row],
+                    "one logit" => 1 / (1 + MathF.Exp(-before[row])),
+                    _ => before[(2 * row) + 1],
+                };
                 Assert.Equal(expected, second, 1e-6f);
             }
 
@@ -88,18 +120,29 @@ public class ClassifierHeadTests
     }
 
     // tf2onnx: a Normalization layer, two dense layers, the names of TensorFlow.
-    private static ModelProto Keras(int classes, string end) => ModelBytes.Of(["unk__6", 4], (writer, x) =>
-    {
-        var value = writer.Op("Mul", x - Stored("seq/normalization/Sub/y:0", 1, 4), Stored("ConstantFolding/seq/normalization/truediv_recip:0", 1, 4));
-        value = writer.Op("Relu", Dense(value, "seq/dense", 4, 5));
-        value = Dense(value, "seq/out", 5, classes);
-        return end.Length > 0 ? writer.Op(end, value) : value;
+    private static ModelProto Keras(int classes, string end) =>
+        ModelBytes.Of(
+            ["unk__6", 4],
+            (writer, x) =>
+            {
+                var value = writer.Op(
+                    "Mul",
+                    x - Stored("seq/normalization/Sub/y:0", 1, 4),
+                    Stored("ConstantFolding/seq/normalization/truediv_recip:0", 1, 4)
+                );
+                value = writer.Op("Relu", Dense(value, "seq/dense", 4, 5));
+                value = Dense(value, "seq/out", 5, classes);
+                return end.Length > 0 ? writer.Op(end, value) : value;
 
-        Value Dense(Value input, string layer, int width, int units) =>
-            writer.Op("MatMul", input, Stored($"{layer}/MatMul/ReadVariableOp:0", width, units)) + Stored($"{layer}/BiasAdd/ReadVariableOp:0", units);
+                Value Dense(Value input, string layer, int width, int units) =>
+                    writer.Op("MatMul", input, Stored($"{layer}/MatMul/ReadVariableOp:0", width, units))
+                    + Stored($"{layer}/BiasAdd/ReadVariableOp:0", units);
 
-        Value Stored(string name, params long[] shape) => writer.Add(Tensors.Of(writer.Fresh(name), shape, ModelBytes.Values(shape)));
-    }, opset: 15);
+                Value Stored(string name, params long[] shape) =>
+                    writer.Add(Tensors.Of(writer.Fresh(name), shape, ModelBytes.Values(shape)));
+            },
+            opset: 15
+        );
 
     // skl2onnx: MLPClassifier gives labels and probabilities, by default as a list of tables.
     private static ModelProto ScikitLearn(int classes, bool isZipped)
@@ -110,21 +153,59 @@ public class ClassifierHeadTests
         var units = classes == 2 ? 1 : classes;
         value = writer.Op("Relu", writer.Op("MatMul", value, Stored("coefficient", 4, 5)) + Stored("intercepts", 1, 5));
         value = writer.Op("MatMul", value, Stored("coefficient1", 5, units)) + Stored("intercepts1", 1, units);
-        value = classes == 2
-            ? Both(writer.Op("Sigmoid", value))
-            : writer.Op("Identity", writer.Op("Softmax", value));
+        value = classes == 2 ? Both(writer.Op("Sigmoid", value)) : writer.Op("Identity", writer.Op("Softmax", value));
         graph.Node[^1].Output[0] = "probabilities";
 
-        var labels = new TensorProto { Name = "classes", DataType = (int)DataType.String, Dims = { classes } };
-        labels.StringData.AddRange(Enumerable.Range(0, classes).Select(number => Google.Protobuf.ByteString.CopyFromUtf8($"state {number}")));
+        var labels = new TensorProto
+        {
+            Name = "classes",
+            DataType = (int)DataType.String,
+            Dims = { classes },
+        };
+        labels.StringData.AddRange(
+            Enumerable.Range(0, classes).Select(number => Google.Protobuf.ByteString.CopyFromUtf8($"state {number}"))
+        );
         graph.Initializer.Add(labels);
-        graph.Node.Add(new NodeProto { OpType = "ArgMax", Name = "ArgMax", Input = { "probabilities" }, Output = { "argmax_output" }, Attribute = { Attributes.Of("axis", 1L) } });
-        graph.Node.Add(new NodeProto { OpType = "ArrayFeatureExtractor", Domain = "ai.onnx.ml", Name = "Extractor", Input = { "classes", "argmax_output" }, Output = { "extracted" } });
-        graph.Node.Add(new NodeProto { OpType = "Reshape", Name = "Labels", Input = { "extracted", writer.Integers(-1).Name }, Output = { "output_label" } });
+        graph.Node.Add(
+            new NodeProto
+            {
+                OpType = "ArgMax",
+                Name = "ArgMax",
+                Input = { "probabilities" },
+                Output = { "argmax_output" },
+                Attribute = { Attributes.Of("axis", 1L) },
+            }
+        );
+        graph.Node.Add(
+            new NodeProto
+            {
+                OpType = "ArrayFeatureExtractor",
+                Domain = "ai.onnx.ml",
+                Name = "Extractor",
+                Input = { "classes", "argmax_output" },
+                Output = { "extracted" },
+            }
+        );
+        graph.Node.Add(
+            new NodeProto
+            {
+                OpType = "Reshape",
+                Name = "Labels",
+                Input = { "extracted", writer.Integers(-1).Name },
+                Output = { "output_label" },
+            }
+        );
         graph.Output.Add(GraphWriter.ValueInfo("output_label", DataType.String, [""]));
         if (isZipped)
         {
-            var zip = new NodeProto { OpType = "ZipMap", Domain = "ai.onnx.ml", Name = "ZipMap", Input = { "probabilities" }, Output = { "output_probability" } };
+            var zip = new NodeProto
+            {
+                OpType = "ZipMap",
+                Domain = "ai.onnx.ml",
+                Name = "ZipMap",
+                Input = { "probabilities" },
+                Output = { "output_probability" },
+            };
             zip.Attribute.Add(Attributes.Of("classlabels_strings", Enumerable.Range(0, classes).Select(number => $"state {number}")));
             graph.Node.Add(zip);
             graph.Output.Add(new ValueInfoProto { Name = "output_probability" });
@@ -134,7 +215,12 @@ public class ClassifierHeadTests
             graph.Output.Add(GraphWriter.ValueInfo("probabilities", DataType.Float, ["", classes]));
         }
 
-        var model = new ModelProto { IrVersion = 8, ProducerName = "skl2onnx", Graph = graph };
+        var model = new ModelProto
+        {
+            IrVersion = 8,
+            ProducerName = "skl2onnx",
+            Graph = graph,
+        };
         model.OpsetImport.Add([new OperatorSetIdProto { Version = 15 }, new OperatorSetIdProto { Domain = "ai.onnx.ml", Version = 1 }]);
         return model;
 
@@ -148,7 +234,11 @@ public class ClassifierHeadTests
         using var session = new InferenceSession(path);
         using var options = new RunOptions();
         using var samples = OrtValue.CreateTensorValueFromMemory(s_two.Features.ToArray(), [s_two.Count, 4]);
-        using var results = session.Run(options, new Dictionary<string, OrtValue> { [session.InputNames[0]] = samples }, [output ?? session.OutputNames[0]]);
+        using var results = session.Run(
+            options,
+            new Dictionary<string, OrtValue> { [session.InputNames[0]] = samples },
+            [output ?? session.OutputNames[0]]
+        );
         return results[0].GetTensorDataAsSpan<float>().ToArray();
     }
 }

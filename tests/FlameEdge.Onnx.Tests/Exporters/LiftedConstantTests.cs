@@ -21,7 +21,10 @@ public class LiftedConstantTests
 
     [Fact]
     public void A_parameter_that_is_added_learns() =>
-        Assert.Equal(["position", "fc.weight", "fc.bias", "head.weight", "head.bias"], Learning.Of(WithTable("PARAMETER", "position", s_table)).Names);
+        Assert.Equal(
+            ["position", "fc.weight", "fc.bias", "head.weight", "head.bias"],
+            Learning.Of(WithTable("PARAMETER", "position", s_table)).Names
+        );
 
     [Fact]
     public void A_weight_that_the_exporter_has_turned_learns_without_a_mark()
@@ -51,8 +54,20 @@ public class LiftedConstantTests
         // Attention over four values of which each sees itself and those before it.
         var export = new TorchExport(isMerging: true, "N", 4);
         var none = float.NegativeInfinity;
-        var mask = export.Tensor("mask", [4, 4], [0, none, none, none, 0, 0, none, none, 0, 0, 0, none, 0, 0, 0, 0], kind == "mask" ? null : kind);
-        var scores = export.Op("attention", "MatMul", [export.Linear("q", export.X, export.Parameter("q.weight", 4, 4), export.Parameter("q.bias", 4)).Unsqueeze(2), export.X.Unsqueeze(1)]);
+        var mask = export.Tensor(
+            "mask",
+            [4, 4],
+            [0, none, none, none, 0, 0, none, none, 0, 0, 0, none, 0, 0, 0, 0],
+            kind == "mask" ? null : kind
+        );
+        var scores = export.Op(
+            "attention",
+            "MatMul",
+            [
+                export.Linear("q", export.X, export.Parameter("q.weight", 4, 4), export.Parameter("q.bias", 4)).Unsqueeze(2),
+                export.X.Unsqueeze(1),
+            ]
+        );
         var weights = export.Op("attention", "Softmax", [export.Op("attention", "Add", [scores, mask])]);
         var seen = export.Op("attention", "MatMul", [weights, export.X.Unsqueeze(2)]).Reshape(-1, 4);
 
@@ -64,24 +79,30 @@ public class LiftedConstantTests
 
     [Fact]
     public void A_job_may_name_a_constant_among_what_it_freezes() =>
-        Assert.Equal(["fc.weight", "head.weight", "head.bias"], Learning.Of(WithTable("BUFFER", "table", s_table), freeze: ["table", "fc.bias"]).Names);
+        Assert.Equal(
+            ["fc.weight", "head.weight", "head.bias"],
+            Learning.Of(WithTable("BUFFER", "table", s_table), freeze: ["table", "fc.bias"]).Names
+        );
 
     [Fact]
     public void Constants_stay_constants_in_what_a_job_leaves() => ModelBytes.WithFile(WithTable("BUFFER", "table", s_table), path =>
-    {
-        using var trainer = Trainers.Open(new() { Kind = "onnx", Path = path }, Learning.Rows);
-        trainer.Initialize(1);
-        trainer.Export(path);
+        {
+            using var trainer = Trainers.Open(new() { Kind = "onnx", Path = path }, Learning.Rows);
+            trainer.Initialize(1);
+            trainer.Export(path);
 
-        using var again = Trainers.Open(new() { Kind = "onnx", Path = path }, Learning.Rows);
-        Assert.Equal(trainer.Layout.Signature, again.Layout.Signature);
-    });
+            using var again = Trainers.Open(new() { Kind = "onnx", Path = path }, Learning.Rows);
+            Assert.Equal(trainer.Layout.Signature, again.Layout.Signature);
+        });
 
     private static ModelProto WithTable(string? kind, string name, float[] values)
     {
         var export = new TorchExport(isMerging: true, "N", 4);
         var placed = export.Op("", "Add", [export.X, export.Tensor(name, [4], values, kind)]);
-        return Head(export, export.Op("act", "Tanh", [export.Linear("fc", placed, export.Parameter("fc.weight", 4, 4), export.Parameter("fc.bias", 4))]));
+        return Head(
+            export,
+            export.Op("act", "Tanh", [export.Linear("fc", placed, export.Parameter("fc.weight", 4, 4), export.Parameter("fc.bias", 4))])
+        );
     }
 
     private static ModelProto Head(TorchExport export, Value value) =>

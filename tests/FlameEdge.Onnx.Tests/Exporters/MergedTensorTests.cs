@@ -32,11 +32,13 @@ public class MergedTensorTests
     {
         var export = new TorchExport(isMerging: true, "N", 4);
         var weight = export.Parameter("cell.weight", 4, 4);
-var zeros = export.Uniform("cell.bias", 0, 4);
+        var zeros = export.Uniform("cell.bias", 0, 4);
         var once = export.Op("cell", "Tanh", [export.Linear("cell", export.X, weight, zeros)]);
         var twice = export.Op("cell", "Tanh", [export.Linear("cell@1", once, weight, zeros)]);
 
-        var (names, _) = Learning.Of(export.Finish(export.Linear("head", twice, export.Parameter("head.weight", 3, 4), export.Uniform("head.bias", 0, 3))));
+        var (names, _) = Learning.Of(
+            export.Finish(export.Linear("head", twice, export.Parameter("head.weight", 3, 4), export.Uniform("head.bias", 0, 3)))
+        );
 
         Assert.Equal(["cell.weight", "cell.bias", "head.weight", "head.bias"], names);
     }
@@ -107,8 +109,17 @@ var zeros = export.Uniform("cell.bias", 0, 4);
         foreach (var block in Enumerable.Range(0, 2).Select(number => $"blocks.{number}"))
         {
             // The copies of a block begin with the same random values too.
-            value = export.Linear($"{block}.fc", value, export.Parameter($"{block}.fc.weight", 4, 4), export.Uniform($"{block}.fc.bias", 0, 4));
-            value = export.Op($"{block}.norm", "LayerNormalization", [value, export.Uniform($"{block}.norm.weight", 1, 4), export.Uniform($"{block}.norm.bias", 0, 4)]);
+            value = export.Linear(
+                $"{block}.fc",
+                value,
+                export.Parameter($"{block}.fc.weight", 4, 4),
+                export.Uniform($"{block}.fc.bias", 0, 4)
+            );
+            value = export.Op(
+                $"{block}.norm",
+                "LayerNormalization",
+                [value, export.Uniform($"{block}.norm.weight", 1, 4), export.Uniform($"{block}.norm.bias", 0, 4)]
+            );
         }
 
         return export.Finish(export.Linear("head", value, export.Parameter("head.weight", 3, 4), export.Uniform("head.bias", 0, 3)));
@@ -119,36 +130,41 @@ var zeros = export.Uniform("cell.bias", 0, 4);
         var export = new TorchExport(isMerging, "N", 4);
         var value = export.Linear("fc1", export.X, export.Parameter("fc1.weight", 5, 4), export.Parameter("fc1.bias", 5));
         var scale = export.Uniform("norm.weight", 1, 5);
-var bias = export.Uniform("norm.bias", 0, 5);
+        var bias = export.Uniform("norm.bias", 0, 5);
         var mean = export.Tensor("norm.running_mean", [5], new float[5], "BUFFER");
-var variance = export.Tensor("norm.running_var", [5], [1, 1, 1, 1, 1], "BUFFER");
+        var variance = export.Tensor("norm.running_var", [5], [1, 1, 1, 1, 1], "BUFFER");
         value = export.Op("norm", "BatchNormalization", [value, scale, bias, mean, variance]);
         return export.Finish(export.Linear("fc2", value, export.Parameter("fc2.weight", 3, 5), export.Parameter("fc2.bias", 3)));
     }
 
     // Up to PyTorch 2.8 the default: the name of a merged tensor is that of an Identity at the beginning.
     private static ModelProto Aliased(bool isMerging) => ModelBytes.Of(["N", 4], (writer, x) =>
-    {
-        var ones = Store("norm1.weight", 1);
-        var zeros = Store("norm1.bias", 0);
-        var moreOnes = Again("norm2.weight", ones, 1);
-var moreZeros = Again("norm2.bias", zeros, 0);
-        var value = writer.Op("LayerNormalization", x, ones, zeros);
-        value = writer.Op("Gemm", value, writer.Add(Tensors.Of(writer.Fresh("fc.weight"), [4, 4], ModelBytes.Values(4, 4))), writer.Add(Tensors.Of(writer.Fresh("fc.bias"), [4], ModelBytes.Values(4))));
-        value = writer.Op("LayerNormalization", value, moreOnes, moreZeros);
-        return writer.Op("Slice", value, writer.Integers(0), writer.Integers(3), writer.Integers(1));
-
-        Value Store(string name, float fill) => writer.Add(Tensors.Of(writer.Fresh(name), [4], [fill, fill, fill, fill]));
-
-        Value Again(string name, Value equal, float fill)
         {
-            if (!isMerging)
-            {
-                return Store(name, fill);
-            }
+            var ones = Store("norm1.weight", 1);
+            var zeros = Store("norm1.bias", 0);
+            var moreOnes = Again("norm2.weight", ones, 1);
+            var moreZeros = Again("norm2.bias", zeros, 0);
+            var value = writer.Op("LayerNormalization", x, ones, zeros);
+            value = writer.Op(
+                "Gemm",
+                value,
+                writer.Add(Tensors.Of(writer.Fresh("fc.weight"), [4, 4], ModelBytes.Values(4, 4))),
+                writer.Add(Tensors.Of(writer.Fresh("fc.bias"), [4], ModelBytes.Values(4)))
+            );
+            value = writer.Op("LayerNormalization", value, moreOnes, moreZeros);
+            return writer.Op("Slice", value, writer.Integers(0), writer.Integers(3), writer.Integers(1));
 
-            writer.MakerOf(writer.Op("Identity", equal))!.Output[0] = writer.Fresh(name);
-            return writer.Existing(name);
-        }
-    });
+            Value Store(string name, float fill) => writer.Add(Tensors.Of(writer.Fresh(name), [4], [fill, fill, fill, fill]));
+
+            Value Again(string name, Value equal, float fill)
+            {
+                if (!isMerging)
+                {
+                    return Store(name, fill);
+                }
+
+                writer.MakerOf(writer.Op("Identity", equal))!.Output[0] = writer.Fresh(name);
+                return writer.Existing(name);
+            }
+        });
 }

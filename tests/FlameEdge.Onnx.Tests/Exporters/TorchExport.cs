@@ -44,23 +44,35 @@ internal sealed class TorchExport
 
     public Value Parameter(string name, params long[] shape) => Tensor(name, shape, ModelBytes.Values(shape));
 
-    public Value Uniform(string name, float value, params long[] shape) => Tensor(name, shape, [.. Enumerable.Repeat(value, (int)shape.Aggregate((product, size) => product * size))]);
+    public Value Uniform(string name, float value, params long[] shape) =>
+        Tensor(name, shape, [.. Enumerable.Repeat(value, (int)shape.Aggregate((product, size) => product * size))]);
 
     /// <summary>A node of <paramref name="module"/>, in which dots part the modules around it.</summary>
     public Value Op(string module, string type, ReadOnlySpan<Value> inputs, params ReadOnlySpan<AttributeProto> attributes)
     {
         var value = Writer.Op(type, inputs, attributes);
         var names = module.Split('.').Index().Select(part => $"'{string.Join('.', module.Split('.').Take(part.Index + 1))}'");
-        _graph.Node[^1].MetadataProps.Add(new StringStringEntryProto { Key = "pkg.torch.onnx.name_scopes", Value = $"['', {string.Join(", ", names)}, '{type}']" });
+        _graph
+            .Node[^1]
+            .MetadataProps.Add(
+                new StringStringEntryProto { Key = "pkg.torch.onnx.name_scopes", Value = $"['', {string.Join(", ", names)}, '{type}']" }
+            );
         return value;
     }
 
-    public Value Linear(string module, Value x, Value weight, Value bias) => Op(module, "Gemm", [x, weight, bias], Attributes.Of("transB", 1));
+    public Value Linear(string module, Value x, Value weight, Value bias) =>
+        Op(module, "Gemm", [x, weight, bias], Attributes.Of("transB", 1));
 
     public ModelProto Finish(Value output)
     {
         _graph.Output.Add(new ValueInfoProto { Name = output.Name });
-        var model = new ModelProto { IrVersion = 10, ProducerName = "pytorch", ProducerVersion = "2.9.0", Graph = _graph };
+        var model = new ModelProto
+        {
+            IrVersion = 10,
+            ProducerName = "pytorch",
+            ProducerVersion = "2.9.0",
+            Graph = _graph,
+        };
         model.OpsetImport.Add(new OperatorSetIdProto { Version = 18 });
         return model;
     }

@@ -45,22 +45,26 @@ internal sealed class GoldenCase
 
     public string LossKind => Json.GetProperty("loss").GetProperty("kind").GetString()!;
 
-    public List<string> Trainables => [.. Json.GetProperty("trainable").EnumerateArray().Select(entry => entry.GetProperty("name").GetString()!)];
+    public List<string> Trainables =>
+        [.. Json.GetProperty("trainable").EnumerateArray().Select(entry => entry.GetProperty("name").GetString()!)];
 
-    public Dictionary<string, string> BufferOutputs => Json.TryGetProperty("buffer_outputs", out var outputs)
-        ? outputs.EnumerateObject().ToDictionary(pair => pair.Name, pair => pair.Value.GetString()!)
-        : [];
+    public Dictionary<string, string> BufferOutputs =>
+        Json.TryGetProperty("buffer_outputs", out var outputs)
+            ? outputs.EnumerateObject().ToDictionary(pair => pair.Name, pair => pair.Value.GetString()!)
+            : [];
 
     public List<string> Outputs => [.. Json.GetProperty("outputs").EnumerateArray().Select(entry => entry.GetString()!)];
 
     public int? PartialRows => Json.TryGetProperty("partial_batch", out var partial) ? partial.GetProperty("rows").GetInt32() : null;
 
-    public static IEnumerable<string> Names(bool refusals) => SharedData.IsAbsent
-        ? []
-        : Directory.EnumerateDirectories(SharedData.Path("golden", "onnx-gradients"))
-            .Select(folder => Path.GetFileName(folder))
-            .Where(name => name.StartsWith("refuse-", StringComparison.Ordinal) == refusals)
-            .Order(StringComparer.Ordinal);
+    public static IEnumerable<string> Names(bool refusals) =>
+        SharedData.IsAbsent
+            ? []
+            : Directory
+                .EnumerateDirectories(SharedData.Path("golden", "onnx-gradients"))
+                .Select(folder => Path.GetFileName(folder))
+                .Where(name => name.StartsWith("refuse-", StringComparison.Ordinal) == refusals)
+                .Order(StringComparer.Ordinal);
 
     public static GoldenCase Open(string name) => new(SharedData.Path("golden", "onnx-gradients", name));
 
@@ -77,14 +81,21 @@ internal sealed class GoldenCase
         var loss = Json.GetProperty("loss");
         return LossKind switch
         {
-            "dot" => new ProjectionLoss([.. loss.GetProperty("terms").EnumerateArray().Select(term => (term[0].GetString()!, term[1].GetString()!))]),
+            "dot" => new ProjectionLoss([
+                .. loss.GetProperty("terms").EnumerateArray().Select(term => (term[0].GetString()!, term[1].GetString()!)),
+            ]),
             "cross_entropy_mean" => new CrossEntropyLoss(Text("output"), Target.Classes(Text("label"))),
             "soft_cross_entropy_mean" => new CrossEntropyLoss(Text("output"), Target.Values(Text("target"))),
             "bce_with_logits_mean" => new BinaryCrossEntropyLoss(Text("output"), Target.Values(Text("target"))),
             "mse_mean" => new MeanSquaredLoss(Text("output"), Target.Values(Text("target"))),
             "huber_mean" => new HuberLoss(Text("output"), Target.Values(Text("target")), loss.GetProperty("delta").GetSingle()),
             "distillation" => new DistillationLoss(
-                Text("output"), Text("label"), Text("teacher_logits"), loss.GetProperty("temperature").GetSingle(), loss.GetProperty("alpha").GetSingle()),
+                Text("output"),
+                Text("label"),
+                Text("teacher_logits"),
+                loss.GetProperty("temperature").GetSingle(),
+                loss.GetProperty("alpha").GetSingle()
+            ),
             var kind => throw new InvalidOperationException($"the golden loss {kind} is unknown"),
         };
 
@@ -95,16 +106,23 @@ internal sealed class GoldenCase
     public StepRule Rule(string name)
     {
         var settings = Json.GetProperty("optimizers").GetProperty(name);
-        return StepRule.Of(new TrainingSpec
-        {
-            Optimizer = name switch { "sgd" => OptimizerKind.Sgd, "adam" => OptimizerKind.Adam, _ => OptimizerKind.AdamW },
-            LearningRate = Number("lr", 0),
-            Momentum = Number("momentum", 0),
-            WeightDecay = Number("weight_decay", 0),
-            Beta1 = Number("beta1", 0.9),
-            Beta2 = Number("beta2", 0.999),
-            Epsilon = Number("epsilon", 1e-8),
-        });
+        return StepRule.Of(
+            new TrainingSpec
+            {
+                Optimizer = name switch
+                {
+                    "sgd" => OptimizerKind.Sgd,
+                    "adam" => OptimizerKind.Adam,
+                    _ => OptimizerKind.AdamW,
+                },
+                LearningRate = Number("lr", 0),
+                Momentum = Number("momentum", 0),
+                WeightDecay = Number("weight_decay", 0),
+                Beta1 = Number("beta1", 0.9),
+                Beta2 = Number("beta2", 0.999),
+                Epsilon = Number("epsilon", 1e-8),
+            }
+        );
 
         double Number(string key, double otherwise) => settings.TryGetProperty(key, out var value) ? value.GetDouble() : otherwise;
     }

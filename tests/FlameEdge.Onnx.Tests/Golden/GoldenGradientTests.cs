@@ -56,7 +56,12 @@ public class GoldenGradientTests
 
         foreach (var expected in golden.Values.Where(tensor => tensor.Role == "buffer_after_1"))
         {
-            AssertWithin(golden, $"{expected.Name} after one pass", Measures.Output(outputs[golden.BufferOutputs[expected.Name]], expected.Floats), "outputs");
+            AssertWithin(
+                golden,
+                $"{expected.Name} after one pass",
+                Measures.Output(outputs[golden.BufferOutputs[expected.Name]], expected.Floats),
+                "outputs"
+            );
         }
 
         AssertGradients(golden, "gradient", gradients);
@@ -77,7 +82,12 @@ public class GoldenGradientTests
         var largest = expected.Max(tensor => Measures.Largest(tensor.Floats));
         foreach (var tensor in expected)
         {
-            AssertWithin(golden, $"{role} of {tensor.Name}", Measures.Gradient(gradients[tensor.Name], tensor.Floats, largest), "gradients");
+            AssertWithin(
+                golden,
+                $"{role} of {tensor.Name}",
+                Measures.Gradient(gradients[tensor.Name], tensor.Floats, largest),
+                "gradients"
+            );
         }
     }
 
@@ -119,7 +129,9 @@ public class GoldenGradientTests
         }
     }
 
-    private static void AssertWithin(GoldenCase golden, string what, double measure, string tolerance) => Assert.True(
-        measure <= golden.Tolerance(tolerance),
-        $"{golden.Name}: {what} is off by {measure:E2}, allowed is {golden.Tolerance(tolerance):E2}");
+    private static void AssertWithin(GoldenCase golden, string what, double measure, string tolerance) =>
+        Assert.True(
+            measure <= golden.Tolerance(tolerance),
+            $"{golden.Name}: {what} is off by {measure:E2}, allowed is {golden.Tolerance(tolerance):E2}"
+        );
 }

@@ -53,7 +53,12 @@ public class GoldenRefusalTests
 
     private static void Open(GoldenCase golden, int[] sampleShape)
     {
-        using var trainer = new OnnxEngine().Open(new ModelSpec { Kind = "onnx", Path = golden.ModelPath }, sampleShape, 3, new TrainingSpec());
+        using var trainer = new OnnxEngine().Open(
+            new ModelSpec { Kind = "onnx", Path = golden.ModelPath },
+            sampleShape,
+            3,
+            new TrainingSpec()
+        );
     }
 
     private static BackwardGraph Differentiate(GoldenCase golden) => new(golden.Forward(), golden.Trainables, Loss(golden));

@@ -9,20 +9,29 @@ namespace FlameEdge.Onnx.Tests.Golden;
 /// <summary>Runs a golden case: once for loss, outputs and gradients, and step by step with the real training session.</summary>
 internal static class GradientRun
 {
-    public static (double Loss, Dictionary<string, float[]> Outputs, Dictionary<string, float[]> Gradients) Once(GoldenCase golden, int? rows = null)
+    public static (double Loss, Dictionary<string, float[]> Outputs, Dictionary<string, float[]> Gradients) Once(
+        GoldenCase golden,
+        int? rows = null
+    )
     {
         var backward = new BackwardGraph(golden.Forward(), golden.Trainables, golden.Loss());
         var loss = backward.Writer.Output(backward.Loss, "loss");
-        var outputs = golden.Outputs.Concat(golden.BufferOutputs.Values).ToDictionary(name => name, name => backward.Writer.Output(backward.Writer.Existing(name), $"{name}.copy"));
-        var gradients = golden.Trainables
-            .Where(name => backward.GradientOf(name) is not null)
+        var outputs = golden
+            .Outputs.Concat(golden.BufferOutputs.Values)
+            .ToDictionary(name => name, name => backward.Writer.Output(backward.Writer.Existing(name), $"{name}.copy"));
+        var gradients = golden
+            .Trainables.Where(name => backward.GradientOf(name) is not null)
             .ToDictionary(name => name, name => backward.Writer.Output(backward.GradientOf(name)!.Value, $"{name}.gradient"));
 
         using var session = Sessions.Open(backward.Model.ToByteArray(), golden.Name, GraphOptimizationLevel.ORT_ENABLE_ALL);
         using var options = new RunOptions();
-        var data = golden.Inputs.Concat(golden.Labels).Select(tensor => rows is { } count ? tensor.Rows(count) : tensor)
+        var data = golden
+            .Inputs.Concat(golden.Labels)
+            .Select(tensor => rows is { } count ? tensor.Rows(count) : tensor)
             .ToDictionary(tensor => tensor.Name, tensor => tensor.ToOrtValue());
-        foreach (var tensor in backward.Trainables.Concat(backward.Form.Buffers.Select(buffer => backward.Form.Graph.Initializers[buffer.Name])))
+        foreach (
+            var tensor in backward.Trainables.Concat(backward.Form.Buffers.Select(buffer => backward.Form.Graph.Initializers[buffer.Name]))
+        )
         {
             var value = OrtValue.CreateTensorValueFromMemory(Tensors.Floats(tensor), [.. tensor.Dims]);
             data.Add(tensor.Name, value);
@@ -30,7 +39,8 @@ internal static class GradientRun
 
         string[] names = [loss, .. outputs.Values, .. gradients.Values];
         using var results = session.Run(options, data, names);
-        var values = names.Zip(results, (name, value) => (name, Values: value.GetTensorDataAsSpan<float>().ToArray()))
+        var values = names
+            .Zip(results, (name, value) => (name, Values: value.GetTensorDataAsSpan<float>().ToArray()))
             .ToDictionary(pair => pair.name, pair => pair.Values);
         foreach (var value in data.Values)
         {
@@ -40,9 +50,11 @@ internal static class GradientRun
         return (
             values[loss][0],
             outputs.ToDictionary(pair => pair.Key, pair => values[pair.Value]),
-            golden.Trainables.ToDictionary(name => name, name => gradients.TryGetValue(name, out var output)
-                ? values[output]
-                : new float[Initial(golden)[name].Length]));
+            golden.Trainables.ToDictionary(
+                name => name,
+                name => gradients.TryGetValue(name, out var output) ? values[output] : new float[Initial(golden)[name].Length]
+            )
+        );
     }
 
     /// <summary>Losses before each of five steps of <paramref name="optimizer"/> and after the last, with the parameters and buffers after each step.</summary>
@@ -88,6 +100,8 @@ internal static class GradientRun
     }
 
     public static Dictionary<string, float[]> Initial(GoldenCase golden) =>
-        golden.Forward().Initializers.Values.Where(tensor => golden.Trainables.Contains(tensor.Name))
+        golden
+            .Forward()
+            .Initializers.Values.Where(tensor => golden.Trainables.Contains(tensor.Name))
             .ToDictionary(tensor => tensor.Name, Tensors.Floats);
 }

@@ -16,7 +16,8 @@ internal static class Measures
     public static double Largest(float[] values) => values.Length == 0 ? 0 : values.Max(value => Math.Abs((double)value));
 
     // NaN is infinitely far away: it would pass every comparison otherwise.
-    public static double Distance(float[] left, float[] right) => left.Length != right.Length
-        ? double.PositiveInfinity
-        : left.Zip(right, (a, b) => double.IsNaN(a - b) ? double.PositiveInfinity : Math.Abs((double)a - b)).DefaultIfEmpty(0).Max();
+    public static double Distance(float[] left, float[] right) =>
+        left.Length != right.Length
+            ? double.PositiveInfinity
+            : left.Zip(right, (a, b) => double.IsNaN(a - b) ? double.PositiveInfinity : Math.Abs((double)a - b)).DefaultIfEmpty(0).Max();
 }

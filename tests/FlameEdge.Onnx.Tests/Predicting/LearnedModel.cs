@@ -12,11 +12,23 @@ internal sealed class LearnedModel : IDisposable
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("flame-edge-predictor-");
 
-    public LearnedModel(DataDescription description, ModelSpec? model = null, TrainingSpec? training = null, IReadOnlyList<int>? shape = null)
+    public LearnedModel(
+        DataDescription description,
+        ModelSpec? model = null,
+        TrainingSpec? training = null,
+        IReadOnlyList<int>? shape = null
+    )
     {
-        var spec = model ?? new ModelSpec { Kind = "mlp", Hidden = [6], Activation = "tanh" };
+        var spec = model
+            ?? new ModelSpec
+            {
+                Kind = "mlp",
+                Hidden = [6],
+                Activation = "tanh",
+            };
         training ??= new TrainingSpec();
-        using var trainer = (OnnxTrainer)new OnnxEngine().Open(spec, shape ?? description.Shape ?? [description.Width], description.Count, training);
+        using var trainer = (OnnxTrainer)
+            new OnnxEngine().Open(spec, shape ?? description.Shape ?? [description.Width], description.Count, training);
         trainer.Initialize(3);
         Network = trainer.Export();
         File.WriteAllBytes(PathOf("model.onnx"), PredictorModel.Describe(Network, description, Origin));
@@ -31,7 +43,8 @@ internal sealed class LearnedModel : IDisposable
     public Predictor Open() => Predictor.Open(PathOf("predictor.onnx"));
 
     /// <summary>What the bare network says of rows that were prepared elsewhere.</summary>
-    public float[] Logits(float[] prepared, params long[] shape) => Run("model.onnx", "logits", new() { ["input"] = OrtValue.CreateTensorValueFromMemory(prepared, shape) });
+    public float[] Logits(float[] prepared, params long[] shape) =>
+        Run("model.onnx", "logits", new() { ["input"] = OrtValue.CreateTensorValueFromMemory(prepared, shape) });
 
     /// <summary>An output of a file, as any program with ONNX Runtime gets it.</summary>
     public float[] Run(string file, string output, Dictionary<string, OrtValue> inputs)

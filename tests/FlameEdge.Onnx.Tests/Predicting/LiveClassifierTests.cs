@@ -12,7 +12,21 @@ public class LiveClassifierTests
     {
         Classes = ["healthy", "worn"],
         Standardize = "pooled",
-        Features = [new() { Column = "x std", Mean = [1], Deviation = [2] }, new() { Column = "x mean", Mean = [60], Deviation = [5] }],
+        Features =
+        [
+            new()
+            {
+                Column = "x std",
+                Mean = [1],
+                Deviation = [2],
+            },
+            new()
+            {
+                Column = "x mean",
+                Mean = [60],
+                Deviation = [5],
+            },
+        ],
     };
 
     [Fact]
@@ -20,7 +34,12 @@ public class LiveClassifierTests
     {
         using var model = new LearnedModel(s_rows);
         using var predictor = model.Open();
-        using var live = LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", ["x mean", "x max", "x std"], []);
+        using var live = LiveClassifier.Open(
+            File.ReadAllBytes(model.PathOf("predictor.onnx")),
+            "predictor.onnx",
+            ["x mean", "x max", "x std"],
+            []
+        );
 
         var expected = predictor.Predict(new(1, [2.5f, 66], []))[0];
 
@@ -33,7 +52,20 @@ public class LiveClassifierTests
     [InlineData("Ho\u0308he mean", "H\u00F6he mean")]
     public void A_predictor_finds_a_column_in_another_Unicode_form(string ofModel, string ofWindow)
     {
-        using var model = new LearnedModel(s_rows with { Features = [new() { Column = ofModel, Mean = [1], Deviation = [2] }] });
+        using var model = new LearnedModel(
+            s_rows with
+            {
+                Features =
+                [
+                    new()
+                    {
+                        Column = ofModel,
+                        Mean = [1],
+                        Deviation = [2],
+                    },
+                ],
+            }
+        );
         using var predictor = model.Open();
         using var live = LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", ["x", ofWindow], []);
 
@@ -57,7 +89,12 @@ public class LiveClassifierTests
     [Fact]
     public void A_users_own_classifier_takes_the_values_in_order_and_the_datasets_classes()
     {
-        using var live = LiveClassifier.Open(ModelBytes.Classifier().ToByteArray(), "mine.onnx", ["a", "b", "c", "d"], ["good", "worn", "broken"]);
+        using var live = LiveClassifier.Open(
+            ModelBytes.Classifier().ToByteArray(),
+            "mine.onnx",
+            ["a", "b", "c", "d"],
+            ["good", "worn", "broken"]
+        );
 
         var found = live.Classify([1, 2, 3, 4]);
 
@@ -72,10 +109,22 @@ public class LiveClassifierTests
         var predictor = File.ReadAllBytes(model.PathOf("predictor.onnx"));
         var own = ModelBytes.Classifier().ToByteArray();
 
-        Assert.Contains("needs x std, which the dataset's windows do not have; they have x mean", Refusal(predictor, ["x mean"], []), StringComparison.Ordinal);
+        Assert.Contains(
+            "needs x std, which the dataset's windows do not have; they have x mean",
+            Refusal(predictor, ["x mean"], []),
+            StringComparison.Ordinal
+        );
         Assert.Contains("give the dataset 'classes'", Refusal(own, ["a", "b", "c", "d"], []), StringComparison.Ordinal);
-        Assert.Contains("has 3 outputs, the dataset 2 classes", Refusal(own, ["a", "b", "c", "d"], ["good", "bad"]), StringComparison.Ordinal);
-        Assert.Contains("does not take rows of 2 float numbers", Refusal(own, ["a", "b"], ["good", "bad", "worn"]), StringComparison.Ordinal);
+        Assert.Contains(
+            "has 3 outputs, the dataset 2 classes",
+            Refusal(own, ["a", "b", "c", "d"], ["good", "bad"]),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "does not take rows of 2 float numbers",
+            Refusal(own, ["a", "b"], ["good", "bad", "worn"]),
+            StringComparison.Ordinal
+        );
         Assert.Contains("m.onnx", Refusal([1, 2, 3], ["a"], ["good", "bad"]), StringComparison.Ordinal);
     }
 

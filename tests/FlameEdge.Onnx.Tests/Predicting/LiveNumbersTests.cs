@@ -15,14 +15,40 @@ public class LiveNumbersTests
     {
         Classes = [],
         Labels = LabelKind.Measured,
-        Measured = [new() { Column = "power", Unit = "kW", Mean = 10, Deviation = 2 }],
+        Measured =
+        [
+            new()
+            {
+                Column = "power",
+                Unit = "kW",
+                Mean = 10,
+                Deviation = 2,
+            },
+        ],
         Ahead = s_hour.TotalSeconds,
         Standardize = "pooled",
         Features =
         [
-            new() { Column = "x std", Mean = [1], Deviation = [2] },
-            new() { Column = "power", Mean = [10], Deviation = [2] },
-            new() { Column = "power", Kind = "lag", Offset = s_hour.TotalSeconds, Mean = [10], Deviation = [2] },
+            new()
+            {
+                Column = "x std",
+                Mean = [1],
+                Deviation = [2],
+            },
+            new()
+            {
+                Column = "power",
+                Mean = [10],
+                Deviation = [2],
+            },
+            new()
+            {
+                Column = "power",
+                Kind = "lag",
+                Offset = s_hour.TotalSeconds,
+                Mean = [10],
+                Deviation = [2],
+            },
         ],
     };
 
@@ -36,7 +62,13 @@ public class LiveNumbersTests
         Assert.Equal(("power", "kW", s_hour), (live.Labels[0].Column, live.Labels[0].Unit, live.Ahead));
         Assert.Equal([0], live.Places);
         Assert.Equal([new OlderValue(0, s_hour)], live.Older);
-        Assert.Equal(predictor.PredictNumbers(new(2, [2.5f, 12, 11, 1, 9, 8], [])), live.Predict([[12, float.NaN, 2.5f, 11], [9, float.NaN, 1, 8]]));
+        Assert.Equal(
+            predictor.PredictNumbers(new(2, [2.5f, 12, 11, 1, 9, 8], [])),
+            live.Predict([
+                [12, float.NaN, 2.5f, 11],
+                [9, float.NaN, 1, 8],
+            ])
+        );
         Assert.Empty(live.Classes);
     }
 
@@ -47,7 +79,13 @@ public class LiveNumbersTests
         using var live = Open(model, "x std");
 
         Assert.Equal([-1], live.Places);
-        Assert.True(float.IsFinite(live.Predict([[1.5f]])[0]));
+        Assert.True(
+            float.IsFinite(
+                live.Predict([
+                    [1.5f],
+                ])[0]
+            )
+        );
     }
 
     [Fact]
@@ -59,7 +97,13 @@ public class LiveNumbersTests
 
         live.ScaleBy([.. Enumerable.Range(0, 100).Select(row => new[] { row % 10f, row % 7f })]);
 
-        Assert.True(float.IsFinite(live.Predict([[1, 2, 3]])[0]));
+        Assert.True(
+            float.IsFinite(
+                live.Predict([
+                    [1, 2, 3],
+                ])[0]
+            )
+        );
     }
 
     [Fact]
@@ -67,11 +111,17 @@ public class LiveNumbersTests
     {
         using var model = Learned(s_ahead);
         var refusal = Assert.Throws<ModelMismatchException>(() => Open(model, "x std", "x mean"));
-        Assert.Equal("predictor.onnx needs power, power 1h before, which the dataset's windows do not have; they have x std, x mean", refusal.Message);
+        Assert.Equal(
+            "predictor.onnx needs power, power 1h before, which the dataset's windows do not have; they have x std, x mean",
+            refusal.Message
+        );
     }
 
-    private static LearnedModel Learned(DataDescription description) => new(description, training: new TrainingSpec { PredictsNumbers = true, Loss = LossKind.Huber });
+    private static LearnedModel Learned(DataDescription description) =>
+        new(description, training: new TrainingSpec { PredictsNumbers = true, Loss = LossKind.Huber });
 
     private static INumberModel Open(LearnedModel model, params string[] values) =>
-        Assert.IsAssignableFrom<INumberModel>(LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", values, []));
+        Assert.IsAssignableFrom<INumberModel>(
+            LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "predictor.onnx", values, [])
+        );
 }

@@ -32,16 +32,30 @@ public sealed class NeededInputsTests
         using var live = LiveClassifier.Open(File.ReadAllBytes(model.PathOf("predictor.onnx")), "oven", ["heat"], []);
 
         var error = Assert.Throws<InvalidOperationException>(() => live.Classify([210]));
-        live.ScaleBy([[200], [220]]);
+        live.ScaleBy([
+            [200],
+            [220],
+        ]);
 
         Assert.Contains("'mean' and 'deviation'", error.Message, StringComparison.Ordinal);
         Assert.NotNull(live.Classify([210]));
     }
 
-    private static DataDescription Oven(string standardize) => new()
-    {
-        Classes = ["cold", "hot"],
-        Standardize = standardize,
-        Features = [standardize == "pooled" ? new() { Column = "heat", Mean = [200], Deviation = [10] } : new() { Column = "heat" }],
-    };
+    private static DataDescription Oven(string standardize) =>
+        new()
+        {
+            Classes = ["cold", "hot"],
+            Standardize = standardize,
+            Features =
+            [
+                standardize == "pooled"
+                    ? new()
+                    {
+                        Column = "heat",
+                        Mean = [200],
+                        Deviation = [10],
+                    }
+                    : new() { Column = "heat" },
+            ],
+        };
 }

@@ -21,7 +21,23 @@ public class PredictorFileTests
         Classes = ["healthy", "≤ 35 \"worn\""],
         Standardize = "pooled",
         Rows = 6000,
-        Features = [new() { Column = "température", Mean = [60], Deviation = [5] }, new() { Column = "hour", Kind = "cycle", Period = 24, Mean = [0, 0], Deviation = [1, 1] }],
+        Features =
+        [
+            new()
+            {
+                Column = "température",
+                Mean = [60],
+                Deviation = [5],
+            },
+            new()
+            {
+                Column = "hour",
+                Kind = "cycle",
+                Period = 24,
+                Mean = [0, 0],
+                Deviation = [1, 1],
+            },
+        ],
     };
 
     [Fact]
@@ -39,7 +55,10 @@ public class PredictorFileTests
         {
             Assert.Equal(("presses", "7", "0af3"), (metadata["flameedge.job"], metadata["flameedge.round"], metadata["flameedge.model"]));
             Assert.Equal(["healthy", "≤ 35 \"worn\""], Names(metadata["flameedge.classes"]));
-            Assert.Equal(60, JsonDocument.Parse(metadata["flameedge.data"]).RootElement.GetProperty("features")[0].GetProperty("mean")[0].GetDouble());
+            Assert.Equal(
+                60,
+                JsonDocument.Parse(metadata["flameedge.data"]).RootElement.GetProperty("features")[0].GetProperty("mean")[0].GetDouble()
+            );
         });
     }
 
@@ -65,15 +84,29 @@ public class PredictorFileTests
         var bytes = file.ToByteArray();
         Action[] ways = [() => Predictor.Open(bytes, "odd.onnx"), () => Graphs.ModelFile.Parse(bytes, "odd.onnx")];
 
-        Assert.All(ways, static open => Assert.Contains(
-            "an axis of 2147483647 values", Assert.Throws<ModelMismatchException>(open).Message, StringComparison.Ordinal));
+        Assert.All(ways, static open =>
+            Assert.Contains("an axis of 2147483647 values", Assert.Throws<ModelMismatchException>(open).Message, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public void A_file_of_numbers_needs_no_second_set_of_operators()
     {
         using var numbers = new LearnedModel(s_description);
-        using var texts = new LearnedModel(s_description with { Features = [new() { Column = "product", Kind = "category", Values = ["brass"] }] });
+        using var texts = new LearnedModel(
+            s_description with
+            {
+                Features =
+                [
+                    new()
+                    {
+                        Column = "product",
+                        Kind = "category",
+                        Values = ["brass"],
+                    },
+                ],
+            }
+        );
 
         Assert.Equal([""], DomainsOf(numbers));
         Assert.Equal(["", "ai.onnx.ml"], DomainsOf(texts));
@@ -87,7 +120,16 @@ public class PredictorFileTests
         {
             Classes = ["a", "b"],
             Standardize = "local",
-            Features = [.. columns.Select(column => new DescribedFeature { Column = column, Kind = "category", Values = ["on"] }), new() { Column = "numbers" }],
+            Features =
+            [
+                .. columns.Select(column => new DescribedFeature
+                {
+                    Column = column,
+                    Kind = "category",
+                    Values = ["on"],
+                }),
+                new() { Column = "numbers" },
+            ],
         };
         using var model = new LearnedModel(description);
         using var predictor = model.Open();
@@ -104,21 +146,47 @@ public class PredictorFileTests
     [InlineData(13)]
     [InlineData(21)]
     public void A_network_of_any_operator_set_can_stand_alone(long opset) => ModelBytes.WithFile(ModelBytes.Classifier(opset), path =>
-    {
-        var description = new DataDescription { Classes = ["a", "b", "c"], Standardize = "given", Features = [.. "wxyz".Select(column => new DescribedFeature { Column = $"{column}", Mean = [2], Deviation = [4] })] };
-        using var model = new LearnedModel(description, new ModelSpec { Kind = "onnx", Path = path });
+        {
+            var description = new DataDescription
+            {
+                Classes = ["a", "b", "c"],
+                Standardize = "given",
+                Features =
+                [
+                    .. "wxyz".Select(column => new DescribedFeature
+                    {
+                        Column = $"{column}",
+                        Mean = [2],
+                        Deviation = [4],
+                    }),
+                ],
+            };
+            using var model = new LearnedModel(description, new ModelSpec { Kind = "onnx", Path = path });
 
-        using var session = new InferenceSession(path);
-        using var plain = session.Run([NamedOnnxValue.CreateFromTensor("x", new DenseTensor<float>(new float[] { 1, 0, -0.5f, 0.25f }, [1, 4]))]);
+            using var session = new InferenceSession(path);
+            using var plain = session.Run([
+                NamedOnnxValue.CreateFromTensor("x", new DenseTensor<float>(new float[] { 1, 0, -0.5f, 0.25f }, [1, 4])),
+            ]);
 
-        Assert.Equal(plain[0].AsEnumerable<float>(), model.Run("predictor.onnx", "logits", new() { ["numbers"] = OrtValue.CreateTensorValueFromMemory(new float[] { 6, 2, 0, 3 }, [1, 4]) }), TestModels.Close(1e-6));
-    });
+            Assert.Equal(
+                plain[0].AsEnumerable<float>(),
+                model.Run(
+                    "predictor.onnx",
+                    "logits",
+                    new() { ["numbers"] = OrtValue.CreateTensorValueFromMemory(new float[] { 6, 2, 0, 3 }, [1, 4]) }
+                ),
+                TestModels.Close(1e-6)
+            );
+        });
 
     [Fact]
     public void Classes_beyond_the_named_ones_are_called_by_their_number()
     {
         using var model = new LearnedModel(s_description with { Classes = ["a", "b", "c", "d"] });
-        File.WriteAllBytes(model.PathOf("predictor.onnx"), PredictorModel.Of(model.Network, s_description with { ClassCount = 4 }, LossKind.CrossEntropy, LearnedModel.Origin));
+        File.WriteAllBytes(
+            model.PathOf("predictor.onnx"),
+            PredictorModel.Of(model.Network, s_description with { ClassCount = 4 }, LossKind.CrossEntropy, LearnedModel.Origin)
+        );
         using var predictor = model.Open();
 
         Assert.Equal([.. s_description.Classes, "2", "3"], predictor.Classes);
@@ -129,7 +197,17 @@ public class PredictorFileTests
     {
         using var model = new LearnedModel(s_description);
 
-        var error = Assert.Throws<ModelMismatchException>(() => PredictorModel.Of(model.Network, s_description with { Features = [s_description.Features[0]] }, LossKind.CrossEntropy, LearnedModel.Origin));
+        var error = Assert.Throws<ModelMismatchException>(() =>
+            PredictorModel.Of(
+                model.Network,
+                s_description with
+                {
+                    Features = [s_description.Features[0]],
+                },
+                LossKind.CrossEntropy,
+                LearnedModel.Origin
+            )
+        );
 
         Assert.Contains("[3]", error.Message, StringComparison.Ordinal);
         Assert.Contains("1 features", error.Message, StringComparison.Ordinal);
@@ -188,16 +266,29 @@ public class PredictorFileTests
         predictor.Graph.Initializer[0].ExternalData.Add(new StringStringEntryProto { Key = "location", Value = "/etc/hostname" });
         File.WriteAllBytes(model.PathOf("outside.onnx"), predictor.ToByteArray());
 
-        Assert.Contains("another file", Assert.Throws<ModelMismatchException>(() => Predictor.Open(model.PathOf("outside.onnx"))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "another file",
+            Assert.Throws<ModelMismatchException>(() => Predictor.Open(model.PathOf("outside.onnx"))).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void A_column_that_float32_cannot_follow_is_named()
     {
-        DescribedFeature pascal = new() { Column = "pascal", Mean = [101325], Deviation = [1.5] };
+        DescribedFeature pascal = new()
+        {
+            Column = "pascal",
+            Mean = [101325],
+            Deviation = [1.5],
+        };
 
         Assert.Empty(InputPrecision.Warnings(s_description));
-        Assert.Contains("'pascal'", Assert.Single(InputPrecision.Warnings(s_description with { Features = [.. s_description.Features, pascal] })), StringComparison.Ordinal);
+        Assert.Contains(
+            "'pascal'",
+            Assert.Single(InputPrecision.Warnings(s_description with { Features = [.. s_description.Features, pascal] })),
+            StringComparison.Ordinal
+        );
     }
 
     private static IReadOnlyDictionary<string, string> MetadataOf(string path)

@@ -12,8 +12,18 @@ public class PredictorTests
 {
     private const float Missing = float.NaN;
 
-    private static readonly DescribedFeature s_temperature = new() { Column = "temperature", Mean = [60], Deviation = [5] };
-    private static readonly DescribedFeature s_pressure = new() { Column = "pressure", Mean = [1000], Deviation = [40] };
+    private static readonly DescribedFeature s_temperature = new()
+    {
+        Column = "temperature",
+        Mean = [60],
+        Deviation = [5],
+    };
+    private static readonly DescribedFeature s_pressure = new()
+    {
+        Column = "pressure",
+        Mean = [1000],
+        Deviation = [40],
+    };
 
     // A cycle between two plain values, and texts: the row's order is not that of the inputs.
     private static readonly DataDescription s_allKinds = new()
@@ -22,10 +32,29 @@ public class PredictorTests
         Standardize = "pooled",
         Features =
         [
-            new() { Column = "wind", Kind = "compass", Mean = [0, 0], Deviation = [1, 1] },
+            new()
+            {
+                Column = "wind",
+                Kind = "compass",
+                Mean = [0, 0],
+                Deviation = [1, 1],
+            },
             s_temperature,
-            new() { Column = "hour", Kind = "cycle", Period = 24, Offset = 2, Mean = [0, 0], Deviation = [1, 1] },
-            new() { Column = "product", Kind = "category", Values = ["brass", "steel", "zinc"] },
+            new()
+            {
+                Column = "hour",
+                Kind = "cycle",
+                Period = 24,
+                Offset = 2,
+                Mean = [0, 0],
+                Deviation = [1, 1],
+            },
+            new()
+            {
+                Column = "product",
+                Kind = "category",
+                Values = ["brass", "steel", "zinc"],
+            },
             s_pressure,
         ],
     };
@@ -33,7 +62,12 @@ public class PredictorTests
     [Fact]
     public void Measured_rows_are_standardized_inside()
     {
-        var description = new DataDescription { Classes = ["healthy", "worn"], Standardize = "pooled", Features = [s_temperature, s_pressure] };
+        var description = new DataDescription
+        {
+            Classes = ["healthy", "worn"],
+            Standardize = "pooled",
+            Features = [s_temperature, s_pressure],
+        };
         using var model = new LearnedModel(description);
 
         var logits = model.Run("predictor.onnx", "logits", Numbers(2, 65, 1000, 57.5f, 1100));
@@ -54,12 +88,7 @@ public class PredictorTests
         // East is a quarter of a turn; eight o'clock is six hours, a quarter of a day, after the cycle's start at two.
         var sine = (float)Math.Sin(Math.PI / 8);
         var cosine = (float)Math.Cos(Math.PI / 8);
-        float[] prepared =
-        [
-            1, 0, 1, 1, 0, 0, 1, 0, 0,
-            0, -1, 0, 0, 1, 1, 0, 0, 1,
-            sine, cosine, -2, -1, 0, 0, 0, 1, -1,
-        ];
+        float[] prepared = [1, 0, 1, 1, 0, 0, 1, 0, 0, 0, -1, 0, 0, 1, 1, 0, 0, 1, sine, cosine, -2, -1, 0, 0, 0, 1, -1];
         Assert.Equal(model.Logits(prepared, 3, 9), logits, TestModels.Close(1e-6));
     }
 
@@ -79,7 +108,11 @@ public class PredictorTests
     [Fact]
     public void The_scale_comes_before_the_standardization_and_spares_categories()
     {
-        var description = s_allKinds with { Scale = 0.5, Features = [s_allKinds.Features[3], s_allKinds.Features[2], s_temperature with { Mean = [30], Deviation = [2.5] }] };
+        var description = s_allKinds with
+        {
+            Scale = 0.5,
+            Features = [s_allKinds.Features[3], s_allKinds.Features[2], s_temperature with { Mean = [30], Deviation = [2.5] }],
+        };
         using var model = new LearnedModel(description);
         var inputs = Numbers(1, 8, 65);
         inputs["product"] = Texts("steel");
@@ -90,7 +123,11 @@ public class PredictorTests
     [Fact]
     public void Without_standardization_a_row_with_a_gap_has_no_class()
     {
-        var description = new DataDescription { Classes = ["healthy", "worn"], Features = [new() { Column = "a" }, new() { Column = "b" }] };
+        var description = new DataDescription
+        {
+            Classes = ["healthy", "worn"],
+            Features = [new() { Column = "a" }, new() { Column = "b" }],
+        };
         using var model = new LearnedModel(description);
         using var predictor = model.Open();
 
@@ -106,16 +143,45 @@ public class PredictorTests
     [Fact]
     public void Devices_that_standardize_for_themselves_bring_their_figures()
     {
-        var description = s_allKinds with { Standardize = "local", Features = [new() { Column = "temperature" }, s_allKinds.Features[3], new() { Column = "constant" }] };
+        var description = s_allKinds with
+        {
+            Standardize = "local",
+            Features = [new() { Column = "temperature" }, s_allKinds.Features[3], new() { Column = "constant" }],
+        };
         using var model = new LearnedModel(description);
         using var predictor = model.Open();
-        MeasuredRows known = new(4, [10, 7, 20, 7, 30, 7, Missing, 7], [["zinc", "zinc", "brass", "steel"]]);
+        MeasuredRows known = new(
+            4,
+            [10, 7, 20, 7, 30, 7, Missing, 7],
+            [
+                ["zinc", "zinc", "brass", "steel"],
+            ]
+        );
 
         // Mean 20 and population deviation √(200/3); a column that never changes has the deviation 1.
         Assert.True(predictor.NeedsMeanAndDeviation);
-        predictor.StandardizeBy([known with { Count = 0, Numbers = [], Texts = [[]] }, known]);
+        predictor.StandardizeBy([
+            known with
+            {
+                Count = 0,
+                Numbers = [],
+                Texts =
+                [
+                    [],
+                ],
+            },
+            known,
+        ]);
         Assert.False(predictor.NeedsMeanAndDeviation);
-        var prediction = predictor.Predict(new(1, [32, 9], [["steel"]]))[0];
+        var prediction = predictor.Predict(
+            new(
+                1,
+                [32, 9],
+                [
+                    ["steel"],
+                ]
+            )
+        )[0];
 
         var logits = model.Logits([(float)(12 / Math.Sqrt(200.0 / 3)), 0, 1, 0, 2], 1, 5);
         Assert.Equal(logits[0] >= logits[1] ? 0 : 1, prediction.Index);
@@ -133,19 +199,28 @@ public class PredictorTests
     [InlineData(LossKind.MeanSquared)]
     public void Probabilities_follow_from_the_loss(LossKind loss)
     {
-        var description = new DataDescription { Classes = ["a", "b", "c"], Standardize = "pooled", Features = [s_temperature, s_pressure] };
+        var description = new DataDescription
+        {
+            Classes = ["a", "b", "c"],
+            Standardize = "pooled",
+            Features = [s_temperature, s_pressure],
+        };
         using var model = new LearnedModel(description, training: new() { Loss = loss });
 
         var probabilities = model.Run("predictor.onnx", "probabilities", Numbers(1, 75, 900));
 
         var logits = model.Logits([3, -2.5f], 1, 2);
         var sum = logits.Sum(logit => Math.Exp(logit));
-        var expected = logits.Select(logit => (float)(loss switch
-        {
-            LossKind.CrossEntropy => Math.Exp(logit) / sum,
-            LossKind.BinaryCrossEntropy => 1 / (1 + Math.Exp(-logit)),
-            _ => Math.Clamp(logit, 0, 1),
-        }));
+        var expected = logits.Select(logit =>
+            (float)(
+                loss switch
+                {
+                    LossKind.CrossEntropy => Math.Exp(logit) / sum,
+                    LossKind.BinaryCrossEntropy => 1 / (1 + Math.Exp(-logit)),
+                    _ => Math.Clamp(logit, 0, 1),
+                }
+            )
+        );
         Assert.Equal(expected, probabilities, TestModels.Close(1e-6));
     }
 
@@ -154,16 +229,30 @@ public class PredictorTests
     {
         var pixels = Enumerable.Range(0, 288).Select(pixel => (float)(pixel * 37 % 256)).ToArray();
         var mean = Enumerable.Range(0, 144).Select(pixel => pixel / 200.0).ToArray();
-        var description = new DataDescription { Classes = ["0", "1"], Shape = [1, 12, 12], Scale = 1 / 255.0, Standardize = "given", Mean = mean, Deviation = [.. Enumerable.Repeat(0.5, 144)] };
+        var description = new DataDescription
+        {
+            Classes = ["0", "1"],
+            Shape = [1, 12, 12],
+            Scale = 1 / 255.0,
+            Standardize = "given",
+            Mean = mean,
+            Deviation = [.. Enumerable.Repeat(0.5, 144)],
+        };
         using var model = new LearnedModel(description, TestModels.LeNet);
 
-        var logits = model.Run("predictor.onnx", "logits", new() { ["numbers"] = OrtValue.CreateTensorValueFromMemory(pixels, [2, 1, 12, 12]) });
+        var logits = model.Run(
+            "predictor.onnx",
+            "logits",
+            new() { ["numbers"] = OrtValue.CreateTensorValueFromMemory(pixels, [2, 1, 12, 12]) }
+        );
 
         var prepared = pixels.Select((pixel, at) => (float)(((pixel / 255.0) - mean[at % 144]) / 0.5)).ToArray();
         Assert.Equal(model.Logits(prepared, 2, 1, 12, 12), logits, TestModels.Close(1e-6));
     }
 
-    private static Dictionary<string, OrtValue> Numbers(int rows, params float[] values) => new() { ["numbers"] = OrtValue.CreateTensorValueFromMemory(values, [rows, values.Length / rows]) };
+    private static Dictionary<string, OrtValue> Numbers(int rows, params float[] values) =>
+        new() { ["numbers"] = OrtValue.CreateTensorValueFromMemory(values, [rows, values.Length / rows]) };
 
-    private static OrtValue Texts(params string[] column) => OrtValue.CreateFromStringTensor(new DenseTensor<string>(column, [column.Length, 1]));
+    private static OrtValue Texts(params string[] column) =>
+        OrtValue.CreateFromStringTensor(new DenseTensor<string>(column, [column.Length, 1]));
 }

@@ -26,8 +26,48 @@ public sealed class TreeGraphTests
 
     private static readonly float[] s_handMade =
     [
-        0, 70, 1, 40, 0, 128, /**/ 0, 128, 1, 126, 1, 3, /**/ 1, 5, 1, 6, 0, 0,
-        1, -1, 2, -2, 3, -3, 99, 99, /**/ 0.25f, 0, 0.5f, 0, 99, 99, 99, 99, /**/ 0, 0, 0, 0, 0, 0, 0, 0,
+        0,
+        70,
+        1,
+        40,
+        0,
+        128, /**/
+        0,
+        128,
+        1,
+        126,
+        1,
+        3, /**/
+        1,
+        5,
+        1,
+        6,
+        0,
+        0,
+        1,
+        -1,
+        2,
+        -2,
+        3,
+        -3,
+        99,
+        99, /**/
+        0.25f,
+        0,
+        0.5f,
+        0,
+        99,
+        99,
+        99,
+        99, /**/
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
+        0,
         .. new float[32],
         4,
     ];
@@ -38,23 +78,34 @@ public sealed class TreeGraphTests
         Standardize = "pooled",
         Features =
         [
-            new() { Column = "temperature", Mean = [60], Deviation = [5] },
-            new() { Column = "pressure", Mean = [1000], Deviation = [40] },
+            new()
+            {
+                Column = "temperature",
+                Mean = [60],
+                Deviation = [5],
+            },
+            new()
+            {
+                Column = "pressure",
+                Mean = [1000],
+                Deviation = [40],
+            },
         ],
     };
 
-    public static TheoryData<float, float, float, float> Rows => new()
-    {
-        { 0, -1, 1.25f, -1 },
-        { 0, 0, 2.25f, -2 },
-        { 1, -1, 3.25f, -3 },
-        { TreeBins.Limits[70], TreeBins.Limits[40], 1.25f, -1 },
-        { TreeBins.Limits[70], MathF.BitIncrement(TreeBins.Limits[40]), 2.25f, -2 },
-        { MathF.BitIncrement(TreeBins.Limits[70]), TreeBins.Limits[126], 3.25f, -3 },
-        { float.NaN, float.NaN, 2.25f, -2 },
-        { float.PositiveInfinity, float.PositiveInfinity, 3.5f, -3 },
-        { float.NegativeInfinity, float.NegativeInfinity, 1.25f, -1 },
-    };
+    public static TheoryData<float, float, float, float> Rows =>
+        new()
+        {
+            { 0, -1, 1.25f, -1 },
+            { 0, 0, 2.25f, -2 },
+            { 1, -1, 3.25f, -3 },
+            { TreeBins.Limits[70], TreeBins.Limits[40], 1.25f, -1 },
+            { TreeBins.Limits[70], MathF.BitIncrement(TreeBins.Limits[40]), 2.25f, -2 },
+            { MathF.BitIncrement(TreeBins.Limits[70]), TreeBins.Limits[126], 3.25f, -3 },
+            { float.NaN, float.NaN, 2.25f, -2 },
+            { float.PositiveInfinity, float.PositiveInfinity, 3.5f, -3 },
+            { float.NegativeInfinity, float.NegativeInfinity, 1.25f, -1 },
+        };
 
     [Theory]
     [MemberData(nameof(Rows))]
@@ -73,7 +124,7 @@ public sealed class TreeGraphTests
         var shape = new TreeShape(20, depth, 4, outputs);
         var random = new PortableRandom(1);
         var model = new float[shape.Model.Length];
-var mean = new float[shape.Sums.Length];
+        var mean = new float[shape.Sums.Length];
         var grower = new TreeGrower(shape, 0.2, 1);
         for (var round = 0; round < shape.Rounds - 2; round++)
         {
@@ -110,10 +161,31 @@ var mean = new float[shape.Sums.Length];
     [Fact]
     public void A_predictor_takes_measured_values_and_texts()
     {
-        var description = s_presses with { Features = [s_presses.Features[0], new() { Column = "oil", Kind = "category", Values = ["old"] }] };
+        var description = s_presses with
+        {
+            Features =
+            [
+                s_presses.Features[0],
+                new()
+                {
+                    Column = "oil",
+                    Kind = "category",
+                    Values = ["old"],
+                },
+            ],
+        };
         using var predictor = Predictor.Open(PredictorOf(description), "predictor.onnx");
 
-        predictor.Predict(new(2, [60.5f, 61], [["old", "new"]]), out var probabilities);
+        predictor.Predict(
+            new(
+                2,
+                [60.5f, 61],
+                [
+                    ["old", "new"],
+                ]
+            ),
+            out var probabilities
+        );
 
         Assert.Equal([Chance(4.25), Chance(-4.25), Chance(6.25), Chance(-6.25)], probabilities, TestModels.Close(1e-6));
 
@@ -127,13 +199,33 @@ var mean = new float[shape.Sums.Length];
         {
             Classes = [],
             Labels = LabelKind.Measured,
-            Measured = [new() { Column = "power", Mean = 10, Deviation = 2 }, new() { Column = "flow", Mean = 0, Deviation = 1 }],
+            Measured =
+            [
+                new()
+                {
+                    Column = "power",
+                    Mean = 10,
+                    Deviation = 2,
+                },
+                new()
+                {
+                    Column = "flow",
+                    Mean = 0,
+                    Deviation = 1,
+                },
+            ],
         };
         using var classifier = LiveClassifier.Open(PredictorOf(s_presses), "predictor.onnx", ["pressure", "temperature"], []);
         using var model = LiveClassifier.Open(PredictorOf(numbers), "predictor.onnx", ["pressure", "temperature"], []);
 
         Assert.Equal(1 / (1 + Math.Exp(-2.25)), classifier.Classify([960, 60])!.Value.Confidence, 1e-6);
-        Assert.Equal([12.5f, -1, 14.5f, -2], ((INumberModel)model).Predict([[960, 60], [float.NaN, 60]]));
+        Assert.Equal(
+            [12.5f, -1, 14.5f, -2],
+            ((INumberModel)model).Predict([
+                [960, 60],
+                [float.NaN, 60],
+            ])
+        );
     }
 
     [Fact]
@@ -209,7 +301,12 @@ var mean = new float[shape.Sums.Length];
 
     private static byte[] Forward(TreeShape shape, float[]? model, int[]? sampleShape = null)
     {
-        var spec = new ModelSpec { Kind = "trees", Trees = shape.Trees, Depth = shape.Depth };
+        var spec = new ModelSpec
+        {
+            Kind = "trees",
+            Trees = shape.Trees,
+            Depth = shape.Depth,
+        };
         var parameters = new ArrayBufferWriter<byte>();
         UpdateCodec.Plain.Encode(shape.Model, model ?? new float[shape.Model.Length], parameters);
         var learned = model is null ? default(ReadOnlyMemory<byte>?) : parameters.WrittenMemory;

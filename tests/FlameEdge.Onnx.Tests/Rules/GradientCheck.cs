@@ -21,7 +21,11 @@ internal static class GradientCheck
     public static void Assert(long[] sample, Func<GraphWriter, Value, Value> build, long opset)
     {
         var count = sample.Aggregate((product, size) => product * size);
-        var model = ModelBytes.Of(["N", .. sample.Cast<object>()], (writer, x) => build(writer, x + writer.Tensor(sample, new float[count])), opset);
+        var model = ModelBytes.Of(
+            ["N", .. sample.Cast<object>()],
+            (writer, x) => build(writer, x + writer.Tensor(sample, new float[count])),
+            opset
+        );
         var forward = new ForwardGraph(ModelFile.Parse(model.ToByteArray(), "check"), "check");
         var statistics = TrainingForm.Of(forward).Buffers.Select(buffer => buffer.Name).ToList();
         var trainables = forward.Initializers.Values.Where(IsWeight).Select(tensor => tensor.Name).Except(statistics).ToList();
@@ -31,7 +35,10 @@ internal static class GradientCheck
         var shown = graph.Writer.Output(graph.Writer.Existing(output), "shown");
         using var session = Sessions.Open(graph.Model.ToByteArray(), "check", GraphOptimizationLevel.ORT_ENABLE_ALL);
 
-        var inputs = trainables.ToDictionary(name => name, name => (Tensors.Floats(forward.Initializers[name]), forward.Initializers[name].Dims.ToArray()));
+        var inputs = trainables.ToDictionary(
+            name => name,
+            name => (Tensors.Floats(forward.Initializers[name]), forward.Initializers[name].Dims.ToArray())
+        );
         inputs.Add("x", (Grid((int)count * Rows), [Rows, .. sample]));
         foreach (var buffer in graph.Form.Buffers.Select(buffer => forward.Initializers[buffer.Name]))
         {
@@ -39,7 +46,10 @@ internal static class GradientCheck
         }
 
         long[] shape = [.. (forward.Types.Of(output)?.Dimensions ?? []).Select(size => size < 0 ? Rows : (long)size)];
-        var weight = Enumerable.Range(0, (int)shape.Aggregate(1L, (product, size) => product * size)).Select(i => (float)Math.Cos(1 + (2 * i))).ToArray();
+        var weight = Enumerable
+            .Range(0, (int)shape.Aggregate(1L, (product, size) => product * size))
+            .Select(i => (float)Math.Cos(1 + (2 * i)))
+            .ToArray();
         inputs.Add("weight", (weight, shape));
 
         foreach (var (name, gradient) in trainables.Zip(gradients))
@@ -54,7 +64,8 @@ internal static class GradientCheck
         string name,
         float[] gradient,
         string output,
-        float[] weight)
+        float[] weight
+    )
     {
         var (start, shape) = inputs[name];
         Xunit.Assert.Equal(start.Length, gradient.Length);
@@ -81,7 +92,9 @@ internal static class GradientCheck
     }
 
     private static bool IsWeight(TensorProto tensor) =>
-        tensor.Name.StartsWith("tensor", StringComparison.Ordinal) && tensor.DataType == (int)TensorProto.Types.DataType.Float && tensor.Dims.Count > 0;
+        tensor.Name.StartsWith("tensor", StringComparison.Ordinal)
+        && tensor.DataType == (int)TensorProto.Types.DataType.Float
+        && tensor.Dims.Count > 0;
 
     private static float[] Grid(int count)
     {
@@ -92,7 +105,10 @@ internal static class GradientCheck
 
     private static float[] Run(InferenceSession session, Dictionary<string, (float[] Values, long[] Shape)> inputs, string output)
     {
-        var values = inputs.ToDictionary(input => input.Key, input => OrtValue.CreateTensorValueFromMemory(input.Value.Values, input.Value.Shape));
+        var values = inputs.ToDictionary(
+            input => input.Key,
+            input => OrtValue.CreateTensorValueFromMemory(input.Value.Values, input.Value.Shape)
+        );
         try
         {
             using var options = new RunOptions();

@@ -16,13 +16,13 @@ internal static class BinarySurface
 
     /// <summary>The facts of one type, sorted.</summary>
     public static string[] Of(Type type) =>
-    [
-        .. TypeFacts(type)
-            .Concat(type.GetFields(Declared).Where(IsVisible).Select(FieldFact))
-            .Concat(type.GetMembers(Declared).OfType<MethodBase>().SelectMany(MethodFacts))
-            .Distinct(StringComparer.Ordinal)
-            .Order(StringComparer.Ordinal),
-    ];
+        [
+            .. TypeFacts(type)
+                .Concat(type.GetFields(Declared).Where(IsVisible).Select(FieldFact))
+                .Concat(type.GetMembers(Declared).OfType<MethodBase>().SelectMany(MethodFacts))
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal),
+        ];
 
     /// <summary>The differences that break a program which was compiled against <paramref name="released"/>.</summary>
     public static IEnumerable<string> Breaks(IReadOnlyCollection<string> released, IReadOnlyCollection<string> current)
@@ -74,10 +74,11 @@ internal static class BinarySurface
         }
     }
 
-    private static string FieldFact(FieldInfo field) => field.IsLiteral
-        ? string.Create(CultureInfo.InvariantCulture, $"const {field.Name} : {Name(field.FieldType)} = {field.GetRawConstantValue()}")
-            .ReplaceLineEndings("\\n")
-        : $"{Modifiers(field.IsPublic, field.IsStatic)}{(field.IsInitOnly ? "readonly " : "")}{field.Name} : {Name(field.FieldType)}";
+    private static string FieldFact(FieldInfo field) =>
+        field.IsLiteral
+            ? string.Create(CultureInfo.InvariantCulture, $"const {field.Name} : {Name(field.FieldType)} = {field.GetRawConstantValue()}")
+                .ReplaceLineEndings("\\n")
+            : $"{Modifiers(field.IsPublic, field.IsStatic)}{(field.IsInitOnly ? "readonly " : "")}{field.Name} : {Name(field.FieldType)}";
 
     // Properties and events appear as their accessors, which is how programs call them.
     private static IEnumerable<string> MethodFacts(MethodBase method)

@@ -7,7 +7,8 @@ namespace FlameEdge.Reference.Tests.Released;
 /// <summary>Loads the assemblies that were built from <c>src</c> in a checkout. Other assemblies are those of this process.</summary>
 internal sealed class BuiltCheckout(string root, string configuration) : AssemblyLoadContext
 {
-    private readonly Dictionary<string, string> _paths = Directory.EnumerateDirectories(Path.Combine(root, "src"))
+    private readonly Dictionary<string, string> _paths = Directory
+        .EnumerateDirectories(Path.Combine(root, "src"))
         .SelectMany(folder => Directory.EnumerateFiles(folder, "*.csproj"))
         .ToDictionary(AssemblyNameOf, project => OutputOf(project, configuration), StringComparer.Ordinal);
 

@@ -10,20 +10,23 @@ public sealed class ReleasedSurfaceTests
 
     private static readonly BuiltCheckout s_current = new(
         SharedData.RepositoryRoot,
-        typeof(ReleasedSurfaceTests).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration ?? "Release");
+        typeof(ReleasedSurfaceTests).Assembly.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration ?? "Release"
+    );
 
     public static TheoryData<string> Lists =>
-    [
-        .. Directory.EnumerateFiles(s_folder, "*.txt", SearchOption.AllDirectories)
-            .Select(path => Path.GetRelativePath(s_folder, path))
-            .Order(StringComparer.Ordinal),
-    ];
+        [
+            .. Directory
+                .EnumerateFiles(s_folder, "*.txt", SearchOption.AllDirectories)
+                .Select(path => Path.GetRelativePath(s_folder, path))
+                .Order(StringComparer.Ordinal),
+        ];
 
     [Theory]
     [MemberData(nameof(Lists))]
     public void An_assembly_has_everything_that_it_had_in_a_release(string list)
     {
-        var current = s_current.PublicTypes(Path.GetFileNameWithoutExtension(list))
+        var current = s_current
+            .PublicTypes(Path.GetFileNameWithoutExtension(list))
             .ToDictionary(type => $"{type.FullName}", StringComparer.Ordinal);
         List<string> breaks = [];
         foreach (var (name, released) in SurfaceList.Read(Path.Combine(s_folder, list)))

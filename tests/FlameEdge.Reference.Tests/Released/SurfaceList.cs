@@ -5,10 +5,13 @@ internal static class SurfaceList
 {
     private const string Indent = "  ";
 
-    public static void Write(string path, IEnumerable<Type> types) => File.WriteAllLines(
-        path,
-        types.OrderBy(type => type.FullName, StringComparer.Ordinal)
-            .SelectMany(type => BinarySurface.Of(type).Select(fact => Indent + fact).Prepend($"{type.FullName}")));
+    public static void Write(string path, IEnumerable<Type> types) =>
+        File.WriteAllLines(
+            path,
+            types
+                .OrderBy(type => type.FullName, StringComparer.Ordinal)
+                .SelectMany(type => BinarySurface.Of(type).Select(fact => Indent + fact).Prepend($"{type.FullName}"))
+        );
 
     /// <summary>The facts by the full name of their type.</summary>
     public static Dictionary<string, List<string>> Read(string path)

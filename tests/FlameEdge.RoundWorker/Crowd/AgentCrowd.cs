@@ -33,31 +33,46 @@ public static class AgentCrowd
         });
         using var connecting = new SemaphoreSlim(ConnectingAtOnce);
         var pace = isPaced ? new Pace() : null;
-        await Task.WhenAll(Enumerable.Range(first, count).Select(index =>
-            RunAgentAsync(broker, index, Path.Combine(folder, $"crowd-{index}"), connecting, pace, stopping.Token)));
+        await Task.WhenAll(
+            Enumerable
+                .Range(first, count)
+                .Select(index => RunAgentAsync(broker, index, Path.Combine(folder, $"crowd-{index}"), connecting, pace, stopping.Token))
+        );
     }
 
     private static async Task RunAgentAsync(
-        string broker, int index, string folder, SemaphoreSlim connecting, Pace? pace, CancellationToken cancellationToken)
+        string broker,
+        int index,
+        string folder,
+        SemaphoreSlim connecting,
+        Pace? pace,
+        CancellationToken cancellationToken
+    )
     {
         await connecting.WaitAsync(cancellationToken);
         var name = new AgentId($"crowd-{index}");
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(broker), StartTimeout = TimeSpan.FromMinutes(1) }, name, cancellationToken: cancellationToken);
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new Uri(broker), StartTimeout = TimeSpan.FromMinutes(1) },
+            name,
+            cancellationToken: cancellationToken
+        );
         await using var state = LiteDbStateStore.Open(Path.Combine(folder, "agent"), NullLogger.Instance);
-        using var agent = new FleetAgent(new FleetAgentSetup
-        {
-            Facts = FactsOf(name, index),
-            Bulletin = session.Bulletin,
-            Contact = session,
-            OpenBackends = () => [new MqttChannelBackend(session)],
-            State = state,
-            Folders = new JobFolders(folder),
-            Roles = StandardRoles.Catalog(),
-            Engines = [new NoTraining()],
-            LoadAsync = (spec, _) => Task.FromResult(new Dataset(spec.Id.Value, [8], 2, new float[8 * Rows], new int[Rows])),
-            DataFolder = folder,
-            ResultsOf = (_, _) => pace,
-        });
+        using var agent = new FleetAgent(
+            new FleetAgentSetup
+            {
+                Facts = FactsOf(name, index),
+                Bulletin = session.Bulletin,
+                Contact = session,
+                OpenBackends = () => [new MqttChannelBackend(session)],
+                State = state,
+                Folders = new JobFolders(folder),
+                Roles = StandardRoles.Catalog(),
+                Engines = [new NoTraining()],
+                LoadAsync = (spec, _) => Task.FromResult(new Dataset(spec.Id.Value, [8], 2, new float[8 * Rows], new int[Rows])),
+                DataFolder = folder,
+                ResultsOf = (_, _) => pace,
+            }
+        );
         var running = agent.RunAsync(cancellationToken);
         await Task.WhenAny(agent.Ready, running);
         connecting.Release();
@@ -76,14 +91,27 @@ public static class AgentCrowd
                 Agent = name.Value,
                 Incarnation = 0,
                 Version = "crowd",
-                Hardware = new HardwareFacts { Architecture = "x64", Cores = 1, MemoryBytes = 1 << 28, FreeStorageBytes = 1 << 30 },
+                Hardware = new HardwareFacts
+                {
+                    Architecture = "x64",
+                    Cores = 1,
+                    MemoryBytes = 1 << 28,
+                    FreeStorageBytes = 1 << 30,
+                },
                 Limits = new AgentLimits(),
                 Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["none"] = "1" },
                 Programs = [.. StandardRoles.Catalog().Names],
                 Datasets = [new DatasetOnBoard(id.Value, Rows, labels)],
                 DatasetCount = 1,
             },
-            Datasets = new Dictionary<DatasetId, DatasetSpec> { [id] = new() { Id = id, Source = new SourceSpec { Format = "csv" } } },
+            Datasets = new Dictionary<DatasetId, DatasetSpec>
+            {
+                [id] = new()
+                {
+                    Id = id,
+                    Source = new SourceSpec { Format = "csv" },
+                },
+            },
         };
     }
 

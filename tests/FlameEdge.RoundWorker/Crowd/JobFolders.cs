@@ -12,7 +12,8 @@ internal sealed class JobFolders(string folder) : IJobFolders
 
     public IStateStore Open(JobKey job) => LiteDbStateStore.Open(Path.Combine(folder, job.ToString()), NullLogger.Instance);
 
-    public string FileOf(JobKey job, string name) => Path.Combine(Directory.CreateDirectory(Path.Combine(folder, job.ToString(), "files")).FullName, name);
+    public string FileOf(JobKey job, string name) =>
+        Path.Combine(Directory.CreateDirectory(Path.Combine(folder, job.ToString(), "files")).FullName, name);
 
     public void Delete(JobKey job)
     {

@@ -11,11 +11,13 @@ internal sealed class NoTraining : IEngine
 
     public string Version => "1";
 
-    public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training) => new Trainer(sampleShape.Aggregate(1, (a, b) => a * b), classCount);
+    public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training) =>
+        new Trainer(sampleShape.Aggregate(1, (a, b) => a * b), classCount);
 
     private sealed class Trainer(int features, int classes) : ITrainer
     {
-        public ParameterLayout Layout { get; } = ParameterLayout.Of([("weight", [features, classes], ParameterKind.Trainable), ("bias", [classes], ParameterKind.Trainable)]);
+        public ParameterLayout Layout { get; } =
+            ParameterLayout.Of([("weight", [features, classes], ParameterKind.Trainable), ("bias", [classes], ParameterKind.Trainable)]);
 
         public void Initialize(ulong seed)
         {

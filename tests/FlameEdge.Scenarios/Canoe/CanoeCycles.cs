@@ -23,11 +23,15 @@ public class CanoeCycles
     public async Task Every_point_pairs_of_roles_and_random_moments()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
-        foreach (var kills in CanoeKill.All.Select(kill => new[] { kill }).Concat([
-            [new("site_1", "packet-cut"), new(CanoeProcesses.Target, "site-kept:2")],
-            [new(CanoeProcesses.Directory, "helpers-ranked"), new(CanoeKill.Broker, "request")],
-            [new(CanoeProcesses.Target, "packet-received"), new(CanoeKill.Broker, "verdict")],
-        ]))
+        foreach (
+            var kills in CanoeKill
+                .All.Select(kill => new[] { kill })
+                .Concat([
+                    [new("site_1", "packet-cut"), new(CanoeProcesses.Target, "site-kept:2")],
+                    [new(CanoeProcesses.Directory, "helpers-ranked"), new(CanoeKill.Broker, "request")],
+                    [new(CanoeProcesses.Target, "packet-received"), new(CanoeKill.Broker, "verdict")],
+                ])
+        )
         {
             await PlayAsync(CanoeKill.Job, kills);
         }
@@ -35,11 +39,16 @@ public class CanoeCycles
         for (var run = 0; run < RandomRuns; run++)
         {
             var random = new PortableRandom((ulong)run);
-            await PlayAsync(CanoeKill.SlowJob, [.. s_victims.Select(victim => new CanoeKill(victim, "") { After = TimeSpan.FromMilliseconds(4000 + random.Below(22000)) })]);
+            await PlayAsync(
+                CanoeKill.SlowJob,
+                [.. s_victims.Select(victim => new CanoeKill(victim, "") { After = TimeSpan.FromMilliseconds(4000 + random.Below(22000)) })]
+            );
         }
 
         Say($"");
-        Say($"{_lines.Count - 3} runs, {_failures} not whole. Kills: {string.Join(", ", _killed.Select(pair => $"{pair.Key} {pair.Value}"))}.");
+        Say(
+            $"{_lines.Count - 3} runs, {_failures} not whole. Kills: {string.Join(", ", _killed.Select(pair => $"{pair.Key} {pair.Value}"))}."
+        );
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_KILL_REPORT") is { Length: > 0 } path)
         {
             await File.WriteAllLinesAsync(path, _lines, TestContext.Current.CancellationToken);
@@ -67,10 +76,14 @@ public class CanoeCycles
         {
             _failures++;
             outcome = error.Message.ReplaceLineEndings(" ");
-            Console.WriteLine($"{outcome}\n{fleet.History}\n{string.Join('\n', CanoeProcesses.Told(fleet, CanoeProcesses.Target).Where(happened => happened.Event != "score"))}");
+            Console.WriteLine(
+                $"{outcome}\n{fleet.History}\n{string.Join('\n', CanoeProcesses.Told(fleet, CanoeProcesses.Target).Where(happened => happened.Event != "score"))}"
+            );
         }
 
-        Say($"| {string.Join(", ", kills.Select(kill => kill.Victim))} | {string.Join(", ", kills.Select(kill => kill.At))} | {outcome[..Math.Min(outcome.Length, 200)]} |");
+        Say(
+            $"| {string.Join(", ", kills.Select(kill => kill.Victim))} | {string.Join(", ", kills.Select(kill => kill.At))} | {outcome[..Math.Min(outcome.Length, 200)]} |"
+        );
     }
 
     private void Say(FormattableString line)

@@ -16,8 +16,19 @@ public class CanoeFleetTests
     private const string Name = "canoe-beside";
     private static readonly string[] s_agents = ["gw-0", "gw-1", "gw-2"];
 
-    private static string Job => CanoeJobs.OfCorners(
-        Name, "mqtt", string.Join(", ", s_agents.Select((agent, site) => $$"""{ "name": "rows-{{site}}", "path": "rows-{{site}}.csv", "label": "label", "agents": "{{agent}}" }""")), """ "batchesPerSecond": 20, """);
+    private static string Job =>
+        CanoeJobs.OfCorners(
+            Name,
+            "mqtt",
+            string.Join(
+                ", ",
+                s_agents.Select(
+                    (agent, site) =>
+                        $$"""{ "name": "rows-{{site}}", "path": "rows-{{site}}.csv", "label": "label", "agents": "{{agent}}" }"""
+                )
+            ),
+            """ "batchesPerSecond": 20, """
+        );
 
     [Fact]
     public async Task A_canoe_job_runs_beside_a_federated_one_on_the_same_agents_and_broker()
@@ -27,7 +38,11 @@ public class CanoeFleetTests
         foreach (var (site, agent) in s_agents.Index())
         {
             System.IO.Directory.CreateDirectory(fleet.PathOf(agent, "data"));
-            await File.WriteAllTextAsync(fleet.PathOf(agent, "data", $"rows-{site}.csv"), Corners.Csv($"rows-{site}", site == 0 ? [0, 1] : [0, 1, 2], after: 100), TestContext.Current.CancellationToken);
+            await File.WriteAllTextAsync(
+                fleet.PathOf(agent, "data", $"rows-{site}.csv"),
+                Corners.Csv($"rows-{site}", site == 0 ? [0, 1] : [0, 1, 2], after: 100),
+                TestContext.Current.CancellationToken
+            );
         }
 
         fleet.StartController();
@@ -44,7 +59,16 @@ public class CanoeFleetTests
         await fleet.UntilAsync(Name, JobPhase.Completed);
 
         Assert.Empty(fleet.Twice);
-        foreach (var step in new[] { "\"event\":\"request\",\"site\":\"site_0\"", "\"event\":\"ranking\",\"site\":\"directory_0\"", "\"event\":\"received\",\"site\":\"site_0\"", "\"accepted\":true", "\"event\":\"done\",\"site\":\"site_2\"" })
+        foreach (
+            var step in new[]
+            {
+                "\"event\":\"request\",\"site\":\"site_0\"",
+                "\"event\":\"ranking\",\"site\":\"directory_0\"",
+                "\"event\":\"received\",\"site\":\"site_0\"",
+                "\"accepted\":true",
+                "\"event\":\"done\",\"site\":\"site_2\"",
+            }
+        )
         {
             Assert.True(fleet.History.Contains(step, StringComparison.Ordinal), $"nobody heard {step}\n{fleet.History}");
         }
@@ -54,10 +78,14 @@ public class CanoeFleetTests
     public void The_access_list_lets_a_device_ask_answer_and_judge_under_its_own_name_only()
     {
         var found = new SpecProblems();
-        var plan = Expansion.Expand(JobReader.Read(JsonSpecReader.Read(System.Text.Encoding.UTF8.GetBytes(Job), "job.json", found)!, "/jobs", [], null, found)!); // It has been run above.
-        var access = AccessRules.For(new AccessRequest { Agents = [.. s_agents.Select(agent => new AgentId(agent)), new AgentId("server")], Jobs = [plan] });
+        var plan = Expansion.Expand(
+            JobReader.Read(JsonSpecReader.Read(System.Text.Encoding.UTF8.GetBytes(Job), "job.json", found)!, "/jobs", [], null, found)!
+        ); // It has been run above.
+        var access = AccessRules.For(
+            new AccessRequest { Agents = [.. s_agents.Select(agent => new AgentId(agent)), new AgentId("server")], Jobs = [plan] }
+        );
         var target = access.Users.Single(user => user.User == "gw-0");
-var other = access.Users.Single(user => user.User == "gw-1");
+        var other = access.Users.Single(user => user.User == "gw-1");
 
         Assert.True(target.MayWrite($"flameedge/data/{Name}/packet/default/gw-0/site_0/site_1"));
         Assert.True(target.MayWrite($"flameedge/data/{Name}/request/default/gw-0/site_0/directory_0"));

@@ -22,10 +22,17 @@ public class CanoeIdleTests
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         using var folder = new TemporaryFolder();
-        await File.WriteAllTextAsync(folder["job.json"], CanoeJobs.Stored("digits", "W6", "mqtt", """ "batchesPerSecond": 20, """), TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(
+            folder["job.json"],
+            CanoeJobs.Stored("digits", "W6", "mqtt", """ "batchesPerSecond": 20, """),
+            TestContext.Current.CancellationToken
+        );
         await using var broker = await Mosquitto.StartAsync();
         await using var relay = BrokerRelay.Start(new Uri($"mqtt://127.0.0.1:{broker.Port}"));
-        await using var run = WorkerProcess.Start(WorkerProcess.Tool, ["run", folder["job.json"], "--broker", relay.Uri.ToString().TrimEnd('/'), "--out", folder["out"]]);
+        await using var run = WorkerProcess.Start(
+            WorkerProcess.Tool,
+            ["run", folder["job.json"], "--broker", relay.Uri.ToString().TrimEnd('/'), "--out", folder["out"]]
+        );
 
         // From the 150th batch, or later if somebody has not announced itself by then, to the 270th of 300, before anybody takes leave.
         var (first, start) = await AtBatchAsync(folder["out", "events.jsonl"], First, relay, run);
@@ -39,11 +46,22 @@ public class CanoeIdleTests
         moved.Remove(WireKind.KeepAlive);
         var perBatch = (double)moved.Values.Sum() / (last - first) / Sites;
         TestContext.Current.SendDiagnosticMessage(string.Create(CultureInfo.InvariantCulture, $"{perBatch:0.00} bytes per batch and site"));
-        Assert.True(perBatch < 5, string.Create(CultureInfo.InvariantCulture, $"{perBatch:0.00} bytes per batch and site: {string.Join(", ", moved.Where(pair => pair.Value > 0).Select(pair => $"{pair.Key.Name} {pair.Key.Channel} {pair.Value}"))}"));
+        Assert.True(
+            perBatch < 5,
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{perBatch:0.00} bytes per batch and site: {string.Join(", ", moved.Where(pair => pair.Value > 0).Select(pair => $"{pair.Key.Name} {pair.Key.Channel} {pair.Value}"))}"
+            )
+        );
     }
 
     // All that has passed the broker's port when all sites are ready and the target is at that batch.
-    private static async Task<(long Batch, IReadOnlyDictionary<WireKind, long> Bytes)> AtBatchAsync(string path, long wanted, BrokerRelay relay, RunningProgram run)
+    private static async Task<(long Batch, IReadOnlyDictionary<WireKind, long> Bytes)> AtBatchAsync(
+        string path,
+        long wanted,
+        BrokerRelay relay,
+        RunningProgram run
+    )
     {
         var batch = -1L;
         await Eventually.HoldsAsync(HasComeSoFar);
@@ -63,6 +81,12 @@ public class CanoeIdleTests
     private static List<CanoeEvent> Read(string path)
     {
         using var file = new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
-        return [.. file.ReadToEnd().Split('\n').Select(static line => CanoeEvent.Read(System.Text.Encoding.UTF8.GetBytes(line))).OfType<CanoeEvent>()];
+        return
+        [
+            .. file.ReadToEnd()
+                .Split('\n')
+                .Select(static line => CanoeEvent.Read(System.Text.Encoding.UTF8.GetBytes(line)))
+                .OfType<CanoeEvent>(),
+        ];
     }
 }

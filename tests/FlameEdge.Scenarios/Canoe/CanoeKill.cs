@@ -28,11 +28,19 @@ internal sealed record CanoeKill(string Victim, string Point)
     /// <summary>Every point that somebody can be killed at; the target's state is written before, at and after each decision, a helper's every ten batches, 45 times within its warm-up of 450 (and twice before it learns), so that the 52nd is some seconds after it.</summary>
     public static IReadOnlyList<CanoeKill> All { get; } =
     [
-        new(CanoeProcesses.Target, "site-decided:2"), new(CanoeProcesses.Target, "site-kept:2"), new(CanoeProcesses.Target, "packet-received"), new(CanoeProcesses.Target, "file-before-rename:3"),
-        new(CanoeProcesses.Target, "state-before-commit:4"), new(CanoeProcesses.Target, "state-after-commit:4"),
-        new("site_1", "packet-cut"), new("site_1", "state-before-commit:52"),
-        new(CanoeProcesses.Directory, "helpers-ranked"), new(CanoeProcesses.Directory, "trust-kept"),
-        new(Broker, "request"), new(Broker, "received"), new(Broker, "verdict"),
+        new(CanoeProcesses.Target, "site-decided:2"),
+        new(CanoeProcesses.Target, "site-kept:2"),
+        new(CanoeProcesses.Target, "packet-received"),
+        new(CanoeProcesses.Target, "file-before-rename:3"),
+        new(CanoeProcesses.Target, "state-before-commit:4"),
+        new(CanoeProcesses.Target, "state-after-commit:4"),
+        new("site_1", "packet-cut"),
+        new("site_1", "state-before-commit:52"),
+        new(CanoeProcesses.Directory, "helpers-ranked"),
+        new(CanoeProcesses.Directory, "trust-kept"),
+        new(Broker, "request"),
+        new(Broker, "received"),
+        new(Broker, "verdict"),
     ];
 
     /// <summary>Runs the job to its end; every victim dies once and comes back.</summary>
@@ -50,8 +58,15 @@ internal sealed record CanoeKill(string Victim, string Point)
         if (kills.All(kill => kill.After is null))
         {
             await fleet.UntilAsync(
-                () => others.All(helper => helper == CanoeProcesses.Directory || listener.Heard.Any(message => message.Topic.EndsWith($"/{helper}/{CanoeProcesses.Directory}", StringComparison.Ordinal))),
-                "the records of all helpers");
+                () =>
+                    others.All(helper =>
+                        helper == CanoeProcesses.Directory
+                        || listener.Heard.Any(message =>
+                            message.Topic.EndsWith($"/{helper}/{CanoeProcesses.Directory}", StringComparison.Ordinal)
+                        )
+                    ),
+                "the records of all helpers"
+            );
         }
 
         Start(CanoeProcesses.Target);

@@ -14,7 +14,13 @@ public class CanoeKillTests
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         await using var broker = await Mosquitto.StartAsync();
         await using var fleet = new FleetOfProcesses(CanoeKill.Job, broker.Port);
-        await CanoeKill.PlayAsync(fleet, broker, new("site_1", "packet-cut"), new(CanoeProcesses.Target, "site-kept:2"), new("broker", "verdict"));
+        await CanoeKill.PlayAsync(
+            fleet,
+            broker,
+            new("site_1", "packet-cut"),
+            new(CanoeProcesses.Target, "site-kept:2"),
+            new("broker", "verdict")
+        );
 
         CanoeProcesses.RequireWhole(fleet);
     }

@@ -12,7 +12,12 @@ internal static class CanoeProcesses
 
     /// <summary>The job; <paramref name="more"/> are further keys of its canoe section, each followed by a comma.</summary>
     public static KillJob Digits(string more) =>
-        new("canoe-stream", CanoeJobs.Stored("digits", "W1", "mqtt", more), [Directory, Target, "site_1", "site_2", "site_3", "site_4"], Rounds: 150);
+        new(
+            "canoe-stream",
+            CanoeJobs.Stored("digits", "W1", "mqtt", more),
+            [Directory, Target, "site_1", "site_2", "site_3", "site_4"],
+            Rounds: 150
+        );
 
     /// <summary>What a worker has told so far, over all its lives.</summary>
     public static IReadOnlyList<CanoeEvent> Told(FleetOfProcesses fleet, string worker)
@@ -24,7 +29,10 @@ internal static class CanoeProcesses
         }
 
         using var file = new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
-        return [.. file.ReadToEnd().Split('\n').Select(line => CanoeEvent.Read(System.Text.Encoding.UTF8.GetBytes(line))).OfType<CanoeEvent>()];
+        return
+        [
+            .. file.ReadToEnd().Split('\n').Select(line => CanoeEvent.Read(System.Text.Encoding.UTF8.GetBytes(line))).OfType<CanoeEvent>(),
+        ];
     }
 
     /// <summary>Waits until a worker has told something.</summary>
@@ -40,7 +48,10 @@ internal static class CanoeProcesses
         {
             if (happened.Event == "restored")
             {
-                Assert.True(served.IsSubsetOf(happened.Classes!), $"{Target} came back with [{string.Join(", ", happened.Classes!)}] after [{string.Join(", ", served)}] had been acknowledged\n{fleet.History}");
+                Assert.True(
+                    served.IsSubsetOf(happened.Classes!),
+                    $"{Target} came back with [{string.Join(", ", happened.Classes!)}] after [{string.Join(", ", served)}] had been acknowledged\n{fleet.History}"
+                );
             }
             else if (happened is { Event: "verdict", Accepted: true })
             {
@@ -52,10 +63,20 @@ internal static class CanoeProcesses
             }
         }
 
-        Assert.Equal(["3", "5"], told.Where(happened => happened is { Event: "verdict", Accepted: true }).SelectMany(happened => happened.Classes!).Distinct().Order(StringComparer.Ordinal));
+        Assert.Equal(
+            ["3", "5"],
+            told.Where(happened => happened is { Event: "verdict", Accepted: true })
+                .SelectMany(happened => happened.Classes!)
+                .Distinct()
+                .Order(StringComparer.Ordinal)
+        );
         Assert.Equal(150, told[^1].Event == "done" ? told[^1].Batch : -1);
 
         // An undisturbed run ends at 0.93, its last ten batches between 0.91 and 0.95.
-        Assert.InRange(told.Where(happened => happened.Event == "score").TakeLast(10).Average(happened => happened.Accuracy!.Value), 0.88, 1);
+        Assert.InRange(
+            told.Where(happened => happened.Event == "score").TakeLast(10).Average(happened => happened.Accuracy!.Value),
+            0.88,
+            1
+        );
     }
 }

@@ -29,7 +29,9 @@ internal static class ClusterCanoe
         var known = fleet.History.Length;
         await fleet.SubmitAsync(CanoeJobs.OfCorners(Name, "mqtt", string.Join(", ", datasets), """ "batchesPerSecond": 6, """));
         await fleet.UntilAsync(
-            (jobs, _) => jobs.GetValueOrDefault(Name) is { State: JobPhase.Running } job && job.Generation != former, "Canoe to run");
+            (jobs, _) => jobs.GetValueOrDefault(Name) is { State: JobPhase.Running } job && job.Generation != former,
+            "Canoe to run"
+        );
         return async () =>
         {
             await fleet.UntilAsync(Name, JobPhase.Completed);

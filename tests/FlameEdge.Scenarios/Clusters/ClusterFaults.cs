@@ -32,10 +32,30 @@ public sealed class ClusterFaults
         using var identities = await FleetIdentities.MakeAsync([.. ClusterFleet.Agents, .. others]);
         using var folder = new TemporaryFolder();
         var (code, _, error) = await Command.CallAsync(
-            "topology", "acl", "--any-job", "--agents", string.Join(',', ClusterFleet.Agents), "--controllers", "controller",
-            "--operators", "operator,observer", "--people", "person", "--telemetry", "plant/#",
-            "--sensors", ClusterSensor.Name, "--sensor-topics", "plant/%u", "--sensor-topics", $"{ClusterSensor.Prefix}/fleet/%u/alive",
-            "--broker-type", "nats", "--out", folder["acl.conf"]);
+            "topology",
+            "acl",
+            "--any-job",
+            "--agents",
+            string.Join(',', ClusterFleet.Agents),
+            "--controllers",
+            "controller",
+            "--operators",
+            "operator,observer",
+            "--people",
+            "person",
+            "--telemetry",
+            "plant/#",
+            "--sensors",
+            ClusterSensor.Name,
+            "--sensor-topics",
+            "plant/%u",
+            "--sensor-topics",
+            $"{ClusterSensor.Prefix}/fleet/%u/alive",
+            "--broker-type",
+            "nats",
+            "--out",
+            folder["acl.conf"]
+        );
         Assert.True(code == ExitCode.Ok, error);
         await using var cluster = new NatsCluster(identities.FilesOf("broker"), folder["acl.conf"]);
         await cluster.StartAsync();
@@ -79,7 +99,12 @@ public sealed class ClusterFaults
         Enumerable.Repeat(cluster.Nodes, Times).SelectMany(static nodes => nodes);
 
     private static async Task MeasureAsync(
-        string name, ClusterFleet fleet, IEnumerable<ClusterProcess> nodes, bool isSilent, bool hasReleased = false)
+        string name,
+        ClusterFleet fleet,
+        IEnumerable<ClusterProcess> nodes,
+        bool isSilent,
+        bool hasReleased = false
+    )
     {
         List<(TimeSpan Job, TimeSpan Monitor)> pauses = [];
         try
@@ -108,13 +133,16 @@ public sealed class ClusterFaults
         }
 
         var job = pauses.ConvertAll(static pause => pause.Job);
-var monitor = pauses.ConvertAll(static pause => pause.Monitor);
+        var monitor = pauses.ConvertAll(static pause => pause.Monitor);
         var late = pauses.Count(static pause => pause.Job > s_goal || pause.Monitor > s_goal);
         var row = $"| {name} | {(isSilent ? "silent" : "killed")} | {pauses.Count} | {Spread(job)} | {Spread(monitor)} | {late} |";
         TestContext.Current.TestOutputHelper?.WriteLine(row);
         Assert.True(late == 0 || hasReleased, row);
     }
 
-    private static string Spread(List<TimeSpan> times) => string.Create(
-        CultureInfo.InvariantCulture, $"{times.Order().ElementAt(times.Count / 2).TotalSeconds:0.0} | {times.Max().TotalSeconds:0.0}");
+    private static string Spread(List<TimeSpan> times) =>
+        string.Create(
+            CultureInfo.InvariantCulture,
+            $"{times.Order().ElementAt(times.Count / 2).TotalSeconds:0.0} | {times.Max().TotalSeconds:0.0}"
+        );
 }

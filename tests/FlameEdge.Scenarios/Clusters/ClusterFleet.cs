@@ -34,7 +34,11 @@ internal sealed class ClusterFleet(BrokerCluster cluster, FleetIdentities? ident
     {
         var fleet = await FleetBench.StartAsync(cluster, identities);
         var started = new ClusterFleet(
-            cluster, identities, fleet, await ClusterSensor.StartAsync(name => FleetBench.OptionsOf(cluster, identities, name)));
+            cluster,
+            identities,
+            fleet,
+            await ClusterSensor.StartAsync(name => FleetBench.OptionsOf(cluster, identities, name))
+        );
         try
         {
             await started.StartProgramsAsync(released);
@@ -57,7 +61,7 @@ internal sealed class ClusterFleet(BrokerCluster cluster, FleetIdentities? ident
         await fleet.UntilAsync((_, _) => Round > 0 && fleet.StatusOf(s_job.Name)?.Generation != former, "a round");
 
         var since = TimeProvider.System.GetUtcNow();
-var start = Stopwatch.GetTimestamp();
+        var start = Stopwatch.GetTimestamp();
         await fault();
         var round = Round;
         Assert.True(round + RoundsThatProve < s_job.Rounds, $"The job was at round {round} before the fault.\n{fleet.History}");
@@ -82,8 +86,8 @@ var start = Stopwatch.GetTimestamp();
     {
         var options = FleetBench.OptionsOf(cluster, identities, "operator");
         options.Broker = new UriBuilder(options.Broker) { Port = node.Port }.Uri;
-options.OtherBrokers = [];
-options.IsVisit = true;
+        options.OtherBrokers = [];
+        options.IsVisit = true;
         await using var visit = await MqttSession.ConnectAsync(options, new("operator"));
     }
 

@@ -32,7 +32,7 @@ internal sealed class ClusterSensor : IAsyncDisposable
     private ClusterSensor(MqttSession session, FlameEdgeClient person)
     {
         _session = session;
-_person = person;
+        _person = person;
         _sending = SendAsync(_stopping.Token);
     }
 
@@ -40,7 +40,12 @@ _person = person;
     {
         var sensor = optionsOf(Name);
         sensor.Prefix = Prefix;
-        var person = new FlameEdgeClientOptions { Mqtt = optionsOf("person"), Name = "person", Timeout = Eventually.Limit };
+        var person = new FlameEdgeClientOptions
+        {
+            Mqtt = optionsOf("person"),
+            Name = "person",
+            Timeout = Eventually.Limit,
+        };
         return new(await MqttSession.ConnectAsync(sensor, new(Name)), new(person));
     }
 
@@ -57,9 +62,14 @@ _person = person;
         var device = await DeviceAsync(static _ => true);
         var now = TimeProvider.System.GetUtcNow();
         var ends = await Eventually.ValueAsync(
-            async () => await _person.ReadHistoryAsync(device, TimeProvider.System.GetUtcNow() - since + TimeSpan.FromSeconds(1))
-                .Select(static window => window.Time).Where(end => end > since).ToListAsync(),
-            found => _sending.IsFaulted || found.Exists(end => end > now));
+            async () =>
+                await _person
+                    .ReadHistoryAsync(device, TimeProvider.System.GetUtcNow() - since + TimeSpan.FromSeconds(1))
+                    .Select(static window => window.Time)
+                    .Where(end => end > since)
+                    .ToListAsync(),
+            found => _sending.IsFaulted || found.Exists(end => end > now)
+        );
         Assert.Null(_sending.Exception);
         return ends.Prepend(since).Zip(ends, static (before, end) => end - before).Max();
     }

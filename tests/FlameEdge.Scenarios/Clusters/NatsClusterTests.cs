@@ -19,7 +19,8 @@ public sealed class NatsClusterTests
 
         var output = await Eventually.ValueAsync(
             async () => (await fleet.Bench.CallAsync("doctor")).Output,
-            static lines => lines.Contains("3 have announced themselves", StringComparison.Ordinal));
+            static lines => lines.Contains("3 have announced themselves", StringComparison.Ordinal)
+        );
         Assert.Contains($"BAD  cluster: 127.0.0.1:{cluster.Ports[0]} cannot be used (", output, StringComparison.Ordinal);
         Assert.DoesNotContain("not in cluster mode", output, StringComparison.Ordinal);
     }

@@ -14,7 +14,15 @@ public class AlgorithmCurveTests
 
     private static readonly Dictionary<string, string> s_names = new(StringComparer.Ordinal)
     {
-        ["eta"] = "rate", ["eta_g"] = "rate", ["beta"] = "momentum", ["beta1"] = "beta1", ["beta2"] = "beta2", ["tau"] = "tau", ["initial_v"] = "initialV", ["mu"] = "mu", ["alpha"] = "alpha",
+        ["eta"] = "rate",
+        ["eta_g"] = "rate",
+        ["beta"] = "momentum",
+        ["beta1"] = "beta1",
+        ["beta2"] = "beta2",
+        ["tau"] = "tau",
+        ["initial_v"] = "initialV",
+        ["mu"] = "mu",
+        ["alpha"] = "alpha",
     };
 
     public static TheoryData<string> Runs()
@@ -25,7 +33,12 @@ public class AlgorithmCurveTests
             using var file = Open();
 
             // A job has one number of steps for a role; FedNova's case has one for each client (see below).
-            foreach (var run in file.RootElement.GetProperty("runs").EnumerateArray().Where(run => run.GetProperty("parameters").TryGetProperty("local_steps", out _)))
+            foreach (
+                var run in file
+                    .RootElement.GetProperty("runs")
+                    .EnumerateArray()
+                    .Where(run => run.GetProperty("parameters").TryGetProperty("local_steps", out _))
+            )
             {
                 runs.Add(run.GetProperty("algorithm").GetString()!);
             }
@@ -46,7 +59,8 @@ public class AlgorithmCurveTests
     [InlineData("fedadam")]
     [InlineData("scaffold")]
     [InlineData("feddyn")]
-    public Task With_aggregators_between_it_is_the_same_curve(string algorithm) => FollowAsync(algorithm, Settings(algorithm), isTree: true);
+    public Task With_aggregators_between_it_is_the_same_curve(string algorithm) =>
+        FollowAsync(algorithm, Settings(algorithm), isTree: true);
 
     private static async Task FollowAsync(string algorithm, string optimizer, bool isTree = false)
     {
@@ -68,21 +82,27 @@ public class AlgorithmCurveTests
             var (expected, actual) = pair;
             Assert.True(
                 Math.Abs(expected[1].GetDouble() - actual.Accuracy!.Value) <= (Rows / rows) + 1e-9
-                && Math.Abs(expected[2].GetDouble() - actual.Loss!.Value) <= Tolerance
-                && Math.Abs(expected[3].GetDouble() - actual.Norm) <= Tolerance * Math.Max(1, expected[3].GetDouble()),
-                $"{algorithm}, round {actual.Round}: expected {expected}, got accuracy {actual.Accuracy}, loss {actual.Loss}, norm {actual.Norm}");
+                    && Math.Abs(expected[2].GetDouble() - actual.Loss!.Value) <= Tolerance
+                    && Math.Abs(expected[3].GetDouble() - actual.Norm) <= Tolerance * Math.Max(1, expected[3].GetDouble()),
+                $"{algorithm}, round {actual.Round}: expected {expected}, got accuracy {actual.Accuracy}, loss {actual.Loss}, norm {actual.Norm}"
+            );
         });
     }
 
     private static string Settings(string algorithm)
     {
         using var file = Open();
-        var words = Run(file, algorithm).GetProperty("parameters").EnumerateObject().Where(parameter => s_names.ContainsKey(parameter.Name))
+        var words = Run(file, algorithm)
+            .GetProperty("parameters")
+            .EnumerateObject()
+            .Where(parameter => s_names.ContainsKey(parameter.Name))
             .Select(parameter => string.Create(CultureInfo.InvariantCulture, $"{s_names[parameter.Name]}: {parameter.Value.GetDouble()}"));
         return $"{{ {string.Join(", ", words.Prepend($"kind: {algorithm}"))} }}";
     }
 
-    private static JsonElement Run(JsonDocument file, string algorithm) => file.RootElement.GetProperty("runs").EnumerateArray().First(run => run.GetProperty("algorithm").GetString() == algorithm);
+    private static JsonElement Run(JsonDocument file, string algorithm) =>
+        file.RootElement.GetProperty("runs").EnumerateArray().First(run => run.GetProperty("algorithm").GetString() == algorithm);
 
-    private static JsonDocument Open() => JsonDocument.Parse(File.ReadAllBytes(SharedData.Path("golden", "algorithms", "real-data", "digits-noniid-2shards.json")));
+    private static JsonDocument Open() =>
+        JsonDocument.Parse(File.ReadAllBytes(SharedData.Path("golden", "algorithms", "real-data", "digits-noniid-2shards.json")));
 }

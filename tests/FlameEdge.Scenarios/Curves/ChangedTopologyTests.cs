@@ -53,7 +53,10 @@ public class ChangedTopologyTests
 
         Assert.Equal(flatText, flat.ToString());
         Assert.NotEqual(flat.Topology, tree.Topology);
-        Assert.Equal(flatText.Replace(flat.Topology, "", StringComparison.Ordinal), treeText.Replace(tree.Topology, "", StringComparison.Ordinal));
+        Assert.Equal(
+            flatText.Replace(flat.Topology, "", StringComparison.Ordinal),
+            treeText.Replace(tree.Topology, "", StringComparison.Ordinal)
+        );
 
         using var folder = new TemporaryFolder();
         await File.WriteAllTextAsync(folder["job.yaml"], treeText);

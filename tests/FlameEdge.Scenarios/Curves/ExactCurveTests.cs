@@ -25,7 +25,10 @@ public class ExactCurveTests
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         await using var mosquitto = await Mosquitto.StartAsync();
 
-        var result = await Command.RunAsync(GoldenJob.Path("digits"), ["--broker", $"mqtt://127.0.0.1:{mosquitto.Port}", .. Command.Set(GoldenJob.Data("digits"))]);
+        var result = await Command.RunAsync(
+            GoldenJob.Path("digits"),
+            ["--broker", $"mqtt://127.0.0.1:{mosquitto.Port}", .. Command.Set(GoldenJob.Data("digits"))]
+        );
 
         ReferenceCurve.Read("digits", 360, "iid", "det_softmax_curve_lr0.5_E5_T20").AssertFollowedBy(result);
     }

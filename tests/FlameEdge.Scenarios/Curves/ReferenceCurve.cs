@@ -22,7 +22,14 @@ internal sealed record ReferenceCurve(int TestRows, IReadOnlyList<ReferenceRound
     {
         using var file = JsonDocument.Parse(File.ReadAllBytes(SharedData.Path("data", data, "reference.json")));
         var curve = path.Aggregate(file.RootElement, (node, name) => node.GetProperty(name));
-        return new(testRows, [.. curve.EnumerateArray().Select(round => new ReferenceRound(round[1].GetDouble(), round[2].GetDouble(), round[3].GetDouble()))]);
+        return new(
+            testRows,
+            [
+                .. curve
+                    .EnumerateArray()
+                    .Select(round => new ReferenceRound(round[1].GetDouble(), round[2].GetDouble(), round[3].GetDouble())),
+            ]
+        );
     }
 
     /// <summary>Its first rounds.</summary>
@@ -36,12 +43,15 @@ internal sealed record ReferenceCurve(int TestRows, IReadOnlyList<ReferenceRound
         {
             Assert.True(
                 Math.Abs(expected.Loss - actual.Loss!.Value) <= LossTolerance
-                && Math.Abs(expected.Accuracy - actual.Accuracy!.Value) <= AccuracyTolerance
-                && Math.Abs(expected.Norm - actual.Norm) <= NormTolerance * expected.Norm,
-                $"{result.Job}, round {actual.Round}: expected {expected}, got accuracy {actual.Accuracy}, loss {actual.Loss}, norm {actual.Norm}");
+                    && Math.Abs(expected.Accuracy - actual.Accuracy!.Value) <= AccuracyTolerance
+                    && Math.Abs(expected.Norm - actual.Norm) <= NormTolerance * expected.Norm,
+                $"{result.Job}, round {actual.Round}: expected {expected}, got accuracy {actual.Accuracy}, loss {actual.Loss}, norm {actual.Norm}"
+            );
         }
 
-        TestContext.Current.TestOutputHelper?.WriteLine($"{result.Job}: loss within {Rounds.Zip(result.Rounds).Max(pair => Math.Abs(pair.First.Loss - pair.Second.Loss!.Value)):0.0e+0} over {Rounds.Count} rounds");
+        TestContext.Current.TestOutputHelper?.WriteLine(
+            $"{result.Job}: loss within {Rounds.Zip(result.Rounds).Max(pair => Math.Abs(pair.First.Loss - pair.Second.Loss!.Value)):0.0e+0} over {Rounds.Count} rounds"
+        );
     }
 }
 

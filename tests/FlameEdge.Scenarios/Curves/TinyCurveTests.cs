@@ -8,15 +8,17 @@ namespace FlameEdge.Scenarios.Curves;
 public class TinyCurveTests
 {
     // Printed by tiny_oracle.py, which knows the formula and the protocol and nothing of FlameEdge.
-    private static readonly ReferenceCurve s_expected = new(20,
-    [
-        new(0.55, 0.929770151, 0.666428839),
-        new(0.55, 0.855637218, 1.104220159),
-        new(0.55, 0.803643011, 1.431272291),
-        new(0.60, 0.760294872, 1.697769816),
-        new(0.60, 0.722534143, 1.926828675),
-        new(0.60, 0.689312150, 2.130332711),
-    ]);
+    private static readonly ReferenceCurve s_expected = new(
+        20,
+        [
+            new(0.55, 0.929770151, 0.666428839),
+            new(0.55, 0.855637218, 1.104220159),
+            new(0.55, 0.803643011, 1.431272291),
+            new(0.60, 0.760294872, 1.697769816),
+            new(0.60, 0.722534143, 1.926828675),
+            new(0.60, 0.689312150, 2.130332711),
+        ]
+    );
 
     [Fact]
     public async Task Three_unequal_sites_follow_the_hand_made_curve()
@@ -50,9 +52,19 @@ public class TinyCurveTests
     private static string Row(int row)
     {
         var x = 7 * row % 23;
-var y = 5 * row % 17;
-        var level = ((17 * x) + (23 * y)) switch { < 280 => "low", < 460 => "mid", _ => "high" };
-        var site = (row % 6) switch { 0 => 'a', < 3 => 'b', _ => 'c' };
+        var y = 5 * row % 17;
+        var level = ((17 * x) + (23 * y)) switch
+        {
+            < 280 => "low",
+            < 460 => "mid",
+            _ => "high",
+        };
+        var site = (row % 6) switch
+        {
+            0 => 'a',
+            < 3 => 'b',
+            _ => 'c',
+        };
         return $"{site},{x},{y},{level}";
     }
 }

@@ -28,7 +28,14 @@ public sealed class AppliedRightsTests
         using var identities = await FleetIdentities.MakeAsync("admin");
         using var folder = new TemporaryFolder();
         await File.WriteAllTextAsync(folder["security.json"], Before, TestContext.Current.CancellationToken);
-        await using var broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = identities.FilesOf("broker"), AsksForCertificates = true, DynamicSecurity = (Plugin, folder["security.json"]) });
+        await using var broker = await Mosquitto.StartAsync(
+            new MosquittoSetup
+            {
+                Tls = identities.FilesOf("broker"),
+                AsksForCertificates = true,
+                DynamicSecurity = (Plugin, folder["security.json"]),
+            }
+        );
 
         var first = await ApplyAsync("press-1,press-2", "boss");
         var same = await ApplyAsync("press-1,press-2", "boss");
@@ -36,17 +43,45 @@ public sealed class AppliedRightsTests
         var rest = await ApplyAsync("press-1", "chief", "--remove");
         var end = await ApplyAsync("press-1", "chief", "--remove");
 
-        Assert.Matches("^added: boss with \\d+ rights\nadded: press-1 with \\d+ rights\nadded: press-2 with \\d+ rights\nmosquitto disconnects .*\nrights of 3 users given, 0 commands refused\n$", first);
+        Assert.Matches(
+            "^added: boss with \\d+ rights\nadded: press-1 with \\d+ rights\nadded: press-2 with \\d+ rights\nmosquitto disconnects .*\nrights of 3 users given, 0 commands refused\n$",
+            first
+        );
         Assert.Equal("rights of 3 users given, 0 commands refused\n", same);
-        Assert.Matches("^added: chief .*\nnot on the list, but keep their rights: (boss, press-2|press-2, boss)\\. --remove deletes them\nmosquitto disconnects .*\nrights of 2 users given, 0 commands refused\n$", part);
-        Assert.Matches("^deleted: (boss|press-2) with \\d+ rights\ndeleted: .*\nmosquitto disconnects .*\nrights of 2 users given, 2 users deleted, 0 commands refused\n$", rest);
+        Assert.Matches(
+            "^added: chief .*\nnot on the list, but keep their rights: (boss, press-2|press-2, boss)\\. --remove deletes them\nmosquitto disconnects .*\nrights of 2 users given, 0 commands refused\n$",
+            part
+        );
+        Assert.Matches(
+            "^deleted: (boss|press-2) with \\d+ rights\ndeleted: .*\nmosquitto disconnects .*\nrights of 2 users given, 2 users deleted, 0 commands refused\n$",
+            rest
+        );
         Assert.Equal("rights of 2 users given, 0 commands refused\n", end);
-        Assert.Contains("metering", await File.ReadAllTextAsync(folder["security.json"], TestContext.Current.CancellationToken), StringComparison.Ordinal);
+        Assert.Contains(
+            "metering",
+            await File.ReadAllTextAsync(folder["security.json"], TestContext.Current.CancellationToken),
+            StringComparison.Ordinal
+        );
 
         async Task<string> ApplyAsync(string agents, string controller, params string[] more)
         {
-            var (code, _, error) = await Command.CallAsync(["topology", "acl", "--agents", agents, "--controllers", controller, "--any-job", "--broker-type", "mosquitto-dynsec",
-                "--apply", "admin", "--broker", $"mqtts://localhost:{broker.Port}", .. identities.ToolArguments("admin"), .. more]);
+            var (code, _, error) = await Command.CallAsync([
+                "topology",
+                "acl",
+                "--agents",
+                agents,
+                "--controllers",
+                controller,
+                "--any-job",
+                "--broker-type",
+                "mosquitto-dynsec",
+                "--apply",
+                "admin",
+                "--broker",
+                $"mqtts://localhost:{broker.Port}",
+                .. identities.ToolArguments("admin"),
+                .. more,
+            ]);
             Assert.True(code == ExitCode.Ok, error);
             return error;
         }

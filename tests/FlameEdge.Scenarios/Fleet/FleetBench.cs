@@ -37,7 +37,12 @@ internal sealed class FleetBench : IAsyncDisposable
     private readonly Changes _changes = new() { Limit = Bound };
 
     private FleetBench(
-        BrokerProcess broker, FleetIdentities? identities, string? profile, MqttSession observer, BrokerCluster? cluster = null)
+        BrokerProcess broker,
+        FleetIdentities? identities,
+        string? profile,
+        MqttSession observer,
+        BrokerCluster? cluster = null
+    )
     {
         Broker = broker;
         Cluster = cluster;
@@ -46,11 +51,16 @@ internal sealed class FleetBench : IAsyncDisposable
         _observer = observer;
         Directory.CreateDirectory(_folder["locks"]);
         _watching = Task.WhenAll(
-            WatchAsync(BulletinTopic.AnyJob(BulletinKind.State), (notice, json) => Keep(_jobs, notice.Job!.Value.Value, FleetJson.Read(json, FleetJson.Default.JobStatus))),
-            WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.State), (notice, json) => Keep(_agents, notice.Agent!.Value.Value, FleetJson.Read(json, FleetJson.Default.AgentState))),
+            WatchAsync(BulletinTopic.AnyJob(BulletinKind.State), (notice, json) =>
+                Keep(_jobs, notice.Job!.Value.Value, FleetJson.Read(json, FleetJson.Default.JobStatus))
+            ),
+            WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.State), (notice, json) =>
+                Keep(_agents, notice.Agent!.Value.Value, FleetJson.Read(json, FleetJson.Default.AgentState))
+            ),
             WatchAsync(BulletinTopic.AnyJob(BulletinKind.Event), KeepRound),
             WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Task), (_, _) => { }),
-            WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Alive), (_, _) => { }));
+            WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Alive), (_, _) => { })
+        );
     }
 
     public BrokerProcess Broker { get; }
@@ -62,7 +72,11 @@ internal sealed class FleetBench : IAsyncDisposable
     public BrokerCluster? Cluster { get; }
 
     /// <summary>How long anything is waited for; <see cref="Bound"/> by default.</summary>
-    public TimeSpan Patience { get => _changes.Limit; set => _changes.Limit = value; }
+    public TimeSpan Patience
+    {
+        get => _changes.Limit;
+        set => _changes.Limit = value;
+    }
 
     /// <summary>Work that was found running twice at once; empty, or the controller broke its promise.</summary>
     public string[] Twice => File.Exists(_folder["locks", "twice"]) ? File.ReadAllLines(_folder["locks", "twice"]) : [];
@@ -86,7 +100,14 @@ internal sealed class FleetBench : IAsyncDisposable
     public static async Task<FleetBench> StartAsync(BrokerProcess broker, FleetIdentities? identities = null, string? profile = null)
     {
         var files = identities?.FilesOf("observer");
-        var options = new MqttOptions { Broker = new Uri(UrlOf(broker, identities)), CaFile = files?.Authority, CertificateFile = files?.Certificate, KeyFile = files?.Key, BrokerProfile = profile };
+        var options = new MqttOptions
+        {
+            Broker = new Uri(UrlOf(broker, identities)),
+            CaFile = files?.Authority,
+            CertificateFile = files?.Certificate,
+            KeyFile = files?.Key,
+            BrokerProfile = profile,
+        };
         return new(broker, identities, profile, await MqttSession.ConnectAsync(options, new AgentId("observer")));
     }
 
@@ -172,7 +193,14 @@ internal sealed class FleetBench : IAsyncDisposable
     /// <summary>Any command of the tool against this broker; its exit code and what it wrote.</summary>
     public async Task<(int Code, string Output, string Error)> CallAsync(params string[] arguments)
     {
-        var (code, output, error) = await Command.CallAsync([.. arguments, "--broker", Url, .. Adapted, .. _identities is null ? [] : new[] { "--name", "operator" }, .. _identities?.ToolArguments("operator") ?? []]);
+        var (code, output, error) = await Command.CallAsync([
+            .. arguments,
+            "--broker",
+            Url,
+            .. Adapted,
+            .. _identities is null ? [] : new[] { "--name", "operator" },
+            .. _identities?.ToolArguments("operator") ?? [],
+        ]);
         Note("operator", $"{string.Join(' ', arguments)} -> {code} {error.Trim()}");
         return (code, output, error);
     }
@@ -191,8 +219,14 @@ internal sealed class FleetBench : IAsyncDisposable
     public async Task<JobStatus> UntilAsync(string job, params JobPhase[] wanted)
     {
         await UntilAsync(
-            () => _jobs.TryGetValue(job, out var status) && (wanted.Contains(status.State) || status.State is JobPhase.Failed or JobPhase.Refused or JobPhase.Completed or JobPhase.Stopped),
-            $"{job} to be {string.Join(" or ", wanted)}");
+            () =>
+                _jobs.TryGetValue(job, out var status)
+                && (
+                    wanted.Contains(status.State)
+                    || status.State is JobPhase.Failed or JobPhase.Refused or JobPhase.Completed or JobPhase.Stopped
+                ),
+            $"{job} to be {string.Join(" or ", wanted)}"
+        );
         var found = _jobs[job];
         Assert.True(wanted.Contains(found.State), $"{job} is {found.State} ({found.Reason}), not {string.Join(" or ", wanted)}\n{History}");
         return found;
@@ -203,17 +237,21 @@ internal sealed class FleetBench : IAsyncDisposable
         UntilAsync(() => _jobs.TryGetValue(job, out var status) && (status.Round >= round || IsOver(status)), $"round {round} of {job}");
 
     /// <summary>Waits until agents have said that they are ready or at work.</summary>
-    public Task ReadyAsync(params string[] names) => UntilAsync(
-        () => names.All(name => _agents.TryGetValue(name, out var state) && state.State is AgentCondition.Ready or AgentCondition.Busy),
-            $"{string.Join(", ", names)} to be ready");
+    public Task ReadyAsync(params string[] names) =>
+        UntilAsync(
+            () => names.All(name => _agents.TryGetValue(name, out var state) && state.State is AgentCondition.Ready or AgentCondition.Busy),
+            $"{string.Join(", ", names)} to be ready"
+        );
 
     /// <summary>Waits until a program has written a text, after the first characters of <see cref="History"/>.</summary>
     public Task LoggedAsync(string text, int after = 0) =>
         Eventually.HoldsAsync(() => History.IndexOf(text, after, StringComparison.Ordinal) >= 0, () => History, text);
 
     /// <summary>Waits for whatever can be read off the last states.</summary>
-    public Task UntilAsync(Func<IReadOnlyDictionary<string, JobStatus>, IReadOnlyDictionary<string, AgentState>, bool> isMet, string what) =>
-        UntilAsync(() => isMet(_jobs, _agents), what);
+    public Task UntilAsync(
+        Func<IReadOnlyDictionary<string, JobStatus>, IReadOnlyDictionary<string, AgentState>, bool> isMet,
+        string what
+    ) => UntilAsync(() => isMet(_jobs, _agents), what);
 
     /// <summary>What a controller last reported of a job; null for nothing.</summary>
     public JobStatus? StatusOf(string job) => _jobs.GetValueOrDefault(job);
@@ -227,7 +265,11 @@ internal sealed class FleetBench : IAsyncDisposable
     /// <summary>The record of the run, as the agent with the top aggregator wrote it; the newest where the aggregator moved at the end.</summary>
     public JobResult ResultOf(string job)
     {
-        var files = Directory.EnumerateFiles(_folder["."], "result.json", SearchOption.AllDirectories).Where(path => path.Contains(job, StringComparison.Ordinal)).OrderBy(File.GetLastWriteTimeUtc).ToList();
+        var files = Directory
+            .EnumerateFiles(_folder["."], "result.json", SearchOption.AllDirectories)
+            .Where(path => path.Contains(job, StringComparison.Ordinal))
+            .OrderBy(File.GetLastWriteTimeUtc)
+            .ToList();
         Assert.True(files.Count > 0, $"nobody has written a result of {job}\n{History}");
         return JobResult.Read(files[^1]);
     }
@@ -247,27 +289,34 @@ internal sealed class FleetBench : IAsyncDisposable
     }
 
     private string[] Adapted =>
-    [
-        .. _profile is null ? [] : new[] { "--broker-profile", _profile },
-        .. Cluster is { Ports.Count: 1 } ? ["--cluster"] : Array.Empty<string>(),
-    ];
+        [
+            .. _profile is null ? [] : new[] { "--broker-profile", _profile },
+            .. Cluster is { Ports.Count: 1 } ? ["--cluster"] : Array.Empty<string>(),
+        ];
 
     private static IEnumerable<string> AddressesOf(BrokerCluster cluster, FleetIdentities? identities) =>
         cluster.Ports.Select(port => identities is null ? $"mqtt://127.0.0.1:{port}" : $"mqtts://localhost:{port}");
 
     // The name the broker's certificate is for.
-    private static string UrlOf(BrokerProcess broker, FleetIdentities? identities) => identities is null ? $"mqtt://127.0.0.1:{broker.Port}" : $"mqtts://localhost:{broker.TlsPort}";
+    private static string UrlOf(BrokerProcess broker, FleetIdentities? identities) =>
+        identities is null ? $"mqtt://127.0.0.1:{broker.Port}" : $"mqtts://localhost:{broker.TlsPort}";
 
-    private static bool IsOver(JobStatus status) => status.State is JobPhase.Failed or JobPhase.Refused or JobPhase.Completed or JobPhase.Stopped;
+    private static bool IsOver(JobStatus status) =>
+        status.State is JobPhase.Failed or JobPhase.Refused or JobPhase.Completed or JobPhase.Stopped;
 
     private void Start(string name, string program, IEnumerable<string> arguments)
     {
         Note(name, "-- starts");
-        _running[name] = RunningProgram.Start(program, arguments, environment =>
-        {
-            RunningProgram.CompileQuickly(environment);
-            environment["WATCHED_LOCKS"] = _folder["locks"];
-        }, line => Note(name, line));
+        _running[name] = RunningProgram.Start(
+            program,
+            arguments,
+            environment =>
+            {
+                RunningProgram.CompileQuickly(environment);
+                environment["WATCHED_LOCKS"] = _folder["locks"];
+            },
+            line => Note(name, line)
+        );
     }
 
     private void Keep<T>(ConcurrentDictionary<string, T> seen, string name, T? value)
@@ -304,7 +353,12 @@ internal sealed class FleetBench : IAsyncDisposable
     {
         lock (_gate)
         {
-            _history.Append(TimeProvider.System.GetLocalNow().ToString("HH:mm:ss.fff")).Append(' ').Append(who).Append(": ").AppendLine(line);
+            _history
+                .Append(TimeProvider.System.GetLocalNow().ToString("HH:mm:ss.fff"))
+                .Append(' ')
+                .Append(who)
+                .Append(": ")
+                .AppendLine(line);
         }
     }
 }

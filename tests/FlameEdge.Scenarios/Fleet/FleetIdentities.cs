@@ -22,11 +22,19 @@ internal sealed class FleetIdentities : IDisposable
         return identities;
     }
 
-    public TlsFiles FilesOf(string name) => new(_folder["identity", "ca.pem"], _folder["identity", "issued", $"{name}.pem"], _folder["identity", "issued", $"{name}.key"]);
+    public TlsFiles FilesOf(string name) =>
+        new(_folder["identity", "ca.pem"], _folder["identity", "issued", $"{name}.pem"], _folder["identity", "issued", $"{name}.key"]);
 
     /// <summary>What makes an agent show its certificate.</summary>
     public string[] AgentArguments(string name) =>
-        ["--set", $"broker.caFile={FilesOf(name).Authority}", "--set", $"broker.certificateFile={FilesOf(name).Certificate}", "--set", $"broker.keyFile={FilesOf(name).Key}"];
+        [
+            "--set",
+            $"broker.caFile={FilesOf(name).Authority}",
+            "--set",
+            $"broker.certificateFile={FilesOf(name).Certificate}",
+            "--set",
+            $"broker.keyFile={FilesOf(name).Key}",
+        ];
 
     /// <summary>What makes the tool show one.</summary>
     public string[] ToolArguments(string name) =>

@@ -118,7 +118,10 @@ internal static class FleetKill
         var start = Stopwatch.GetTimestamp();
         await fleet.KillAsync(home);
         fleet.Wipe(home);
-        await fleet.UntilAsync((_, agents) => HomeOf(agents.Where(agent => agent.Key != home), job) != string.Empty, "the aggregator to run elsewhere");
+        await fleet.UntilAsync(
+            (_, agents) => HomeOf(agents.Where(agent => agent.Key != home), job) != string.Empty,
+            "the aggregator to run elsewhere"
+        );
         var taken = Stopwatch.GetElapsedTime(start);
 
         // Its own data come back with it; the aggregator does not.
@@ -128,7 +131,12 @@ internal static class FleetKill
 
     /// <summary>The agent that runs a job's aggregator; empty for none.</summary>
     public static string HomeOf(IEnumerable<KeyValuePair<string, AgentState>> agents, string job) =>
-        agents.FirstOrDefault(agent => agent.Value.Work.Any(work => work.Job == job && work.Worker == KillJob.Aggregator && work.Phase == WorkPhase.Running)).Key ?? string.Empty;
+        agents
+            .FirstOrDefault(agent =>
+                agent.Value.Work.Any(work => work.Job == job && work.Worker == KillJob.Aggregator && work.Phase == WorkPhase.Running)
+            )
+            .Key
+        ?? string.Empty;
 
     private static Task Moment(Random random, int most) => KillCycle.MomentAsync(TimeSpan.FromMilliseconds(random.Next(50, most)));
 }

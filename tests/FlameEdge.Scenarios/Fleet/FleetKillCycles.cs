@@ -23,18 +23,31 @@ public class FleetKillCycles
         var start = Stopwatch.GetTimestamp();
         await AtLeastAsync(wanted, "agent", () => RunAsync("agent", seed++, FleetKill.AgentsAsync));
         await AtLeastAsync(wanted, "controller", () => RunAsync("controller", seed++, FleetKill.ControllerAsync));
-        await AtLeastAsync(wanted, "broker, every other time empty", () => RunAsync("broker, every other time empty", seed++, FleetKill.BrokerAsync));
-        await AtLeastAsync(wanted, "agent and broker, every other time empty", () => RunAsync("agent and broker, every other time empty", seed++, FleetKill.AgentAndBrokerAsync));
-        await AtLeastAsync(wanted, "aggregator's agent, its folder deleted", () => RunAsync("aggregator's agent, its folder deleted", seed++, async (fleet, job, random, _) =>
-        {
-            _moves.Add(await FleetKill.MoveAsync(fleet, job, random));
-            return 1;
-        }));
+        await AtLeastAsync(wanted, "broker, every other time empty", () =>
+            RunAsync("broker, every other time empty", seed++, FleetKill.BrokerAsync)
+        );
+        await AtLeastAsync(wanted, "agent and broker, every other time empty", () =>
+            RunAsync("agent and broker, every other time empty", seed++, FleetKill.AgentAndBrokerAsync)
+        );
+        await AtLeastAsync(wanted, "aggregator's agent, its folder deleted", () =>
+            RunAsync("aggregator's agent, its folder deleted", seed++, async (fleet, job, random, _) =>
+            {
+                _moves.Add(await FleetKill.MoveAsync(fleet, job, random));
+                return 1;
+            })
+        );
 
         // A job that kept to the lease and lost more than ten seconds over it is a failure too.
         var slowest = _moves.Count == 0 ? TimeSpan.Zero : _moves.Max();
-        var report = string.Create(CultureInfo.InvariantCulture, $"{_table}\n\nAn aggregator whose agent was gone ran elsewhere after {Seconds(_moves.DefaultIfEmpty().Min())} to {Seconds(slowest)} s (lease {Seconds(FleetKill.Lease)} s; at most the lease and 10 s are allowed). ")
-            + string.Create(CultureInfo.InvariantCulture, $"{Stopwatch.GetElapsedTime(start).TotalMinutes:0} minutes on {Environment.ProcessorCount} cores.");
+        var report =
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{_table}\n\nAn aggregator whose agent was gone ran elsewhere after {Seconds(_moves.DefaultIfEmpty().Min())} to {Seconds(slowest)} s (lease {Seconds(FleetKill.Lease)} s; at most the lease and 10 s are allowed). "
+            )
+            + string.Create(
+                CultureInfo.InvariantCulture,
+                $"{Stopwatch.GetElapsedTime(start).TotalMinutes:0} minutes on {Environment.ProcessorCount} cores."
+            );
         Console.WriteLine(report);
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_KILL_REPORT") is { Length: > 0 } path)
         {
@@ -71,12 +84,19 @@ public class FleetKillCycles
         }
 
         // A run that failed before its first kill has failed all the same.
-        _table.Add($"{what}, seed {seed}", [.. Enumerable.Repeat((what, "random"), Math.Max(done, failure is null ? 0 : 1))], failure is null);
-        Console.WriteLine($"{what}, seed {seed}: {done} kills, {(failure is null ? "bit-identical, nothing ran twice at once" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {_table.Cycles} kills, {_table.Failures} failures");
+        _table.Add(
+            $"{what}, seed {seed}",
+            [.. Enumerable.Repeat((what, "random"), Math.Max(done, failure is null ? 0 : 1))],
+            failure is null
+        );
+        Console.WriteLine(
+            $"{what}, seed {seed}: {done} kills, {(failure is null ? "bit-identical, nothing ran twice at once" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {_table.Cycles} kills, {_table.Failures} failures"
+        );
         return Math.Max(done, failure is null ? 0 : 1);
     }
 
     private static string Seconds(TimeSpan time) => time.TotalSeconds.ToString("0.0", CultureInfo.InvariantCulture);
 
-    private static int Setting(string name, int otherwise) => int.TryParse(Environment.GetEnvironmentVariable(name), out var value) ? value : otherwise;
+    private static int Setting(string name, int otherwise) =>
+        int.TryParse(Environment.GetEnvironmentVariable(name), out var value) ? value : otherwise;
 }

@@ -9,22 +9,29 @@ public class FleetKillTests
 {
     /// <summary>One job outlives them all, so it has rounds left for each.</summary>
     [Fact]
-    public Task A_second_controller_takes_over_agents_and_the_broker_are_killed_at_random_and_no_bit_changes() => FleetKill.RunAsync(rounds: 30, async (fleet, job) =>
-    {
-        fleet.StartController("controller-b");
+    public Task A_second_controller_takes_over_agents_and_the_broker_are_killed_at_random_and_no_bit_changes() =>
+        FleetKill.RunAsync(rounds: 30, async (fleet, job) =>
+        {
+            fleet.StartController("controller-b");
 
-        Assert.Equal(ExitCode.Superseded, await fleet.ExitAsync("controller"));
-        Assert.True(fleet.IsRunning("controller-b"));
-        await fleet.KillAsync("controller-b");
-        fleet.StartController();
+            Assert.Equal(ExitCode.Superseded, await fleet.ExitAsync("controller"));
+            Assert.True(fleet.IsRunning("controller-b"));
+            await fleet.KillAsync("controller-b");
+            fleet.StartController();
 
-        var random = new Random(11);
-        await FleetKill.AgentsAsync(fleet, job, random, kills: 1);
-        await FleetKill.ControllerAsync(fleet, job, random, kills: 1);
-        await FleetKill.BrokerAsync(fleet, job, random, kills: 1);
-    });
+            var random = new Random(11);
+            await FleetKill.AgentsAsync(fleet, job, random, kills: 1);
+            await FleetKill.ControllerAsync(fleet, job, random, kills: 1);
+            await FleetKill.BrokerAsync(fleet, job, random, kills: 1);
+        });
 
     [Fact]
-    public Task An_aggregator_whose_device_is_gone_for_good_runs_elsewhere_within_the_lease_and_ten_seconds() => FleetKill.RunAsync(rounds: 12, async (fleet, job) =>
-        Assert.InRange(await FleetKill.MoveAsync(fleet, job, new Random(5)), FleetKill.Lease, FleetKill.Lease + TimeSpan.FromSeconds(10)));
+    public Task An_aggregator_whose_device_is_gone_for_good_runs_elsewhere_within_the_lease_and_ten_seconds() =>
+        FleetKill.RunAsync(rounds: 12, async (fleet, job) =>
+            Assert.InRange(
+                await FleetKill.MoveAsync(fleet, job, new Random(5)),
+                FleetKill.Lease,
+                FleetKill.Lease + TimeSpan.FromSeconds(10)
+            )
+        );
 }

@@ -11,8 +11,14 @@ internal sealed class FleetStory(IReadOnlyList<HeardMessage> messages)
     // Heartbeats and presence repeat: so many lines of a topic say enough.
     private const int MostOfATopic = 6;
 
-    public static FleetStory Of(IEnumerable<HeardMessage> heard) => new([.. heard.Where(message =>
-        !message.Topic.StartsWith("flameedge/data/", StringComparison.Ordinal) && message.Text.StartsWith('{') && !message.Topic.Contains("/theirs/", StringComparison.Ordinal))]);
+    public static FleetStory Of(IEnumerable<HeardMessage> heard) =>
+        new([
+            .. heard.Where(message =>
+                !message.Topic.StartsWith("flameedge/data/", StringComparison.Ordinal)
+                && message.Text.StartsWith('{')
+                && !message.Topic.Contains("/theirs/", StringComparison.Ordinal)
+            ),
+        ]);
 
     /// <summary>Demands that these were heard, each after the one before it.</summary>
     public void RequireOrder(params (string What, string Topic, string Text)[] parts)
@@ -20,7 +26,13 @@ internal sealed class FleetStory(IReadOnlyList<HeardMessage> messages)
         var at = 0;
         foreach (var (what, topic, text) in parts)
         {
-            while (at < messages.Count && !(messages[at].Topic.EndsWith(topic, StringComparison.Ordinal) && messages[at].Text.Contains(text, StringComparison.Ordinal)))
+            while (
+                at < messages.Count
+                && !(
+                    messages[at].Topic.EndsWith(topic, StringComparison.Ordinal)
+                    && messages[at].Text.Contains(text, StringComparison.Ordinal)
+                )
+            )
             {
                 at++;
             }
@@ -36,7 +48,10 @@ internal sealed class FleetStory(IReadOnlyList<HeardMessage> messages)
         foreach (var message in Shown())
         {
             var text = message.Text.Length > LongestPayload ? message.Text[..LongestPayload] + "…" : message.Text;
-            story.AppendLine(CultureInfo.InvariantCulture, $"{message.At.TotalSeconds,6:0.00}  {message.Topic["flameedge/".Length..]}  {text}");
+            story.AppendLine(
+                CultureInfo.InvariantCulture,
+                $"{message.At.TotalSeconds, 6:0.00}  {message.Topic["flameedge/".Length..]}  {text}"
+            );
         }
 
         return story.ToString();
@@ -48,7 +63,11 @@ internal sealed class FleetStory(IReadOnlyList<HeardMessage> messages)
         foreach (var message in messages)
         {
             var count = counts[message.Topic] = counts.GetValueOrDefault(message.Topic) + 1;
-            if (count <= MostOfATopic || message.Topic.Split('/')[^1] is "birth" or "task" or "desired" || message.Topic.StartsWith("flameedge/job/", StringComparison.Ordinal))
+            if (
+                count <= MostOfATopic
+                || message.Topic.Split('/')[^1] is "birth" or "task" or "desired"
+                || message.Topic.StartsWith("flameedge/job/", StringComparison.Ordinal)
+            )
             {
                 yield return message;
             }

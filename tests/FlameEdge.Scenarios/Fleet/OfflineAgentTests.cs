@@ -22,7 +22,9 @@ public class OfflineAgentTests
         var job = KillJob.OnFleet(s_agents.Length, rounds: 8, lease: TimeSpan.FromSeconds(60), "fleet-offline");
         var expected = await Undisturbed.Of(job);
         using var folder = new TemporaryFolder();
-        await using var broker = await Mosquitto.StartAsync(new MosquittoSetup { More = [$"log_dest file {folder["broker.log"]}", "log_type notice"] });
+        await using var broker = await Mosquitto.StartAsync(
+            new MosquittoSetup { More = [$"log_dest file {folder["broker.log"]}", "log_type notice"] }
+        );
         await using var line = new TcpProxy(() => broker.Port);
         await using var fleet = await FleetBench.StartAsync(broker);
         fleet.Patience = s_bound;
@@ -32,7 +34,14 @@ public class OfflineAgentTests
             fleet.StartAgent(agent);
         }
 
-        fleet.StartAgent(Offline, $"mqtt://127.0.0.1:{line.Port}", "--set", "broker.keepAliveSeconds=1", "--set", string.Create(CultureInfo.InvariantCulture, $"broker.sessionExpirySeconds={ExpirySeconds}"));
+        fleet.StartAgent(
+            Offline,
+            $"mqtt://127.0.0.1:{line.Port}",
+            "--set",
+            "broker.keepAliveSeconds=1",
+            "--set",
+            string.Create(CultureInfo.InvariantCulture, $"broker.sessionExpirySeconds={ExpirySeconds}")
+        );
         await fleet.ReadyAsync(s_agents);
         await fleet.SubmitAsync(job.Text);
         await fleet.RoundAsync(job.Name, 1);
@@ -49,11 +58,13 @@ public class OfflineAgentTests
     }
 
     /// <summary>Waits until the broker has thrown the session away, by its own words.</summary>
-    private static Task ForgottenAsync(string log, FleetBench fleet) => fleet.UntilAsync(
-        (_, _) =>
-        {
-            using var reader = new StreamReader(new FileStream(log, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
-            return reader.ReadToEnd().Contains($"Expiring client {Offline} due to timeout", StringComparison.Ordinal);
-        },
-        $"the broker to forget {Offline}");
+    private static Task ForgottenAsync(string log, FleetBench fleet) =>
+        fleet.UntilAsync(
+            (_, _) =>
+            {
+                using var reader = new StreamReader(new FileStream(log, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
+                return reader.ReadToEnd().Contains($"Expiring client {Offline} due to timeout", StringComparison.Ordinal);
+            },
+            $"the broker to forget {Offline}"
+        );
 }

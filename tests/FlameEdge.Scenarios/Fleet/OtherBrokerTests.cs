@@ -30,13 +30,22 @@ public sealed class OtherBrokerTests : IDisposable
         await using var broker = await RabbitMq.StartAsync(identities.FilesOf("broker"));
         var job = await JobAsync("rabbitmq");
         await File.WriteAllTextAsync(_folder["password"], "guest\n");
-        await CallAsync("rabbitmq", "--apply", "guest", "--management", $"http://127.0.0.1:{broker.ManagementPort}", "--password-file", _folder["password"]);
+        await CallAsync(
+            "rabbitmq",
+            "--apply",
+            "guest",
+            "--management",
+            $"http://127.0.0.1:{broker.ManagementPort}",
+            "--password-file",
+            _folder["password"]
+        );
         await RunAsync(broker, "rabbitmq", identities, job);
     }
 
     public void Dispose() => _folder.Dispose();
 
-    private static Task<FleetIdentities> IdentitiesAsync() => FleetIdentities.MakeAsync([.. s_agents, "controller", "operator", "observer"]);
+    private static Task<FleetIdentities> IdentitiesAsync() =>
+        FleetIdentities.MakeAsync([.. s_agents, "controller", "operator", "observer"]);
 
     private async Task<KillJob> JobAsync(string kind)
     {
@@ -47,8 +56,20 @@ public sealed class OtherBrokerTests : IDisposable
 
     private async Task CallAsync(string product, params string[] more)
     {
-        var (code, _, error) = await Command.CallAsync(
-            ["topology", "acl", _folder["job.json"], "--agents", string.Join(',', s_agents), "--controllers", "controller", "--operators", "operator,observer", "--broker-type", product, .. more]);
+        var (code, _, error) = await Command.CallAsync([
+            "topology",
+            "acl",
+            _folder["job.json"],
+            "--agents",
+            string.Join(',', s_agents),
+            "--controllers",
+            "controller",
+            "--operators",
+            "operator,observer",
+            "--broker-type",
+            product,
+            .. more,
+        ]);
         Assert.True(code == ExitCode.Ok, error);
     }
 
@@ -56,7 +77,11 @@ public sealed class OtherBrokerTests : IDisposable
     private static async Task RunAsync(BrokerProcess broker, string kind, FleetIdentities identities, KillJob job)
     {
         var expected = await Undisturbed.Of(job);
-        await using var fleet = await FleetBench.StartAsync(broker, identities, profile: Path.Combine(SharedData.RepositoryRoot, "brokers", kind, "profile.json"));
+        await using var fleet = await FleetBench.StartAsync(
+            broker,
+            identities,
+            profile: Path.Combine(SharedData.RepositoryRoot, "brokers", kind, "profile.json")
+        );
         fleet.Patience = TimeSpan.FromSeconds(40);
         foreach (var agent in s_agents)
         {

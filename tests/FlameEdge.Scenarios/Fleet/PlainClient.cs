@@ -20,12 +20,20 @@ internal sealed class PlainClient : IAsyncDisposable
     private readonly ConcurrentQueue<HeardMessage> _heard = [];
     private readonly long _start = TimeProvider.System.GetTimestamp();
 
-    private PlainClient() => _client.ApplicationMessageReceivedAsync += arrived =>
-    {
-        var message = arrived.ApplicationMessage;
-        _heard.Enqueue(new(TimeProvider.System.GetElapsedTime(_start), message.Topic, message.ConvertPayloadToString() ?? string.Empty, message.Retain));
-        return Task.CompletedTask;
-    };
+    private PlainClient() =>
+        _client.ApplicationMessageReceivedAsync += arrived =>
+        {
+            var message = arrived.ApplicationMessage;
+            _heard.Enqueue(
+                new(
+                    TimeProvider.System.GetElapsedTime(_start),
+                    message.Topic,
+                    message.ConvertPayloadToString() ?? string.Empty,
+                    message.Retain
+                )
+            );
+            return Task.CompletedTask;
+        };
 
     /// <summary>What it was sent, in order.</summary>
     public IReadOnlyCollection<HeardMessage> Heard => _heard;
@@ -36,20 +44,35 @@ internal sealed class PlainClient : IAsyncDisposable
     /// <param name="files">What it trusts and shows; null for no TLS.</param>
     /// <param name="showsCertificate">False to show nothing.</param>
     /// <param name="user">A user's name it claims.</param>
-    public static async Task<PlainClient> ConnectAsync(int port, string clientId, TlsFiles? files, bool showsCertificate = true, string? user = null)
+    public static async Task<PlainClient> ConnectAsync(
+        int port,
+        string clientId,
+        TlsFiles? files,
+        bool showsCertificate = true,
+        string? user = null
+    )
     {
         var plain = new PlainClient();
-        var options = new MqttClientOptionsBuilder().WithClientId(clientId).WithTcpServer("localhost", port).WithCleanStart().WithTimeout(TimeSpan.FromSeconds(5));
+        var options = new MqttClientOptionsBuilder()
+            .WithClientId(clientId)
+            .WithTcpServer("localhost", port)
+            .WithCleanStart()
+            .WithTimeout(TimeSpan.FromSeconds(5));
         if (user is not null)
         {
             options.WithCredentials(user, "guess");
         }
 
-        using var certificate = files is null || !showsCertificate ? null : X509Certificate2.CreateFromPemFile(files.Certificate, files.Key);
+        using var certificate =
+            files is null || !showsCertificate ? null : X509Certificate2.CreateFromPemFile(files.Certificate, files.Key);
         if (files is not null)
         {
             // Whom the attacker trusts is the attacker's own business.
-            options.WithTlsOptions(tls => tls.UseTls().WithCertificateValidationHandler(static _ => true).WithClientCertificates(certificate is null ? [] : [certificate]));
+            options.WithTlsOptions(tls =>
+                tls.UseTls()
+                    .WithCertificateValidationHandler(static _ => true)
+                    .WithClientCertificates(certificate is null ? [] : [certificate])
+            );
         }
 
         await TryAsync(() => plain._client.ConnectAsync(options.Build()));
@@ -58,7 +81,8 @@ internal sealed class PlainClient : IAsyncDisposable
 
     public Task SubscribeAsync(string filter) => TryAsync(() => _client.SubscribeAsync(filter, MqttQualityOfServiceLevel.AtLeastOnce));
 
-    public Task PublishAsync(string topic, string text, bool retain = false) => TryAsync(() => _client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
+    public Task PublishAsync(string topic, string text, bool retain = false) =>
+        TryAsync(() => _client.PublishStringAsync(topic, text, MqttQualityOfServiceLevel.AtLeastOnce, retain));
 
     /// <summary>Waits for a message; fails where it does not come.</summary>
     public async Task<HeardMessage> UntilAsync(Func<HeardMessage, bool> isIt, string what)
@@ -80,7 +104,16 @@ internal sealed class PlainClient : IAsyncDisposable
         {
             await attempt().WaitAsync(s_bound);
         }
-        catch (Exception exception) when (exception is MqttCommunicationException or MqttClientDisconnectedException or MqttClientNotConnectedException or IOException or AuthenticationException or OperationCanceledException or TimeoutException)
+        catch (Exception exception)
+            when (exception
+                    is MqttCommunicationException
+                        or MqttClientDisconnectedException
+                        or MqttClientNotConnectedException
+                        or IOException
+                        or AuthenticationException
+                        or OperationCanceledException
+                        or TimeoutException
+            )
         {
             _ = exception;
         }

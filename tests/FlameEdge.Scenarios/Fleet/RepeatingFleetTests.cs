@@ -43,7 +43,12 @@ public class RepeatingFleetTests
     public async Task Each_run_grows_its_trees_anew()
     {
         var job = JsonNode.Parse(Text)!.AsObject();
-        job["model"] = new JsonObject { ["kind"] = "trees", ["trees"] = 2, ["depth"] = 2 };
+        job["model"] = new JsonObject
+        {
+            ["kind"] = "trees",
+            ["trees"] = 2,
+            ["depth"] = 2,
+        };
         job.Remove("training");
         job.Remove("rounds");
 
@@ -57,12 +62,26 @@ public class RepeatingFleetTests
     {
         await using var broker = await Mosquitto.StartAsync(new MosquittoSetup());
         await using var fleet = await FleetBench.StartAsync(broker);
-        await using var session = await MqttSession.ConnectAsync(new MqttOptions { Broker = new Uri(fleet.Url) }, new AgentId("controller"), cancellationToken: TestContext.Current.CancellationToken);
+        await using var session = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new Uri(fleet.Url) },
+            new AgentId("controller"),
+            cancellationToken: TestContext.Current.CancellationToken
+        );
         await using var channels = new MqttChannelBackend(session);
         await using var state = new MemoryStateStore();
         var calendar = new ShiftedClock();
         using var stopping = new CancellationTokenSource();
-        var controlling = new Controller(session.Bulletin, channels, state, new() { Session = session.SessionId }, calendar, NullLogger<Controller>.Instance) { Live = session.Live }.RunAsync(stopping.Token);
+        var controlling = new Controller(
+            session.Bulletin,
+            channels,
+            state,
+            new() { Session = session.SessionId },
+            calendar,
+            NullLogger<Controller>.Instance
+        )
+        {
+            Live = session.Live,
+        }.RunAsync(stopping.Token);
         fleet.StartAgent("gw-0");
         fleet.StartAgent("gw-1");
         await fleet.ReadyAsync("gw-0", "gw-1");
@@ -78,7 +97,11 @@ public class RepeatingFleetTests
 
     private static async Task<Rounds.JobResult> RunAsync(FleetBench fleet, int run)
     {
-        await fleet.UntilAsync((jobs, _) => jobs.TryGetValue("tides", out var status) && status.Run == run && status.State is JobPhase.Completed or JobPhase.Failed, $"the end of run {run}");
+        await fleet.UntilAsync(
+            (jobs, _) =>
+                jobs.TryGetValue("tides", out var status) && status.Run == run && status.State is JobPhase.Completed or JobPhase.Failed,
+            $"the end of run {run}"
+        );
         return fleet.ResultOf("tides");
     }
 }

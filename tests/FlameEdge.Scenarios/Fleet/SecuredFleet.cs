@@ -36,7 +36,8 @@ public sealed class SecuredFleet : IAsyncLifetime
         }
         """;
 
-    private const string FreshConfig = """{"datasets":[{"name":"line-4","format":"vibration","generator":{"sites":5,"site":4,"windows":60},"standardize":"local"}]}""";
+    private const string FreshConfig =
+        """{"datasets":[{"name":"line-4","format":"vibration","generator":{"sites":5,"site":4,"windows":60},"standardize":"local"}]}""";
 
     private static readonly string[] s_agents = ["gw-0", "gw-1", "gw-2", "gw-3", Fresh];
     private FleetIdentities? _identities;
@@ -79,10 +80,30 @@ public sealed class SecuredFleet : IAsyncLifetime
         var job = _folder["plant.json"];
         await File.WriteAllTextAsync(job, Text);
         var (code, _, error) = await Command.CallAsync(
-            "topology", "acl", job, "--agents", string.Join(',', [.. s_agents, "gw-9"]), "--controllers", "controller", "--operators", "operator", "--broker-type", "mosquitto", "--out", _folder["acl"]);
+            "topology",
+            "acl",
+            job,
+            "--agents",
+            string.Join(',', [.. s_agents, "gw-9"]),
+            "--controllers",
+            "controller",
+            "--operators",
+            "operator",
+            "--broker-type",
+            "mosquitto",
+            "--out",
+            _folder["acl"]
+        );
         Assert.True(code == ExitCode.Ok, error);
         await File.AppendAllTextAsync(_folder["acl"], "\nuser observer\ntopic readwrite #\ntopic read $SYS/#\n");
-        _broker = await Mosquitto.StartAsync(new MosquittoSetup { Tls = _identities.FilesOf("broker"), AsksForCertificates = true, AclFile = _folder["acl"] });
+        _broker = await Mosquitto.StartAsync(
+            new MosquittoSetup
+            {
+                Tls = _identities.FilesOf("broker"),
+                AsksForCertificates = true,
+                AclFile = _folder["acl"],
+            }
+        );
         _observer = await PlainClient.ConnectAsync(_broker.Port, "plain-observer", _identities.FilesOf("observer"));
         await _observer.SubscribeAsync("#");
         _bench = await FleetBench.StartAsync(_broker, _identities);
@@ -100,7 +121,10 @@ public sealed class SecuredFleet : IAsyncLifetime
 
         // Nothing but MQTT: as mosquitto_pub -r would.
         await Observer.PublishAsync($"flameedge/fleet/{Fresh}/config", FreshConfig, retain: true);
-        await Observer.UntilAsync(message => message.Topic == $"flameedge/fleet/{Fresh}/birth" && message.Text.Contains("line-4", StringComparison.Ordinal), "the fresh agent to announce its dataset");
+        await Observer.UntilAsync(
+            message => message.Topic == $"flameedge/fleet/{Fresh}/birth" && message.Text.Contains("line-4", StringComparison.Ordinal),
+            "the fresh agent to announce its dataset"
+        );
         await Bench.SubmitAsync(Text);
         var (code, output, _) = await Bench.CallAsync("job", "watch", Job);
         Watched = (code, output);

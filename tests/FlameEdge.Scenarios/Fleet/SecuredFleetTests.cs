@@ -26,11 +26,13 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
     public void Each_agent_runs_with_its_slice_which_a_signed_task_names()
     {
         var heard = fleet.Observer.Heard.Where(message => message.Text.Length > 0).ToList();
-        var whole = heard.Where(message => message.Topic == "flameedge/job/plant/controller/spec")
+        var whole = heard
+            .Where(message => message.Topic == "flameedge/job/plant/controller/spec")
             .Select(message => (string?)JsonNode.Parse(message.Text)!["document"])
             .OfType<string>();
-        var tasks = heard.FindAll(message => message.Topic.EndsWith("/task", StringComparison.Ordinal)
-            && message.Text.Contains("trainer_", StringComparison.Ordinal));
+        var tasks = heard.FindAll(message =>
+            message.Topic.EndsWith("/task", StringComparison.Ordinal) && message.Text.Contains("trainer_", StringComparison.Ordinal)
+        );
 
         Assert.Equal(5, tasks.DistinctBy(task => task.Topic).Count());
         Assert.All(tasks, task => Assert.Contains("\"signed\"", task.Text, StringComparison.Ordinal));
@@ -51,12 +53,14 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
             ("workers get places", "flameedge/job/plant/controller/event", "\"place\""),
             ("the job runs", "flameedge/job/plant/controller/state", "\"running\""),
             ("a round is done", "/round", "\"round\""),
-            ("the job is over", "flameedge/job/plant/controller/state", "\"completed\""));
+            ("the job is over", "flameedge/job/plant/controller/state", "\"completed\"")
+        );
         story.RequireOrder(
             ("the job is submitted", "flameedge/job/plant/operator/desired", "\"job\""),
             ("the fresh agent gets its task", $"flameedge/fleet/{SecuredFleet.Fresh}/task", "trainer_"),
             ("it meets the others", $"/{SecuredFleet.Fresh}/trainer_4", "\"samples\":60"),
-            ("it has done its part", $"flameedge/fleet/{SecuredFleet.Fresh}/state", "\"done\""));
+            ("it has done its part", $"flameedge/fleet/{SecuredFleet.Fresh}/state", "\"done\"")
+        );
     }
 
     [Fact]
@@ -91,7 +95,9 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
 
         await using var attacker = await ConnectAsync("gw-3");
         await attacker.SubscribeAsync($"flameedge/job/{SecuredFleet.Job}/+/state");
-        foreach (var filter in reads.Select(read => read.Filter).Concat(["$SYS/#", "+/+/+", "flameedge/fleet/gw-0/+", "flameedge/+/+/+/spec"]))
+        foreach (
+            var filter in reads.Select(read => read.Filter).Concat(["$SYS/#", "+/+/+", "flameedge/fleet/gw-0/+", "flameedge/+/+/+/spec"])
+        )
         {
             await attacker.SubscribeAsync(filter);
         }
@@ -110,8 +116,14 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
 
         Assert.DoesNotContain(attacker.Heard, message => message.Text == "secret");
         string[] others = ["birth", "state", "task", "config", "metrics", "event"];
-        Assert.DoesNotContain(attacker.Heard, message => message.Topic.Split('/') is ["flameedge", "fleet", not "gw-3", var kind] && others.Contains(kind));
-        Assert.DoesNotContain(attacker.Heard, message => message.Topic.StartsWith("$SYS", StringComparison.Ordinal) || message.Topic.EndsWith("/spec", StringComparison.Ordinal) || message.Topic.EndsWith("/desired", StringComparison.Ordinal));
+        Assert.DoesNotContain(attacker.Heard, message =>
+            message.Topic.Split('/') is ["flameedge", "fleet", not "gw-3", var kind] && others.Contains(kind)
+        );
+        Assert.DoesNotContain(attacker.Heard, message =>
+            message.Topic.StartsWith("$SYS", StringComparison.Ordinal)
+            || message.Topic.EndsWith("/spec", StringComparison.Ordinal)
+            || message.Topic.EndsWith("/desired", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -119,7 +131,7 @@ public class SecuredFleetTests(SecuredFleet fleet) : IClassFixture<SecuredFleet>
     {
         using var foreign = await FleetIdentities.MakeAsync("gw-0");
         var own = fleet.Identities.FilesOf("gw-3");
-var stranger = foreign.FilesOf("gw-0");
+        var stranger = foreign.FilesOf("gw-0");
         PlainClient[] attackers =
         [
             await PlainClient.ConnectAsync(fleet.Broker.Port, "gw-0-x", own, showsCertificate: false),
@@ -146,8 +158,13 @@ var stranger = foreign.FilesOf("gw-0");
     public async Task A_job_that_no_agent_can_run_says_which_figure_is_short_and_where()
     {
         using var folder = new TemporaryFolder();
-        var large = SecuredFleet.Text.Replace("\"plant\"", "\"large\"", StringComparison.Ordinal)
-            .Replace("\"name\": \"aggregator\"", "\"name\": \"aggregator\", \"needs\": { \"memory\": \"900GB\" }", StringComparison.Ordinal);
+        var large = SecuredFleet
+            .Text.Replace("\"plant\"", "\"large\"", StringComparison.Ordinal)
+            .Replace(
+                "\"name\": \"aggregator\"",
+                "\"name\": \"aggregator\", \"needs\": { \"memory\": \"900GB\" }",
+                StringComparison.Ordinal
+            );
         await File.WriteAllTextAsync(folder["large.json"], large);
 
         var planned = await fleet.Bench.CallAsync("job", "plan", folder["large.json"], "--format", "json");
@@ -167,7 +184,8 @@ var stranger = foreign.FilesOf("gw-0");
     }
 
     // A connection for each: mosquitto ends one that was refused, and a further attempt on it would prove nothing. Beside the agent's own, whose name stays free.
-    private async Task<PlainClient> ConnectAsync(string agent) => await PlainClient.ConnectAsync(fleet.Broker.Port, $"{agent}-thief-{++_clients}", fleet.Identities.FilesOf(agent));
+    private async Task<PlainClient> ConnectAsync(string agent) =>
+        await PlainClient.ConnectAsync(fleet.Broker.Port, $"{agent}-thief-{++_clients}", fleet.Identities.FilesOf(agent));
 
     private async Task AttemptAsync(string agent, string topic, bool retain)
     {

@@ -50,7 +50,9 @@ internal sealed class StandbyFleet(FleetBench fleet)
         _takeovers++;
         var round = fleet.RoundOf(s_job.Name);
         await fleet.UntilAsync(
-            (_, _) => fleet.RoundOf(s_job.Name) >= round + RoundsThatProve || fleet.IsOver(s_job.Name), "further rounds");
+            (_, _) => fleet.RoundOf(s_job.Name) >= round + RoundsThatProve || fleet.IsOver(s_job.Name),
+            "further rounds"
+        );
         var pause = Stopwatch.GetElapsedTime(start);
 
         StartAgent(home, released);
@@ -105,10 +107,13 @@ internal sealed class StandbyFleet(FleetBench fleet)
         var home = string.Empty;
         await fleet.SubmitAsync(s_job.Text);
         await fleet.UntilAsync(
-            (jobs, agents) => jobs.GetValueOrDefault(s_job.Name) is { Warning: null } job && job.Generation != former
+            (jobs, agents) =>
+                jobs.GetValueOrDefault(s_job.Name) is { Warning: null } job
+                && job.Generation != former
                 && fleet.RoundOf(s_job.Name) >= FirstRounds
                 && (home = FleetKill.HomeOf(agents, s_job.Name)).Length > 0,
-            "the first rounds");
+            "the first rounds"
+        );
         return home;
     }
 }

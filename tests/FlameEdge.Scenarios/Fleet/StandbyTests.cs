@@ -13,15 +13,37 @@ public sealed class StandbyTests
     [Fact]
     public async Task A_standby_ends_the_job_with_the_same_bits_under_generated_rights_and_signed_messages()
     {
-        using var identities =
-            await FleetIdentities.MakeAsync([.. StandbyFleet.Agents, .. StandbyFleet.Controllers, "operator", "observer"]);
+        using var identities = await FleetIdentities.MakeAsync([
+            .. StandbyFleet.Agents,
+            .. StandbyFleet.Controllers,
+            "operator",
+            "observer",
+        ]);
         using var folder = new TemporaryFolder();
         var (code, _, error) = await Command.CallAsync(
-            "topology", "acl", "--any-job", "--agents", string.Join(',', StandbyFleet.Agents), "--operators", "operator,observer",
-            "--controllers", string.Join(',', StandbyFleet.Controllers), "--broker-type", "mosquitto", "--out", folder["acl"]);
+            "topology",
+            "acl",
+            "--any-job",
+            "--agents",
+            string.Join(',', StandbyFleet.Agents),
+            "--operators",
+            "operator,observer",
+            "--controllers",
+            string.Join(',', StandbyFleet.Controllers),
+            "--broker-type",
+            "mosquitto",
+            "--out",
+            folder["acl"]
+        );
         Assert.True(code == ExitCode.Ok, error);
         await using var broker = await Mosquitto.StartAsync(
-            new MosquittoSetup { Tls = identities.FilesOf("broker"), AsksForCertificates = true, AclFile = folder["acl"] });
+            new MosquittoSetup
+            {
+                Tls = identities.FilesOf("broker"),
+                AsksForCertificates = true,
+                AclFile = folder["acl"],
+            }
+        );
         await using var bench = await FleetBench.StartAsync(broker, identities);
         var fleet = new StandbyFleet(bench);
         await fleet.StartAsync();
@@ -52,8 +74,8 @@ public sealed class StandbyTests
 
         pauses.Sort();
         var median = pauses[times / 2].TotalSeconds;
-var longest = pauses[^1].TotalSeconds;
-var late = pauses.Count(static one => one > s_goal);
+        var longest = pauses[^1].TotalSeconds;
+        var late = pauses.Count(static one => one > s_goal);
         var row = string.Create(CultureInfo.InvariantCulture, $"| {times} | {median:0.0} | {longest:0.0} | {late} |");
         TestContext.Current.TestOutputHelper?.WriteLine(row);
         Assert.True(released is not null || pauses[^1] <= s_goal, row);

@@ -24,13 +24,17 @@ public class AbsentTrainerTests
 
         var result = fleet.Result;
         Assert.All(result.Rounds, Undisturbed.RequireHonestVerdicts);
-        Assert.All(result.Rounds, round => Assert.True(round.Seconds < deadline.TotalSeconds + 10, $"round {round.Round} took {round.Seconds} s\n{fleet.History}"));
+        Assert.All(result.Rounds, round =>
+            Assert.True(round.Seconds < deadline.TotalSeconds + 10, $"round {round.Round} took {round.Seconds} s\n{fleet.History}")
+        );
         Assert.All(result.Rounds.Take(2), round => Assert.All(round.Verdicts, verdict => Assert.Equal(Verdict.Counted, verdict.Verdict)));
 
         // It may have died after its update for the third round had gone up; from then on it cannot have been counted.
         Assert.All(result.Rounds.Skip(3), round => Assert.Contains(VerdictOn(round), new[] { Verdict.Left, Verdict.Absent, Verdict.Late }));
         Assert.All(result.Rounds.Skip(4), round => Assert.Equal(Verdict.Absent, VerdictOn(round)));
-        Assert.All(result.Rounds, round => Assert.All(round.Verdicts.Where(verdict => verdict.Worker != Victim), verdict => Assert.Equal(Verdict.Counted, verdict.Verdict)));
+        Assert.All(result.Rounds, round =>
+            Assert.All(round.Verdicts.Where(verdict => verdict.Worker != Victim), verdict => Assert.Equal(Verdict.Counted, verdict.Verdict))
+        );
 
         var again = await Undisturbed.RunAsync(job, replay: fleet.PathOf(KillJob.Aggregator, "result.json"));
         Assert.Equal(result.Rounds.Select(round => round.Model), again.Rounds.Select(round => round.Model));

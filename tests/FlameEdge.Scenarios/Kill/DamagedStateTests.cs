@@ -80,7 +80,10 @@ public class DamagedStateTests
     // The newest checkpoint names its model; manifests are what a person would look at.
     private static string NewestModel(string state)
     {
-        var newest = Directory.EnumerateFiles(Path.Combine(state, "manifests", "checkpoints"), "*.json").Order(StringComparer.Ordinal).Last();
+        var newest = Directory
+            .EnumerateFiles(Path.Combine(state, "manifests", "checkpoints"), "*.json")
+            .Order(StringComparer.Ordinal)
+            .Last();
         using var json = System.Text.Json.JsonDocument.Parse(File.ReadAllBytes(newest));
         return Path.Combine(state, "blobs", KillJob.Aggregator, json.RootElement.GetProperty("blob").GetString()!); // every checkpoint names one
     }

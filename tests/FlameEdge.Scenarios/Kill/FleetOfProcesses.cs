@@ -43,7 +43,10 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     }
 
     /// <summary>The record of the run, of whoever told its end.</summary>
-    public JobResult Result => JobResult.Read(PathOf(Job.Tellers.FirstOrDefault(worker => File.Exists(PathOf(worker, "result.json"))) ?? Job.Tellers[0], "result.json"));
+    public JobResult Result =>
+        JobResult.Read(
+            PathOf(Job.Tellers.FirstOrDefault(worker => File.Exists(PathOf(worker, "result.json"))) ?? Job.Tellers[0], "result.json")
+        );
 
     /// <summary>True while somebody is there who may tell of rounds.</summary>
     public bool IsGoingOn => Job.Tellers.Any(IsRunning);
@@ -78,13 +81,25 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
         Note(worker, crashAt is null ? "-- starts" : $"-- starts, to die at {crashAt}");
         _running[worker] = WorkerProcess.Start(
             WorkerProcess.Agent,
-            ["run", JobFile, "--broker", _broker, "--worker", worker, "--out", PathOf(worker), .. isResume ? ["--resume"] : Array.Empty<string>()],
+            [
+                "run",
+                JobFile,
+                "--broker",
+                _broker,
+                "--worker",
+                worker,
+                "--out",
+                PathOf(worker),
+                .. isResume ? ["--resume"] : Array.Empty<string>(),
+            ],
             crashAt,
-            line => Heard(worker, line));
+            line => Heard(worker, line)
+        );
     }
 
     /// <summary>True where a worker's process is dead and has not been started again.</summary>
-    public bool WasKilled(string worker) => _running.TryGetValue(worker, out var process) && process.HasEnded && process.ExitCode == RunningProgram.Killed;
+    public bool WasKilled(string worker) =>
+        _running.TryGetValue(worker, out var process) && process.HasEnded && process.ExitCode == RunningProgram.Killed;
 
     public bool IsRunning(string worker) => _running.TryGetValue(worker, out var process) && !process.HasEnded;
 
@@ -126,25 +141,28 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     }
 
     /// <summary>Waits for a condition. A process that fails by itself ends the wait, because the others would only wait for it.</summary>
-    public Task UntilAsync(Func<bool> isMet, string what) => _changes.UntilAsync(
-        () =>
-        {
-            if (isMet())
+    public Task UntilAsync(Func<bool> isMet, string what) =>
+        _changes.UntilAsync(
+            () =>
             {
-                return true;
-            }
+                if (isMet())
+                {
+                    return true;
+                }
 
-            var (name, failed) =
-                _running.FirstOrDefault(pair => pair.Value.HasEnded && pair.Value.ExitCode is not (0 or RunningProgram.Killed));
-            if (failed is not null)
-            {
-                Assert.Fail($"{name} ended with {failed.ExitCode} while this waited for {what}\n{History}");
-            }
+                var (name, failed) = _running.FirstOrDefault(pair =>
+                    pair.Value.HasEnded && pair.Value.ExitCode is not (0 or RunningProgram.Killed)
+                );
+                if (failed is not null)
+                {
+                    Assert.Fail($"{name} ended with {failed.ExitCode} while this waited for {what}\n{History}");
+                }
 
-            return false;
-        },
-        () => History,
-        what);
+                return false;
+            },
+            () => History,
+            what
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -159,7 +177,11 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     private void Heard(string worker, string line)
     {
         Note(worker, line);
-        if (!Job.Tellers.Contains(worker) || !line.StartsWith("round ", StringComparison.Ordinal) || !int.TryParse(line.AsSpan(6, line.IndexOf('/', StringComparison.Ordinal) - 6), out var number))
+        if (
+            !Job.Tellers.Contains(worker)
+            || !line.StartsWith("round ", StringComparison.Ordinal)
+            || !int.TryParse(line.AsSpan(6, line.IndexOf('/', StringComparison.Ordinal) - 6), out var number)
+        )
         {
             return;
         }
@@ -176,7 +198,12 @@ internal sealed class FleetOfProcesses : IAsyncDisposable
     {
         lock (_gate)
         {
-            _history.Append(TimeProvider.System.GetLocalNow().ToString("HH:mm:ss.fff")).Append(' ').Append(worker).Append(": ").AppendLine(line);
+            _history
+                .Append(TimeProvider.System.GetLocalNow().ToString("HH:mm:ss.fff"))
+                .Append(' ')
+                .Append(worker)
+                .Append(": ")
+                .AppendLine(line);
         }
     }
 }

@@ -14,20 +14,21 @@ internal static class KillCycle
             fleet.Start(worker, kills.FirstOrDefault(kill => kill.Victim == worker).Lives?[0]);
         }
 
-        await Task.WhenAll(kills.Select(async kill =>
-        {
-            foreach (var next in kill.Lives.Skip(1).Append(null))
+        await Task.WhenAll(
+            kills.Select(async kill =>
             {
-                await fleet.CrashedAsync(kill.Victim);
-                fleet.Start(kill.Victim, next);
-            }
-        }));
+                foreach (var next in kill.Lives.Skip(1).Append(null))
+                {
+                    await fleet.CrashedAsync(kill.Victim);
+                    fleet.Start(kill.Victim, next);
+                }
+            })
+        );
         await fleet.EndAsync();
     }
 
     /// <summary>Waits for the moment of a kill or a restart.</summary>
-    public static Task MomentAsync(TimeSpan after) =>
-        Task.Delay(after, TimeProvider.System); // The moment is the test's input: a process may die between any two instructions.
+    public static Task MomentAsync(TimeSpan after) => Task.Delay(after, TimeProvider.System); // The moment is the test's input: a process may die between any two instructions.
 
     /// <summary>Runs a job in which up to <paramref name="kills"/> workers die at random moments, alone or together; who died, in order.</summary>
     public static async Task<List<string>> AtRandomAsync(FleetOfProcesses fleet, Random random, int kills)
@@ -62,7 +63,13 @@ internal static class KillCycle
     }
 
     /// <summary>Runs a job whose broker dies <paramref name="kills"/> times, each at a random moment of another round, and comes back; how often it did.</summary>
-    public static async Task<int> BrokerAsync(FleetOfProcesses fleet, Mosquitto broker, Random random, int kills, Func<int, bool> comesBackEmpty)
+    public static async Task<int> BrokerAsync(
+        FleetOfProcesses fleet,
+        Mosquitto broker,
+        Random random,
+        int kills,
+        Func<int, bool> comesBackEmpty
+    )
     {
         var done = 0;
         fleet.StartAll();

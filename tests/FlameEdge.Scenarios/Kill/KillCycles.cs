@@ -28,12 +28,17 @@ public class KillCycles
             }
         }
 
-        for (var (seed, before) = (firstSeed, _table.Cycles); _table.Cycles - before < cycles && Stopwatch.GetElapsedTime(start) < stopAfter; seed++)
+        for (
+            var (seed, before) = (firstSeed, _table.Cycles);
+            _table.Cycles - before < cycles && Stopwatch.GetElapsedTime(start) < stopAfter;
+            seed++
+        )
         {
             await (seed % 4 == 3 ? BrokerAsync(seed) : AtRandomAsync(seed));
         }
 
-        var report = $"{_table}\n\n{Stopwatch.GetElapsedTime(start).TotalMinutes:0} minutes on {Environment.ProcessorCount} cores, first seed {firstSeed}.";
+        var report =
+            $"{_table}\n\n{Stopwatch.GetElapsedTime(start).TotalMinutes:0} minutes on {Environment.ProcessorCount} cores, first seed {firstSeed}.";
         Say(report);
         if (Environment.GetEnvironmentVariable("FLAMEEDGE_KILL_REPORT") is { Length: > 0 } path)
         {
@@ -47,27 +52,37 @@ public class KillCycles
     private static IEnumerable<(List<(string Worker, string Label)> Points, bool HasFiles)> Matrix(bool hasFiles)
     {
         var roles = KillPoints.OfJob(hasFiles).GroupBy(point => point.Worker).Select(points => points.ToList()).ToList();
-        return Enumerable.Range(0, roles.Max(points => points.Count))
+        return Enumerable
+            .Range(0, roles.Max(points => points.Count))
             .Select(at => (roles.Where(points => at < points.Count).Select(points => points[at]).ToList(), hasFiles));
     }
 
-    private Task LabelledAsync(List<(string Worker, string Label)> points, bool hasFiles) => RunAsync(
-        KillJob.Tree(hasFiles: hasFiles),
-        string.Join(", ", points.Select(point => $"{Role(point.Worker)} at {point.Label}")),
-        async (fleet, _) =>
-        {
-            await KillCycle.AtPointsAsync(fleet, [.. points.Select(point => (point.Worker, KillPoints.LivesOf(point.Label)))]);
-            return [.. points.SelectMany(point => KillPoints.LivesOf(point.Label).Select(_ => (Role(point.Worker), point.Label)))];
-        });
+    private Task LabelledAsync(List<(string Worker, string Label)> points, bool hasFiles) =>
+        RunAsync(
+            KillJob.Tree(hasFiles: hasFiles),
+            string.Join(", ", points.Select(point => $"{Role(point.Worker)} at {point.Label}")),
+            async (fleet, _) =>
+            {
+                await KillCycle.AtPointsAsync(fleet, [.. points.Select(point => (point.Worker, KillPoints.LivesOf(point.Label)))]);
+                return [.. points.SelectMany(point => KillPoints.LivesOf(point.Label).Select(_ => (Role(point.Worker), point.Label)))];
+            }
+        );
 
-    private Task AtRandomAsync(int seed) => RunAsync(KillJob.Tree(hasFiles: seed % 2 == 0), $"random {seed}", async (fleet, _) =>
-        [.. (await KillCycle.AtRandomAsync(fleet, new Random(seed), KillsPerRun)).Select(worker => (Role(worker), "random"))]);
+    private Task AtRandomAsync(int seed) =>
+        RunAsync(KillJob.Tree(hasFiles: seed % 2 == 0), $"random {seed}", async (fleet, _) =>
+            [.. (await KillCycle.AtRandomAsync(fleet, new Random(seed), KillsPerRun)).Select(worker => (Role(worker), "random"))]
+        );
 
     private Task BrokerAsync(int seed) => RunAsync(KillJob.Large(), $"broker {seed}", async (fleet, broker) =>
-    {
-        var done = await KillCycle.BrokerAsync(fleet, broker, new Random(seed), kills: 4, at => at % 2 == 0);
-        return [.. Enumerable.Range(0, done).Select(at => ("broker", at % 2 == 0 ? "random, came back empty" : "random, came back with its data"))];
-    });
+        {
+            var done = await KillCycle.BrokerAsync(fleet, broker, new Random(seed), kills: 4, at => at % 2 == 0);
+            return
+            [
+                .. Enumerable
+                    .Range(0, done)
+                    .Select(at => ("broker", at % 2 == 0 ? "random, came back empty" : "random, came back with its data")),
+            ];
+        });
 
     private async Task RunAsync(KillJob job, string name, Func<FleetOfProcesses, Mosquitto, Task<List<(string Role, string Point)>>> kill)
     {
@@ -89,12 +104,15 @@ public class KillCycles
         }
 
         _table.Add(name, kills, failure is null);
-        Say($"{name}: {kills.Count} kills, {(failure is null ? "bit-identical" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {_table.Cycles} cycles, {_table.Failures} failures");
+        Say(
+            $"{name}: {kills.Count} kills, {(failure is null ? "bit-identical" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s; so far {_table.Cycles} cycles, {_table.Failures} failures"
+        );
     }
 
     private static string Role(string worker) => worker[..worker.IndexOf('_', StringComparison.Ordinal)];
 
-    private static int Setting(string name, int otherwise) => int.TryParse(Environment.GetEnvironmentVariable(name), out var value) ? value : otherwise;
+    private static int Setting(string name, int otherwise) =>
+        int.TryParse(Environment.GetEnvironmentVariable(name), out var value) ? value : otherwise;
 
     private static void Say(string line) => Console.WriteLine(line);
 }

@@ -20,47 +20,77 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
     /// <summary>One aggregator over two middle aggregators over four trainers; everybody must be counted.</summary>
     /// <param name="rounds">Rounds to run.</param>
     /// <param name="hasFiles">True for updates above 16 KiB, which are stored in files and not in rows.</param>
-    public static KillJob Tree(int rounds = 6, bool hasFiles = false) => new(
-        "kill-tree",
-        Job(
+    public static KillJob Tree(int rounds = 6, bool hasFiles = false) =>
+        new(
             "kill-tree",
-            TreeTopology,
-            Machines(4, windows: 150, "region", isOnDevices: false, "north", "north", "south", "south"),
-            hasFiles ? "\"hidden\": [64, 64]" : "\"hidden\": [12]",
-            epochs: hasFiles ? 2 : 6,
-            rounds,
-            "all",
-            s_long),
-        [Aggregator, "middle_0", "middle_1", "trainer_0", "trainer_1", "trainer_2", "trainer_3"],
-        rounds);
+            Job(
+                "kill-tree",
+                TreeTopology,
+                Machines(4, windows: 150, "region", isOnDevices: false, "north", "north", "south", "south"),
+                hasFiles ? "\"hidden\": [64, 64]" : "\"hidden\": [12]",
+                epochs: hasFiles ? 2 : 6,
+                rounds,
+                "all",
+                s_long
+            ),
+            [Aggregator, "middle_0", "middle_1", "trainer_0", "trainer_1", "trainer_2", "trainer_3"],
+            rounds
+        );
 
     /// <summary>One aggregator over trainers.</summary>
-    public static KillJob Flat(int trainers, int rounds, string quorum = "all", TimeSpan? deadline = null, int epochs = 6) => new(
-        "kill-flat",
-        Job("kill-flat", FlatTopology, Machines(trainers, windows: 150, "region"), "\"hidden\": [12]", epochs, rounds, quorum, deadline ?? s_long),
-        [Aggregator, .. Enumerable.Range(0, trainers).Select(Trainer)],
-        rounds);
+    public static KillJob Flat(int trainers, int rounds, string quorum = "all", TimeSpan? deadline = null, int epochs = 6) =>
+        new(
+            "kill-flat",
+            Job(
+                "kill-flat",
+                FlatTopology,
+                Machines(trainers, windows: 150, "region"),
+                "\"hidden\": [12]",
+                epochs,
+                rounds,
+                quorum,
+                deadline ?? s_long
+            ),
+            [Aggregator, .. Enumerable.Range(0, trainers).Select(Trainer)],
+            rounds
+        );
 
     /// <summary>Trainers with updates of 1.2 MB, that is five chunks each way: a broker that dies is sure to hold parts of some.</summary>
-    public static KillJob Large(int rounds = 4, string name = "kill-large", string more = "") => new(
-        name,
-        Job(name, FlatTopology, Machines(3, windows: 32, "region"), "\"hidden\": [512, 512]", epochs: 1, rounds, "all", s_long, more),
-        [Aggregator, Trainer(0), Trainer(1), Trainer(2)],
-        rounds);
+    public static KillJob Large(int rounds = 4, string name = "kill-large", string more = "") =>
+        new(
+            name,
+            Job(name, FlatTopology, Machines(3, windows: 32, "region"), "\"hidden\": [512, 512]", epochs: 1, rounds, "all", s_long, more),
+            [Aggregator, Trainer(0), Trainer(1), Trainer(2)],
+            rounds
+        );
 
     /// <summary>Two trainers that send a tenth of their change and keep the rest for the next round.</summary>
-    public static KillJob Sparse(int rounds = 4) => new(
-        "kill-sparse",
-        Job("kill-sparse", SparseTopology, Machines(2, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long),
-        [Aggregator, Trainer(0), Trainer(1)],
-        rounds);
+    public static KillJob Sparse(int rounds = 4) =>
+        new(
+            "kill-sparse",
+            Job("kill-sparse", SparseTopology, Machines(2, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long),
+            [Aggregator, Trainer(0), Trainer(1)],
+            rounds
+        );
 
     /// <summary>One aggregator, which may run anywhere, over trainers whose data lie on the devices <c>gw-0</c>, <c>gw-1</c>, …, as a controller runs it.</summary>
-    public static KillJob OnFleet(int trainers, int rounds, TimeSpan lease, string name = "kill-fleet") => new(
-        name,
-        Job(name, FlatTopology, Machines(trainers, windows: 150, "region", isOnDevices: true), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long, $$""", "fleet": { "lease": "{{lease.TotalSeconds.ToString(CultureInfo.InvariantCulture)}}s", "retries": 100 }"""),
-        [Aggregator, .. Enumerable.Range(0, trainers).Select(Trainer)],
-        rounds);
+    public static KillJob OnFleet(int trainers, int rounds, TimeSpan lease, string name = "kill-fleet") =>
+        new(
+            name,
+            Job(
+                name,
+                FlatTopology,
+                Machines(trainers, windows: 150, "region", isOnDevices: true),
+                "\"hidden\": [12]",
+                epochs: 6,
+                rounds,
+                "all",
+                s_long,
+                $$""", "fleet": { "lease": "{{lease.TotalSeconds.ToString(CultureInfo.InvariantCulture)}}s", "retries": 100 }"""
+            ),
+            [Aggregator, .. Enumerable.Range(0, trainers).Select(Trainer)],
+            rounds
+        );
 
     /// <summary>Four trainers below an aggregator, learning in a way of its own.</summary>
     /// <param name="name">The job's name.</param>
@@ -70,20 +100,33 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
     /// <param name="deadline">Of a round; null where everybody is waited for.</param>
     /// <param name="rounds">Rounds to run.</param>
     /// <param name="channel">Keys of the channel, JSON.</param>
-    public static KillJob Mode(string name, string more = "", string aggregator = "", string quorum = "all", TimeSpan? deadline = null, int rounds = 6, string channel = "") => new(
-        name,
-        Job(
+    public static KillJob Mode(
+        string name,
+        string more = "",
+        string aggregator = "",
+        string quorum = "all",
+        TimeSpan? deadline = null,
+        int rounds = 6,
+        string channel = ""
+    ) =>
+        new(
             name,
-            FlatTopology.Replace("\"name\": \"aggregator\"", $"\"name\": \"aggregator\"{aggregator}", StringComparison.Ordinal).Replace("\"name\": \"param\"", $"\"name\": \"param\"{channel}", StringComparison.Ordinal),
-            Machines(4, windows: 150, "region"),
-            "\"hidden\": [12]",
-            epochs: 6,
-            rounds,
-            quorum,
-            deadline ?? s_long,
-            more),
-        [Aggregator, .. Enumerable.Range(0, 4).Select(Trainer)],
-        rounds);
+            Job(
+                name,
+                FlatTopology
+                    .Replace("\"name\": \"aggregator\"", $"\"name\": \"aggregator\"{aggregator}", StringComparison.Ordinal)
+                    .Replace("\"name\": \"param\"", $"\"name\": \"param\"{channel}", StringComparison.Ordinal),
+                Machines(4, windows: 150, "region"),
+                "\"hidden\": [12]",
+                epochs: 6,
+                rounds,
+                quorum,
+                deadline ?? s_long,
+                more
+            ),
+            [Aggregator, .. Enumerable.Range(0, 4).Select(Trainer)],
+            rounds
+        );
 
     /// <summary>Four trainers whose rounds end with the third update.</summary>
     public static KillJob Eager(string name, int rounds = 10)
@@ -96,42 +139,68 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
     public static KillJob Ring(string name, int rounds = 6)
     {
         string[] members = [.. Enumerable.Range(0, 4).Select(Trainer)];
-        return new(name, Job(name, RingTopology, Machines(4, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long), members, rounds) { Tellers = members };
+        return new(
+            name,
+            Job(name, RingTopology, Machines(4, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long),
+            members,
+            rounds
+        )
+        {
+            Tellers = members,
+        };
     }
 
     /// <summary>Two groups of two trainers, each summing among itself, below one aggregator.</summary>
-    public static KillJob Hybrid(string name, int rounds = 6) => new(
-        name,
-        Job(name, HybridTopology, Machines(4, windows: 150, "region", isOnDevices: false, "north", "north", "south", "south"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long),
-        [Aggregator, .. Enumerable.Range(0, 4).Select(Trainer)],
-        rounds);
+    public static KillJob Hybrid(string name, int rounds = 6) =>
+        new(
+            name,
+            Job(
+                name,
+                HybridTopology,
+                Machines(4, windows: 150, "region", isOnDevices: false, "north", "north", "south", "south"),
+                "\"hidden\": [12]",
+                epochs: 6,
+                rounds,
+                "all",
+                s_long
+            ),
+            [Aggregator, .. Enumerable.Range(0, 4).Select(Trainer)],
+            rounds
+        );
 
     /// <summary>Four trainers under two aggregators in the middle; a coordinator says who works with whom.</summary>
     /// <param name="name">The job's name.</param>
     /// <param name="aggregator">Keys of the aggregators' roles, JSON.</param>
     /// <param name="rounds">Rounds to run.</param>
-    public static KillJob Coordinated(string name, string aggregator = "", int rounds = 6) => new(
-        name,
-        Job(
+    public static KillJob Coordinated(string name, string aggregator = "", int rounds = 6) =>
+        new(
             name,
-            CoordinatedTopology.Replace("\"name\": \"aggregator\"", $"\"name\": \"aggregator\"{aggregator}", StringComparison.Ordinal).Replace("\"name\": \"middle\"", $"\"name\": \"middle\"{aggregator}", StringComparison.Ordinal),
-            Machines(4, windows: 150, "region"),
-            "\"hidden\": [12]",
-            epochs: 6,
-            rounds,
-            "all",
-            s_long),
-        [Aggregator, "coordinator_0", "middle_0", "middle_1", .. Enumerable.Range(0, 4).Select(Trainer)],
-        rounds);
+            Job(
+                name,
+                CoordinatedTopology
+                    .Replace("\"name\": \"aggregator\"", $"\"name\": \"aggregator\"{aggregator}", StringComparison.Ordinal)
+                    .Replace("\"name\": \"middle\"", $"\"name\": \"middle\"{aggregator}", StringComparison.Ordinal),
+                Machines(4, windows: 150, "region"),
+                "\"hidden\": [12]",
+                epochs: 6,
+                rounds,
+                "all",
+                s_long
+            ),
+            [Aggregator, "coordinator_0", "middle_0", "middle_1", .. Enumerable.Range(0, 4).Select(Trainer)],
+            rounds
+        );
 
     /// <summary>Four trainers that share themselves out over two aggregators in the middle.</summary>
     /// <param name="name">The job's name.</param>
     /// <param name="rounds">Rounds to run.</param>
-    public static KillJob Replicated(string name, int rounds = 8) => new(
-        name,
-        Job(name, ReplicatedTopology, Machines(4, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long),
-        [Aggregator, "middle_0", "middle_1", .. Enumerable.Range(0, 4).Select(Trainer)],
-        rounds);
+    public static KillJob Replicated(string name, int rounds = 8) =>
+        new(
+            name,
+            Job(name, ReplicatedTopology, Machines(4, windows: 150, "region"), "\"hidden\": [12]", epochs: 6, rounds, "all", s_long),
+            [Aggregator, "middle_0", "middle_1", .. Enumerable.Range(0, 4).Select(Trainer)],
+            rounds
+        );
 
     /// <summary>The same job with boosted trees of depth 3, as many as its rounds complete.</summary>
     public KillJob WithTrees(string name)
@@ -139,7 +208,12 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
         const int Depth = 3;
         var job = JsonNode.Parse(Text)!.AsObject();
         job["job"] = name;
-        job["model"] = new JsonObject { ["kind"] = "trees", ["trees"] = Rounds - Depth, ["depth"] = Depth };
+        job["model"] = new JsonObject
+        {
+            ["kind"] = "trees",
+            ["trees"] = Rounds - Depth,
+            ["depth"] = Depth,
+        };
         job.Remove("training");
         return this with { Name = name, Text = job.ToJsonString() };
     }
@@ -155,19 +229,30 @@ internal sealed record KillJob(string Name, string Text, IReadOnlyList<string> W
             var path = Path.Combine(folder, $"{dataset!["name"]}.csv");
             var random = new Random(index);
             var states = (string)dataset["name"]! == "test" ? faults : [faults[index % faults.Length]];
-            File.WriteAllLines(path, [index % 2 == 0 ? "speed,load,state" : "load,speed,state", .. Enumerable.Range(0, 120).Select(row => Row(row % 2 == 0 ? "ok" : states[row / 2 % states.Length], index % 2 == 0, random))]);
+            File.WriteAllLines(
+                path,
+                [
+                    index % 2 == 0 ? "speed,load,state" : "load,speed,state",
+                    .. Enumerable
+                        .Range(0, 120)
+                        .Select(row => Row(row % 2 == 0 ? "ok" : states[row / 2 % states.Length], index % 2 == 0, random)),
+                ]
+            );
             dataset.AsObject().Remove("format");
             dataset.AsObject().Remove("generator");
             dataset["path"] = path;
             dataset["label"] = "state";
         }
 
-        return this with { Text = job.ToJsonString() };
+        return this with
+        {
+            Text = job.ToJsonString(),
+        };
 
         string Row(string state, bool isSpeedFirst, Random random)
         {
             var speed = Value(state is "worn" or "hot" ? 3 : 0);
-var load = Value(state is "loose" or "hot" ? 3 : 0);
+            var load = Value(state is "loose" or "hot" ? 3 : 0);
             return isSpeedFirst ? $"{speed},{load},{state}" : $"{load},{speed},{state}";
 
             string Value(double middle) => (middle + random.NextDouble()).ToString("0.000", CultureInfo.InvariantCulture);
@@ -213,24 +298,43 @@ var load = Value(state is "loose" or "hot" ? 3 : 0);
           { "name": "plans-trainer", "pair": ["trainer", "coordinator"] }, { "name": "plans-middle", "pair": ["middle", "coordinator"] }, { "name": "plans-top", "pair": ["aggregator", "coordinator"] } ]
         """;
 
-    private static string Machines(int count, int windows, string label, bool isOnDevices = false, params string[] regions) => string.Join(",\n", Enumerable.Range(0, count).Select(site =>
-    {
-        var labels = regions.Length == 0 ? string.Empty : $$""", "labels": { "{{label}}": "{{regions[site]}}" }""";
-        return $$"""{ "name": "machine-{{site}}", "format": "vibration", "generator": { "sites": {{count}}, "site": {{site}}, "windows": {{windows}} }, "standardize": "local"{{labels}}{{(isOnDevices ? $$""", "agents": "gw-{{site}}" """ : string.Empty)}} }""";
-    }));
+    private static string Machines(int count, int windows, string label, bool isOnDevices = false, params string[] regions) =>
+        string.Join(
+            ",\n",
+            Enumerable
+                .Range(0, count)
+                .Select(site =>
+                {
+                    var labels = regions.Length == 0 ? string.Empty : $$""", "labels": { "{{label}}": "{{regions[site]}}" }""";
+                    return $$"""{ "name": "machine-{{site}}", "format": "vibration", "generator": { "sites": {{count}}, "site": {{site}}, "windows": {{windows}} }, "standardize": "local"{{labels}}{{(isOnDevices ? $$""", "agents": "gw-{{site}}" """ : string.Empty)}} }""";
+                })
+        );
 
-    private static string Job(string name, string topology, string machines, string hidden, int epochs, int rounds, string quorum, TimeSpan deadline, string more = "") => $$"""
-        {
-          "job": "{{name}}", "seed": 3,
-          "topology": { {{topology}} },
-          "datasets": [
-            {{machines}},
-            { "name": "test", "format": "vibration", "generator": { "sites": 4, "windows": 20, "site": -1, "test": 1 }, "standardize": "local" }
-          ],
-          "evaluation": "test",
-          "model": { "kind": "mlp", {{hidden}} },
-          "training": { "learningRate": 0.05, "epochs": {{epochs}}, "batchSize": 16 },
-          "rounds": { "count": {{rounds}}, "quorum": "{{quorum}}", "deadline": "{{deadline.TotalSeconds.ToString(CultureInfo.InvariantCulture)}}s", "patience": "180s" }{{more}}
-        }
-        """;
+    private static string Job(
+        string name,
+        string topology,
+        string machines,
+        string hidden,
+        int epochs,
+        int rounds,
+        string quorum,
+        TimeSpan deadline,
+        string more = ""
+    ) =>
+        $$"""
+            {
+              "job": "{{name}}", "seed": 3,
+              "topology": { {{topology}} },
+              "datasets": [
+                {{machines}},
+                { "name": "test", "format": "vibration", "generator": { "sites": 4, "windows": 20, "site": -1, "test": 1 }, "standardize": "local" }
+              ],
+              "evaluation": "test",
+              "model": { "kind": "mlp", {{hidden}} },
+              "training": { "learningRate": 0.05, "epochs": {{epochs}}, "batchSize": 16 },
+              "rounds": { "count": {{rounds}}, "quorum": "{{quorum}}", "deadline": "{{deadline.TotalSeconds.ToString(
+                CultureInfo.InvariantCulture
+            )}}s", "patience": "180s" }{{more}}
+            }
+            """;
 }

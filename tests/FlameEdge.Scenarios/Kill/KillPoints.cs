@@ -10,7 +10,10 @@ internal static class KillPoints
     [
         .. Of("trainer_1", ["trained", "update-kept", "update-sent", .. s_ofEverybody]),
         .. Of("middle_0", ["middle-ended", .. s_ofUpperSides, "middle-aggregated", "middle-kept", "middle-sent", .. s_ofEverybody]),
-        .. Of(KillJob.Aggregator, [.. s_ofUpperSides, "round-aggregated", "model-stored", "round-committed", "job-ended", .. s_ofEverybody]),
+        .. Of(
+            KillJob.Aggregator,
+            [.. s_ofUpperSides, "round-aggregated", "model-stored", "round-committed", "job-ended", .. s_ofEverybody]
+        ),
     ];
 
     /// <summary>The points of a job. With updates in rows only the top aggregator writes files.</summary>
@@ -18,12 +21,14 @@ internal static class KillPoints
         All.Where(point => hasFiles || point.Label != "file-before-rename" || point.Worker == KillJob.Aggregator);
 
     /// <summary>The turns of a point somebody dies at, one life after the other. State is written at the start already: its later turns fall into rounds.</summary>
-    public static string[] LivesOf(string label) => label switch
-    {
-        "file-before-rename" or "state-before-commit" or "state-after-commit" => [$"{label}:4", $"{label}:2"],
-        "middle-ended" or "job-ended" => [label],
-        _ => [$"{label}:1", $"{label}:2"],
-    };
+    public static string[] LivesOf(string label) =>
+        label switch
+        {
+            "file-before-rename" or "state-before-commit" or "state-after-commit" => [$"{label}:4", $"{label}:2"],
+            "middle-ended" or "job-ended" => [label],
+            _ => [$"{label}:1", $"{label}:2"],
+        };
 
-    private static IEnumerable<(string Worker, string Label)> Of(string worker, IEnumerable<string> labels) => labels.Select(label => (worker, label));
+    private static IEnumerable<(string Worker, string Label)> Of(string worker, IEnumerable<string> labels) =>
+        labels.Select(label => (worker, label));
 }

@@ -7,9 +7,13 @@ namespace FlameEdge.Scenarios.Kill;
 [Trait("group", "all")]
 public class LabelledKillTests
 {
-    public static TheoryData<string, string, bool> Points { get; } = new(
-        KillPoints.OfJob(hasFiles: false).Select(point => (point.Worker, point.Label, false))
-            .Concat(KillPoints.OfJob(hasFiles: true).Select(point => (point.Worker, point.Label, true))));
+    public static TheoryData<string, string, bool> Points { get; } =
+        new(
+            KillPoints
+                .OfJob(hasFiles: false)
+                .Select(point => (point.Worker, point.Label, false))
+                .Concat(KillPoints.OfJob(hasFiles: true).Select(point => (point.Worker, point.Label, true)))
+        );
 
     [Theory(Explicit = true)]
     [MemberData(nameof(Points))]

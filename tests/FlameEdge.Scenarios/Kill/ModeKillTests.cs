@@ -33,7 +33,10 @@ public class ModeKillTests
         await using var broker = await Mosquitto.StartAsync();
         await using var fleet = new FleetOfProcesses(mode.Job, broker.Port);
 
-        await KillCycle.AtPointsAsync(fleet, [("trainer_0", ["group-sent:2"]), ("trainer_3", ["ring-part-sent:2"]), (KillJob.Aggregator, ["update-stored:3"])]);
+        await KillCycle.AtPointsAsync(
+            fleet,
+            [("trainer_0", ["group-sent:2"]), ("trainer_3", ["ring-part-sent:2"]), (KillJob.Aggregator, ["update-stored:3"])]
+        );
 
         await mode.RequireAsync(fleet);
     }
@@ -49,7 +52,8 @@ public class ModeKillTests
 
         await KillCycle.AtPointsAsync(
             fleet,
-            [("trainer_1", ["update-kept:4"]), ("middle_1", ["middle-aggregated:7"]), (KillJob.Aggregator, ["round-aggregated:10"])]);
+            [("trainer_1", ["update-kept:4"]), ("middle_1", ["middle-aggregated:7"]), (KillJob.Aggregator, ["round-aggregated:10"])]
+        );
 
         await mode.RequireAsync(fleet);
     }
@@ -66,7 +70,9 @@ public class ModeKillTests
         await KillCycle.AtPointsAsync(fleet, [("coordinator_0", ["plan-kept:2"]), ("middle_1", ["middle-kept:1"])]);
 
         await mode.RequireAsync(fleet);
-        Assert.All(fleet.Result.Rounds, round => Assert.Equal(4, round.Verdicts.Count(verdict => verdict.Worker.StartsWith("trainer_", StringComparison.Ordinal))));
+        Assert.All(fleet.Result.Rounds, round =>
+            Assert.Equal(4, round.Verdicts.Count(verdict => verdict.Worker.StartsWith("trainer_", StringComparison.Ordinal)))
+        );
     }
 
     /// <summary>One of two replicas dies for good while it holds an update of the round: the job goes on with the other, and no trainer is lost to it.</summary>
@@ -90,10 +96,19 @@ public class ModeKillTests
         Assert.All(fleet.Result.Rounds, round =>
         {
             Assert.Equal(RoundOutcome.Completed, round.Outcome);
-            Assert.Equal(round.Samples, round.Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Via: not null }).Sum(verdict => verdict.Samples));
+            Assert.Equal(
+                round.Samples,
+                round.Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Via: not null }).Sum(verdict => verdict.Samples)
+            );
             Assert.Equal(4, round.Verdicts.Count(verdict => verdict.Worker.StartsWith("trainer_", StringComparison.Ordinal)));
         });
-        Assert.Equal(["middle_0", "middle_0", "middle_0", "middle_0"], fleet.Result.Rounds[^1].Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Via: not null }).Select(verdict => verdict.Via));
+        Assert.Equal(
+            ["middle_0", "middle_0", "middle_0", "middle_0"],
+            fleet
+                .Result.Rounds[^1]
+                .Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Via: not null })
+                .Select(verdict => verdict.Via)
+        );
     }
 
     /// <summary>
@@ -108,22 +123,35 @@ public class ModeKillTests
         var isQuick = Environment.GetEnvironmentVariable("FLAMEEDGE_KILL_QUICK") == "1";
         var tables = new List<string>();
         var failures = 0;
-        foreach (var mode in ModeKill.All.Where(mode => string.IsNullOrEmpty(only) || mode.Name.Contains(only, StringComparison.Ordinal)).Select(mode => mode.Longer))
+        foreach (
+            var mode in ModeKill
+                .All.Where(mode => string.IsNullOrEmpty(only) || mode.Name.Contains(only, StringComparison.Ordinal))
+                .Select(mode => mode.Longer)
+        )
         {
             var table = new KillTable(mode.IsExact ? "bit-identical" : "complete and sound");
-            IReadOnlyList<IReadOnlyList<(string Victim, string[] Lives)>> runs = isQuick ? [mode.Points] : [.. mode.Points.Select(victim => new[] { victim })];
+            IReadOnlyList<IReadOnlyList<(string Victim, string[] Lives)>> runs = isQuick
+                ? [mode.Points]
+                : [.. mode.Points.Select(victim => new[] { victim })];
             foreach (var victims in runs)
             {
                 await RunAsync(mode, table, $"{mode.Name}, {string.Join(" and ", victims.Select(victim => victim.Victim))}", async fleet =>
                 {
                     await KillCycle.AtPointsAsync(fleet, victims);
-                    return [.. victims.SelectMany(victim => victim.Lives.Select(life => (Role(victim.Victim), life[..life.IndexOf(':', StringComparison.Ordinal)])))];
+                    return
+                    [
+                        .. victims.SelectMany(victim =>
+                            victim.Lives.Select(life => (Role(victim.Victim), life[..life.IndexOf(':', StringComparison.Ordinal)]))
+                        ),
+                    ];
                 });
             }
 
             for (var seed = 1; !isQuick && table.Cycles < KillsPerMode && seed < 10; seed++)
             {
-                await RunAsync(mode, table, $"{mode.Name}, random {seed}", async fleet => [.. (await KillCycle.AtRandomAsync(fleet, new Random(seed), kills: 4)).Select(worker => (Role(worker), "random"))]);
+                await RunAsync(mode, table, $"{mode.Name}, random {seed}", async fleet =>
+                    [.. (await KillCycle.AtRandomAsync(fleet, new Random(seed), kills: 4)).Select(worker => (Role(worker), "random"))]
+                );
             }
 
             tables.Add($"## {mode.Name}\n\n{table}\n");
@@ -138,7 +166,12 @@ public class ModeKillTests
         Assert.Equal(0, failures);
     }
 
-    private static async Task RunAsync(ModeKill mode, KillTable table, string name, Func<FleetOfProcesses, Task<List<(string Role, string Point)>>> kill)
+    private static async Task RunAsync(
+        ModeKill mode,
+        KillTable table,
+        string name,
+        Func<FleetOfProcesses, Task<List<(string Role, string Point)>>> kill
+    )
     {
         var start = Stopwatch.GetTimestamp();
         await using var broker = await Mosquitto.StartAsync(isPersistent: true);
@@ -157,7 +190,9 @@ public class ModeKillTests
         }
 
         table.Add(name, kills, failure is null);
-        Console.WriteLine($"{name}: {kills.Count} kills, {(failure is null ? "as it must be" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s");
+        Console.WriteLine(
+            $"{name}: {kills.Count} kills, {(failure is null ? "as it must be" : "FAILED")}, {Stopwatch.GetElapsedTime(start).TotalSeconds:0} s"
+        );
     }
 
     private static string Role(string worker) => worker[..worker.IndexOf('_', StringComparison.Ordinal)];

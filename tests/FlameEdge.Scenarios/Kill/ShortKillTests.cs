@@ -16,7 +16,12 @@ public class ShortKillTests
         var expected = await Undisturbed.Of(job);
         await using var broker = await Mosquitto.StartAsync();
         await using var fleet = new FleetOfProcesses(job, broker.Port);
-        (string Worker, string Point)[] kills = [("trainer_1", "update-kept:2"), ("middle_0", "update-stored:3"), (KillJob.Aggregator, "round-committed:3")];
+        (string Worker, string Point)[] kills =
+        [
+            ("trainer_1", "update-kept:2"),
+            ("middle_0", "update-stored:3"),
+            (KillJob.Aggregator, "round-committed:3"),
+        ];
         foreach (var worker in job.Workers)
         {
             fleet.Start(worker, kills.FirstOrDefault(kill => kill.Worker == worker).Point);
@@ -48,7 +53,10 @@ public class ShortKillTests
         await using var fleet = new FleetOfProcesses(job, broker.Port);
 
         // Between the error and the update it belongs to, with the update kept and not sent, and with an update stored and not yet answered.
-        await KillCycle.AtPointsAsync(fleet, [(KillJob.Trainer(0), ["error-kept:2"]), (KillJob.Trainer(1), ["update-kept:2"]), (KillJob.Aggregator, ["update-stored:5"])]);
+        await KillCycle.AtPointsAsync(
+            fleet,
+            [(KillJob.Trainer(0), ["error-kept:2"]), (KillJob.Trainer(1), ["update-kept:2"]), (KillJob.Aggregator, ["update-stored:5"])]
+        );
 
         Undisturbed.RequireSame(expected, fleet);
     }

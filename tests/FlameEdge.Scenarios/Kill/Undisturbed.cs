@@ -49,16 +49,25 @@ internal static class Undisturbed
     {
         Assert.Equal(round.Verdicts.Select(verdict => verdict.Worker).Distinct(), round.Verdicts.Select(verdict => verdict.Worker));
         var counted = round.Verdicts.Where(verdict => verdict.Verdict == Verdict.Counted).ToList();
-        Assert.Equal(round.Outcome == RoundOutcome.Completed ? round.Samples : 0, counted.Where(verdict => verdict.Via is null).Sum(verdict => verdict.Samples));
+        Assert.Equal(
+            round.Outcome == RoundOutcome.Completed ? round.Samples : 0,
+            counted.Where(verdict => verdict.Via is null).Sum(verdict => verdict.Samples)
+        );
         Assert.All(counted.Where(verdict => verdict.Via is null), verdict =>
         {
             var below = counted.Where(under => under.Via == verdict.Worker).ToList();
-            Assert.True(below.Count == 0 || below.Sum(under => under.Samples) == verdict.Samples, $"{verdict.Worker} brought {verdict.Samples} samples, its workers {below.Sum(under => under.Samples)}");
+            Assert.True(
+                below.Count == 0 || below.Sum(under => under.Samples) == verdict.Samples,
+                $"{verdict.Worker} brought {verdict.Samples} samples, its workers {below.Sum(under => under.Samples)}"
+            );
         });
     }
 
     // All of a round but its time, its bytes on the wire and where it was measured.
     private static string Bits(RoundResult round) =>
         $"{round.Round} {round.Outcome} {round.Base[..12]} -> {round.Model[..12]} step 2^{round.StepExponent} of {round.WeightLimit}, {round.Samples} samples, accuracy {round.Accuracy}, loss {round.Loss}/{round.TrainingLoss}: "
-        + string.Join(", ", round.Verdicts.Select(verdict => $"{verdict.Worker}({verdict.Via}) {verdict.Verdict} {verdict.Samples} {verdict.Loss}"));
+        + string.Join(
+            ", ",
+            round.Verdicts.Select(verdict => $"{verdict.Worker}({verdict.Via}) {verdict.Verdict} {verdict.Samples} {verdict.Loss}")
+        );
 }

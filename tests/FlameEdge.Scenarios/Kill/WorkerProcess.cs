@@ -5,7 +5,10 @@ namespace FlameEdge.Scenarios.Kill;
 /// <summary>One process of a test that runs workers of a job.</summary>
 internal static class WorkerProcess
 {
-    private static readonly string s_builtTool = Path.Combine(AppContext.BaseDirectory, OperatingSystem.IsWindows() ? "flame-edge.exe" : "flame-edge");
+    private static readonly string s_builtTool = Path.Combine(
+        AppContext.BaseDirectory,
+        OperatingSystem.IsWindows() ? "flame-edge.exe" : "flame-edge"
+    );
 
     /// <summary>The operator's tool.</summary>
     public static string Tool { get; } = File.Exists(s_builtTool) ? s_builtTool : Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
@@ -21,19 +24,26 @@ internal static class WorkerProcess
     /// <param name="arguments">Its command line.</param>
     /// <param name="crashAt">The labelled point it dies at; null for none.</param>
     /// <param name="said">Told every line.</param>
-    public static RunningProgram Start(string program, IEnumerable<string> arguments, string? crashAt = null, Action<string>? said = null) => RunningProgram.Start(
-        program,
-        arguments,
-        environment =>
-        {
-            environment.Remove("FLAMEEDGE_CRASH_AT");
-
-            // Hundreds of short lives: compile quickly rather than well. What is called often is compiled again, for some learn in code of our own.
-            environment["DOTNET_TieredPGO"] = "0";
-            if (crashAt is not null)
+    public static RunningProgram Start(
+        string program,
+        IEnumerable<string> arguments,
+        string? crashAt = null,
+        Action<string>? said = null
+    ) =>
+        RunningProgram.Start(
+            program,
+            arguments,
+            environment =>
             {
-                environment["FLAMEEDGE_CRASH_AT"] = crashAt;
-            }
-        },
-        said);
+                environment.Remove("FLAMEEDGE_CRASH_AT");
+
+                // Hundreds of short lives: compile quickly rather than well. What is called often is compiled again, for some learn in code of our own.
+                environment["DOTNET_TieredPGO"] = "0";
+                if (crashAt is not null)
+                {
+                    environment["FLAMEEDGE_CRASH_AT"] = crashAt;
+                }
+            },
+            said
+        );
 }

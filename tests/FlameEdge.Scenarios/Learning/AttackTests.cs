@@ -40,7 +40,10 @@ public class AttackTests(ITestOutputHelper output)
         foreach (var rule in new[] { "median", "krum" })
         {
             var result = await RunAsync(s_rules.First(entry => entry.Name == rule).Rule, attack, Attackers, Trainers);
-            Assert.True(Final(result) >= Final(clean) - 0.03, $"{rule} under {attack}: {Final(result):0.000}, undisturbed {Final(clean):0.000}");
+            Assert.True(
+                Final(result) >= Final(clean) - 0.03,
+                $"{rule} under {attack}: {Final(result):0.000}, undisturbed {Final(clean):0.000}"
+            );
         }
     }
 
@@ -57,7 +60,9 @@ public class AttackTests(ITestOutputHelper output)
     [Trait("figures", "attacks")]
     public async Task Every_rule_under_every_attack()
     {
-        var table = new StringBuilder($"| rule | trainers, hostile | undisturbed | {string.Join(" | ", HostileTrainer.Attacks)} |\n|---|---|---:|{string.Concat(HostileTrainer.Attacks.Select(_ => "---:|"))}\n");
+        var table = new StringBuilder(
+            $"| rule | trainers, hostile | undisturbed | {string.Join(" | ", HostileTrainer.Attacks)} |\n|---|---|---:|{string.Concat(HostileTrainer.Attacks.Select(_ => "---:|"))}\n"
+        );
         foreach (var (name, rule) in s_rules)
         {
             await RowAsync(name, rule, Trainers, Attackers);
@@ -74,7 +79,10 @@ public class AttackTests(ITestOutputHelper output)
 
         async Task RowAsync(string name, string rule, int trainers, int attackers)
         {
-            table.Append(CultureInfo.InvariantCulture, $"| {name} | {trainers}, {attackers} | {Final(await RunAsync(rule, "none", 0, trainers)):0.0000} |");
+            table.Append(
+                CultureInfo.InvariantCulture,
+                $"| {name} | {trainers}, {attackers} | {Final(await RunAsync(rule, "none", 0, trainers)):0.0000} |"
+            );
             foreach (var attack in HostileTrainer.Attacks)
             {
                 table.Append(CultureInfo.InvariantCulture, $" {Final(await RunAsync(rule, attack, attackers, trainers)):0.0000} |");
@@ -90,12 +98,37 @@ public class AttackTests(ITestOutputHelper output)
     {
         using var folder = new TemporaryFolder();
         var text = await File.ReadAllTextAsync(GoldenJob.Path("mnist-small"));
-        text = text.Replace("isDataConsumer: true }", $"isDataConsumer: true, program: hostile-trainer, settings: {{ attack: {attack}, attackers: {attackers} }} }}", StringComparison.Ordinal);
+        text = text.Replace(
+            "isDataConsumer: true }",
+            $"isDataConsumer: true, program: hostile-trainer, settings: {{ attack: {attack}, attackers: {attackers} }} }}",
+            StringComparison.Ordinal
+        );
         await File.WriteAllTextAsync(folder["job.yaml"], $"{text}\n{rule}\n");
         using var said = new StringWriter();
         using var errors = new StringWriter();
-        string[] arguments = ["run", folder["job.yaml"], "--out", folder["out"], "--format", "json", .. Command.Set(GoldenJob.Data("mnist"), $"datasets.train.partition.parts={trainers}", "rounds.quorum=50%", "rounds.largestValue=1000000")];
-        var code = await FlameEdgeHost.RunAsync(arguments, roles => roles.Add("hostile-trainer", context => new HostileTrainer(context)), null, TextWriter.Synchronized(said), TextWriter.Synchronized(errors), TestContext.Current.CancellationToken);
+        string[] arguments =
+        [
+            "run",
+            folder["job.yaml"],
+            "--out",
+            folder["out"],
+            "--format",
+            "json",
+            .. Command.Set(
+                GoldenJob.Data("mnist"),
+                $"datasets.train.partition.parts={trainers}",
+                "rounds.quorum=50%",
+                "rounds.largestValue=1000000"
+            ),
+        ];
+        var code = await FlameEdgeHost.RunAsync(
+            arguments,
+            roles => roles.Add("hostile-trainer", context => new HostileTrainer(context)),
+            null,
+            TextWriter.Synchronized(said),
+            TextWriter.Synchronized(errors),
+            TestContext.Current.CancellationToken
+        );
 
         Assert.True(code == ExitCode.Ok, $"{rule} under {attack} ended with {code}:\n{errors}");
         return JsonSerializer.Deserialize(said.ToString(), RoundsJson.Default.JobResult)!; // A result was written, or the code would not be 0.

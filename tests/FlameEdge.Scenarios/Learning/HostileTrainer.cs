@@ -6,7 +6,8 @@ using FlameEdge.Tasklets;
 namespace FlameEdge.Scenarios.Learning;
 
 /// <summary>A trainer that works against its job where its number is below the role's <c>attackers</c>: in the way its <c>attack</c> says.</summary>
-internal sealed class HostileTrainer(RoleContext context) : SynchronousTrainer(IsAttacker(context) && AttackOf(context) == "label flip" ? WithFlippedLabels(context) : context)
+internal sealed class HostileTrainer(RoleContext context)
+    : SynchronousTrainer(IsAttacker(context) && AttackOf(context) == "label flip" ? WithFlippedLabels(context) : context)
 {
     private const float Factor = 20;
 
@@ -15,13 +16,25 @@ internal sealed class HostileTrainer(RoleContext context) : SynchronousTrainer(I
     public override Step Compose() => ((Chain)base.Compose()).InsertAfter("train", new Tasklet("attack", AttackAsync));
 
     private static bool IsAttacker(RoleContext context) =>
-        int.Parse(context.Worker.Id.Value.AsSpan(context.Worker.Id.Value.LastIndexOf('_') + 1), CultureInfo.InvariantCulture) < int.Parse(context.Role.Settings["attackers"], CultureInfo.InvariantCulture);
+        int.Parse(context.Worker.Id.Value.AsSpan(context.Worker.Id.Value.LastIndexOf('_') + 1), CultureInfo.InvariantCulture)
+        < int.Parse(context.Role.Settings["attackers"], CultureInfo.InvariantCulture);
 
     private static string AttackOf(RoleContext context) => context.Role.Settings["attack"];
 
-    private static RoleContext WithFlippedLabels(RoleContext context) => context with { LoadAsync = async (id, cancellationToken) => Flip(await context.LoadAsync(id, cancellationToken)) };
+    private static RoleContext WithFlippedLabels(RoleContext context) =>
+        context with
+        {
+            LoadAsync = async (id, cancellationToken) => Flip(await context.LoadAsync(id, cancellationToken)),
+        };
 
-    private static Dataset Flip(Dataset data) => new(data.Name, data.SampleShape, data.ClassCount, data.Features, data.Labels.ToArray().Select(label => data.ClassCount - 1 - label).ToArray());
+    private static Dataset Flip(Dataset data) =>
+        new(
+            data.Name,
+            data.SampleShape,
+            data.ClassCount,
+            data.Features,
+            data.Labels.ToArray().Select(label => data.ClassCount - 1 - label).ToArray()
+        );
 
     private Task AttackAsync(CancellationToken cancellationToken)
     {

@@ -21,7 +21,8 @@ public class OptimizerJobTests
 
         var result = await Command.RunAsync(
             GoldenJob.Path("digits"),
-            Command.Set([GoldenJob.Data("digits"), "rounds.count=10", "training.batchSize=32", "training.steps=30", .. settings]));
+            Command.Set([GoldenJob.Data("digits"), "rounds.count=10", "training.batchSize=32", "training.steps=30", .. settings])
+        );
 
         Assert.True(result.Rounds[^1].Accuracy >= accuracy, $"{string.Join(", ", settings)}: {result.Rounds[^1].Accuracy}");
     }

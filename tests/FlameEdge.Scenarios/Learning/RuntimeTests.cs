@@ -24,9 +24,13 @@ public class RuntimeTests(ITestOutputHelper output)
         var mixed = await RunAsync(GoldenJob.Path("digits"), settings, onnx: [0, 1], torch: [2, 3, 4]);
 
         Assert.Equal(plain.Rounds.Count, mixed.Rounds.Count);
-        Assert.All(plain.Rounds.Zip(mixed.Rounds), pair => Assert.InRange(pair.Second.Loss!.Value, pair.First.Loss!.Value - Agreement, pair.First.Loss!.Value + Agreement));
+        Assert.All(plain.Rounds.Zip(mixed.Rounds), pair =>
+            Assert.InRange(pair.Second.Loss!.Value, pair.First.Loss!.Value - Agreement, pair.First.Loss!.Value + Agreement)
+        );
         Assert.NotEqual(plain.Model, mixed.Model); // Another runtime rounds in another order: the same bits would mean that it never trained.
-        output.WriteLine($"largest difference in loss: {plain.Rounds.Zip(mixed.Rounds).Max(pair => Math.Abs(pair.First.Loss!.Value - pair.Second.Loss!.Value)):E1}");
+        output.WriteLine(
+            $"largest difference in loss: {plain.Rounds.Zip(mixed.Rounds).Max(pair => Math.Abs(pair.First.Loss!.Value - pair.Second.Loss!.Value)):E1}"
+        );
     }
 
     [Fact]
@@ -36,11 +40,18 @@ public class RuntimeTests(ITestOutputHelper output)
         double[] published = [0.9046, 0.9197, 0.9301, 0.9357, 0.9402, 0.9451, 0.9485, 0.9516];
         var count = Command.IsLong ? 8 : 2;
 
-        var result = await RunAsync(Command.Repository("samples", "federated-mnist"), [GoldenJob.Data("mnist"), $"rounds.count={count}", "rounds.quorum=all"], onnx: [0, 2, 4, 6, 8], torch: [1, 3, 5, 7, 9]);
+        var result = await RunAsync(
+            Command.Repository("samples", "federated-mnist"),
+            [GoldenJob.Data("mnist"), $"rounds.count={count}", "rounds.quorum=all"],
+            onnx: [0, 2, 4, 6, 8],
+            torch: [1, 3, 5, 7, 9]
+        );
 
         // The band of the same job on one runtime; see SampleTests.
         Assert.Equal(count, result.Rounds.Count);
-        Assert.All(published.Zip(result.Rounds), pair => Assert.InRange(pair.Second.Accuracy!.Value, pair.First - 0.015, pair.First + 0.01));
+        Assert.All(published.Zip(result.Rounds), pair =>
+            Assert.InRange(pair.Second.Accuracy!.Value, pair.First - 0.015, pair.First + 0.01)
+        );
         output.WriteLine(string.Join(" ", result.Rounds.Select(round => $"{round.Accuracy:0.0000}")));
     }
 
@@ -53,7 +64,12 @@ public class RuntimeTests(ITestOutputHelper output)
         string[] size = Command.IsLong ? ["rounds.count=10"] : ["rounds.count=1", "datasets.train.rows.count=15000"];
         int[] all = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9];
 
-        var result = await RunAsync(GoldenJob.Path("mnist-lenet"), [GoldenJob.Data("mnist"), .. size], isTorch ? [] : all, isTorch ? all : []);
+        var result = await RunAsync(
+            GoldenJob.Path("mnist-lenet"),
+            [GoldenJob.Data("mnist"), .. size],
+            isTorch ? [] : all,
+            isTorch ? all : []
+        );
 
         output.WriteLine($"{(isTorch ? "torch" : "onnx")}: {string.Join(" ", result.Rounds.Select(round => $"{round.Accuracy:0.0000}"))}");
         Assert.InRange(result.Rounds[^1].Accuracy!.Value, Command.IsLong ? 0.985 : 0.83, 1);
@@ -70,13 +86,22 @@ public class RuntimeTests(ITestOutputHelper output)
         var text = await File.ReadAllTextAsync(GoldenJob.Path("digits"), TestContext.Current.CancellationToken);
         await File.WriteAllTextAsync(
             folder["sampled.yaml"],
-            text.Replace("batchSize: all, steps: 5", "batchSize: 32, epochs: 4", StringComparison.Ordinal) + "sampler: { kind: fedbalancer, window: 1, lossStep: 0.3, deadlineStep: 0.5 }\n",
-            TestContext.Current.CancellationToken);
+            text.Replace("batchSize: all, steps: 5", "batchSize: 32, epochs: 4", StringComparison.Ordinal)
+                + "sampler: { kind: fedbalancer, window: 1, lossStep: 0.3, deadlineStep: 0.5 }\n",
+            TestContext.Current.CancellationToken
+        );
         int[] all = [0, 1, 2, 3, 4];
 
-        var result = await RunAsync(folder["sampled.yaml"], [GoldenJob.Data("digits"), "rounds.count=3"], isTorch ? [] : all, isTorch ? all : []);
+        var result = await RunAsync(
+            folder["sampled.yaml"],
+            [GoldenJob.Data("digits"), "rounds.count=3"],
+            isTorch ? [] : all,
+            isTorch ? all : []
+        );
 
-        output.WriteLine($"{(isTorch ? "torch" : "onnx")}: {string.Join(" ", result.Rounds.Select(round => $"{round.Samples}:{round.Accuracy:0.0000}"))}");
+        output.WriteLine(
+            $"{(isTorch ? "torch" : "onnx")}: {string.Join(" ", result.Rounds.Select(round => $"{round.Samples}:{round.Accuracy:0.0000}"))}"
+        );
         Assert.All(result.Rounds.Take(2), round => Assert.Equal(1437, round.Samples));
         Assert.InRange(result.Rounds[2].Samples, 1, 1436);
         Assert.InRange(result.Rounds[2].Accuracy!.Value, 0.84, 1);
@@ -86,14 +111,24 @@ public class RuntimeTests(ITestOutputHelper output)
     public async Task A_fair_job_has_the_same_curve_on_both_runtimes()
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
-        string[] settings = [GoldenJob.Data("digits"), "rounds.count=4", "optimizer.kind=fedgft", "optimizer.fair=sp", "optimizer.feature=p36", "optimizer.gamma=5"];
+        string[] settings =
+        [
+            GoldenJob.Data("digits"),
+            "rounds.count=4",
+            "optimizer.kind=fedgft",
+            "optimizer.fair=sp",
+            "optimizer.feature=p36",
+            "optimizer.gamma=5",
+        ];
         int[] all = [0, 1, 2, 3, 4];
 
         var plain = await Command.RunAsync(GoldenJob.Path("digits"), Command.Set(settings[..2]));
         var onnx = await Command.RunAsync(GoldenJob.Path("digits"), Command.Set(settings));
         var torch = await RunAsync(GoldenJob.Path("digits"), settings, onnx: [], torch: all);
 
-        Assert.All(onnx.Rounds.Zip(torch.Rounds), pair => Assert.InRange(pair.Second.Loss!.Value, pair.First.Loss!.Value - Agreement, pair.First.Loss!.Value + Agreement));
+        Assert.All(onnx.Rounds.Zip(torch.Rounds), pair =>
+            Assert.InRange(pair.Second.Loss!.Value, pair.First.Loss!.Value - Agreement, pair.First.Loss!.Value + Agreement)
+        );
         Assert.Equal(plain.Rounds[0].Loss!.Value, onnx.Rounds[0].Loss!.Value, Agreement); // Nobody knows a bias yet.
         Assert.True(Math.Abs(plain.Rounds[^1].Loss!.Value - onnx.Rounds[^1].Loss!.Value) > 3 * Agreement, "the penalty moves nothing");
     }
@@ -110,10 +145,16 @@ public class RuntimeTests(ITestOutputHelper output)
         await File.WriteAllTextAsync(folder["job.json"], json, bound.Token);
 
         string[] common = ["run", folder["job.json"], "--broker", $"mqtt://127.0.0.1:{mosquitto.Port}"];
-        await using var tool = WorkerProcess.Start(WorkerProcess.Tool, [.. common, "--out", folder["tool"], .. Workers(onnx), "--worker", "aggregator_0"]);
+        await using var tool = WorkerProcess.Start(
+            WorkerProcess.Tool,
+            [.. common, "--out", folder["tool"], .. Workers(onnx), "--worker", "aggregator_0"]
+        );
         if (torch.Length > 0)
         {
-            await using var device = RunningProgram.Start(TorchAgent(), [.. common, "--out", folder["device"], .. Workers(torch), "--runtime", "torch"]);
+            await using var device = RunningProgram.Start(
+                TorchAgent(),
+                [.. common, "--out", folder["device"], .. Workers(torch), "--runtime", "torch"]
+            );
             AssertOk(await device.EndAsync(bound.Token));
         }
 
@@ -123,7 +164,8 @@ public class RuntimeTests(ITestOutputHelper output)
         return result;
     }
 
-    private static void AssertOk((int Code, string Output, string Error) end) => Assert.True(end.Code == ExitCode.Ok, end.Error + end.Output);
+    private static void AssertOk((int Code, string Output, string Error) end) =>
+        Assert.True(end.Code == ExitCode.Ok, end.Error + end.Output);
 
     private static IEnumerable<string> Workers(int[] trainers) => trainers.SelectMany(index => new[] { "--worker", $"trainer_{index}" });
 

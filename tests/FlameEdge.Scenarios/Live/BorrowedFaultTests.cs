@@ -14,7 +14,12 @@ public sealed class BorrowedFaultTests
 
     // The last one is a second machine at the third gateway, and stays healthy.
     private static readonly (string Gateway, string Name, double Level)[] s_machines =
-        [("gw-1", "cnc-1", 1), ("gw-2", "cnc-2", 1.7), ("gw-3", "cnc-3", 0.6), ("gw-3", "cnc-4", 2.5)];
+    [
+        ("gw-1", "cnc-1", 1),
+        ("gw-2", "cnc-2", 1.7),
+        ("gw-3", "cnc-3", 0.6),
+        ("gw-3", "cnc-4", 2.5),
+    ];
 
     private readonly PortableRandom _random = new(30);
     private readonly HashSet<string> _worn = [];
@@ -37,7 +42,8 @@ public sealed class BorrowedFaultTests
         await plant.UntilAsync("presses/gw-2/event", static news => $"{news["reason"]}".Contains(Need, StringComparison.Ordinal), Second);
         await Eventually.ValueAsync(
             async () => (await plant.Fleet.CallAsync("job", "show", "presses")).Output,
-            static shown => shown.Contains(Need, StringComparison.Ordinal));
+            static shown => shown.Contains(Need, StringComparison.Ordinal)
+        );
 
         _worn.Add("cnc-1");
         await MarkMinuteAsync(plant, "bearing", s_machines[..1]);
@@ -63,15 +69,16 @@ public sealed class BorrowedFaultTests
 
     private static string Words(JsonNode? alarm) => $"{alarm?["severity"]} {alarm?["text"]}";
 
-    private static string ConfigurationOf(string gateway) => $$"""
-        {
-          "telemetry": [{
-            "name": "press-{{gateway}}", "filter": "plant/{{gateway}}/+", "deviceLevel": 2, "fields": ["load", "vib_rms", "coolant_bar"],
-            "window": { "samples": 4 }, "classes": ["ok", "bearing", "coolant"]
-          }],
-          "monitors": [{ "dataset": "press-{{gateway}}", "model": "presses" }]
-        }
-        """;
+    private static string ConfigurationOf(string gateway) =>
+        $$"""
+            {
+              "telemetry": [{
+                "name": "press-{{gateway}}", "filter": "plant/{{gateway}}/+", "deviceLevel": 2, "fields": ["load", "vib_rms", "coolant_bar"],
+                "window": { "samples": 4 }, "classes": ["ok", "bearing", "coolant"]
+              }],
+              "monitors": [{ "dataset": "press-{{gateway}}", "model": "presses" }]
+            }
+            """;
 
     private async Task MarkMinuteAsync(LivePlant plant, string name, (string Gateway, string Name, double Level)[] machines)
     {
@@ -81,8 +88,11 @@ public sealed class BorrowedFaultTests
         {
             var topic = $"flameedge/live/{machine.Gateway}/press-{machine.Gateway}/{machine.Name}";
             await plant.Client.PublishAsync($"{topic}/answer", $$"""{"from":"{{from:O}}","class":"{{name}}"}""");
-            var state =
-                await plant.UntilAsync($"{topic}/state", state => $"{state["answer"]?["class"]}" == name, () => PlayAsync(plant, 1));
+            var state = await plant.UntilAsync(
+                $"{topic}/state",
+                state => $"{state["answer"]?["class"]}" == name,
+                () => PlayAsync(plant, 1)
+            );
             Assert.InRange((int)state["answer"]!["rows"]!, 28, 200);
         }
     }

@@ -33,10 +33,11 @@ internal sealed class LivePlant(Mosquitto broker, FleetBench fleet, PlainClient 
     }
 
     /// <summary>The first JSON message so far on a topic with this end that fits; null for none.</summary>
-    public JsonNode? Find(string topic, Func<JsonNode, bool>? fits = null) => client.Heard
-        .Where(message => message.Topic.EndsWith(topic, StringComparison.Ordinal) && message.Text.StartsWith('{'))
-        .Select(static message => JsonNode.Parse(message.Text)!)
-        .FirstOrDefault(fits ?? (static _ => true));
+    public JsonNode? Find(string topic, Func<JsonNode, bool>? fits = null) =>
+        client
+            .Heard.Where(message => message.Topic.EndsWith(topic, StringComparison.Ordinal) && message.Text.StartsWith('{'))
+            .Select(static message => JsonNode.Parse(message.Text)!)
+            .FirstOrDefault(fits ?? (static _ => true));
 
     /// <summary>Does something again and again until a message has come.</summary>
     public async Task<JsonNode> UntilAsync(string topic, Func<JsonNode, bool> fits, Func<Task> meanwhile)
@@ -52,8 +53,12 @@ internal sealed class LivePlant(Mosquitto broker, FleetBench fleet, PlainClient 
     }
 
     /// <summary>Does something again and again until an agent uses a packet for a class; the event.</summary>
-    public Task<JsonNode> UntilUsedAsync(string agent, string name, Func<Task> meanwhile) => UntilAsync(
-        $"presses/{agent}/event", news => $"{news["event"]} {news["accepted"]} {news["classes"]?[0]}" == $"verdict true {name}", meanwhile);
+    public Task<JsonNode> UntilUsedAsync(string agent, string name, Func<Task> meanwhile) =>
+        UntilAsync(
+            $"presses/{agent}/event",
+            news => $"{news["event"]} {news["accepted"]} {news["classes"]?[0]}" == $"verdict true {name}",
+            meanwhile
+        );
 
     public async ValueTask DisposeAsync()
     {

@@ -39,18 +39,22 @@ public sealed class ReleasedSiteTests
         var restored = await plant.UntilAsync("presses/old/event", static news => $"{news["event"]}" == "restored", Healthy);
         Assert.Equal("bearing", $"{restored["classes"]?[0]}");
         await plant.UntilAsync(
-            "presses/old/event", static news => $"{news["event"]} {news["accepted"]} {news["relative"]}" == "verdict true true", Healthy);
+            "presses/old/event",
+            static news => $"{news["event"]} {news["accepted"]} {news["relative"]}" == "verdict true true",
+            Healthy
+        );
     }
 
-    private static string ConfigurationOf(string agent) => $$"""
-        {
-          "telemetry": [{
-            "name": "press-{{agent}}", "filter": "plant/{{agent}}", "fields": ["a", "b", "c"], "features": ["mean"],
-            "window": { "samples": 1 }, "classes": ["ok", "leak", "bearing"], "label": { "field": "state" }
-          }],
-          "monitors": [{ "dataset": "press-{{agent}}", "model": "presses" }]
-        }
-        """;
+    private static string ConfigurationOf(string agent) =>
+        $$"""
+            {
+              "telemetry": [{
+                "name": "press-{{agent}}", "filter": "plant/{{agent}}", "fields": ["a", "b", "c"], "features": ["mean"],
+                "window": { "samples": 1 }, "classes": ["ok", "leak", "bearing"], "label": { "field": "state" }
+              }],
+              "monitors": [{ "dataset": "press-{{agent}}", "model": "presses" }]
+            }
+            """;
 
     private async Task PlayAsync(LivePlant plant, int windows, string ofOld, string ofNew)
     {

@@ -39,12 +39,16 @@ public sealed class TreeFleetTests
         // The job waits until both datasets have enough rows.
         await plant.Client.SubscribeAsync("flameedge/job/pumps/+/state");
         await plant.Fleet.SubmitAsync(Job);
-        await plant.UntilAsync("pumps/controller/state", static state => $"{state["state"]}" == "completed", async () =>
-        {
-            await PlayAsync(plant, "gw-1", "ok");
-            await PlayAsync(plant, "gw-1", "dry");
-            await PlayAsync(plant, "gw-2", "ok");
-        });
+        await plant.UntilAsync(
+            "pumps/controller/state",
+            static state => $"{state["state"]}" == "completed",
+            async () =>
+            {
+                await PlayAsync(plant, "gw-1", "ok");
+                await PlayAsync(plant, "gw-1", "dry");
+                await PlayAsync(plant, "gw-2", "ok");
+            }
+        );
         await plant.Fleet.UntilAsync("pumps", JobPhase.Completed);
         var (code, shown, error) = await plant.Fleet.CallAsync("job", "show", "pumps", "--out", plant.Fleet.PathOf("results"));
 
@@ -57,15 +61,16 @@ public sealed class TreeFleetTests
 
     private static bool NamesDry(JsonNode state) => $"{state["class"]}" == "dry";
 
-    private static string ConfigurationOf(string gateway) => $$"""
-        {
-          "telemetry": [{
-            "name": "pump-{{gateway}}", "filter": "plant/{{gateway}}/+", "deviceLevel": 2, "fields": ["flow", "pressure"],
-            "window": { "samples": 4 }, "classes": ["ok", "dry"], "label": { "field": "state" }
-          }],
-          "monitors": [{ "dataset": "pump-{{gateway}}", "model": "pumps" }]
-        }
-        """;
+    private static string ConfigurationOf(string gateway) =>
+        $$"""
+            {
+              "telemetry": [{
+                "name": "pump-{{gateway}}", "filter": "plant/{{gateway}}/+", "deviceLevel": 2, "fields": ["flow", "pressure"],
+                "window": { "samples": 4 }, "classes": ["ok", "dry"], "label": { "field": "state" }
+              }],
+              "monitors": [{ "dataset": "pump-{{gateway}}", "model": "pumps" }]
+            }
+            """;
 
     // A pump that runs dry loses its pressure.
     private async Task PlayAsync(LivePlant plant, string gateway, string state)

@@ -37,18 +37,20 @@ internal sealed class PlantSet(string name, JsonNode about)
     }
 
     private static List<PlantSet> Read() =>
-    [
-        .. JsonNode.Parse(File.ReadAllText(SharedData.Path("data", "plants", "references.json")))!["sets"]!.AsObject()
-            .Select(set => new PlantSet(set.Key, set.Value!)),
-    ];
+        [
+            .. JsonNode.Parse(File.ReadAllText(SharedData.Path("data", "plants", "references.json")))!["sets"]!
+                .AsObject()
+                .Select(set => new PlantSet(set.Key, set.Value!)),
+        ];
 
-    private string[] ForTrees(string line) => line.Split(':')[0] switch
-    {
-        "training" or "rounds" => [],
-        "model" => ["model: { kind: trees }"],
-        "    label" => [line, .. NewKeys()],
-        _ => [line],
-    };
+    private string[] ForTrees(string line) =>
+        line.Split(':')[0] switch
+        {
+            "training" or "rounds" => [],
+            "model" => ["model: { kind: trees }"],
+            "    label" => [line, .. NewKeys()],
+            _ => [line],
+        };
 
     private IEnumerable<string> NewKeys()
     {

@@ -9,9 +9,13 @@ namespace FlameEdge.Scenarios.Samples;
 [Trait("group", "all")]
 public class SampleTests
 {
-    public static TheoryData<string> Jobs => [.. Directory.EnumerateFiles(Command.Repository("samples"), "job.yaml", SearchOption.AllDirectories)
-        .Select(job => Path.GetFileName(Path.GetDirectoryName(job))!) // A file of an enumerated folder has one.
-        .Order(StringComparer.Ordinal)];
+    public static TheoryData<string> Jobs =>
+        [
+            .. Directory
+                .EnumerateFiles(Command.Repository("samples"), "job.yaml", SearchOption.AllDirectories)
+                .Select(job => Path.GetFileName(Path.GetDirectoryName(job))!) // A file of an enumerated folder has one.
+                .Order(StringComparer.Ordinal),
+        ];
 
     [Theory]
     [MemberData(nameof(Jobs))]
@@ -74,7 +78,9 @@ public class SampleTests
 
         // Another generator, so a band: seven seeds of ours lay between 0.0096 below and 0.0040 above the published one, most in the first round.
         Assert.Equal(count, result.Rounds.Count);
-        Assert.All(published.Zip(result.Rounds), pair => Assert.InRange(pair.Second.Accuracy!.Value, pair.First - 0.015, pair.First + 0.01));
+        Assert.All(published.Zip(result.Rounds), pair =>
+            Assert.InRange(pair.Second.Accuracy!.Value, pair.First - 0.015, pair.First + 0.01)
+        );
         Assert.True(count < 8 || Last(result) >= 0.949, $"{Last(result)} after eight rounds, 0.9493 where it was written");
     }
 
@@ -83,7 +89,10 @@ public class SampleTests
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
 
-        var result = await Command.RunAsync(Sample("federated-mnist"), Command.Set(GoldenJob.Data("mnist"), "partition=shards", "rounds.count=2"));
+        var result = await Command.RunAsync(
+            Sample("federated-mnist"),
+            Command.Set(GoldenJob.Data("mnist"), "partition=shards", "rounds.count=2")
+        );
 
         // Published, one seed: 0.4685, 0.6065. Devices pull towards their own digits, so seeds differ by far more than with blocks.
         Assert.InRange(result.Rounds[0].Accuracy!.Value, 0.30, 0.65);
@@ -108,15 +117,38 @@ public class SampleTests
     {
         using var folder = new TemporaryFolder();
         var helped = await Command.CallAsync("run", Sample("canoe-drift"), "--out", folder["helped"]);
-        var alone = await Command.CallAsync(["run", Sample("canoe-drift"), "--out", folder["alone"], .. Command.Set("canoe.collaborates=false", "canoe.learningRate=0.05")]);
-        var (code, story, error) = await Command.CallAsync("canoe", "story", folder["helped"], folder["alone"], "--plot", folder["accuracy.png"]);
+        var alone = await Command.CallAsync([
+            "run",
+            Sample("canoe-drift"),
+            "--out",
+            folder["alone"],
+            .. Command.Set("canoe.collaborates=false", "canoe.learningRate=0.05"),
+        ]);
+        var (code, story, error) = await Command.CallAsync(
+            "canoe",
+            "story",
+            folder["helped"],
+            folder["alone"],
+            "--plot",
+            folder["accuracy.png"]
+        );
 
         Assert.True((helped.Code, alone.Code, code) == (ExitCode.Ok, ExitCode.Ok, ExitCode.Ok), $"{helped.Error}{alone.Error}{error}");
-        string[] told = ["makes more errors", "gets rows of outer race and gear wear", "directory_0 ranks site_1", "sends site_0 the parameters for them in a packet of", "tests them on its own rows"];
+        string[] told =
+        [
+            "makes more errors",
+            "gets rows of outer race and gear wear",
+            "directory_0 ranks site_1",
+            "sends site_0 the parameters for them in a packet of",
+            "tests them on its own rows",
+        ];
         Assert.Equal(told.Order(), told.Where(line => story.Contains(line, StringComparison.Ordinal)).Order());
 
         // Measured at batch 5: 0.969 with help, 0.752 alone.
-        var fifth = story.Split('\n').Single(line => line.TrimStart().StartsWith("5 ", StringComparison.Ordinal)).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var fifth = story
+            .Split('\n')
+            .Single(line => line.TrimStart().StartsWith("5 ", StringComparison.Ordinal))
+            .Split(' ', StringSplitOptions.RemoveEmptyEntries);
         Assert.InRange(double.Parse(fifth[1], System.Globalization.CultureInfo.InvariantCulture), 0.92, 1);
         Assert.InRange(double.Parse(fifth[2], System.Globalization.CultureInfo.InvariantCulture), 0.60, 0.85);
         Assert.True(new FileInfo(folder["accuracy.png"]).Length > 5_000, "the plot is empty");

@@ -19,7 +19,11 @@ internal sealed class FleetHost : IAsyncDisposable
     public FleetHost(Action<FlameEdgeBuilder> add, params (string Key, string Value)[] settings)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Configuration.AddInMemoryCollection(settings.Append(("FlameEdge:Agent:state", Folder("agent"))).Select(static setting => KeyValuePair.Create(setting.Item1, (string?)setting.Item2)));
+        builder.Configuration.AddInMemoryCollection(
+            settings
+                .Append(("FlameEdge:Agent:state", Folder("agent")))
+                .Select(static setting => KeyValuePair.Create(setting.Item1, (string?)setting.Item2))
+        );
         builder.Services.AddLogging(logging => logging.AddProvider(Log));
         add(builder.Services.AddFlameEdge(builder.Configuration));
         Program = builder.Build();
@@ -30,11 +34,15 @@ internal sealed class FleetHost : IAsyncDisposable
     public TestLog Log { get; } = new();
 
     /// <summary>Waits until FlameEdge has logged a text.</summary>
-    public Task LoggedAsync(string text) => Eventually.HoldsAsync(
-        () => Log.Entries.Any(entry =>
-            entry.Category.StartsWith("FlameEdge.", StringComparison.Ordinal) && entry.Text.Contains(text, StringComparison.Ordinal)),
-        Log.ToString,
-        text);
+    public Task LoggedAsync(string text) =>
+        Eventually.HoldsAsync(
+            () =>
+                Log.Entries.Any(entry =>
+                    entry.Category.StartsWith("FlameEdge.", StringComparison.Ordinal) && entry.Text.Contains(text, StringComparison.Ordinal)
+                ),
+            Log.ToString,
+            text
+        );
 
     public string Folder(string name) => Path.Combine(_folder.Path, name);
 
@@ -48,8 +56,18 @@ internal sealed class FleetHost : IAsyncDisposable
     /// <summary>What an agent has posted about itself.</summary>
     public static async Task<AgentBirth> BirthOfAsync(Uri broker, string agent)
     {
-        await using var session = await MqttSession.ConnectAsync(new() { Broker = broker, IsVisit = true }, new("visitor"), TimeProvider.System, Microsoft.Extensions.Logging.Abstractions.NullLoggerFactory.Instance, CancellationToken.None);
-        var notice = await session.Bulletin.ReadAsync(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Birth), TimeSpan.FromSeconds(60), CancellationToken.None);
+        await using var session = await MqttSession.ConnectAsync(
+            new() { Broker = broker, IsVisit = true },
+            new("visitor"),
+            TimeProvider.System,
+            Microsoft.Extensions.Logging.Abstractions.NullLoggerFactory.Instance,
+            CancellationToken.None
+        );
+        var notice = await session.Bulletin.ReadAsync(
+            BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Birth),
+            TimeSpan.FromSeconds(60),
+            CancellationToken.None
+        );
         return FleetJson.Read(notice!.Json.Span, FleetJson.Default.AgentBirth)!; // not null: agents post births
     }
 

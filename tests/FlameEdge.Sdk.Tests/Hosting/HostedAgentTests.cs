@@ -15,8 +15,17 @@ public class HostedAgentTests
     {
         var port = FreePort.Take();
         await using var host = new FleetHost(
-            builder => builder.AddBroker().AddClient().AddAgent(agent => agent.Name = "press-1").AddDataset("presses", static _ => FleetHost.RowsAsync),
-            ("FlameEdge:Broker:Port", $"{port}"), ("FlameEdge:Agent:labels:hall", "3"), ("FlameEdge:Agent:limits:threads", "2"), ("FlameEdge:Agent:limits:isMetered", "True"));
+            builder =>
+                builder
+                    .AddBroker()
+                    .AddClient()
+                    .AddAgent(agent => agent.Name = "press-1")
+                    .AddDataset("presses", static _ => FleetHost.RowsAsync),
+            ("FlameEdge:Broker:Port", $"{port}"),
+            ("FlameEdge:Agent:labels:hall", "3"),
+            ("FlameEdge:Agent:limits:threads", "2"),
+            ("FlameEdge:Agent:limits:isMetered", "True")
+        );
         await host.Program.StartAsync(TestContext.Current.CancellationToken);
 
         var birth = await FleetHost.BirthOfAsync(new Uri($"mqtt://127.0.0.1:{port}"), "press-1");
@@ -24,10 +33,20 @@ public class HostedAgentTests
         Assert.Equal(2, birth.Limits.Threads);
         Assert.True(birth.Limits.IsMetered);
         Assert.Equal(["presses"], birth.Datasets.Select(static dataset => dataset.Name));
-        Assert.Equal(HealthStatus.Healthy, (await host.Program.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(TestContext.Current.CancellationToken)).Status);
+        Assert.Equal(
+            HealthStatus.Healthy,
+            (
+                await host.Program.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(TestContext.Current.CancellationToken)
+            ).Status
+        );
         await host.LoggedAsync("press-1 has joined the fleet");
 
-        Assert.Equal(["press-1"], (await host.Program.Services.GetRequiredService<FlameEdgeClient>().ListAgentsAsync(TestContext.Current.CancellationToken)).Select(static agent => agent.Name));
+        Assert.Equal(
+            ["press-1"],
+            (
+                await host.Program.Services.GetRequiredService<FlameEdgeClient>().ListAgentsAsync(TestContext.Current.CancellationToken)
+            ).Select(static agent => agent.Name)
+        );
         var start = Stopwatch.GetTimestamp();
         await host.Program.StopAsync(TestContext.Current.CancellationToken);
         Assert.InRange(Stopwatch.GetElapsedTime(start), TimeSpan.Zero, TimeSpan.FromSeconds(5));
@@ -39,13 +58,15 @@ public class HostedAgentTests
         await using var broker = await EmbeddedBroker.StartAsync(new EmbeddedBrokerOptions());
         await using var host = new FleetHost(
             static builder => builder.AddClient().AddAgent(static agent => agent.Name = "press-1"),
-            ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{FreePort.Take()},{broker.Uri}"));
+            ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{FreePort.Take()},{broker.Uri}")
+        );
         await host.Program.StartAsync(TestContext.Current.CancellationToken);
         var client = host.Program.Services.GetRequiredService<FlameEdgeClient>();
 
         Assert.True((await FleetHost.BirthOfAsync(broker.Uri, "press-1")).IsCluster);
-        await Eventually.HoldsAsync(
-            async () => await client.ListAgentsAsync(TestContext.Current.CancellationToken) is [{ Name: "press-1" }]);
+        await Eventually.HoldsAsync(async () =>
+            await client.ListAgentsAsync(TestContext.Current.CancellationToken) is [{ Name: "press-1" }]
+        );
     }
 
     [Fact]
@@ -53,22 +74,44 @@ public class HostedAgentTests
     {
         await using var host = new FleetHost(
             static builder => builder.AddBroker().AddAgent(),
-            ("FlameEdge:Agent:limits:threads", "many"), ("FlameEdge:Agent:nmae", "press-1"), ("FlameEdge:Agent:logLevel", "debug"), ("FlameEdge:Mqtt:KeepAlive", "soon"), ("FlameEdge:Broker:Prot", "1883"));
+            ("FlameEdge:Agent:limits:threads", "many"),
+            ("FlameEdge:Agent:nmae", "press-1"),
+            ("FlameEdge:Agent:logLevel", "debug"),
+            ("FlameEdge:Mqtt:KeepAlive", "soon"),
+            ("FlameEdge:Broker:Prot", "1883")
+        );
 
-        var refusal = await Assert.ThrowsAsync<OptionsValidationException>(() => host.Program.StartAsync(TestContext.Current.CancellationToken));
+        var refusal = await Assert.ThrowsAsync<OptionsValidationException>(() =>
+            host.Program.StartAsync(TestContext.Current.CancellationToken)
+        );
 
-        Assert.All(["FlameEdge:Mqtt:KeepAlive", "Prot"], key => Assert.Contains(refusal.Failures, failure => failure.Contains(key, StringComparison.Ordinal)));
-        await using var second = new FleetHost(static builder => builder.AddAgent(), ("FlameEdge:Agent:limits:threads", "many"), ("FlameEdge:Agent:nmae", "press-1"), ("FlameEdge:Agent:logLevel", "debug"));
-        refusal = await Assert.ThrowsAsync<OptionsValidationException>(() => second.Program.StartAsync(TestContext.Current.CancellationToken));
-        Assert.All(["FlameEdge:Agent:limits:threads", "FlameEdge:Agent:nmae", "FlameEdge:Agent:logLevel"], key => Assert.Contains(refusal.Failures, failure => failure.Contains(key, StringComparison.Ordinal)));
+        Assert.All(["FlameEdge:Mqtt:KeepAlive", "Prot"], key =>
+            Assert.Contains(refusal.Failures, failure => failure.Contains(key, StringComparison.Ordinal))
+        );
+        await using var second = new FleetHost(
+            static builder => builder.AddAgent(),
+            ("FlameEdge:Agent:limits:threads", "many"),
+            ("FlameEdge:Agent:nmae", "press-1"),
+            ("FlameEdge:Agent:logLevel", "debug")
+        );
+        refusal = await Assert.ThrowsAsync<OptionsValidationException>(() =>
+            second.Program.StartAsync(TestContext.Current.CancellationToken)
+        );
+        Assert.All(["FlameEdge:Agent:limits:threads", "FlameEdge:Agent:nmae", "FlameEdge:Agent:logLevel"], key =>
+            Assert.Contains(refusal.Failures, failure => failure.Contains(key, StringComparison.Ordinal))
+        );
     }
 
     [Fact]
     public async Task Two_agents_of_one_name_are_refused()
     {
-        await using var host = new FleetHost(static builder => builder.AddBroker().AddAgent(static agent => agent.Name = "press-1").AddAgent(static agent => agent.Name = "press-1"));
+        await using var host = new FleetHost(static builder =>
+            builder.AddBroker().AddAgent(static agent => agent.Name = "press-1").AddAgent(static agent => agent.Name = "press-1")
+        );
 
-        var refusal = await Assert.ThrowsAsync<OptionsValidationException>(() => host.Program.StartAsync(TestContext.Current.CancellationToken));
+        var refusal = await Assert.ThrowsAsync<OptionsValidationException>(() =>
+            host.Program.StartAsync(TestContext.Current.CancellationToken)
+        );
 
         Assert.Contains("2 services of this host have the name 'press-1'", refusal.Message, StringComparison.Ordinal);
     }
@@ -76,7 +119,10 @@ public class HostedAgentTests
     [Fact]
     public async Task Without_a_broker_an_agent_is_live_and_not_ready()
     {
-        await using var host = new FleetHost(static builder => builder.AddAgent(static agent => agent.Name = "alone"), ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{FreePort.Take()}"));
+        await using var host = new FleetHost(
+            static builder => builder.AddAgent(static agent => agent.Name = "alone"),
+            ("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{FreePort.Take()}")
+        );
         await host.Program.StartAsync(TestContext.Current.CancellationToken);
         var health = host.Program.Services.GetRequiredService<HealthCheckService>();
 

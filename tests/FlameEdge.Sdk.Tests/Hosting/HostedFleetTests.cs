@@ -12,13 +12,29 @@ public class HostedFleetTests
         using var state = new TemporaryFolder();
         var port = FreePort.Take();
         await using var host = new FleetHost(
-            builder => builder.AddBroker().AddController().AddAgent(static agent => agent.Name = "hall-3")
-                .AddDataset("press-1", static _ => FleetHost.RowsAsync).AddDataset("press-2", static _ => FleetHost.RowsAsync).AddDataset("press-3", static _ => FleetHost.RowsAsync),
-            ("FlameEdge:Broker:Port", $"{port}"), ("FlameEdge:Controller:State", state["controller"]));
+            builder =>
+                builder
+                    .AddBroker()
+                    .AddController()
+                    .AddAgent(static agent => agent.Name = "hall-3")
+                    .AddDataset("press-1", static _ => FleetHost.RowsAsync)
+                    .AddDataset("press-2", static _ => FleetHost.RowsAsync)
+                    .AddDataset("press-3", static _ => FleetHost.RowsAsync),
+            ("FlameEdge:Broker:Port", $"{port}"),
+            ("FlameEdge:Controller:State", state["controller"])
+        );
         await host.Program.StartAsync(TestContext.Current.CancellationToken);
         await using var client = new FlameEdgeClient($"mqtt://127.0.0.1:{port}");
 
-        File.WriteAllText(state["job.yaml"], (await File.ReadAllTextAsync(Path.Combine(SharedData.RepositoryRoot, "samples", "press-host", "job.yaml"), TestContext.Current.CancellationToken)).Replace("robust:", "// robust:", StringComparison.Ordinal));
+        File.WriteAllText(
+            state["job.yaml"],
+            (
+                await File.ReadAllTextAsync(
+                    Path.Combine(SharedData.RepositoryRoot, "samples", "press-host", "job.yaml"),
+                    TestContext.Current.CancellationToken
+                )
+            ).Replace("robust:", "// robust:", StringComparison.Ordinal)
+        );
         await client.SubmitAsync(state["job.yaml"], cancellationToken: TestContext.Current.CancellationToken);
         JobStatus? last = null;
         await foreach (var status in client.WatchJobAsync("presses", TestContext.Current.CancellationToken))

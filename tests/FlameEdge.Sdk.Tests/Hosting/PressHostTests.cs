@@ -65,5 +65,13 @@ public sealed class PressHostTests : IDisposable
     }
 
     private RunningProgram Start(int port, params string[] more) =>
-        RunningProgram.Start(s_program, [$"--FlameEdge:Broker:Port={port}", $"--FlameEdge:Agent:state={_folder["agent"]}", $"--FlameEdge:Controller:State={_folder["controller"]}", .. more]);
+        RunningProgram.Start(
+            s_program,
+            [
+                $"--FlameEdge:Broker:Port={port}",
+                $"--FlameEdge:Agent:state={_folder["agent"]}",
+                $"--FlameEdge:Controller:State={_folder["controller"]}",
+                .. more,
+            ]
+        );
 }

@@ -39,7 +39,8 @@ public abstract class ChannelContract : IAsyncLifetime
     public async Task Peers_discover_each_other_whoever_comes_first(bool aggregatorFirst)
     {
         var fleet = new Fleet(2);
-        Seat aggregator, trainer;
+        Seat aggregator,
+            trainer;
         if (aggregatorFirst)
         {
             aggregator = await SitAsync(fleet.AggregatorEnd());
@@ -70,7 +71,12 @@ public abstract class ChannelContract : IAsyncLifetime
 
         await ((IPlacedChannel)aggregator.Channel).PlaceAsync(new Dictionary<WorkerId, AgentId> { [Fleet.Trainer(0)] = elsewhere }, Never);
 
-        await aggregator.UntilAsync(events => events.OfType<PeerLeft>().Any() && events.Last(happened => happened is PeerJoined) is PeerJoined { Peer: { Incarnation: 2, Card.Samples: 2 } }, "the move");
+        await aggregator.UntilAsync(
+            events =>
+                events.OfType<PeerLeft>().Any()
+                && events.Last(happened => happened is PeerJoined) is PeerJoined { Peer: { Incarnation: 2, Card.Samples: 2 } },
+            "the move"
+        );
         await moved.MeetsAsync(Fleet.Aggregator);
         await aggregator.Channel.SendAsync(Fleet.Trainer(0), Update([1, 2, 3]), Never).WaitAsync(Seat.Bound);
         await moved.ReceivesAsync(1);
@@ -163,21 +169,27 @@ public abstract class ChannelContract : IAsyncLifetime
     [Fact]
     public async Task Many_small_messages_of_many_senders_arrive_exactly_once()
     {
-        const int Senders = 4, Each = 50;
+        const int Senders = 4,
+            Each = 50;
         var (aggregator, trainers) = await SitAsync(new Fleet(Senders), Senders);
 
-        await Task.WhenAll(trainers.Select(async trainer =>
-        {
-            for (var round = 1; round <= Each; round++)
-            {
-                await trainer.Channel.SendAsync(Fleet.Aggregator, Update(Bytes(round, seed: round), round), Never);
-            }
-        })).WaitAsync(Seat.Bound);
+        await Task.WhenAll(
+                trainers.Select(async trainer =>
+                {
+                    for (var round = 1; round <= Each; round++)
+                    {
+                        await trainer.Channel.SendAsync(Fleet.Aggregator, Update(Bytes(round, seed: round), round), Never);
+                    }
+                })
+            )
+            .WaitAsync(Seat.Bound);
 
         await aggregator.ReceivesAsync(Senders * Each);
         foreach (var trainer in trainers)
         {
-            var rounds = aggregator.Messages.Where(message => message.From == trainer.Channel.Endpoint.Self).Select(message => message.Round);
+            var rounds = aggregator
+                .Messages.Where(message => message.From == trainer.Channel.Endpoint.Self)
+                .Select(message => message.Round);
             Assert.Equal(Enumerable.Range(1, Each), rounds);
         }
     }
@@ -188,7 +200,10 @@ public abstract class ChannelContract : IAsyncLifetime
         const int Senders = 8;
         var (aggregator, trainers) = await SitAsync(new Fleet(Senders), Senders);
 
-        await Task.WhenAll(trainers.Select((trainer, index) => trainer.Channel.SendAsync(Fleet.Aggregator, Update(Bytes(1_500_000, index)), Never))).WaitAsync(Seat.Bound);
+        await Task.WhenAll(
+                trainers.Select((trainer, index) => trainer.Channel.SendAsync(Fleet.Aggregator, Update(Bytes(1_500_000, index)), Never))
+            )
+            .WaitAsync(Seat.Bound);
 
         await aggregator.ReceivesAsync(Senders);
         for (var index = 0; index < Senders; index++)
@@ -202,7 +217,9 @@ public abstract class ChannelContract : IAsyncLifetime
     {
         var aggregator = await SitAsync(new Fleet(2).AggregatorEnd());
 
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => aggregator.Channel.SendAsync(Fleet.Trainer(1), Update([]), Never).WaitAsync(Seat.Bound));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() =>
+            aggregator.Channel.SendAsync(Fleet.Trainer(1), Update([]), Never).WaitAsync(Seat.Bound)
+        );
 
         Assert.Equal(ChannelFault.PeerLeft, failure.Fault);
     }
@@ -212,8 +229,14 @@ public abstract class ChannelContract : IAsyncLifetime
     {
         var (_, trainers) = await SitAsync(new Fleet(1), 1);
 
-        await Assert.ThrowsAsync<ArgumentException>(
-            () => trainers[0].Channel.SendAsync(Fleet.Aggregator, new Message { Kind = MessageKind.User, Head = new byte[MessageLimits.HeadBytes + 1] }, Never));
+        await Assert.ThrowsAsync<ArgumentException>(() =>
+            trainers[0]
+                .Channel.SendAsync(
+                    Fleet.Aggregator,
+                    new Message { Kind = MessageKind.User, Head = new byte[MessageLimits.HeadBytes + 1] },
+                    Never
+                )
+        );
     }
 
     [Fact]
@@ -252,7 +275,10 @@ public abstract class ChannelContract : IAsyncLifetime
 
         var newer = await SitAsync(fleet.TrainerEnd(0, incarnation: 2), samples: 9);
 
-        await aggregator.UntilAsync(events => events.Contains(new PeerJoined(new Peer(Fleet.Trainer(0), 2, new PeerCard(9)))), "arrival of the newer run");
+        await aggregator.UntilAsync(
+            events => events.Contains(new PeerJoined(new Peer(Fleet.Trainer(0), 2, new PeerCard(9)))),
+            "arrival of the newer run"
+        );
         Assert.DoesNotContain(aggregator.Events, happened => happened is PeerLeft);
         await newer.MeetsAsync(Fleet.Aggregator);
         await newer.Channel.SendAsync(Fleet.Aggregator, Update(Bytes(10, seed: 1)), Never).WaitAsync(Seat.Bound);
@@ -297,10 +323,22 @@ public abstract class ChannelContract : IAsyncLifetime
     }
 
     protected static Message Update(byte[] body, int round = 1) =>
-        new() { Kind = MessageKind.Update, Round = round, Head = "{\"samples\":600}"u8.ToArray(), Body = new ReadOnlySequence<byte>(body) };
+        new()
+        {
+            Kind = MessageKind.Update,
+            Round = round,
+            Head = "{\"samples\":600}"u8.ToArray(),
+            Body = new ReadOnlySequence<byte>(body),
+        };
 
     protected static Message Model(byte[] body, int round) =>
-        new() { Kind = MessageKind.Model, Round = round, Head = "{}"u8.ToArray(), Body = new ReadOnlySequence<byte>(body) };
+        new()
+        {
+            Kind = MessageKind.Model,
+            Round = round,
+            Head = "{}"u8.ToArray(),
+            Body = new ReadOnlySequence<byte>(body),
+        };
 
     protected async Task<Seat> SitAsync(ChannelEndpoint endpoint, long samples = 0)
     {

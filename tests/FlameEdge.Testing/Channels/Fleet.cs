@@ -16,29 +16,31 @@ public sealed class Fleet(int trainers, string job = "contract", Func<int, strin
 
     public AgentId TrainerAgent(int index) => new(trainerAgent?.Invoke(index) ?? $"device-{index}");
 
-    public ChannelEndpoint AggregatorEnd(long incarnation = 1) => new()
-    {
-        Job = new JobId(job),
-        Channel = new ChannelName("param-channel"),
-        Group = GroupName.Default,
-        Self = Aggregator,
-        Agent = AggregatorAgent,
-        Role = AggregatorRole,
-        OtherRole = TrainerRole,
-        Placement = Enumerable.Range(0, trainers).ToDictionary(Trainer, TrainerAgent),
-        Incarnation = incarnation,
-    };
+    public ChannelEndpoint AggregatorEnd(long incarnation = 1) =>
+        new()
+        {
+            Job = new JobId(job),
+            Channel = new ChannelName("param-channel"),
+            Group = GroupName.Default,
+            Self = Aggregator,
+            Agent = AggregatorAgent,
+            Role = AggregatorRole,
+            OtherRole = TrainerRole,
+            Placement = Enumerable.Range(0, trainers).ToDictionary(Trainer, TrainerAgent),
+            Incarnation = incarnation,
+        };
 
-    public ChannelEndpoint TrainerEnd(int index, long incarnation = 1) => new()
-    {
-        Job = new JobId(job),
-        Channel = new ChannelName("param-channel"),
-        Group = GroupName.Default,
-        Self = Trainer(index),
-        Agent = TrainerAgent(index),
-        Role = TrainerRole,
-        OtherRole = AggregatorRole,
-        Placement = new Dictionary<WorkerId, AgentId> { [Aggregator] = AggregatorAgent },
-        Incarnation = incarnation,
-    };
+    public ChannelEndpoint TrainerEnd(int index, long incarnation = 1) =>
+        new()
+        {
+            Job = new JobId(job),
+            Channel = new ChannelName("param-channel"),
+            Group = GroupName.Default,
+            Self = Trainer(index),
+            Agent = TrainerAgent(index),
+            Role = TrainerRole,
+            OtherRole = AggregatorRole,
+            Placement = new Dictionary<WorkerId, AgentId> { [Aggregator] = AggregatorAgent },
+            Incarnation = incarnation,
+        };
 }

@@ -34,13 +34,16 @@ public static class FreePort
     /// <param name="bound">How long.</param>
     /// <param name="hasEnded">True when whoever should listen has ended.</param>
     /// <exception cref="InvalidOperationException">It has ended.</exception>
-    public static Task UntilOpenAsync(int port, TimeSpan bound, Func<bool>? hasEnded = null) => Eventually.WaitAsync(
-        async () => hasEnded?.Invoke() == true
-            ? throw new InvalidOperationException($"it ended before it listened on port {port}")
-            : await IsOpenAsync(port),
-        log: null,
-        $"a listener on port {port}",
-        bound);
+    public static Task UntilOpenAsync(int port, TimeSpan bound, Func<bool>? hasEnded = null) =>
+        Eventually.WaitAsync(
+            async () =>
+                hasEnded?.Invoke() == true
+                    ? throw new InvalidOperationException($"it ended before it listened on port {port}")
+                    : await IsOpenAsync(port),
+            log: null,
+            $"a listener on port {port}",
+            bound
+        );
 
     /// <summary>True if a program listens there.</summary>
     internal static async Task<bool> IsOpenAsync(int port)

@@ -33,15 +33,15 @@ public sealed class Mosquitto : BrokerProcess
         var installed = Require(Absent, [.. Candidates()]);
         var home = Directory.CreateTempSubdirectory("flameedge-mosquitto-").FullName;
         var port = FreePort.Find();
-        await File.WriteAllLinesAsync(Path.Combine(home, "mosquitto.conf"),
-        [
-            .. configuration(home, port),
-            .. Environment.UserName == "root" ? new[] { "user root" } : [],
-        ]);
+        await File.WriteAllLinesAsync(
+            Path.Combine(home, "mosquitto.conf"),
+            [.. configuration(home, port), .. Environment.UserName == "root" ? new[] { "user root" } : []]
+        );
         return new Mosquitto(installed, home, port);
     }
 
-    protected override ProcessStartInfo Command() => new(_program, ["-c", Path.Combine(Folder, "mosquitto.conf")]) { UseShellExecute = false };
+    protected override ProcessStartInfo Command() =>
+        new(_program, ["-c", Path.Combine(Folder, "mosquitto.conf")]) { UseShellExecute = false };
 
     protected override void Forget() => File.Delete(Path.Combine(Folder, "mosquitto.db"));
 

@@ -19,17 +19,30 @@ public sealed class NatsServer : BrokerProcess
 
     private static async Task<NatsServer> ConfigureAsync(TlsFiles? tls)
     {
-        var program = Require(Absent, "/usr/sbin/nats-server", "/usr/bin/nats-server", "/usr/local/bin/nats-server", "/opt/homebrew/bin/nats-server");
+        var program = Require(
+            Absent,
+            "/usr/sbin/nats-server",
+            "/usr/bin/nats-server",
+            "/usr/local/bin/nats-server",
+            "/opt/homebrew/bin/nats-server"
+        );
         var folder = Directory.CreateTempSubdirectory("flameedge-nats-").FullName;
         var nats = new NatsServer(program, folder, FreePort.Find());
-        await File.WriteAllTextAsync(Path.Combine(folder, "nats.conf"), $$"""
+        await File.WriteAllTextAsync(
+            Path.Combine(folder, "nats.conf"),
+            $$"""
             server_name: flameedge
             listen: 127.0.0.1:{{FreePort.Find()}}
             jetstream { store_dir: "{{folder}}/store" }
             max_payload: 1MB
-            mqtt { listen: 127.0.0.1:{{nats.Port}}, max_ack_pending: 100 {{(tls is null ? "" : $$""", tls { cert_file: "{{tls.Certificate}}", key_file: "{{tls.Key}}", ca_file: "{{tls.Authority}}", verify_and_map: true }""")}} }
+            mqtt { listen: 127.0.0.1:{{nats.Port}}, max_ack_pending: 100 {{(
+                tls is null
+                    ? ""
+                    : $$""", tls { cert_file: "{{tls.Certificate}}", key_file: "{{tls.Key}}", ca_file: "{{tls.Authority}}", verify_and_map: true }"""
+            )}} }
             include "acl.conf"
-            """);
+            """
+        );
         await File.WriteAllTextAsync(nats.Rules, string.Empty);
         return nats;
     }

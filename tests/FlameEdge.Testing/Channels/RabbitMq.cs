@@ -61,48 +61,62 @@ public sealed class RabbitMq : BrokerProcess
         var server = Require(Absent, "/usr/lib/rabbitmq/bin/rabbitmq-server", "/opt/homebrew/sbin/rabbitmq-server");
         var folder = Directory.CreateTempSubdirectory("flameedge-rabbitmq-").FullName;
         var rabbit = new RabbitMq(Path.GetDirectoryName(server)!, folder, FreePort.Find()); // A file's path has a folder.
-        await File.WriteAllTextAsync(Path.Combine(folder, "plugins"), tls is null ? "[rabbitmq_mqtt].\n" : "[rabbitmq_mqtt,rabbitmq_management].\n");
-        await File.WriteAllTextAsync(Path.Combine(folder, "rabbitmq.conf"), $"""
+        await File.WriteAllTextAsync(
+            Path.Combine(folder, "plugins"),
+            tls is null ? "[rabbitmq_mqtt].\n" : "[rabbitmq_mqtt,rabbitmq_management].\n"
+        );
+        await File.WriteAllTextAsync(
+            Path.Combine(folder, "rabbitmq.conf"),
+            $"""
             listeners.tcp = none
             mqtt.listeners.tcp.1 = 127.0.0.1:{rabbit.Port}
             mqtt.allow_anonymous = true
             log.console = false
-            """ + "\n" + (tls is null ? string.Empty : rabbit.Tls(tls)));
+            """
+                + "\n"
+                + (tls is null ? string.Empty : rabbit.Tls(tls))
+        );
         return rabbit;
     }
 
-    private string Tls(TlsFiles files) => $"""
-        mqtt.listeners.ssl.1 = 127.0.0.1:{TlsPort}
-        mqtt.ssl_cert_login = true
-        ssl_cert_login_from = common_name
-        ssl_options.cacertfile = {files.Authority}
-        ssl_options.certfile = {files.Certificate}
-        ssl_options.keyfile = {files.Key}
-        ssl_options.verify = verify_peer
-        ssl_options.fail_if_no_peer_cert = true
-        management.tcp.ip = 127.0.0.1
-        management.tcp.port = {ManagementPort}
-        """ + "\n";
+    private string Tls(TlsFiles files) =>
+        $"""
+            mqtt.listeners.ssl.1 = 127.0.0.1:{TlsPort}
+            mqtt.ssl_cert_login = true
+            ssl_cert_login_from = common_name
+            ssl_options.cacertfile = {files.Authority}
+            ssl_options.certfile = {files.Certificate}
+            ssl_options.keyfile = {files.Key}
+            ssl_options.verify = verify_peer
+            ssl_options.fail_if_no_peer_cert = true
+            management.tcp.ip = 127.0.0.1
+            management.tcp.port = {ManagementPort}
+            """ + "\n";
 
     private ProcessStartInfo Named(string program, string[] arguments)
     {
         var start = new ProcessStartInfo(program, arguments) { UseShellExecute = false };
-        foreach (var (name, value) in new[]
-        {
-            ("HOME", Folder),
-            ("RABBITMQ_NODENAME", "flameedge@localhost"),
-            ("RABBITMQ_MNESIA_BASE", Path.Combine(Folder, "mnesia")),
-            ("RABBITMQ_LOG_BASE", Path.Combine(Folder, "log")),
-            ("RABBITMQ_ENABLED_PLUGINS_FILE", Path.Combine(Folder, "plugins")),
-            ("RABBITMQ_CONFIG_FILE", Path.Combine(Folder, "rabbitmq.conf")),
-            ("RABBITMQ_CONF_ENV_FILE", Path.Combine(Folder, "none")),
-            ("RABBITMQ_PID_FILE", Path.Combine(Folder, "pid")),
-            ("RABBITMQ_DIST_PORT", $"{_nodePort}"),
-            // By default its threads keep the processor busy for a while before they sleep.
-            ("RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS", "-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none"),
-            ("ERL_EPMD_PORT", $"{_epmdPort}"),
-            ("ERL_EPMD_ADDRESS", "127.0.0.1"),
-        })
+        foreach (
+            var (name, value) in new[]
+            {
+                ("HOME", Folder),
+                ("RABBITMQ_NODENAME", "flameedge@localhost"),
+                ("RABBITMQ_MNESIA_BASE", Path.Combine(Folder, "mnesia")),
+                ("RABBITMQ_LOG_BASE", Path.Combine(Folder, "log")),
+                ("RABBITMQ_ENABLED_PLUGINS_FILE", Path.Combine(Folder, "plugins")),
+                ("RABBITMQ_CONFIG_FILE", Path.Combine(Folder, "rabbitmq.conf")),
+                ("RABBITMQ_CONF_ENV_FILE", Path.Combine(Folder, "none")),
+                ("RABBITMQ_PID_FILE", Path.Combine(Folder, "pid")),
+                ("RABBITMQ_DIST_PORT", $"{_nodePort}"),
+                // By default its threads keep the processor busy for a while before they sleep.
+                (
+                    "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS",
+                    "-kernel inet_dist_use_interface {127,0,0,1} +sbwt none +sbwtdcpu none +sbwtdio none"
+                ),
+                ("ERL_EPMD_PORT", $"{_epmdPort}"),
+                ("ERL_EPMD_ADDRESS", "127.0.0.1"),
+            }
+        )
         {
             start.Environment[name] = value;
         }

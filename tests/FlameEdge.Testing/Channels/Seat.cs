@@ -49,7 +49,10 @@ public sealed class Seat : IAsyncDisposable
         _changes.UntilAsync(() => condition(Events), () => $"{Channel.Endpoint.Self} saw: {string.Join(", ", Events)}", what);
 
     public Task MeetsAsync(params WorkerId[] workers) =>
-        UntilAsync(_ => workers.All(worker => Channel.Peers.Any(peer => peer.Worker == worker)), $"presence of {string.Join(", ", workers)}");
+        UntilAsync(
+            _ => workers.All(worker => Channel.Peers.Any(peer => peer.Worker == worker)),
+            $"presence of {string.Join(", ", workers)}"
+        );
 
     public Task ReceivesAsync(int count) => UntilAsync(events => events.OfType<Received>().Count() >= count, $"{count} messages");
 
@@ -69,7 +72,13 @@ public sealed class Seat : IAsyncDisposable
                 var kept = happened;
                 if (happened is MessageArrived arrived)
                 {
-                    kept = new Received(arrived.Worker, arrived.Message.Kind, arrived.Message.Round, arrived.Message.Head.ToArray(), arrived.Message.Body.ToArray());
+                    kept = new Received(
+                        arrived.Worker,
+                        arrived.Message.Kind,
+                        arrived.Message.Round,
+                        arrived.Message.Head.ToArray(),
+                        arrived.Message.Body.ToArray()
+                    );
                     arrived.Dispose();
                 }
 

@@ -125,7 +125,7 @@ public sealed class TcpProxy : IAsyncDisposable
             var buffer = new byte[256 * 1024];
             try
             {
-                for (int read; (read = await from.GetStream().ReadAsync(buffer)) > 0;)
+                for (int read; (read = await from.GetStream().ReadAsync(buffer)) > 0; )
                 {
                     if (!IsFrozen)
                     {

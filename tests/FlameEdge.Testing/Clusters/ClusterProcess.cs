@@ -14,12 +14,14 @@ public sealed class ClusterProcess(int port, Func<string, ProcessStartInfo> comm
     protected override TimeSpan StartTimeout => TimeSpan.FromMinutes(6);
 
     /// <summary>Finds a program of Debian or Homebrew. Without it, the test is skipped, or fails in CI.</summary>
-    public static string Find(string name) => Require(
-        $"{name} is not installed (apt-get install -y {name})",
-        $"/usr/sbin/{name}",
-        $"/usr/bin/{name}",
-        $"/usr/local/bin/{name}",
-        $"/opt/homebrew/bin/{name}");
+    public static string Find(string name) =>
+        Require(
+            $"{name} is not installed (apt-get install -y {name})",
+            $"/usr/sbin/{name}",
+            $"/usr/bin/{name}",
+            $"/usr/local/bin/{name}",
+            $"/opt/homebrew/bin/{name}"
+        );
 
     /// <summary>Leaves its connections open and silent, as a machine without a network does.</summary>
     public Task SilenceAsync() => SignalAsync("-STOP");

@@ -12,9 +12,11 @@ public sealed class NatsCluster(TlsFiles? tls = null, string? rights = null) : B
     public override Task StartAsync()
     {
         var program = ClusterProcess.Find("nats-server");
-        return StartNodesAsync(number => new(
-            PortFor(BeforeFirstPort + number),
-            folder => new(program, ["-c", Copy($"nats/cluster/node-{number}.conf", folder, text => Secured(text, folder)), "-l", "log"])));
+        return StartNodesAsync(number =>
+            new(PortFor(BeforeFirstPort + number), folder =>
+                new(program, ["-c", Copy($"nats/cluster/node-{number}.conf", folder, text => Secured(text, folder)), "-l", "log"])
+            )
+        );
     }
 
     private string Secured(string text, string folder)
@@ -25,7 +27,12 @@ public sealed class NatsCluster(TlsFiles? tls = null, string? rights = null) : B
         }
 
         (string From, string To)[] files =
-            [(tls.Certificate, "broker.pem"), (tls.Key, "broker.key"), (tls.Authority, "ca.pem"), (rights, "acl.conf")];
+        [
+            (tls.Certificate, "broker.pem"),
+            (tls.Key, "broker.key"),
+            (tls.Authority, "ca.pem"),
+            (rights, "acl.conf"),
+        ];
         foreach (var (from, to) in files)
         {
             File.Copy(from, Path.Combine(folder, to), overwrite: true);

@@ -37,10 +37,9 @@ public sealed class RabbitMqCluster(string programs) : BrokerCluster
         settings["RABBITMQ_LOG_BASE"] = Path.Combine(folder, "log");
         settings["RABBITMQ_PID_FILE"] = Path.Combine(folder, "pid");
         settings["RABBITMQ_ENABLED_PLUGINS_FILE"] = Path.Combine(folder, "plugins");
-        settings["RABBITMQ_CONFIG_FILE"] = Copy(
-            "rabbitmq/cluster/rabbitmq.conf",
-            folder,
-            text => text.Replace($":{BalancerPort + 1}", $":{BalancerPort + number}", StringComparison.Ordinal));
+        settings["RABBITMQ_CONFIG_FILE"] = Copy("rabbitmq/cluster/rabbitmq.conf", folder, text =>
+            text.Replace($":{BalancerPort + 1}", $":{BalancerPort + number}", StringComparison.Ordinal)
+        );
 
         // One thread, which does not keep the processor busy before it sleeps.
         settings["RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS"] =

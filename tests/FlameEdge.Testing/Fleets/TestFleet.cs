@@ -89,7 +89,10 @@ public class TestFleet : IAsyncLifetime
     {
         string Last() => _lastMessages.GetValueOrDefault($"flameedge/{topic}", "");
         return Eventually.HoldsAsync(
-            () => Last().Contains(part, StringComparison.Ordinal), () => $"{Last()}\n{Output}", $"{part} on {topic}");
+            () => Last().Contains(part, StringComparison.Ordinal),
+            () => $"{Last()}\n{Output}",
+            $"{part} on {topic}"
+        );
     }
 
     private async Task ObserveAsync()

@@ -17,7 +17,7 @@ internal sealed class LineCable
     private LineCable(Socket client, Socket broker, LineProxy line)
     {
         _client = client;
-_broker = broker;
+        _broker = broker;
         Over = Task.WhenAll(CarryAsync(line.BytesPerSecond), AnswerAsync(line));
     }
 
@@ -78,7 +78,7 @@ _broker = broker;
         var piece = new byte[bytesPerSecond is null ? 64 * PieceBytes : PieceBytes];
         try
         {
-            for (int read; (read = await _client.ReceiveAsync(piece)) > 0;)
+            for (int read; (read = await _client.ReceiveAsync(piece)) > 0; )
             {
                 if (bytesPerSecond is { } rate)
                 {

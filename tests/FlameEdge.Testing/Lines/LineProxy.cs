@@ -51,12 +51,12 @@ public sealed class LineProxy : IAsyncDisposable
 
     /// <summary>Puts another reason code into some of the broker's answers. In an answer to several filters it is the last one's.</summary>
     public void Answer(PacketType type, byte reason, int skip = 0, int times = 1) => Add(new(type, skip, times, packet => type switch
-    {
-        // A success may leave the code out: the identifier alone is two bytes long.
-        PacketType.PubAck => [packet[0], 3, packet[2], packet[3], reason],
-        PacketType.ConnAck => [.. packet[..3], reason, .. packet[4..]],
-        _ => [.. packet[..^1], reason],
-    }));
+                {
+                    // A success may leave the code out: the identifier alone is two bytes long.
+                    PacketType.PubAck => [packet[0], 3, packet[2], packet[3], reason],
+                    PacketType.ConnAck => [.. packet[..3], reason, .. packet[4..]],
+                    _ => [.. packet[..^1], reason],
+                }));
 
     /// <summary>Ends every present connection: with FIN, as a broker that stops, or with RST, as one that is killed.</summary>
     public void End(bool withReset = false)
@@ -149,7 +149,8 @@ public sealed class LineProxy : IAsyncDisposable
                 }
             }
         }
-        catch (Exception exception) when (exception is OperationCanceledException or SocketException or ObjectDisposedException or InvalidOperationException)
+        catch (Exception exception)
+            when (exception is OperationCanceledException or SocketException or ObjectDisposedException or InvalidOperationException)
         {
             // Disposed.
         }

@@ -11,8 +11,8 @@ internal static class PacketReader
     {
         var header = new List<byte>(5);
         var one = new byte[1];
-var length = 0;
-var shift = 0;
+        var length = 0;
+        var shift = 0;
         do
         {
             if (await stream.ReadAsync(one, cancellationToken) == 0)
@@ -26,8 +26,7 @@ var shift = 0;
                 length |= (one[0] & 0x7F) << shift;
                 shift += 7;
             }
-        }
-        while (header.Count < 2 || (one[0] >= 0x80 && header.Count < 5));
+        } while (header.Count < 2 || (one[0] >= 0x80 && header.Count < 5));
 
         if (length > LongestBytes)
         {

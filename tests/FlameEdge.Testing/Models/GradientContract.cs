@@ -34,7 +34,12 @@ public abstract class GradientContract(IEngine engine)
     public void With_the_gradient_of_the_cross_entropy_a_pass_does_what_training_does(string kind, int steps)
     {
         var data = TestModels.Clusters(Rows, Classes, seed: 6, shape: [1, 12, 12]);
-        var model = new ModelSpec { Kind = kind, Hidden = [Hidden], Activation = "tanh" };
+        var model = new ModelSpec
+        {
+            Kind = kind,
+            Hidden = [Hidden],
+            Activation = "tanh",
+        };
         var training = s_wholeBatch with { LearningRate = 0.3, Momentum = 0.9, Steps = steps };
         using var trained = engine.Open(model, data, training);
         using var stepped = engine.Open(model, data, training);
@@ -94,7 +99,7 @@ public abstract class GradientContract(IEngine engine)
         for (var at = 0; at < Rows * Hidden; at++)
         {
             var row = at / Hidden;
-var unit = at % Hidden;
+            var unit = at % Hidden;
             var expected = Enumerable.Range(0, Classes).Sum(k => seeds[(row * Classes) + k] * weights[(k * Hidden) + unit]);
             Assert.Equal(Math.Max(pass.Activation(0)[at], 0), pass.Activation(1)[at]);
             Assert.Equal(expected, pass.ActivationGradient(1)[at], 1e-5);
@@ -134,7 +139,19 @@ var unit = at % Hidden;
     [Fact]
     public void Frozen_layers_stay_out_and_as_they_are()
     {
-        using var trainer = engine.Open(TestModels.Mlp("relu", Hidden) with { Freeze = ["layer1.*"] }, s_data, s_wholeBatch with { LearningRate = 0.05, Momentum = 0.9, Epochs = 9 });
+        using var trainer = engine.Open(
+            TestModels.Mlp("relu", Hidden) with
+            {
+                Freeze = ["layer1.*"],
+            },
+            s_data,
+            s_wholeBatch with
+            {
+                LearningRate = 0.05,
+                Momentum = 0.9,
+                Epochs = 9,
+            }
+        );
         using var pass = Pass(trainer, 0);
         trainer.Initialize(3);
         pass.Forward(s_data.Features, new float[Rows * Classes]);
@@ -164,7 +181,16 @@ var unit = at % Hidden;
     [Fact]
     public void A_correction_holds_until_it_is_removed()
     {
-        using var trainer = engine.Open(TestModels.Softmax, s_flat, new TrainingSpec { LearningRate = 0.5, BatchSize = null, Steps = 3 });
+        using var trainer = engine.Open(
+            TestModels.Softmax,
+            s_flat,
+            new TrainingSpec
+            {
+                LearningRate = 0.5,
+                BatchSize = null,
+                Steps = 3,
+            }
+        );
         trainer.Load([0, 0]);
 
         Correct(trainer, 1, -2);
@@ -198,7 +224,17 @@ var unit = at % Hidden;
     [Fact]
     public void The_proximal_term_pulls_to_what_was_loaded()
     {
-        using var trainer = engine.Open(TestModels.Softmax, s_flat, new TrainingSpec { LearningRate = 0.1, Proximal = 2, BatchSize = null, Steps = 1 });
+        using var trainer = engine.Open(
+            TestModels.Softmax,
+            s_flat,
+            new TrainingSpec
+            {
+                LearningRate = 0.1,
+                Proximal = 2,
+                BatchSize = null,
+                Steps = 1,
+            }
+        );
         trainer.Load([3, -1]);
         using (var pass = Pass(trainer))
         {
@@ -236,7 +272,9 @@ var unit = at % Hidden;
             var total = Enumerable.Range(0, Classes).Sum(k => Math.Exp(logits[(row * Classes) + k]));
             for (var k = 0; k < Classes; k++)
             {
-                slope[(row * Classes) + k] = (float)(((Math.Exp(logits[(row * Classes) + k]) / total) - (data.Labels.Span[row] == k ? 1 : 0)) / data.Count);
+                slope[(row * Classes) + k] = (float)(
+                    ((Math.Exp(logits[(row * Classes) + k]) / total) - (data.Labels.Span[row] == k ? 1 : 0)) / data.Count
+                );
             }
         }
 

@@ -17,7 +17,12 @@ public sealed class SteppingEngine : IEngine
 
     /// <inheritdoc/>
     public ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training) =>
-        new Trainer(_inner.Open(model, sampleShape, classCount, training), sampleShape.Aggregate(1, (a, b) => a * b), classCount, training.LearningRate);
+        new Trainer(
+            _inner.Open(model, sampleShape, classCount, training),
+            sampleShape.Aggregate(1, (a, b) => a * b),
+            classCount,
+            training.LearningRate
+        );
 
     private sealed class Trainer(ITrainer inner, int features, int classes, double rate) : ITrainer, IGradientSource
     {
@@ -31,7 +36,8 @@ public sealed class SteppingEngine : IEngine
 
         public void Save(Span<float> parameters) => inner.Save(parameters);
 
-        public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken) => inner.Train(data, seed, cancellationToken);
+        public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken) =>
+            inner.Train(data, seed, cancellationToken);
 
         public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken) => inner.Evaluate(data, cancellationToken);
 
@@ -55,7 +61,7 @@ public sealed class SteppingEngine : IEngine
             for (var i = 0; i < logits.Length; i++)
             {
                 var row = i / classes;
-var k = i % classes;
+                var k = i % classes;
                 var sum = (double)_values[(features * classes) + k];
                 for (var j = 0; j < features; j++)
                 {
@@ -72,7 +78,7 @@ var k = i % classes;
             for (var i = 0; i < logitGradients.Length; i++)
             {
                 var row = i / classes;
-var k = i % classes;
+                var k = i % classes;
                 _gradients[(features * classes) + k] += logitGradients[i];
                 for (var j = 0; j < features; j++)
                 {

@@ -14,7 +14,12 @@ public static class TestModels
 
     /// <summary>A multi-layer perceptron.</summary>
     public static ModelSpec Mlp(string activation = "relu", params int[] hidden) =>
-        new() { Kind = "mlp", Hidden = hidden, Activation = activation };
+        new()
+        {
+            Kind = "mlp",
+            Hidden = hidden,
+            Activation = activation,
+        };
 
     /// <summary>Opens a model for such rows; training as by default where nothing is said.</summary>
     public static ITrainer Open(this IEngine engine, ModelSpec model, Dataset data, TrainingSpec? training = null) =>
@@ -27,7 +32,9 @@ public static class TestModels
         var width = shape.Aggregate((product, size) => product * size);
         var centres = Enumerable.Range(0, classes * width).Select(_ => generator.Normal()).ToArray();
         var labels = Enumerable.Range(0, rows).Select(_ => generator.Below(classes)).ToArray();
-        var features = labels.SelectMany(label => Enumerable.Range(0, width).Select(i => (float)(centres[(label * width) + i] + (0.5 * generator.Normal()))));
+        var features = labels.SelectMany(label =>
+            Enumerable.Range(0, width).Select(i => (float)(centres[(label * width) + i] + (0.5 * generator.Normal())))
+        );
         return new Dataset("clusters", shape, classes, features.ToArray(), labels);
     }
 

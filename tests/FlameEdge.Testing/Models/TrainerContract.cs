@@ -9,7 +9,13 @@ namespace FlameEdge.Testing.Models;
 /// <summary>What every engine's trainers promise; each engine's tests inherit it.</summary>
 public abstract class TrainerContract(IEngine engine)
 {
-    private static readonly TrainingSpec s_sgd = new() { LearningRate = 0.05, Momentum = 0.9, BatchSize = 16, Epochs = 3 };
+    private static readonly TrainingSpec s_sgd = new()
+    {
+        LearningRate = 0.05,
+        Momentum = 0.9,
+        BatchSize = 16,
+        Epochs = 3,
+    };
     private static readonly CancellationToken s_never = CancellationToken.None;
 
     [Theory]
@@ -58,7 +64,16 @@ public abstract class TrainerContract(IEngine engine)
     public void Counts_batches_by_epochs_or_by_steps(int epochs, int? batchSize, int? steps, int expected)
     {
         var data = TestModels.Clusters(70, 3, seed: 1, shape: 8);
-        using var trainer = engine.Open(TestModels.Softmax, data, new TrainingSpec { Epochs = epochs, BatchSize = batchSize, Steps = steps });
+        using var trainer = engine.Open(
+            TestModels.Softmax,
+            data,
+            new TrainingSpec
+            {
+                Epochs = epochs,
+                BatchSize = batchSize,
+                Steps = steps,
+            }
+        );
         trainer.Initialize(0);
 
         var result = trainer.Train(data, 1, s_never);
@@ -124,7 +139,8 @@ public abstract class TrainerContract(IEngine engine)
         trainer.Initialize(5);
 
         var whole = trainer.Evaluate(data, s_never);
-        var parts = Enumerable.Range(0, 10)
+        var parts = Enumerable
+            .Range(0, 10)
             .Select(part => new Dataset("part", [6], 3, data.Features.Slice(part * 600, 600), data.Labels.Slice(part * 100, 100)))
             .Select(part => trainer.Evaluate(part, s_never))
             .ToList();
@@ -147,7 +163,9 @@ public abstract class TrainerContract(IEngine engine)
         for (var row = 0; row < data.Count; row++)
         {
             var features = data.Features.Slice(row * 6, 6);
-            var predicted = Enumerable.Range(0, 3).Single(label => trainer.Evaluate(new Dataset("row", [6], 3, features, new[] { label }), s_never).Accuracy == 1);
+            var predicted = Enumerable
+                .Range(0, 3)
+                .Single(label => trainer.Evaluate(new Dataset("row", [6], 3, features, new[] { label }), s_never).Accuracy == 1);
             counts[(data.Labels.Span[row] * 3) + predicted]++;
         }
 
@@ -196,7 +214,7 @@ public abstract class TrainerContract(IEngine engine)
     public void Rounds_on_changing_data_depend_on_the_data_of_the_round_alone()
     {
         var one = TestModels.Clusters(70, 3, seed: 1, shape: 8);
-var other = TestModels.Clusters(37, 3, seed: 2, shape: 8);
+        var other = TestModels.Clusters(37, 3, seed: 2, shape: 8);
         using var trainer = engine.Open(TestModels.Softmax, one, s_sgd);
         var results = new List<float[]>();
         foreach (var data in new[] { one, one, other, one })

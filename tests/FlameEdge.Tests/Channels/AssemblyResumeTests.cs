@@ -19,7 +19,13 @@ public sealed class AssemblyResumeTests : IDisposable
     public AssemblyResumeTests()
     {
         new Random(7).NextBytes(_content);
-        _options = new TransferOptions { ChunkBytes = Chunk, WindowBytes = 64 * Chunk, FileAboveBytes = 10 * Chunk, AssemblyFolder = _folder.Path };
+        _options = new TransferOptions
+        {
+            ChunkBytes = Chunk,
+            WindowBytes = 64 * Chunk,
+            FileAboveBytes = 10 * Chunk,
+            AssemblyFolder = _folder.Path,
+        };
     }
 
     [Fact]
@@ -44,7 +50,7 @@ public sealed class AssemblyResumeTests : IDisposable
     {
         await LeavePartialAsync();
         var body = Directory.GetFiles(_folder.Path, "*.body").Single();
-var journal = Directory.GetFiles(_folder.Path, "*.journal").Single();
+        var journal = Directory.GetFiles(_folder.Path, "*.journal").Single();
         var bytes = File.ReadAllBytes(journal);
         switch (fault)
         {
@@ -105,8 +111,21 @@ var journal = Directory.GetFiles(_folder.Path, "*.journal").Single();
         network.Join(_fleet.AggregatorEnd(), _options);
         await using var trainer = network.Join(_fleet.TrainerEnd(0), _options);
         network.MeetAll();
-        var sending = trainer.Channel.SendAsync(Fleet.Aggregator, Message() with { Until = new TaskCompletionSource().Task }, CancellationToken.None);
-        for (var pass = 0; pass < 100 && new FileInfo(Directory.GetFiles(_folder.Path, "*.journal").FirstOrDefault("none")) is var journal && (!journal.Exists || journal.Length < 48 + (8 * 199)); pass++)
+        var sending = trainer.Channel.SendAsync(
+            Fleet.Aggregator,
+            Message() with
+            {
+                Until = new TaskCompletionSource().Task,
+            },
+            CancellationToken.None
+        );
+        for (
+            var pass = 0;
+            pass < 100
+                && new FileInfo(Directory.GetFiles(_folder.Path, "*.journal").FirstOrDefault("none")) is var journal
+                && (!journal.Exists || journal.Length < 48 + (8 * 199));
+            pass++
+        )
         {
             await network.RunAsync(network.PassAsync(TimeSpan.FromMilliseconds(500)));
         }
@@ -127,5 +146,12 @@ var journal = Directory.GetFiles(_folder.Path, "*.journal").Single();
         return network.BytesFrom(Fleet.Trainer(0));
     }
 
-    private Message Message() => new() { Kind = MessageKind.Update, Round = 1, Head = new byte[] { 1, 2, 3 }, Body = new ReadOnlySequence<byte>(_content) };
+    private Message Message() =>
+        new()
+        {
+            Kind = MessageKind.Update,
+            Round = 1,
+            Head = new byte[] { 1, 2, 3 },
+            Body = new ReadOnlySequence<byte>(_content),
+        };
 }

@@ -11,23 +11,45 @@ namespace FlameEdge.Tests.Channels;
 /// <summary>Whatever the network does, each message is delivered whole and once.</summary>
 public sealed class ExchangeTests
 {
-    private static readonly TransferOptions s_small = new() { ChunkBytes = 1000, WindowBytes = 16_000, StallAfter = TimeSpan.FromMilliseconds(200), RepeatAfter = TimeSpan.FromMilliseconds(100), MaximumTries = 100 };
+    private static readonly TransferOptions s_small = new()
+    {
+        ChunkBytes = 1000,
+        WindowBytes = 16_000,
+        StallAfter = TimeSpan.FromMilliseconds(200),
+        RepeatAfter = TimeSpan.FromMilliseconds(100),
+        MaximumTries = 100,
+    };
 
     [Fact]
     public void A_send_survives_loss_repetition_disorder_and_damage() =>
-        Gen.Select(Gen.Int, Gen.Double[0, 0.3], Gen.Double[0, 0.3], Gen.Double[0, 1], Gen.Int[0, 60_000]).Sample(
-            (seed, loss, repeats, reorders, bytes) => SendAsync(seed, loss, repeats, reorders, bytes).GetAwaiter().GetResult(), iter: 30, threads: 1);
+        Gen.Select(Gen.Int, Gen.Double[0, 0.3], Gen.Double[0, 0.3], Gen.Double[0, 1], Gen.Int[0, 60_000])
+            .Sample(
+                (seed, loss, repeats, reorders, bytes) => SendAsync(seed, loss, repeats, reorders, bytes).GetAwaiter().GetResult(),
+                iter: 30,
+                threads: 1
+            );
 
     [Fact]
     public void A_broadcast_survives_loss_repetition_disorder_and_damage() =>
-        Gen.Select(Gen.Int, Gen.Double[0, 0.3], Gen.Double[0, 0.3], Gen.Double[0, 1], Gen.Int[0, 60_000]).Sample(
-            (seed, loss, repeats, reorders, bytes) => BroadcastAsync(seed, loss, repeats, reorders, bytes).GetAwaiter().GetResult(), iter: 20, threads: 1);
+        Gen.Select(Gen.Int, Gen.Double[0, 0.3], Gen.Double[0, 0.3], Gen.Double[0, 1], Gen.Int[0, 60_000])
+            .Sample(
+                (seed, loss, repeats, reorders, bytes) => BroadcastAsync(seed, loss, repeats, reorders, bytes).GetAwaiter().GetResult(),
+                iter: 20,
+                threads: 1
+            );
 
     [Fact]
     public async Task A_broadcast_that_loses_nothing_is_published_once()
     {
         // On a busy machine network time outruns the pumps' threads: that must not pass for a loss here.
-        var patient = new TransferOptions { ChunkBytes = s_small.ChunkBytes, WindowBytes = s_small.WindowBytes, StallAfter = TimeSpan.FromMinutes(1), RepeatAfter = TimeSpan.FromMinutes(1), ReceiptTimeout = TimeSpan.FromMinutes(9) };
+        var patient = new TransferOptions
+        {
+            ChunkBytes = s_small.ChunkBytes,
+            WindowBytes = s_small.WindowBytes,
+            StallAfter = TimeSpan.FromMinutes(1),
+            RepeatAfter = TimeSpan.FromMinutes(1),
+            ReceiptTimeout = TimeSpan.FromMinutes(9),
+        };
         await using var network = new LossyNetwork(1, 0, 0, 0);
         var fleet = new Fleet(5);
         await using var aggregator = network.Join(fleet.AggregatorEnd(), patient);
@@ -49,7 +71,13 @@ public sealed class ExchangeTests
         var trainers = Enumerable.Range(0, 3).Select(index => network.Join(fleet.TrainerEnd(index), s_small)).ToList();
         network.MeetAll();
 
-        await network.RunAsync(Task.WhenAll(trainers.Select((trainer, index) => trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(200_000, index), CancellationToken.None))));
+        await network.RunAsync(
+            Task.WhenAll(
+                trainers.Select(
+                    (trainer, index) => trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(200_000, index), CancellationToken.None)
+                )
+            )
+        );
 
         // The window shrinks only as chunks arrive, so what was granted before the second sender came is still good; headers and answers come on top.
         Assert.InRange(network.PeakUnderWayBytes, s_small.ChunkBytes, 2 * s_small.WindowBytes);
@@ -81,7 +109,9 @@ public sealed class ExchangeTests
         await using var trainer = network.Join(fleet.TrainerEnd(0), s_small);
         network.MeetAll();
 
-        var failure = await Assert.ThrowsAsync<ChannelException>(() => network.RunAsync(trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(10, 1), CancellationToken.None)));
+        var failure = await Assert.ThrowsAsync<ChannelException>(() =>
+            network.RunAsync(trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(10, 1), CancellationToken.None))
+        );
 
         Assert.Equal(ChannelFault.TimedOut, failure.Fault);
     }
@@ -105,11 +135,19 @@ public sealed class ExchangeTests
     {
         await using var network = new LossyNetwork(1, 0, 0, 0);
         var fleet = new Fleet(1);
-        var tight = new TransferOptions { ChunkBytes = 1000, MailboxCapacity = 2, RepeatAfter = TimeSpan.FromMilliseconds(100) };
+        var tight = new TransferOptions
+        {
+            ChunkBytes = 1000,
+            MailboxCapacity = 2,
+            RepeatAfter = TimeSpan.FromMilliseconds(100),
+        };
         var slow = network.JoinUnread(fleet.AggregatorEnd(), tight);
         await using var trainer = network.Join(fleet.TrainerEnd(0), tight);
         network.MeetAll();
-        var sends = Enumerable.Range(0, 5).Select(index => trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(10, index), CancellationToken.None)).ToList();
+        var sends = Enumerable
+            .Range(0, 5)
+            .Select(index => trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(10, index), CancellationToken.None))
+            .ToList();
 
         // Time here is no computing time: on a loaded machine it passes before the packets do.
         for (var pass = 0; pass < 100 && sends.Count(send => send.IsCompleted) < 2; pass++)
@@ -137,13 +175,20 @@ public sealed class ExchangeTests
         network.MeetAll();
         var durable = new TaskCompletionSource();
 
-        var sending = trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(bytes, 1) with { Until = durable.Task }, CancellationToken.None);
+        var sending = trainer.Channel.SendAsync(
+            Fleet.Aggregator,
+            MessageOf(bytes, 1) with
+            {
+                Until = durable.Task,
+            },
+            CancellationToken.None
+        );
         await network.RunAsync(network.PassAsync(TimeSpan.FromSeconds(30)));
 
         // On a busy machine the network's time passes faster than the packets are sent.
         await network.RunAsync(Eventually.HoldsAsync(() => network.BytesFrom(Fleet.Trainer(0)) >= bytes - s_small.ChunkBytes));
         var early = aggregator.Messages.Count();
-var before = network.BytesFrom(Fleet.Trainer(0));
+        var before = network.BytesFrom(Fleet.Trainer(0));
         durable.SetResult();
         await network.RunAsync(sending);
 
@@ -165,7 +210,14 @@ var before = network.BytesFrom(Fleet.Trainer(0));
         network.MeetAll();
         var durable = new TaskCompletionSource();
 
-        var sending = trainer.Channel.SendAsync(Fleet.Aggregator, MessageOf(50_000, 1) with { Until = durable.Task }, CancellationToken.None);
+        var sending = trainer.Channel.SendAsync(
+            Fleet.Aggregator,
+            MessageOf(50_000, 1) with
+            {
+                Until = durable.Task,
+            },
+            CancellationToken.None
+        );
         await network.RunAsync(network.PassAsync(TimeSpan.FromSeconds(1)));
         durable.SetException(new StateException("the disk is full"));
 
@@ -178,7 +230,13 @@ var before = network.BytesFrom(Fleet.Trainer(0));
     {
         var body = new byte[bytes];
         new Random(seed).NextBytes(body);
-        return new Message { Kind = MessageKind.Update, Round = seed, Head = new byte[] { 1, 2, 3 }, Body = new ReadOnlySequence<byte>(body) };
+        return new Message
+        {
+            Kind = MessageKind.Update,
+            Round = seed,
+            Head = new byte[] { 1, 2, 3 },
+            Body = new ReadOnlySequence<byte>(body),
+        };
     }
 
     private static async Task SendAsync(int seed, double loss, double repeats, double reorders, int bytes)
@@ -190,12 +248,16 @@ var before = network.BytesFrom(Fleet.Trainer(0));
         network.MeetAll();
 
         var messages = Enumerable.Range(0, 3).Select(index => MessageOf(bytes, index)).ToList();
-        await network.RunAsync(Task.WhenAll(messages.Select(message => trainer.Channel.SendAsync(Fleet.Aggregator, message, CancellationToken.None))));
+        await network.RunAsync(
+            Task.WhenAll(messages.Select(message => trainer.Channel.SendAsync(Fleet.Aggregator, message, CancellationToken.None)))
+        );
 
         await aggregator.ReceivesAsync(3);
         await network.RunAsync(network.PassAsync(TimeSpan.FromSeconds(2)));
         Assert.Equal(3, aggregator.Messages.Count());
-        Assert.All(messages, sent => Assert.Equal(sent.Body.ToArray(), aggregator.Messages.Single(received => received.Round == sent.Round).Body));
+        Assert.All(messages, sent =>
+            Assert.Equal(sent.Body.ToArray(), aggregator.Messages.Single(received => received.Round == sent.Round).Body)
+        );
     }
 
     private static async Task BroadcastAsync(int seed, double loss, double repeats, double reorders, int bytes)

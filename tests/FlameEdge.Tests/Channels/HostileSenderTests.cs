@@ -18,7 +18,14 @@ public sealed class HostileSenderTests : IAsyncDisposable
 
     public HostileSenderTests()
     {
-        _exchange = new Exchange(_fleet.AggregatorEnd(), _port, new TransferOptions { MaximumAssemblyBytes = 1_000_000 }, () => 1, new FakeTimeProvider(), NullLogger.Instance);
+        _exchange = new Exchange(
+            _fleet.AggregatorEnd(),
+            _port,
+            new TransferOptions { MaximumAssemblyBytes = 1_000_000 },
+            () => 1,
+            new FakeTimeProvider(),
+            NullLogger.Instance
+        );
         _exchange.Arrived(new Peer(Fleet.Trainer(0), 1, new PeerCard(0)));
     }
 
@@ -86,15 +93,23 @@ public sealed class HostileSenderTests : IAsyncDisposable
         Assert.Equal(2, seat.Messages.Count());
     }
 
-    private static PacketHeader Whole() => new() { Kind = PacketKind.Whole, MessageKind = MessageKind.Update, Incarnation = 1, MessageId = 5 };
+    private static PacketHeader Whole() =>
+        new()
+        {
+            Kind = PacketKind.Whole,
+            MessageKind = MessageKind.Update,
+            Incarnation = 1,
+            MessageId = 5,
+        };
 
-    private static PacketHeader Offer(long bodyBytes, int chunkBytes) => Whole() with
-    {
-        Kind = PacketKind.Offer,
-        BodyBytes = bodyBytes,
-        ChunkBytes = chunkBytes,
-        ChunkCount = (int)PacketHeader.CountOf(bodyBytes, chunkBytes),
-    };
+    private static PacketHeader Offer(long bodyBytes, int chunkBytes) =>
+        Whole() with
+        {
+            Kind = PacketKind.Offer,
+            BodyBytes = bodyBytes,
+            ChunkBytes = chunkBytes,
+            ChunkCount = (int)PacketHeader.CountOf(bodyBytes, chunkBytes),
+        };
 
     private void Take(PacketHeader header, byte[] payload) =>
         _exchange.Take(_fleet.TrainerAgent(0), Fleet.Trainer(0), header.ToPacket(new ReadOnlySequence<byte>(payload)));
@@ -121,9 +136,11 @@ public sealed class HostileSenderTests : IAsyncDisposable
 
         public Task LeaveAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-        public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) => exchange.SendAsync(to, message, cancellationToken);
+        public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) =>
+            exchange.SendAsync(to, message, cancellationToken);
 
-        public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) => exchange.BroadcastAsync(message, quorum, cancellationToken);
+        public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) =>
+            exchange.BroadcastAsync(message, quorum, cancellationToken);
 
         public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => exchange.ReceiveAsync(cancellationToken);
 

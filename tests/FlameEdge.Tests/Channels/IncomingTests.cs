@@ -14,8 +14,26 @@ public sealed class IncomingTests : IDisposable
 
     public IncomingTests()
     {
-        var offer = new PacketHeader { Kind = PacketKind.Offer, MessageKind = MessageKind.Update, Incarnation = 1, MessageId = 5, BodyBytes = Chunks, ChunkBytes = 1, ChunkCount = Chunks };
-        _incoming = new Incoming(Fleet.Trainer(0), offer, [], isRepair: false, Window, new Fleet(1).AggregatorEnd(), new TransferOptions(), new FakeTimeProvider());
+        var offer = new PacketHeader
+        {
+            Kind = PacketKind.Offer,
+            MessageKind = MessageKind.Update,
+            Incarnation = 1,
+            MessageId = 5,
+            BodyBytes = Chunks,
+            ChunkBytes = 1,
+            ChunkCount = Chunks,
+        };
+        _incoming = new Incoming(
+            Fleet.Trainer(0),
+            offer,
+            [],
+            isRepair: false,
+            Window,
+            new Fleet(1).AggregatorEnd(),
+            new TransferOptions(),
+            new FakeTimeProvider()
+        );
     }
 
     public void Dispose() => _incoming.Dispose();
@@ -70,9 +88,9 @@ public sealed class IncomingTests : IDisposable
         {
             _incoming.Take(i, [1], Window);
             if (_incoming.Refill())
-{
-asked = [.. asked, .. Request().Listed];
-}
+            {
+                asked = [.. asked, .. Request().Listed];
+            }
         }
 
         Assert.True(_incoming.IsComplete);

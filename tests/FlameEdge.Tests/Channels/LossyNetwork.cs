@@ -101,10 +101,21 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
 
         foreach (var (from, to, packet) in arriving)
         {
-            foreach (var member in _members.Where(member => member != from && (to is { } worker ? member.Endpoint.Self == worker : member.Endpoint.Role == from.Endpoint.OtherRole)))
+            foreach (
+                var member in _members.Where(member =>
+                    member != from && (to is { } worker ? member.Endpoint.Self == worker : member.Endpoint.Role == from.Endpoint.OtherRole)
+                )
+            )
             {
                 // Every receiver has its own luck.
-                for (var copies = _random.NextDouble() < loss ? 0 : _random.NextDouble() < repeats ? 2 : 1; copies > 0; copies--)
+                for (
+                    var copies =
+                        _random.NextDouble() < loss ? 0
+                        : _random.NextDouble() < repeats ? 2
+                        : 1;
+                    copies > 0;
+                    copies--
+                )
                 {
                     var bytes = packet.ToArray();
                     if (_random.NextDouble() < damage)
@@ -145,9 +156,11 @@ internal sealed class LossyNetwork(int seed, double loss, double repeats, double
 
         public Task LeaveAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-        public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) => Exchange.SendAsync(to, message, cancellationToken);
+        public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) =>
+            Exchange.SendAsync(to, message, cancellationToken);
 
-        public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) => Exchange.BroadcastAsync(message, quorum, cancellationToken);
+        public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) =>
+            Exchange.BroadcastAsync(message, quorum, cancellationToken);
 
         public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => Exchange.ReceiveAsync(cancellationToken);
 

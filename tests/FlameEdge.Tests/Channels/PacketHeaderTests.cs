@@ -70,52 +70,74 @@ public sealed class PacketHeaderTests
     public void Headers_with_a_true_checksum_but_senseless_numbers_are_refused_or_make_sense()
     {
         var numbers = Gen.Int;
-        Gen.Select(Gen.Byte, numbers, numbers, numbers, Gen.Long).Sample((kind, index, count, chunkBytes, bodyBytes) =>
-        {
-            var packet = (s_golden with { Kind = (PacketKind)(kind % 10), ChunkIndex = index, ChunkCount = count, ChunkBytes = chunkBytes, BodyBytes = bodyBytes })
-                .ToPacket(new ReadOnlySequence<byte>(new byte[8])).ToArray();
-            try
-            {
-                var header = PacketHeader.Read(packet, out _);
-                Assert.InRange(header.ChunkCount, header.Kind is PacketKind.Chunk or PacketKind.Offer or PacketKind.Request ? 1 : int.MinValue, PacketHeader.MaximumChunkCount | int.MaxValue);
-            }
-            catch (PayloadException)
-            {
-                // What most of them deserve.
-            }
-        });
+        Gen.Select(Gen.Byte, numbers, numbers, numbers, Gen.Long)
+            .Sample(
+                (kind, index, count, chunkBytes, bodyBytes) =>
+                {
+                    var packet = (
+                        s_golden with
+                        {
+                            Kind = (PacketKind)(kind % 10),
+                            ChunkIndex = index,
+                            ChunkCount = count,
+                            ChunkBytes = chunkBytes,
+                            BodyBytes = bodyBytes,
+                        }
+                    )
+                        .ToPacket(new ReadOnlySequence<byte>(new byte[8]))
+                        .ToArray();
+                    try
+                    {
+                        var header = PacketHeader.Read(packet, out _);
+                        Assert.InRange(
+                            header.ChunkCount,
+                            header.Kind is PacketKind.Chunk or PacketKind.Offer or PacketKind.Request ? 1 : int.MinValue,
+                            PacketHeader.MaximumChunkCount | int.MaxValue
+                        );
+                    }
+                    catch (PayloadException)
+                    {
+                        // What most of them deserve.
+                    }
+                }
+            );
     }
 
     [Fact]
     public void Requests_read_back_what_was_asked_for() =>
-        Gen.Int[0, 999].HashSet[0, 200].Sample(wanted =>
-        {
-            var map = new ChunkMap(1000);
-            foreach (var index in wanted)
+        Gen.Int[0, 999]
+            .HashSet[0, 200]
+            .Sample(wanted =>
             {
-                map.Add(index);
-            }
+                var map = new ChunkMap(1000);
+                foreach (var index in wanted)
+                {
+                    map.Add(index);
+                }
 
-            List<int> read = [];
-            var credit = ChunkRequest.Read(ChunkRequest.Write(700, map), 1000, read.Add);
+                List<int> read = [];
+                var credit = ChunkRequest.Read(ChunkRequest.Write(700, map), 1000, read.Add);
 
-            Assert.Equal(700, credit);
-            Assert.Equal(wanted.Order(), read);
-        });
+                Assert.Equal(700, credit);
+                Assert.Equal(wanted.Order(), read);
+            });
 
     [Fact]
     public void Random_requests_name_only_chunks_that_exist_or_are_refused() =>
-        Gen.Select(Gen.Byte.Array[0, 64], Gen.Int[1, 200]).Sample((bytes, count) =>
-        {
-            List<int> read = [];
-            try
-            {
-                Assert.InRange(ChunkRequest.Read(bytes, count, read.Add), 0, count);
-                Assert.All(read, index => Assert.InRange(index, 0, count - 1));
-            }
-            catch (PayloadException)
-            {
-                Assert.Empty(read);
-            }
-        });
+        Gen.Select(Gen.Byte.Array[0, 64], Gen.Int[1, 200])
+            .Sample(
+                (bytes, count) =>
+                {
+                    List<int> read = [];
+                    try
+                    {
+                        Assert.InRange(ChunkRequest.Read(bytes, count, read.Add), 0, count);
+                        Assert.All(read, index => Assert.InRange(index, 0, count - 1));
+                    }
+                    catch (PayloadException)
+                    {
+                        Assert.Empty(read);
+                    }
+                }
+            );
 }

@@ -16,7 +16,12 @@ public sealed class PacketPumpTests
         var port = new FailingPort(failures: 10);
         var reported = new ConcurrentQueue<Exception>();
         var gate = new Lock();
-        var header = new PacketHeader { Kind = PacketKind.Whole, Incarnation = 1, MessageId = 1 };
+        var header = new PacketHeader
+        {
+            Kind = PacketKind.Whole,
+            Incarnation = 1,
+            MessageId = 1,
+        };
         await using var pump = new PacketPump(port, gate, static () => null, bulkConcurrency: 2, static _ => { }, reported.Enqueue);
 
         for (var packet = 0; packet < 13; packet++)

@@ -66,7 +66,18 @@ public sealed class PatienceTests
     {
         var peers = Enumerable.Range(0, trainers).Select(index => new Peer(Fleet.Trainer(index), 1, new PeerCard(0)));
         var content = new Message { Kind = MessageKind.Model, Head = new byte[10] };
-        var message = new Outgoing(++_count, content, 0, 1000, peers, isBroadcast: trainers > 1, trainers, _outbox.RepeatAfter, s_options, _time);
+        var message = new Outgoing(
+            ++_count,
+            content,
+            0,
+            1000,
+            peers,
+            isBroadcast: trainers > 1,
+            trainers,
+            _outbox.RepeatAfter,
+            s_options,
+            _time
+        );
         _outbox.Begin(message);
         return message;
     }
@@ -94,5 +105,14 @@ public sealed class PatienceTests
     }
 
     private void Answer(Outgoing message, int index) =>
-        _outbox.Answered(Fleet.Trainer(index), new PacketHeader { Kind = PacketKind.Receipt, Incarnation = 1, MessageId = message.Id }, []);
+        _outbox.Answered(
+            Fleet.Trainer(index),
+            new PacketHeader
+            {
+                Kind = PacketKind.Receipt,
+                Incarnation = 1,
+                MessageId = message.Id,
+            },
+            []
+        );
 }

@@ -16,12 +16,14 @@ public sealed class PresenceTableTests
     private readonly List<string> _happened = [];
     private readonly PresenceTable _table;
 
-    public PresenceTableTests() => _table = new PresenceTable(
-        new Fleet(1).AggregatorEnd(),
-        s_options,
-        _time,
-        peer => _happened.Add($"+{peer.Worker}#{peer.Incarnation}"),
-        worker => _happened.Add($"-{worker}"));
+    public PresenceTableTests() =>
+        _table = new PresenceTable(
+            new Fleet(1).AggregatorEnd(),
+            s_options,
+            _time,
+            peer => _happened.Add($"+{peer.Worker}#{peer.Incarnation}"),
+            worker => _happened.Add($"-{worker}")
+        );
 
     [Theory]
     [InlineData(true)]
@@ -163,11 +165,34 @@ public sealed class PresenceTableTests
         var address = new PeerAddress("10.0.0.7", 47000, new string('A', 64));
         var note = new HereNote("s", 2, 3) { Peer = address };
 
-        Assert.Equal(note, PresenceJson.ReadHere(System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.HereNote)));
-        Assert.Equal("{\"session\":\"s\",\"incarnation\":2,\"samples\":3}", System.Text.Json.JsonSerializer.Serialize(note with { Peer = null }, PresenceJson.Default.HereNote));
-        foreach (var wrong in new[] { "{\"host\":\"\",\"port\":1}", "{\"host\":\"h\",\"port\":0}", "{\"host\":\"h\",\"port\":65536}", "{\"host\":\"h\",\"port\":1,\"fingerprint\":\"abc\"}", "{\"port\":1}" })
+        Assert.Equal(
+            note,
+            PresenceJson.ReadHere(System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.HereNote))
+        );
+        Assert.Equal(
+            "{\"session\":\"s\",\"incarnation\":2,\"samples\":3}",
+            System.Text.Json.JsonSerializer.Serialize(note with { Peer = null }, PresenceJson.Default.HereNote)
+        );
+        foreach (
+            var wrong in new[]
+            {
+                "{\"host\":\"\",\"port\":1}",
+                "{\"host\":\"h\",\"port\":0}",
+                "{\"host\":\"h\",\"port\":65536}",
+                "{\"host\":\"h\",\"port\":1,\"fingerprint\":\"abc\"}",
+                "{\"port\":1}",
+            }
+        )
         {
-            Assert.Equal(note with { Peer = null }, PresenceJson.ReadHere(System.Text.Encoding.UTF8.GetBytes($"{{\"session\":\"s\",\"incarnation\":2,\"samples\":3,\"peer\":{wrong}}}")));
+            Assert.Equal(
+                note with
+                {
+                    Peer = null,
+                },
+                PresenceJson.ReadHere(
+                    System.Text.Encoding.UTF8.GetBytes($"{{\"session\":\"s\",\"incarnation\":2,\"samples\":3,\"peer\":{wrong}}}")
+                )
+            );
         }
     }
 
@@ -176,10 +201,29 @@ public sealed class PresenceTableTests
     {
         var note = new HereNote("s", 2, 3) { Replica = new("middle_1", new("middle_0", "run", 7)) };
 
-        Assert.Equal(note, PresenceJson.ReadHere(System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.HereNote)));
-        foreach (var wrong in new[] { "{}", "{\"with\":\"\"}", $"{{\"with\":\"{new string('m', 65)}\"}}", "{\"with\":\"middle_1\",\"given\":{\"run\":\"run\",\"round\":7}}" })
+        Assert.Equal(
+            note,
+            PresenceJson.ReadHere(System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(note, PresenceJson.Default.HereNote))
+        );
+        foreach (
+            var wrong in new[]
+            {
+                "{}",
+                "{\"with\":\"\"}",
+                $"{{\"with\":\"{new string('m', 65)}\"}}",
+                "{\"with\":\"middle_1\",\"given\":{\"run\":\"run\",\"round\":7}}",
+            }
+        )
         {
-            Assert.Equal(note with { Replica = null }, PresenceJson.ReadHere(System.Text.Encoding.UTF8.GetBytes($"{{\"session\":\"s\",\"incarnation\":2,\"samples\":3,\"replica\":{wrong}}}")));
+            Assert.Equal(
+                note with
+                {
+                    Replica = null,
+                },
+                PresenceJson.ReadHere(
+                    System.Text.Encoding.UTF8.GetBytes($"{{\"session\":\"s\",\"incarnation\":2,\"samples\":3,\"replica\":{wrong}}}")
+                )
+            );
         }
     }
 
@@ -201,7 +245,8 @@ public sealed class PresenceTableTests
         }
     }
 
-    private Action Online(string session, int connection) => () => _table.Alive(s_device, new AliveNote(session, connection, AliveNote.Online));
+    private Action Online(string session, int connection) =>
+        () => _table.Alive(s_device, new AliveNote(session, connection, AliveNote.Online));
 
     private Action Lost(string session, int connection) => () => _table.Alive(s_device, new AliveNote(session, connection, AliveNote.Lost));
 

@@ -20,7 +20,14 @@ public sealed class SlowLineTests : IAsyncDisposable
 
     public SlowLineTests()
     {
-        _exchange = new Exchange(_fleet.AggregatorEnd(), _port, new TransferOptions { StallAfter = TimeSpan.FromSeconds(1) }, () => 1, _time, NullLogger.Instance);
+        _exchange = new Exchange(
+            _fleet.AggregatorEnd(),
+            _port,
+            new TransferOptions { StallAfter = TimeSpan.FromSeconds(1) },
+            () => 1,
+            _time,
+            NullLogger.Instance
+        );
         _exchange.Arrived(new Peer(Fleet.Trainer(0), 1, new PeerCard(0)));
         Take(Offer, []);
     }
@@ -84,16 +91,17 @@ public sealed class SlowLineTests : IAsyncDisposable
         Assert.Equal(requests, _port.Requests.Count);
     }
 
-    private static PacketHeader Offer => new()
-    {
-        Kind = PacketKind.Offer,
-        MessageKind = MessageKind.Update,
-        Incarnation = 1,
-        MessageId = 5,
-        BodyBytes = 300,
-        ChunkBytes = 100,
-        ChunkCount = 3,
-    };
+    private static PacketHeader Offer =>
+        new()
+        {
+            Kind = PacketKind.Offer,
+            MessageKind = MessageKind.Update,
+            Incarnation = 1,
+            MessageId = 5,
+            BodyBytes = 300,
+            ChunkBytes = 100,
+            ChunkCount = 3,
+        };
 
     private void Pass(TimeSpan span)
     {
@@ -103,7 +111,16 @@ public sealed class SlowLineTests : IAsyncDisposable
         }
 
         // Answers are numbered and leave on other threads, which may overtake each other: this one's number tells how many there are to wait for.
-        Take(new PacketHeader { Kind = PacketKind.Whole, MessageKind = MessageKind.Update, Incarnation = 1, MessageId = 6 }, []);
+        Take(
+            new PacketHeader
+            {
+                Kind = PacketKind.Whole,
+                MessageKind = MessageKind.Update,
+                Incarnation = 1,
+                MessageId = 6,
+            },
+            []
+        );
         Assert.True(_port.AllAnswered.Task.Wait(Seat.Bound));
     }
 
@@ -136,9 +153,9 @@ public sealed class SlowLineTests : IAsyncDisposable
             {
                 _answers++;
                 if (header.Kind == PacketKind.Receipt)
-{
-_expected = header.Sequence;
-}
+                {
+                    _expected = header.Sequence;
+                }
 
                 if (_answers == _expected)
                 {

@@ -17,24 +17,27 @@ public class BorrowTests
     public void A_model_that_knows_the_rows_is_taken_in_and_one_that_knows_other_names_is_not(bool isSound)
     {
         var target = Learned("target", 120, shift: 0);
-var helper = Learned("helper", 60, shift: isSound ? 0 : 1);
+        var helper = Learned("helper", 60, shift: isSound ? 0 : 1);
         var own = target.Ensemble.Model.Parameters.ToArray();
-var theirs = helper.Ensemble.Model.Parameters.ToArray();
+        var theirs = helper.Ensemble.Model.Parameters.ToArray();
 
         target.Deliver(helper.Help(Request(target))!, "helper"); // It has learned enough.
         Batch(target, shift: 0);
 
         var now = target.Ensemble.Model.Parameters.ToArray();
-        Assert.True(isSound == Distance(now, theirs) < Distance(now, own), $"{Distance(now, theirs)} from theirs, {Distance(now, own)} from its own");
+        Assert.True(
+            isSound == Distance(now, theirs) < Distance(now, own),
+            $"{Distance(now, theirs)} from theirs, {Distance(now, own)} from its own"
+        );
     }
 
     [Fact]
     public void Without_a_twin_a_model_that_is_no_better_is_not_taken_in()
     {
         var target = Learned("target", 120, shift: 0, keepsTwin: false);
-var helper = Learned("helper", 60, shift: 0);
+        var helper = Learned("helper", 60, shift: 0);
         var own = target.Ensemble.Model.Parameters.ToArray();
-var theirs = helper.Ensemble.Model.Parameters.ToArray();
+        var theirs = helper.Ensemble.Model.Parameters.ToArray();
 
         target.Deliver(helper.Help(Request(target))!, "helper"); // It has learned enough.
         Batch(target, shift: 0);
@@ -63,22 +66,38 @@ var theirs = helper.Ensemble.Model.Parameters.ToArray();
         }
     }
 
-    private static KnowledgeRequest Request(Site target) => new()
-    {
-        Target = "target",
-        Classes = [.. Enumerable.Range(0, 3).Select(label => new ClassDemand(SiteSetup.LabelId($"c{label}"), 1))],
-        Counts = new Dictionary<ulong, double>(),
-        InputContract = target.Record().InputContract,
-        Lineage = target.Record().Lineage,
-        WantsModel = true,
-    };
+    private static KnowledgeRequest Request(Site target) =>
+        new()
+        {
+            Target = "target",
+            Classes = [.. Enumerable.Range(0, 3).Select(label => new ClassDemand(SiteSetup.LabelId($"c{label}"), 1))],
+            Counts = new Dictionary<ulong, double>(),
+            InputContract = target.Record().InputContract,
+            Lineage = target.Record().Lineage,
+            WantsModel = true,
+        };
 
     private static double Distance(float[] one, float[] other) => Math.Sqrt(one.Zip(other, (a, b) => Math.Pow(a - b, 2)).Sum());
 
     private Site Learned(string name, int batches, int shift, bool keepsTwin = true)
     {
-        var setup = new SiteSetup { Name = name, Classes = ["c0", "c1", "c2"], SampleShape = [2], Inputs = "corners", Seed = (ulong)name.Length };
-        var site = new Site(setup, DenseNetwork.Drawn((ulong)name[0], [2, 24, 12, 3]), new CanoeSettings { KeepsTwin = keepsTwin }, TimeProvider.System) { IsAsking = false };
+        var setup = new SiteSetup
+        {
+            Name = name,
+            Classes = ["c0", "c1", "c2"],
+            SampleShape = [2],
+            Inputs = "corners",
+            Seed = (ulong)name.Length,
+        };
+        var site = new Site(
+            setup,
+            DenseNetwork.Drawn((ulong)name[0], [2, 24, 12, 3]),
+            new CanoeSettings { KeepsTwin = keepsTwin },
+            TimeProvider.System
+        )
+        {
+            IsAsking = false,
+        };
         for (var batch = 0; batch < batches; batch++)
         {
             Batch(site, shift);
@@ -91,7 +110,16 @@ var theirs = helper.Ensemble.Model.Parameters.ToArray();
     {
         int[] corners = [.. Enumerable.Range(0, 16).Select(i => i % 3)];
         site.Learn(
-            corners.SelectMany(corner => new[] { (corner % 2 == 0 ? -1 : 1) + (0.3 * _random.Normal()), (corner < 2 ? -1 : 1) + (0.3 * _random.Normal()) }.Select(value => (float)value)).ToArray(),
-            [.. corners.Select(corner => (corner + shift) % 3)]);
+            corners
+                .SelectMany(corner =>
+                    new[]
+                    {
+                        (corner % 2 == 0 ? -1 : 1) + (0.3 * _random.Normal()),
+                        (corner < 2 ? -1 : 1) + (0.3 * _random.Normal()),
+                    }.Select(value => (float)value)
+                )
+                .ToArray(),
+            [.. corners.Select(corner => (corner + shift) % 3)]
+        );
     }
 }

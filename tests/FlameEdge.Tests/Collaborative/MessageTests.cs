@@ -9,13 +9,29 @@ public class MessageTests
 {
     private static readonly SiteRecord s_record = new()
     {
-        Site = "site_1", Incarnation = 3, ModelHash = 11, Lineage = 12, InputContract = 13, Batches = 14, Link = 1, IsWilling = true, Classes = [ClassRecord.Of(1, 40, 0.5), ClassRecord.Of(2, 80, 1)],
+        Site = "site_1",
+        Incarnation = 3,
+        ModelHash = 11,
+        Lineage = 12,
+        InputContract = 13,
+        Batches = 14,
+        Link = 1,
+        IsWilling = true,
+        Classes = [ClassRecord.Of(1, 40, 0.5), ClassRecord.Of(2, 80, 1)],
     };
 
     private static readonly KnowledgeRequest s_request = new()
     {
-        Number = 5, Target = "site_0", Classes = [new(1, 3), new(2, 1)], WantsModel = true, Counts = new Dictionary<ulong, double> { [1] = 3, [9] = 70_000 }, InputContract = 6, Lineage = 7, AveragingFactor = 2,
-        BudgetBytes = 4096, Excluded = ["site_2"],
+        Number = 5,
+        Target = "site_0",
+        Classes = [new(1, 3), new(2, 1)],
+        WantsModel = true,
+        Counts = new Dictionary<ulong, double> { [1] = 3, [9] = 70_000 },
+        InputContract = 6,
+        Lineage = 7,
+        AveragingFactor = 2,
+        BudgetBytes = 4096,
+        Excluded = ["site_2"],
     };
 
     private static readonly RankedHelper[] s_helpers = [new("site_1", [1, 2], 0.5), new("site_4", [2], 0.25)];
@@ -84,5 +100,7 @@ public class MessageTests
     [InlineData(float.NaN)]
     [InlineData(float.PositiveInfinity)]
     public void A_weight_that_is_none_is_refused(float weight) =>
-        Assert.Throws<PayloadException>(() => RequestMessage.Read(RequestMessage.Write(s_request with { Classes = [new(1, weight)] }), "site_0"));
+        Assert.Throws<PayloadException>(() =>
+            RequestMessage.Read(RequestMessage.Write(s_request with { Classes = [new(1, weight)] }), "site_0")
+        );
 }

@@ -18,7 +18,7 @@ public class SiteTests
     public void A_site_asks_for_its_new_class_uses_what_comes_and_is_good_at_once()
     {
         var target = Learned("target", [0, 1]);
-var helper = Learned("helper", [0, 1, 2]);
+        var helper = Learned("helper", [0, 1, 2]);
 
         var request = Assert.Single(Batch(target, [0, 1, 2]).Requests);
         Assert.Equal(SiteSetup.LabelId("c2"), Assert.Single(request.Classes).LabelId);
@@ -44,10 +44,14 @@ var helper = Learned("helper", [0, 1, 2]);
     public void An_inverted_packet_is_refused_and_the_next_helper_asked()
     {
         var target = Learned("target", [0, 1]);
-var helper = Learned("helper", [0, 1, 2]);
+        var helper = Learned("helper", [0, 1, 2]);
         var request = Batch(target, [0, 1, 2]).Requests[0];
         var packet = PacketReader.Read(helper.Help(request)!).Knowledge!; // It knows the class.
-        var inverted = packet.Classes[0] with { Output = [.. packet.Classes[0].Output.Select(value => (sbyte)-value)], OutputBias = -packet.Classes[0].OutputBias };
+        var inverted = packet.Classes[0] with
+        {
+            Output = [.. packet.Classes[0].Output.Select(value => (sbyte)-value)],
+            OutputBias = -packet.Classes[0].OutputBias,
+        };
 
         target.Deliver(PacketWriter.Write(packet with { Classes = [inverted] }), "helper");
         var step = Batch(target, [0, 1, 2]);
@@ -62,7 +66,7 @@ var helper = Learned("helper", [0, 1, 2]);
     {
         var settings = new CanoeSettings { KeepsTwin = false }; // The twin waits for nobody, and would hide it.
         var alone = Learned("alone", [0, 1], settings);
-var waiting = Learned("waits", [0, 1], settings);
+        var waiting = Learned("waits", [0, 1], settings);
         Batch(alone, [0, 1, 2]);
         Batch(waiting, [0, 1, 2]);
         alone.Decline(SiteSetup.LabelId("c2"));
@@ -89,7 +93,7 @@ var waiting = Learned("waits", [0, 1], settings);
     public void A_packet_that_comes_twice_is_installed_once()
     {
         var target = Learned("target", [0, 1]);
-var helper = Learned("helper", [0, 1, 2]);
+        var helper = Learned("helper", [0, 1, 2]);
         var packet = helper.Help(Batch(target, [0, 1, 2]).Requests[0])!; // It knows the class.
 
         target.Deliver(packet, "helper");
@@ -105,7 +109,7 @@ var helper = Learned("helper", [0, 1, 2]);
     public void An_expired_packet_and_one_for_other_inputs_are_refused()
     {
         var target = Learned("target", [0, 1]);
-var helper = Learned("helper", [0, 1, 2]);
+        var helper = Learned("helper", [0, 1, 2]);
         var packet = helper.Help(Batch(target, [0, 1, 2]).Requests[0])!; // It knows the class.
         var foreign = PacketReader.Read(packet).Knowledge! with { InputContract = 1 }; // It holds specialists.
         _clock.Advance(TimeSpan.FromHours(25));
@@ -120,7 +124,7 @@ var helper = Learned("helper", [0, 1, 2]);
     public void Revoking_a_model_removes_what_was_cut_from_it()
     {
         var target = Learned("target", [0, 1]);
-var helper = Learned("helper", [0, 1, 2]);
+        var helper = Learned("helper", [0, 1, 2]);
         var packet = helper.Help(Batch(target, [0, 1, 2]).Requests[0])!; // It knows the class.
         target.Deliver(packet, "helper");
         Batch(target, [0, 1, 2]);
@@ -135,7 +139,7 @@ var helper = Learned("helper", [0, 1, 2]);
     public void What_a_target_received_it_passes_on_under_its_first_name()
     {
         var target = Learned("target", [0, 1]);
-var helper = Learned("helper", [0, 1, 2]);
+        var helper = Learned("helper", [0, 1, 2]);
         var request = Batch(target, [0, 1, 2]).Requests[0];
         var packet = helper.Help(request)!; // It knows the class.
         target.Deliver(packet, "helper");
@@ -153,7 +157,7 @@ var helper = Learned("helper", [0, 1, 2]);
     public void What_was_revoked_is_not_passed_on()
     {
         var target = Learned("target", [0, 1]);
-var helper = Learned("helper", [0, 1, 2]);
+        var helper = Learned("helper", [0, 1, 2]);
         var request = Batch(target, [0, 1, 2]).Requests[0];
         var packet = helper.Help(request)!; // It knows the class.
         target.Deliver(packet, "helper");
@@ -172,7 +176,7 @@ var helper = Learned("helper", [0, 1, 2]);
     public void A_packet_from_the_future_or_for_ever_lasts_a_week_at_most()
     {
         var target = Learned("target", [0, 1]);
-var helper = Learned("helper", [0, 1, 2]);
+        var helper = Learned("helper", [0, 1, 2]);
         var packet = PacketReader.Read(helper.Help(Batch(target, [0, 1, 2]).Requests[0])!).Knowledge!; // It knows the class.
         var future = packet with { CreatedMilliseconds = packet.CreatedMilliseconds * 3 };
 
@@ -187,9 +191,13 @@ var helper = Learned("helper", [0, 1, 2]);
     public void A_class_that_looks_different_is_refreshed_with_fewer_bytes_and_a_broken_chain_is_said()
     {
         // The target learns slowly, so that it is still wrong when it notices.
-        var settings = new CanoeSettings { AsksToRefresh = true, Extraction = new() { RefreshedValues = 12 } };
+        var settings = new CanoeSettings
+        {
+            AsksToRefresh = true,
+            Extraction = new() { RefreshedValues = 12 },
+        };
         var target = Learned("target", [0, 1], settings with { LearningRate = 0.002f, SpecialistRate = 0.002f });
-var helper = Learned("helper", [0, 1, 2], settings);
+        var helper = Learned("helper", [0, 1, 2], settings);
         var whole = helper.Help(Batch(target, [0, 1, 2]).Requests[0])!; // It knows the class.
         target.Deliver(whole, "helper");
         for (var batch = 0; batch < 60; batch++)
@@ -225,7 +233,7 @@ var helper = Learned("helper", [0, 1, 2], settings);
         // Near enough to class 0 to be taken for it.
         _height = 0;
         var target = Learned("target", [0, 1]);
-var helper = Learned("helper", [0, 1, 2]);
+        var helper = Learned("helper", [0, 1, 2]);
         Assert.Empty(Observed(target, [0, 1], batches: 30));
 
         var request = Assert.Single(Observed(target, [2], batches: 12));
@@ -245,14 +253,22 @@ var helper = Learned("helper", [0, 1, 2]);
 
     [Fact]
     public void A_network_that_does_not_fit_the_site_is_refused() =>
-        Assert.Throws<ModelMismatchException>(() => new Site(Setup("target"), DenseNetwork.Drawn(1, [3, 8, 3]), new CanoeSettings(), _clock));
+        Assert.Throws<ModelMismatchException>(() =>
+            new Site(Setup("target"), DenseNetwork.Drawn(1, [3, 8, 3]), new CanoeSettings(), _clock)
+        );
 
     private readonly PortableRandom _random = new(9);
 
     private int _height = 1;
 
     private IReadOnlyList<KnowledgeRequest> Observed(Site site, int[] classes, int batches) =>
-        [.. Enumerable.Range(0, batches).SelectMany(_ => site.Observe(Rows([.. Enumerable.Range(0, 16).Select(i => classes[i % classes.Length])], _random, _height)).Requests)];
+        [
+            .. Enumerable
+                .Range(0, batches)
+                .SelectMany(_ =>
+                    site.Observe(Rows([.. Enumerable.Range(0, 16).Select(i => classes[i % classes.Length])], _random, _height)).Requests
+                ),
+        ];
 
     private KnowledgeRequest Asked(Site site, Func<KnowledgeRequest, bool> isIt)
     {
@@ -269,7 +285,10 @@ var helper = Learned("helper", [0, 1, 2]);
 
     private Site Learned(string name, int[] classes, CanoeSettings? settings = null)
     {
-        var site = new Site(Setup(name), DenseNetwork.Drawn(1, [2, 24, 12, 3]), settings ?? new CanoeSettings(), _clock) { IsAsking = false };
+        var site = new Site(Setup(name), DenseNetwork.Drawn(1, [2, 24, 12, 3]), settings ?? new CanoeSettings(), _clock)
+        {
+            IsAsking = false,
+        };
         for (var batch = 0; batch < 150; batch++)
         {
             Batch(site, classes);
@@ -279,7 +298,15 @@ var helper = Learned("helper", [0, 1, 2]);
         return site;
     }
 
-    private static SiteSetup Setup(string name) => new() { Name = name, Classes = ["c0", "c1", "c2"], SampleShape = [2], Inputs = "corners", Seed = (ulong)name.Length };
+    private static SiteSetup Setup(string name) =>
+        new()
+        {
+            Name = name,
+            Classes = ["c0", "c1", "c2"],
+            SampleShape = [2],
+            Inputs = "corners",
+            Seed = (ulong)name.Length,
+        };
 
     private SiteStep Batch(Site site, int[] classes)
     {
@@ -291,7 +318,9 @@ var helper = Learned("helper", [0, 1, 2]);
     {
         int[] labels = [.. Enumerable.Repeat(label, 50)];
         var logits = site.Predict(Rows(labels, new PortableRandom(77), _height));
-        return Enumerable.Range(0, 50).Average(row => System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(3 * row, 3)) == label ? 1.0 : 0);
+        return Enumerable
+            .Range(0, 50)
+            .Average(row => System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(3 * row, 3)) == label ? 1.0 : 0);
     }
 
     private double Loss(Site site, int label)
@@ -301,5 +330,11 @@ var helper = Learned("helper", [0, 1, 2]);
     }
 
     private static float[] Rows(int[] labels, PortableRandom random, int height = 1) =>
-        [.. labels.SelectMany(label => new[] { (label % 2 == 0 ? -1 : 1) + (0.3 * random.Normal()), (label < 2 ? -1 : height) + (0.3 * random.Normal()) }.Select(value => (float)value))];
+        [
+            .. labels.SelectMany(label =>
+                new[] { (label % 2 == 0 ? -1 : 1) + (0.3 * random.Normal()), (label < 2 ? -1 : height) + (0.3 * random.Normal()) }.Select(
+                    value => (float)value
+                )
+            ),
+        ];
 }

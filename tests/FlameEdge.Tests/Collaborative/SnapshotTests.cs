@@ -18,7 +18,7 @@ public class SnapshotTests
     public void A_site_that_came_back_decides_and_learns_to_the_last_bit_as_if_it_had_never_been_away()
     {
         var one = New("target");
-var helper = New("helper");
+        var helper = New("helper");
         Learn(one, 0, Corners.WarmUp);
         Learn(helper, Corners.WarmUp, 120);
         one.IsAsking = helper.IsAsking = true;
@@ -31,13 +31,16 @@ var helper = New("helper");
         for (var batch = Corners.WarmUp + 4; batch < Corners.WarmUp + 100; batch++)
         {
             var first = Step(one, batch);
-var second = Step(two, batch);
+            var second = Step(two, batch);
             Assert.Equal(first.Verdicts, second.Verdicts);
             Assert.Equal(first.Alarm, second.Alarm);
         }
 
         Assert.Equal(one.Predict(_rows.Features), two.Predict(_rows.Features));
-        Assert.Equal(one.Ensemble.Stages.Select(stage => (stage.Gain, stage.Slope, stage.Fade)), two.Ensemble.Stages.Select(stage => (stage.Gain, stage.Slope, stage.Fade)));
+        Assert.Equal(
+            one.Ensemble.Stages.Select(stage => (stage.Gain, stage.Slope, stage.Fade)),
+            two.Ensemble.Stages.Select(stage => (stage.Gain, stage.Slope, stage.Fade))
+        );
         Assert.Equal(one.Record().Classes, two.Record().Classes);
     }
 
@@ -45,7 +48,7 @@ var second = Step(two, batch);
     public void What_waits_in_the_shadow_is_revoked_or_is_pending_comes_back_too()
     {
         var one = New("target");
-var helper = New("helper");
+        var helper = New("helper");
         Learn(one, 0, Corners.WarmUp);
         Learn(helper, Corners.WarmUp, 120);
         one.IsAsking = true;
@@ -66,7 +69,7 @@ var helper = New("helper");
     public void A_specialist_that_was_refreshed_comes_back_as_it_was_and_can_be_refreshed_again()
     {
         var one = New("target");
-var helper = New("helper");
+        var helper = New("helper");
         Learn(one, 0, Corners.WarmUp);
         Learn(helper, Corners.WarmUp, 120);
         one.IsAsking = true;
@@ -74,7 +77,11 @@ var helper = New("helper");
         one.Deliver(helper.Help(request)!, "helper"); // It knows the class.
         Learn(one, Corners.WarmUp + 1, 2);
         Learn(helper, Corners.WarmUp, 40);
-        KnowledgeRequest Again(Site site) => request with { Classes = [request.Classes[0] with { Held = SentKnowledge.HashOf(site.Ensemble.Stages[0].Arrived.Parameters) }] };
+        KnowledgeRequest Again(Site site) =>
+            request with
+            {
+                Classes = [request.Classes[0] with { Held = SentKnowledge.HashOf(site.Ensemble.Stages[0].Arrived.Parameters) }],
+            };
         one.Deliver(helper.Help(Again(one))!, "helper"); // The same helper.
         Assert.True(Assert.Single(Step(one, Corners.WarmUp + 3).Verdicts).IsAccepted);
 
@@ -99,7 +106,15 @@ var helper = New("helper");
             Assert.Throws<StateException>(() => ((IRemembered)New("target")).Read(new SnapshotReader(bytes.AsMemory(0, length))));
         }
 
-        var other = new Site(Setup("target") with { Inputs = "others" }, DenseNetwork.Drawn(1, [2, 24, 12, 3]), new CanoeSettings(), _clock);
+        var other = new Site(
+            Setup("target") with
+            {
+                Inputs = "others",
+            },
+            DenseNetwork.Drawn(1, [2, 24, 12, 3]),
+            new CanoeSettings(),
+            _clock
+        );
         Assert.Throws<StateException>(() => ((IRemembered)other).Read(new SnapshotReader(bytes)));
     }
 
@@ -118,9 +133,18 @@ var helper = New("helper");
         return copy;
     }
 
-    private Site New(string name) => new(Setup(name), DenseNetwork.Drawn(1, [2, 24, 12, 3]), new CanoeSettings(), _clock) { IsAsking = false };
+    private Site New(string name) =>
+        new(Setup(name), DenseNetwork.Drawn(1, [2, 24, 12, 3]), new CanoeSettings(), _clock) { IsAsking = false };
 
-    private static SiteSetup Setup(string name) => new() { Name = name, Classes = ["c0", "c1", "c2"], SampleShape = [2], Inputs = "corners", Seed = (ulong)name.Length };
+    private static SiteSetup Setup(string name) =>
+        new()
+        {
+            Name = name,
+            Classes = ["c0", "c1", "c2"],
+            SampleShape = [2],
+            Inputs = "corners",
+            Seed = (ulong)name.Length,
+        };
 
     private void Learn(Site site, int first, int count)
     {
@@ -130,5 +154,6 @@ var helper = New("helper");
         }
     }
 
-    private SiteStep Step(Site site, int batch) => site.Learn(_rows.Features.Slice(32 * batch, 32), _rows.Labels.Span.Slice(16 * batch, 16));
+    private SiteStep Step(Site site, int batch) =>
+        site.Learn(_rows.Features.Slice(32 * batch, 32), _rows.Labels.Span.Slice(16 * batch, 16));
 }

@@ -67,15 +67,20 @@ public class TwinTests
         var twin = UnaidedLearner.Of(network, new CanoeSettings(), 1)!; // Dense.
         int[] labels = [.. Enumerable.Repeat(0, 15), 2];
         var rows = Rows(labels);
-var own = new float[3 * 16];
-var helped = new float[3 * 16];
+        var own = new float[3 * 16];
+        var helped = new float[3 * 16];
         network.Forward(rows, own);
         helped[(3 * 15) + 2] = 20; // Sure of the one rare row, and knows nothing of the others.
 
         twin.Judge(rows, labels, helped);
 
         // Two classes seen, so that each has eight rows' worth: a common row counts 8/15, the rare one would count eight times and counts three.
-        var expected = Enumerable.Range(0, 16).Sum(row => (row < 15 ? 8.0 / 15 : 3) * (Logits.LogLikelihood(helped.AsSpan(3 * row, 3), labels[row]) - Logits.LogLikelihood(own.AsSpan(3 * row, 3), labels[row])));
+        var expected = Enumerable
+            .Range(0, 16)
+            .Sum(row =>
+                (row < 15 ? 8.0 / 15 : 3)
+                * (Logits.LogLikelihood(helped.AsSpan(3 * row, 3), labels[row]) - Logits.LogLikelihood(own.AsSpan(3 * row, 3), labels[row]))
+            );
         Assert.Equal(expected, Math.Log(twin.HelpedShare / (1 - twin.HelpedShare)) / 0.1, 1e-6);
     }
 
@@ -83,7 +88,7 @@ var helped = new float[3 * 16];
     public void Help_that_harms_costs_half()
     {
         var kept = Harmed(new CanoeSettings { IsGated = false });
-var bare = Harmed(new CanoeSettings { IsGated = false, KeepsTwin = false });
+        var bare = Harmed(new CanoeSettings { IsGated = false, KeepsTwin = false });
 
         Assert.True(bare < 0.8, $"{bare}: the packet did no harm, and nothing is shown");
         Assert.True(kept > bare + 0.08, $"{kept} beside {bare}");
@@ -115,7 +120,7 @@ var bare = Harmed(new CanoeSettings { IsGated = false, KeepsTwin = false });
     public void A_memory_from_before_there_were_twins_is_read_and_the_twin_begins_at_the_network()
     {
         var before = New(new CanoeSettings { KeepsTwin = false });
-var after = New(new CanoeSettings());
+        var after = New(new CanoeSettings());
         for (var batch = 0; batch < 60; batch++)
         {
             var (rows, labels) = Batch([0, 1]);
@@ -134,7 +139,7 @@ var after = New(new CanoeSettings());
     private double Harmed(CanoeSettings settings)
     {
         var target = New(settings);
-var helper = New(new CanoeSettings(), "helper");
+        var helper = New(new CanoeSettings(), "helper");
         for (var batch = 0; batch < 150; batch++)
         {
             Learn(target, [0, 1]);
@@ -144,13 +149,17 @@ var helper = New(new CanoeSettings(), "helper");
         target.IsAsking = true;
         var request = Assert.Single(Learn(target, [0, 1, 2]).Requests);
         var packet = PacketReader.Read(helper.Help(request)!).Knowledge!; // It knows the class.
-        var inverted = packet.Classes[0] with { Output = [.. packet.Classes[0].Output.Select(value => (sbyte)-value)], OutputBias = -packet.Classes[0].OutputBias };
+        var inverted = packet.Classes[0] with
+        {
+            Output = [.. packet.Classes[0].Output.Select(value => (sbyte)-value)],
+            OutputBias = -packet.Classes[0].OutputBias,
+        };
         target.Deliver(PacketWriter.Write(packet with { Classes = [inverted] }), "helper");
         Learn(target, [0, 1, 2]);
         foreach (var stage in target.Ensemble.Stages)
         {
             stage.Slope = -1;
-stage.Offset = 8; // What hardening and the line search had mended.
+            stage.Offset = 8; // What hardening and the line search had mended.
         }
 
         var right = 0.0;
@@ -162,7 +171,7 @@ stage.Offset = 8; // What hardening and the line search had mended.
             foreach (var stage in target.Ensemble.Stages)
             {
                 stage.Slope = -1;
-stage.Offset = 8;
+                stage.Offset = 8;
             }
         }
 
@@ -189,7 +198,8 @@ stage.Offset = 8;
         return said;
     }
 
-    private static float[] Sure(int[] labels, bool wrong) => [.. labels.SelectMany(label => Enumerable.Range(0, 3).Select(other => other == (wrong ? (label + 1) % 3 : label) ? 20f : 0))];
+    private static float[] Sure(int[] labels, bool wrong) =>
+        [.. labels.SelectMany(label => Enumerable.Range(0, 3).Select(other => other == (wrong ? (label + 1) % 3 : label) ? 20f : 0))];
 
     private static float[] Shares(float[] logits)
     {
@@ -203,11 +213,24 @@ stage.Offset = 8;
     }
 
     private static double Accuracy(float[] logits, int[] labels) =>
-        labels.Index().Average(row => System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(3 * row.Index, 3)) == row.Item ? 1.0 : 0);
+        labels
+            .Index()
+            .Average(row =>
+                System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(3 * row.Index, 3)) == row.Item ? 1.0 : 0
+            );
 
-    private static Site New(CanoeSettings settings, string name = "target") => new(Setup(name), DenseNetwork.Drawn(1, s_widths), settings, TimeProvider.System) { IsAsking = false };
+    private static Site New(CanoeSettings settings, string name = "target") =>
+        new(Setup(name), DenseNetwork.Drawn(1, s_widths), settings, TimeProvider.System) { IsAsking = false };
 
-    private static SiteSetup Setup(string name = "target") => new() { Name = name, Classes = ["c0", "c1", "c2"], SampleShape = [2], Inputs = "corners", Seed = (ulong)name.Length };
+    private static SiteSetup Setup(string name = "target") =>
+        new()
+        {
+            Name = name,
+            Classes = ["c0", "c1", "c2"],
+            SampleShape = [2],
+            Inputs = "corners",
+            Seed = (ulong)name.Length,
+        };
 
     private (float[] Rows, int[] Labels) Batch(int[] classes)
     {
@@ -216,5 +239,11 @@ stage.Offset = 8;
     }
 
     private float[] Rows(int[] labels) =>
-        [.. labels.SelectMany(label => new[] { (label % 2 == 0 ? -1 : 1) + (0.3 * _random.Normal()), (label < 2 ? -1 : 1) + (0.3 * _random.Normal()) }.Select(value => (float)value))];
+        [
+            .. labels.SelectMany(label =>
+                new[] { (label % 2 == 0 ? -1 : 1) + (0.3 * _random.Normal()), (label < 2 ? -1 : 1) + (0.3 * _random.Normal()) }.Select(
+                    value => (float)value
+                )
+            ),
+        ];
 }

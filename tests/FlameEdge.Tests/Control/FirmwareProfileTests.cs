@@ -9,12 +9,16 @@ namespace FlameEdge.Tests.Control;
 public sealed class FirmwareProfileTests : IDisposable
 {
     private static readonly string s_folder = Path.Combine(SharedData.RepositoryRoot, "firmware-profiles");
-    private static readonly JsonElement s_schema = JsonDocument.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "firmware-profile.schema.json"))).RootElement;
+    private static readonly JsonElement s_schema = JsonDocument
+        .Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "firmware-profile.schema.json")))
+        .RootElement;
     private readonly TemporaryFolder _folder = new();
 
-    public static TheoryData<string> AgentClasses => [.. Directory.EnumerateDirectories(s_folder).Where(path => !IsSensor(path)).Select(path => Path.GetFileName(path))];
+    public static TheoryData<string> AgentClasses =>
+        [.. Directory.EnumerateDirectories(s_folder).Where(path => !IsSensor(path)).Select(path => Path.GetFileName(path))];
 
-    public static TheoryData<string> SensorClasses => [.. Directory.EnumerateDirectories(s_folder).Where(IsSensor).Select(path => Path.GetFileName(path))];
+    public static TheoryData<string> SensorClasses =>
+        [.. Directory.EnumerateDirectories(s_folder).Where(IsSensor).Select(path => Path.GetFileName(path))];
 
     public void Dispose() => _folder.Dispose();
 
@@ -38,7 +42,11 @@ public sealed class FirmwareProfileTests : IDisposable
     [InlineData("things-stack")]
     public void The_class_is_there_with_its_readme_in_the_list(string name)
     {
-        Assert.InRange(File.ReadLines(Path.Combine(s_folder, name, "README.md")).Count(line => !line.StartsWith("<!--", StringComparison.Ordinal)), 5, 20); // Readers see no comments.
+        Assert.InRange(
+            File.ReadLines(Path.Combine(s_folder, name, "README.md")).Count(line => !line.StartsWith("<!--", StringComparison.Ordinal)),
+            5,
+            20
+        ); // Readers see no comments.
         Assert.Contains($"({name}/README.md)", File.ReadAllText(Path.Combine(s_folder, "README.md")), StringComparison.Ordinal);
     }
 
@@ -51,14 +59,28 @@ public sealed class FirmwareProfileTests : IDisposable
         Assert.Equal(name, profile.Name);
         Assert.False(File.Exists(Path.Combine(s_folder, name, "publish.props")), "a sensor runs no agent");
         var messages = new SensorSimulator(profile, "press-1", 1, ["healthy"], 4).Next();
-        Assert.All(messages, message => Assert.InRange(message.Topic.Length + message.Payload.Length, 1, profile.LargestPacketBytes == 0 ? int.MaxValue : profile.LargestPacketBytes));
+        Assert.All(messages, message =>
+            Assert.InRange(
+                message.Topic.Length + message.Payload.Length,
+                1,
+                profile.LargestPacketBytes == 0 ? int.MaxValue : profile.LargestPacketBytes
+            )
+        );
     }
 
     [Fact]
     public void A_profile_of_the_other_kind_is_refused_as_such()
     {
-        Assert.Contains("is a profile of kind sensor", Assert.Throws<TopologyException>(() => FirmwareProfile.Read(Path.Combine(s_folder, "esp32", "profile.json"))).Message, StringComparison.Ordinal);
-        Assert.Contains("is a profile of kind agent", Assert.Throws<TopologyException>(() => SensorProfile.Read(Path.Combine(s_folder, "raspberry-pi-5", "profile.json"))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "is a profile of kind sensor",
+            Assert.Throws<TopologyException>(() => FirmwareProfile.Read(Path.Combine(s_folder, "esp32", "profile.json"))).Message,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "is a profile of kind agent",
+            Assert.Throws<TopologyException>(() => SensorProfile.Read(Path.Combine(s_folder, "raspberry-pi-5", "profile.json"))).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -77,7 +99,11 @@ public sealed class FirmwareProfileTests : IDisposable
         sound["telemetry"]![key] = JsonNode.Parse(value);
         File.WriteAllText(_folder["profile.json"], sound.ToJsonString());
 
-        Assert.Contains(named, Assert.Throws<TopologyException>(() => SensorProfile.Read(_folder["profile.json"])).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            named,
+            Assert.Throws<TopologyException>(() => SensorProfile.Read(_folder["profile.json"])).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -94,7 +120,11 @@ public sealed class FirmwareProfileTests : IDisposable
         sound["telemetry"]![key] = JsonNode.Parse(value);
         File.WriteAllText(_folder["profile.json"], sound.ToJsonString());
 
-        Assert.Contains(named, Assert.Throws<TopologyException>(() => SensorProfile.Read(_folder["profile.json"])).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            named,
+            Assert.Throws<TopologyException>(() => SensorProfile.Read(_folder["profile.json"])).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -114,13 +144,34 @@ public sealed class FirmwareProfileTests : IDisposable
     [Fact]
     public void The_sensors_schema_has_the_readers_keys()
     {
-        var schema = JsonDocument.Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "sensor-profile.schema.json"))).RootElement.GetProperty("properties");
+        var schema = JsonDocument
+            .Parse(File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "docs", "sensor-profile.schema.json")))
+            .RootElement.GetProperty("properties");
 
-        Assert.Equal(KeysOf(typeof(SensorProfile)), schema.EnumerateObject().Select(property => property.Name).Order(StringComparer.Ordinal));
-        Assert.Equal(KeysOf(typeof(SensorTopic)), schema.GetProperty("telemetry").GetProperty("properties").EnumerateObject().Select(property => property.Name).Order(StringComparer.Ordinal));
-        var field = schema.GetProperty("telemetry").GetProperty("properties").GetProperty("fields").GetProperty("items").GetProperty("properties");
+        Assert.Equal(
+            KeysOf(typeof(SensorProfile)),
+            schema.EnumerateObject().Select(property => property.Name).Order(StringComparer.Ordinal)
+        );
+        Assert.Equal(
+            KeysOf(typeof(SensorTopic)),
+            schema
+                .GetProperty("telemetry")
+                .GetProperty("properties")
+                .EnumerateObject()
+                .Select(property => property.Name)
+                .Order(StringComparer.Ordinal)
+        );
+        var field = schema
+            .GetProperty("telemetry")
+            .GetProperty("properties")
+            .GetProperty("fields")
+            .GetProperty("items")
+            .GetProperty("properties");
         Assert.Equal(KeysOf(typeof(SensorField)), field.EnumerateObject().Select(property => property.Name).Order(StringComparer.Ordinal));
-        Assert.Equal(ReportingSensor.Quantities, field.GetProperty("shows").GetProperty("enum").EnumerateArray().Select(quantity => quantity.GetString()!)); // not null: texts
+        Assert.Equal(
+            ReportingSensor.Quantities,
+            field.GetProperty("shows").GetProperty("enum").EnumerateArray().Select(quantity => quantity.GetString()!)
+        ); // not null: texts
     }
 
     [Theory]
@@ -131,7 +182,12 @@ public sealed class FirmwareProfileTests : IDisposable
 
         Assert.Equal(name, profile.Name);
         Assert.True(profile.WindowBytes >= profile.LargestPacketBytes);
-        Assert.Equal(profile.Architecture, File.ReadAllText(Path.Combine(s_folder, name, "publish.props")).Contains("linux-x64", StringComparison.Ordinal) ? "x64" : "arm64");
+        Assert.Equal(
+            profile.Architecture,
+            File.ReadAllText(Path.Combine(s_folder, name, "publish.props")).Contains("linux-x64", StringComparison.Ordinal)
+                ? "x64"
+                : "arm64"
+        );
         Assert.Equal(profile.MemoryLimitBytes ?? profile.MemoryBytes, profile.ToLimits().MemoryBytes);
     }
 
@@ -142,7 +198,9 @@ public sealed class FirmwareProfileTests : IDisposable
         var profile = JsonDocument.Parse(File.ReadAllText(Path.Combine(s_folder, name, "profile.json"))).RootElement;
         var properties = s_schema.GetProperty("properties");
 
-        Assert.All(s_schema.GetProperty("required").EnumerateArray(), key => Assert.True(profile.TryGetProperty(key.GetString()!, out _), $"{key} is missing"));
+        Assert.All(s_schema.GetProperty("required").EnumerateArray(), key =>
+            Assert.True(profile.TryGetProperty(key.GetString()!, out _), $"{key} is missing")
+        );
         Assert.All(profile.EnumerateObject(), entry =>
         {
             Assert.True(properties.TryGetProperty(entry.Name, out var rule), $"{entry.Name} is unknown");
@@ -156,18 +214,32 @@ public sealed class FirmwareProfileTests : IDisposable
     [Fact]
     public void The_schema_has_the_readers_keys()
     {
-        Assert.Equal(KeysOf(typeof(FirmwareProfile)), s_schema.GetProperty("properties").EnumerateObject().Select(property => property.Name).Order(StringComparer.Ordinal));
+        Assert.Equal(
+            KeysOf(typeof(FirmwareProfile)),
+            s_schema.GetProperty("properties").EnumerateObject().Select(property => property.Name).Order(StringComparer.Ordinal)
+        );
     }
 
-    public static TheoryData<string, long, long> Ranges => new(s_schema.GetProperty("properties").EnumerateObject()
-        .Where(property => property.Value.TryGetProperty("minimum", out _))
-        .Select(property => (property.Name, property.Value.GetProperty("minimum").GetInt64(), property.Value.GetProperty("maximum").GetInt64())));
+    public static TheoryData<string, long, long> Ranges =>
+        new(
+            s_schema
+                .GetProperty("properties")
+                .EnumerateObject()
+                .Where(property => property.Value.TryGetProperty("minimum", out _))
+                .Select(property =>
+                    (property.Name, property.Value.GetProperty("minimum").GetInt64(), property.Value.GetProperty("maximum").GetInt64())
+                )
+        );
 
     [Theory]
     [MemberData(nameof(Ranges))]
     public void The_reader_refuses_what_the_schema_refuses_and_names_it(string key, long least, long most)
     {
-        Assert.Contains($"{key} is {least - 1}, but must be from {least} to {most}", Refusal(sound => sound[key] = least - 1), StringComparison.Ordinal);
+        Assert.Contains(
+            $"{key} is {least - 1}, but must be from {least} to {most}",
+            Refusal(sound => sound[key] = least - 1),
+            StringComparison.Ordinal
+        );
         Assert.Contains(key, Refusal(sound => sound[key] = most + 1), StringComparison.Ordinal);
     }
 
@@ -192,12 +264,21 @@ public sealed class FirmwareProfileTests : IDisposable
     public void A_missing_key_or_file_or_text_is_named()
     {
         Assert.Contains("memoryBytes", Refusal(sound => sound.Remove("memoryBytes")), StringComparison.Ordinal);
-        Assert.Contains("none.json is no firmware profile", Assert.Throws<TopologyException>(() => FirmwareProfile.Read(_folder["none.json"])).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "none.json is no firmware profile",
+            Assert.Throws<TopologyException>(() => FirmwareProfile.Read(_folder["none.json"])).Message,
+            StringComparison.Ordinal
+        );
         File.WriteAllText(_folder["half.json"], "{ \"name\":");
-        Assert.Contains("half.json is no firmware profile", Assert.Throws<TopologyException>(() => FirmwareProfile.Read(_folder["half.json"])).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "half.json is no firmware profile",
+            Assert.Throws<TopologyException>(() => FirmwareProfile.Read(_folder["half.json"])).Message,
+            StringComparison.Ordinal
+        );
     }
 
-    private static bool IsSensor(string path) => File.ReadAllText(Path.Combine(path, "profile.json")).Contains("\"kind\": \"sensor\"", StringComparison.Ordinal);
+    private static bool IsSensor(string path) =>
+        File.ReadAllText(Path.Combine(path, "profile.json")).Contains("\"kind\": \"sensor\"", StringComparison.Ordinal);
 
     private static IEnumerable<string> KeysOf(Type type) =>
         type.GetProperties().Select(property => JsonNamingPolicy.CamelCase.ConvertName(property.Name)).Order(StringComparer.Ordinal);

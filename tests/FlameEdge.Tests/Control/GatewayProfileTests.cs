@@ -38,9 +38,11 @@ public sealed class GatewayProfileTests
     }
 
     [Fact]
-    public void Telegraf_sends_a_line_with_the_host_and_nanoseconds() => Assert.Matches(
-        @"^climate,host=cold\\ room humidity=\d+\.\d,temperature=\d\.\d\d 1767571260000000000\n$",
-        Encoding.UTF8.GetString(Play("telegraf", "cold room", 1)[0].Payload));
+    public void Telegraf_sends_a_line_with_the_host_and_nanoseconds() =>
+        Assert.Matches(
+            @"^climate,host=cold\\ room humidity=\d+\.\d,temperature=\d\.\d\d 1767571260000000000\n$",
+            Encoding.UTF8.GetString(Play("telegraf", "cold room", 1)[0].Payload)
+        );
 
     [Fact]
     public void A_sparkplug_node_has_names_only_in_its_births()

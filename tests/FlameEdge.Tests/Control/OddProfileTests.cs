@@ -12,12 +12,15 @@ public sealed class OddProfileTests
         using var folder = new TemporaryFolder();
         var sound = File.ReadAllText(Path.Combine(SharedData.RepositoryRoot, "firmware-profiles", "stm32", "profile.json"));
 
-        var errors = OddNotices.Of(sound)
-            .Select((odd, index) =>
-            {
-                File.WriteAllText(folder[$"{index}.json"], odd);
-                return Record.Exception(() => SensorProfile.Read(folder[$"{index}.json"]));
-            })
+        var errors = OddNotices
+            .Of(sound)
+            .Select(
+                (odd, index) =>
+                {
+                    File.WriteAllText(folder[$"{index}.json"], odd);
+                    return Record.Exception(() => SensorProfile.Read(folder[$"{index}.json"]));
+                }
+            )
             .OfType<Exception>()
             .ToList();
 

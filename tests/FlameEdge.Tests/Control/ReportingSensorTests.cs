@@ -58,9 +58,11 @@ public sealed class ReportingSensorTests
         return [.. Enumerable.Range(0, (int)(TimeSpan.FromDays(1) / simulator.Period)).SelectMany(_ => simulator.Next())];
     }
 
-    private static double PowerOf(SensorMessage message) => JsonDocument.Parse(message.Payload).RootElement.GetProperty("ENERGY").GetProperty("Power").GetDouble();
+    private static double PowerOf(SensorMessage message) =>
+        JsonDocument.Parse(message.Payload).RootElement.GetProperty("ENERGY").GetProperty("Power").GetDouble();
 
     private static bool IsTemperature(SensorMessage message) => message.Topic == "fridge/sensor/temperature/state";
 
-    private static double Number(SensorMessage message) => double.Parse(Encoding.UTF8.GetString(message.Payload), CultureInfo.InvariantCulture);
+    private static double Number(SensorMessage message) =>
+        double.Parse(Encoding.UTF8.GetString(message.Payload), CultureInfo.InvariantCulture);
 }

@@ -12,7 +12,11 @@ public sealed class ManualIndexTests
         var index = File.ReadAllText(Path.Combine(folder, "README.md"));
 
         Assert.All(
-            Directory.EnumerateFiles(folder, "*.md", SearchOption.TopDirectoryOnly).Select(path => Path.GetFileName(path)).Where(name => name != "README.md"),
-            name => Assert.Contains($"({name})", index, StringComparison.Ordinal));
+            Directory
+                .EnumerateFiles(folder, "*.md", SearchOption.TopDirectoryOnly)
+                .Select(path => Path.GetFileName(path))
+                .Where(name => name != "README.md"),
+            name => Assert.Contains($"({name})", index, StringComparison.Ordinal)
+        );
     }
 }

@@ -8,8 +8,18 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class AsynchronousStepsTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 6, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 6,
+        Deadline = TimeSpan.FromSeconds(30),
+        Patience = TimeSpan.FromSeconds(30),
+    };
 
     private readonly VirtualClock _clock = new();
 
@@ -53,8 +63,9 @@ public class AsynchronousStepsTests
         using var written = new ManualResetEventSlim();
         using var fresh = new ManualResetEventSlim();
         var round = 0;
-var begins = 0;
-        void Await(ManualResetEventSlim what, CancellationToken token) => Assert.True(what.Wait(TimeSpan.FromSeconds(20), token), "it was given nothing more");
+        var begins = 0;
+        void Await(ManualResetEventSlim what, CancellationToken token) =>
+            Assert.True(what.Wait(TimeSpan.FromSeconds(20), token), "it was given nothing more");
         var engine = new SoftmaxEngine
         {
             OnTrain = (data, token) =>
@@ -62,7 +73,12 @@ var begins = 0;
                 if (data != "d-2")
                 {
                     Await(begun, token);
-                    Await(Volatile.Read(ref round) < 6 ? begun : written.IsSet ? fresh : refused, token);
+                    Await(
+                        Volatile.Read(ref round) < 6 ? begun
+                            : written.IsSet ? fresh
+                            : refused,
+                        token
+                    );
                     return;
                 }
 
@@ -106,9 +122,13 @@ var begins = 0;
         var observer = await job.RunAsync();
 
         var verdicts = observer.Rounds.SelectMany(round => round.Verdicts).Where(verdict => verdict.Worker == "trainer_2").ToList();
-        Assert.Contains(verdicts, verdict => verdict.Verdict == Verdict.Refused && verdict.Reason!.StartsWith("too old", StringComparison.Ordinal));
+        Assert.Contains(verdicts, verdict =>
+            verdict.Verdict == Verdict.Refused && verdict.Reason!.StartsWith("too old", StringComparison.Ordinal)
+        );
         Assert.Contains(verdicts, verdict => verdict.Verdict == Verdict.Counted);
-        Assert.All(observer.Rounds.SelectMany(round => round.Verdicts).Where(verdict => verdict.Verdict == Verdict.Counted), verdict => Assert.InRange(verdict.Staleness!.Value, 0, 1));
+        Assert.All(observer.Rounds.SelectMany(round => round.Verdicts).Where(verdict => verdict.Verdict == Verdict.Counted), verdict =>
+            Assert.InRange(verdict.Staleness!.Value, 0, 1)
+        );
     }
 
     [Fact]
@@ -117,8 +137,9 @@ var begins = 0;
         var rounds = s_rounds with { Deadline = TimeSpan.FromMilliseconds(300), MaxFailures = 2 };
         var engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(true, token) };
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(
-            () => new InMemoryJob(Plan(2, rounds, ("buffer", "2"))) { Engine = engine }.RunAsync(_clock));
+        var error = await Assert.ThrowsAsync<JobFailedException>(() =>
+            new InMemoryJob(Plan(2, rounds, ("buffer", "2"))) { Engine = engine }.RunAsync(_clock)
+        );
 
         Assert.Contains("2 rounds in a row ended before 2 updates had come", error.Message);
     }
@@ -134,8 +155,15 @@ var begins = 0;
     private static JobPlan Plan(int trainers, RoundSpec rounds, params (string Key, string Value)[] settings)
     {
         var plan = TestJobs.Flat(trainers, rounds, s_training);
-        var roles = plan.Job.Graph.Roles.Select(role => role.Name.Value != "aggregator" ? role
-            : role with { Program = Programs.AsynchronousAggregator, Settings = settings.ToDictionary(setting => setting.Key, setting => setting.Value) });
+        var roles = plan.Job.Graph.Roles.Select(role =>
+            role.Name.Value != "aggregator"
+                ? role
+                : role with
+                {
+                    Program = Programs.AsynchronousAggregator,
+                    Settings = settings.ToDictionary(setting => setting.Key, setting => setting.Value),
+                }
+        );
         return new(plan.Job with { Graph = plan.Job.Graph with { Roles = [.. roles] } }, plan.Workers);
     }
 

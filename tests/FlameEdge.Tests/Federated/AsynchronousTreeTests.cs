@@ -12,8 +12,18 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class AsynchronousTreeTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 8, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 8,
+        Deadline = TimeSpan.FromSeconds(20),
+        Patience = TimeSpan.FromSeconds(20),
+    };
 
     private readonly VirtualClock _clock = new();
 
@@ -30,7 +40,9 @@ public class AsynchronousTreeTests
             Assert.Equal(RoundOutcome.Completed, round.Outcome);
             Assert.InRange(round.Seconds, 0, 15);
             Assert.DoesNotContain(round.Verdicts, verdict => verdict is { Worker: "trainer_0" or "trainer_1", Verdict: Verdict.Counted });
-            Assert.Contains(round.Verdicts, verdict => verdict is { Verdict: Verdict.Counted, Via: "middle_0" or "middle_1", Staleness: not null });
+            Assert.Contains(round.Verdicts, verdict =>
+                verdict is { Verdict: Verdict.Counted, Via: "middle_0" or "middle_1", Staleness: not null }
+            );
 
             // Two updates of an aggregator in the middle, each of two of 40 rows.
             Assert.Equal(160, round.Samples);
@@ -96,30 +108,61 @@ public class AsynchronousTreeTests
     {
         var plan = Plan(4, 2, s_rounds with { Count = 30 });
         var hub = new MemoryHub();
-var state = new MemoryStateStore();
+        var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
         var observer = new RecordingObserver { OnRound = round => _ = round.Round == 5 ? death.CancelAsync() : null };
         WorkerId victim = new("middle_1");
-        var first = new InMemoryJob(plan) { Workers = [victim], Hub = hub, State = state }.RunAsync(death.Token);
-        var others = new InMemoryJob(plan) { Workers = [.. plan.Workers.Select(worker => worker.Id).Where(id => id != victim)], Hub = hub, Observer = observer }.RunAsync(TestContext.Current.CancellationToken);
+        var first = new InMemoryJob(plan)
+        {
+            Workers = [victim],
+            Hub = hub,
+            State = state,
+        }.RunAsync(death.Token);
+        var others = new InMemoryJob(plan)
+        {
+            Workers = [.. plan.Workers.Select(worker => worker.Id).Where(id => id != victim)],
+            Hub = hub,
+            Observer = observer,
+        }.RunAsync(TestContext.Current.CancellationToken);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
 
-        await new InMemoryJob(plan) { Workers = [victim], Hub = hub, State = state }.RunAsync(TestContext.Current.CancellationToken);
+        await new InMemoryJob(plan)
+        {
+            Workers = [victim],
+            Hub = hub,
+            State = state,
+        }.RunAsync(TestContext.Current.CancellationToken);
         await others;
 
         Assert.Equal("completed", observer.End!.State);
         Assert.All(observer.Rounds, round => Assert.Equal(160, round.Samples));
-        Assert.Contains(observer.Rounds.Skip(6), round => round.Verdicts.Any(verdict => verdict is { Worker: "middle_1", Verdict: Verdict.Counted }));
+        Assert.Contains(observer.Rounds.Skip(6), round =>
+            round.Verdicts.Any(verdict => verdict is { Worker: "middle_1", Verdict: Verdict.Counted })
+        );
     }
 
     [Fact]
     public async Task A_coordinator_keeps_an_asynchronous_tree_off_a_slow_link()
     {
-        var plan = CoordinatedJobs.Plan(6, 3, s_rounds with { Count = 60 }, s_training, Programs.AsynchronousAggregator, Programs.AsynchronousAggregator, ("buffer", "2"), ("maxStaleness", "10"), ("every", "2"));
+        var plan = CoordinatedJobs.Plan(
+            6,
+            3,
+            s_rounds with
+            {
+                Count = 60,
+            },
+            s_training,
+            Programs.AsynchronousAggregator,
+            Programs.AsynchronousAggregator,
+            ("buffer", "2"),
+            ("maxStaleness", "10"),
+            ("every", "2")
+        );
         var job = new InMemoryJob(plan)
         {
-            Around = inner => new SlowLinks(
-                inner, _clock, (to, kind) => TimeSpan.FromMilliseconds(to.Value == "middle_2" && kind == MessageKind.Update ? 400 : 0)),
+            Around = inner => new SlowLinks(inner, _clock, (to, kind) =>
+                TimeSpan.FromMilliseconds(to.Value == "middle_2" && kind == MessageKind.Update ? 400 : 0)
+            ),
             Engine = new SoftmaxEngine { OnTrain = (_, token) => _clock.Compute(TimeSpan.FromMilliseconds(20), token) },
         };
 
@@ -127,14 +170,26 @@ var state = new MemoryStateStore();
 
         Assert.Equal("completed", observer.End!.State);
         Assert.All(observer.Rounds, round => Assert.Equal(RoundOutcome.Completed, round.Outcome));
-        Assert.Contains(observer.Events, told => System.Text.Encoding.UTF8.GetString(told.Event.Json.Span) is var json && json.Contains("\"aggregator\":\"middle_2\"", StringComparison.Ordinal) && json.Contains("left out", StringComparison.Ordinal));
+        Assert.Contains(observer.Events, told =>
+            System.Text.Encoding.UTF8.GetString(told.Event.Json.Span) is var json
+            && json.Contains("\"aggregator\":\"middle_2\"", StringComparison.Ordinal)
+            && json.Contains("left out", StringComparison.Ordinal)
+        );
     }
 
     private static JobPlan Plan(int trainers, int groups, RoundSpec? rounds = null)
     {
         var plan = TestJobs.Tree(trainers, groups, rounds ?? s_rounds, s_training);
         var settings = new Dictionary<string, string> { ["buffer"] = "2", ["maxStaleness"] = "3" };
-        var roles = plan.Job.Graph.Roles.Select(role => role.Name.Value is "aggregator" or "middle" ? role with { Program = Programs.AsynchronousAggregator, Settings = settings } : role);
+        var roles = plan.Job.Graph.Roles.Select(role =>
+            role.Name.Value is "aggregator" or "middle"
+                ? role with
+                {
+                    Program = Programs.AsynchronousAggregator,
+                    Settings = settings,
+                }
+                : role
+        );
         return new(plan.Job with { Graph = plan.Job.Graph with { Roles = [.. roles] } }, plan.Workers);
     }
 

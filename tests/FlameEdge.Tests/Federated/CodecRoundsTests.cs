@@ -9,18 +9,35 @@ namespace FlameEdge.Tests.Federated;
 /// <summary>Whole rounds with codecs: what both ends hold, what is kept, and what a crash may not change.</summary>
 public class CodecRoundsTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 6, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 6,
+        Deadline = TimeSpan.FromSeconds(30),
+        Patience = TimeSpan.FromSeconds(30),
+    };
     private static readonly CodecSpec s_float16 = new() { Values = ValueKind.Float16 };
     private static readonly CodecSpec s_int8 = new() { Values = ValueKind.Quantized };
     private static readonly CodecSpec s_topK = new() { TopShare = 0.2 };
     private static readonly CodecSpec s_sign = new() { Values = ValueKind.Sign };
     private static readonly CodecSpec s_delta = new() { IsDelta = true, Values = ValueKind.Quantized };
 
-    public static TheoryData<string, string> Pairs => new()
-    {
-        { "float16", "float16" }, { "bfloat16", "float32" }, { "int8", "int8" }, { "sign", "float32" }, { "top-k", "float32" }, { "top-k", "delta" }, { "float32", "delta" },
-    };
+    public static TheoryData<string, string> Pairs =>
+        new()
+        {
+            { "float16", "float16" },
+            { "bfloat16", "float32" },
+            { "int8", "int8" },
+            { "sign", "float32" },
+            { "top-k", "float32" },
+            { "top-k", "delta" },
+            { "float32", "delta" },
+        };
 
     [Theory]
     [MemberData(nameof(Pairs))]
@@ -45,7 +62,9 @@ public class CodecRoundsTests
         var run = await new InMemoryJob(With(TestJobs.Flat(3, s_rounds, s_training), s_float16, s_delta)).RunAsync();
 
         var length = run.End!.Model.Layout.Length;
-        Assert.All(run.Rounds, round => Assert.Equal(new PayloadBytes(3 * (48 + (4 * length)), 3 * (48 + (2 * length))), round.UpdateBytes));
+        Assert.All(run.Rounds, round =>
+            Assert.Equal(new PayloadBytes(3 * (48 + (4 * length)), 3 * (48 + (2 * length))), round.UpdateBytes)
+        );
         Assert.Equal(run.Rounds[0].ModelBytes.Before, run.Rounds[0].ModelBytes.After);
         Assert.All(run.Rounds.Skip(1), round => Assert.Equal(new PayloadBytes(48 + (4 * length), 48 + 4 + 4 + length), round.ModelBytes));
     }
@@ -54,7 +73,16 @@ public class CodecRoundsTests
     public async Task Workers_start_from_the_decoded_model_and_the_aggregator_keeps_its_own()
     {
         var starts = new List<float[]>();
-        var engine = new SoftmaxEngine { OnLoaded = values => { lock (starts) { starts.Add(values.ToArray()); } } };
+        var engine = new SoftmaxEngine
+        {
+            OnLoaded = values =>
+            {
+                lock (starts)
+                {
+                    starts.Add(values.ToArray());
+                }
+            },
+        };
         var plan = With(TestJobs.Flat(2, s_rounds with { Count = 3 }, s_training), CodecSpec.Plain, s_float16);
 
         var run = await new InMemoryJob(plan) { Engine = engine }.RunAsync();
@@ -78,7 +106,11 @@ public class CodecRoundsTests
             var state = new MemoryStateStore();
             using var stop = new CancellationTokenSource();
             var after = stopAfter;
-            var stopped = new InMemoryJob(plan) { State = state, Observer = new RecordingObserver { OnRound = round => StopAfter(round.Round, after, stop) } };
+            var stopped = new InMemoryJob(plan)
+            {
+                State = state,
+                Observer = new RecordingObserver { OnRound = round => StopAfter(round.Round, after, stop) },
+            };
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() => stopped.RunAsync(stop.Token));
 
             var resumed = await new InMemoryJob(plan) { State = state }.RunAsync();
@@ -95,23 +127,29 @@ public class CodecRoundsTests
         }
     }
 
-    private static CodecSpec Spec(string name) => name switch
-    {
-        "float32" => CodecSpec.Plain,
-        "float16" => s_float16,
-        "bfloat16" => new() { Values = ValueKind.BFloat16 },
-        "int8" => s_int8,
-        "sign" => s_sign,
-        "top-k" => s_topK,
-        _ => s_delta,
-    };
+    private static CodecSpec Spec(string name) =>
+        name switch
+        {
+            "float32" => CodecSpec.Plain,
+            "float16" => s_float16,
+            "bfloat16" => new() { Values = ValueKind.BFloat16 },
+            "int8" => s_int8,
+            "sign" => s_sign,
+            "top-k" => s_topK,
+            _ => s_delta,
+        };
 
-    private static string Hash(float[] values) =>
-        new ParameterSet(ParameterLayout.Opaque(new("00"), values.Length), values).ContentHash();
+    private static string Hash(float[] values) => new ParameterSet(ParameterLayout.Opaque(new("00"), values.Length), values).ContentHash();
 
     private static JobPlan With(JobPlan plan, CodecSpec up, CodecSpec down)
     {
         var graph = plan.Job.Graph;
-        return new(plan.Job with { Graph = graph with { Channels = [.. graph.Channels.Select(channel => channel with { UpCodec = up, DownCodec = down })] } }, plan.Workers);
+        return new(
+            plan.Job with
+            {
+                Graph = graph with { Channels = [.. graph.Channels.Select(channel => channel with { UpCodec = up, DownCodec = down })] },
+            },
+            plan.Workers
+        );
     }
 }

@@ -7,8 +7,19 @@ namespace FlameEdge.Tests.Federated;
 /// <summary>Rounds that end with their quorum, and the mean they end with.</summary>
 public class EagerRoundsTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 1, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 1, Eager = true, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 1,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 1,
+        Eager = true,
+        Deadline = TimeSpan.FromSeconds(20),
+        Patience = TimeSpan.FromSeconds(20),
+    };
 
     [Theory]
     [InlineData(0, 1, 2, 3)]
@@ -34,7 +45,9 @@ public class EagerRoundsTests
             },
         };
 
-        var observer = await new InMemoryJob(TestJobs.Flat(4, s_rounds, s_training)) { Engine = engine }.RunAsync(TestContext.Current.CancellationToken);
+        var observer = await new InMemoryJob(TestJobs.Flat(4, s_rounds, s_training)) { Engine = engine }.RunAsync(
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal([0.25f, 0.25f, 0.25f, 0.25f, 0, 0], observer.End!.Model.Values.ToArray());
     }
@@ -82,13 +95,29 @@ public class EagerRoundsTests
     public async Task Groups_are_eager_too()
     {
         // Each of two groups has three trainers and needs two; the last of each never comes to an end by itself.
-        var engine = new SoftmaxEngine { OnTrain = (data, token) => { if (data is "d-4" or "d-5") { token.WaitHandle.WaitOne(TimeSpan.FromSeconds(30)); token.ThrowIfCancellationRequested(); } } };
-        var observer = await new InMemoryJob(TestJobs.Tree(6, 2, s_rounds with { Count = 2, Quorum = 2 }, s_training)) { Engine = engine }.RunAsync(TestContext.Current.CancellationToken);
+        var engine = new SoftmaxEngine
+        {
+            OnTrain = (data, token) =>
+            {
+                if (data is "d-4" or "d-5")
+                {
+                    token.WaitHandle.WaitOne(TimeSpan.FromSeconds(30));
+                    token.ThrowIfCancellationRequested();
+                }
+            },
+        };
+        var observer = await new InMemoryJob(TestJobs.Tree(6, 2, s_rounds with { Count = 2, Quorum = 2 }, s_training))
+        {
+            Engine = engine,
+        }.RunAsync(TestContext.Current.CancellationToken);
 
         Assert.All(observer.Rounds, round =>
         {
             Assert.InRange(round.Seconds, 0, 15);
-            Assert.Equal(["trainer_4", "trainer_5"], round.Verdicts.Where(verdict => verdict.Verdict == Verdict.Surplus).Select(verdict => verdict.Worker));
+            Assert.Equal(
+                ["trainer_4", "trainer_5"],
+                round.Verdicts.Where(verdict => verdict.Verdict == Verdict.Surplus).Select(verdict => verdict.Worker)
+            );
         });
     }
 

@@ -14,8 +14,18 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
 {
     private const int Devices = 4;
     private const int RowsOfDevice = 50;
-    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5f, Steps = 5, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 4,
+        Deadline = TimeSpan.FromSeconds(20),
+        Patience = TimeSpan.FromSeconds(20),
+    };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5f,
+        Steps = 5,
+        BatchSize = null,
+    };
 
     private static readonly Dictionary<string, JobPlan> s_plans = new(StringComparer.Ordinal)
     {
@@ -38,7 +48,10 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
 
         // Of 50 rows of a device every third is worn: 17, of which 3 are held out, and 6 of the other 33.
         Assert.All(observer.Rounds, round => Assert.Equal(Devices * 9, round.EvaluationRows));
-        Assert.Equal([("ok", Devices * 6L), ("worn", Devices * 3L)], observer.Rounds[^1].Matrix!.Classes.Select(one => (one.Name, one.Rows)));
+        Assert.Equal(
+            [("ok", Devices * 6L), ("worn", Devices * 3L)],
+            observer.Rounds[^1].Matrix!.Classes.Select(one => (one.Name, one.Rows))
+        );
         Assert.Equal(RightOf(plan, observer.End!.Model.Values), observer.Rounds[^1].Matrix!.Right);
         Assert.DoesNotContain(observer.Lines, line => line.Contains("scores", StringComparison.Ordinal));
     }
@@ -80,14 +93,28 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
         Assert.Equal(together.End.Rounds[^1].Matrix, apart.End.Rounds[^1].Matrix);
         Assert.Equal([1, 2, 3, 4], apart.Scored.Select(round => round.Round));
 
-        static (string, double?, int?, string) Figures(RoundResult round) => (round.Model, round.Accuracy, round.EvaluationRows, round.Loss!.Value.ToString("G12", CultureInfo.InvariantCulture));
+        static (string, double?, int?, string) Figures(RoundResult round) =>
+            (round.Model, round.Accuracy, round.EvaluationRows, round.Loss!.Value.ToString("G12", CultureInfo.InvariantCulture));
     }
 
     [Fact]
     public async Task Under_privacy_no_device_sends_its_score()
     {
         var plan = Plan("flat", "none");
-        plan = new(plan.Job with { Privacy = new() { Kind = "client", Clip = 1, Noise = 0.1, Delta = 1e-5 }, Model = plan.Job.Model! with { Input = [1], Classes = 2 } }, plan.Workers);
+        plan = new(
+            plan.Job with
+            {
+                Privacy = new()
+                {
+                    Kind = "client",
+                    Clip = 1,
+                    Noise = 0.1,
+                    Delta = 1e-5,
+                },
+                Model = plan.Job.Model! with { Input = [1], Classes = 2 },
+            },
+            plan.Workers
+        );
 
         var apart = await RunApartAsync(plan);
 
@@ -102,9 +129,27 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
         var datasets = plan.Job.Datasets.ToDictionary(entry => entry.Key, entry => entry.Value with { HoldOut = 0 });
         var copy = datasets[TestJobs.Data(0)] with { Id = TestJobs.Test };
 
-        Assert.Contains("nothing scores the model: write holdOut: 20%", await SaidAsync(plan.Job with { Datasets = datasets, Model = plan.Job.Model! with { Input = [1], Classes = 2 } }), StringComparison.Ordinal);
-        Assert.Contains("the scores are of rows that were learned", await SaidAsync(plan.Job with { Datasets = datasets, Evaluation = TestJobs.Data(1) }), StringComparison.Ordinal);
-        Assert.Contains("the scores are of rows that were learned", await SaidAsync(plan.Job with { Datasets = new Dictionary<DatasetId, DatasetSpec>(datasets) { [TestJobs.Test] = copy }, Evaluation = TestJobs.Test }), StringComparison.Ordinal);
+        Assert.Contains(
+            "nothing scores the model: write holdOut: 20%",
+            await SaidAsync(plan.Job with { Datasets = datasets, Model = plan.Job.Model! with { Input = [1], Classes = 2 } }),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "the scores are of rows that were learned",
+            await SaidAsync(plan.Job with { Datasets = datasets, Evaluation = TestJobs.Data(1) }),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "the scores are of rows that were learned",
+            await SaidAsync(
+                plan.Job with
+                {
+                    Datasets = new Dictionary<DatasetId, DatasetSpec>(datasets) { [TestJobs.Test] = copy },
+                    Evaluation = TestJobs.Test,
+                }
+            ),
+            StringComparison.Ordinal
+        );
 
         // The warning at the start comes again at the end.
         async Task<string> SaidAsync(JobSpec job)
@@ -122,7 +167,10 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
     {
         var plan = Plan("flat", "none");
 
-        var observer = await new InMemoryJob(new(plan.Job with { Evaluation = TestJobs.Data(1) }, plan.Workers)) { Datasets = new FileDatasets(new()) }.RunAsync(TestContext.Current.CancellationToken);
+        var observer = await new InMemoryJob(new(plan.Job with { Evaluation = TestJobs.Data(1) }, plan.Workers))
+        {
+            Datasets = new FileDatasets(new()),
+        }.RunAsync(TestContext.Current.CancellationToken);
 
         Assert.All(observer.Rounds, round => Assert.Equal(9, round.EvaluationRows));
     }
@@ -131,28 +179,62 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
     private JobPlan Plan(string topology, string standardize)
     {
         var plan = s_plans[topology];
-        SourceSpec[] sources = [.. Enumerable.Range(0, Devices).Select(device => new SourceSpec { Format = "csv", Label = "state", Paths = [Write($"d-{device}.csv", "temperature,state\n" + string.Concat(Enumerable.Range(0, RowsOfDevice).Select(row => Row(device, row))))] })];
+        SourceSpec[] sources =
+        [
+            .. Enumerable
+                .Range(0, Devices)
+                .Select(device => new SourceSpec
+                {
+                    Format = "csv",
+                    Label = "state",
+                    Paths =
+                    [
+                        Write(
+                            $"d-{device}.csv",
+                            "temperature,state\n" + string.Concat(Enumerable.Range(0, RowsOfDevice).Select(row => Row(device, row)))
+                        ),
+                    ],
+                }),
+        ];
         return new(
             plan.Job with
             {
                 Evaluation = null,
-                Datasets = sources.Index().ToDictionary(pair => TestJobs.Data(pair.Index), pair => new DatasetSpec
-                {
-                    Id = TestJobs.Data(pair.Index),
-                    Source = pair.Item,
-                    HoldOut = 0.2,
-                    Standardize = new() { Kind = standardize, Pool = standardize == "pooled" ? sources : [] },
-                }),
+                Datasets = sources
+                    .Index()
+                    .ToDictionary(
+                        pair => TestJobs.Data(pair.Index),
+                        pair => new DatasetSpec
+                        {
+                            Id = TestJobs.Data(pair.Index),
+                            Source = pair.Item,
+                            HoldOut = 0.2,
+                            Standardize = new() { Kind = standardize, Pool = standardize == "pooled" ? sources : [] },
+                        }
+                    ),
             },
-            plan.Workers);
+            plan.Workers
+        );
 
-        static string Row(int device, int row) => string.Create(CultureInfo.InvariantCulture, $"{60 + device + (row * 37 % 11) + (row % 3 == 0 ? 6 : 0)},{(row % 3 == 0 ? "worn" : "ok")}\n");
+        static string Row(int device, int row) =>
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{60 + device + (row * 37 % 11) + (row % 3 == 0 ? 6 : 0)},{(row % 3 == 0 ? "worn" : "ok")}\n"
+            );
     }
 
     private static async Task<RecordingObserver> RunApartAsync(JobPlan plan)
     {
         var hub = new MemoryHub();
-        InMemoryJob[] processes = [.. plan.Workers.Select(worker => new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Datasets = new FileDatasets(new()) })];
+        InMemoryJob[] processes =
+        [
+            .. plan.Workers.Select(worker => new InMemoryJob(plan)
+            {
+                Hub = hub,
+                Workers = [worker.Id],
+                Datasets = new FileDatasets(new()),
+            }),
+        ];
         await Task.WhenAll(processes.Select(process => process.RunAsync(TestContext.Current.CancellationToken)));
         return processes[0].Observer;
     }
@@ -163,12 +245,15 @@ public sealed class HeldOutRoundsTests : TemporaryFiles
         var right = 0;
         foreach (var dataset in plan.Job.Datasets.Values)
         {
-            var rows = File.ReadAllLines(dataset.Source!.Paths[0])[1..].Select(line => line.Split(',')).Select(cells => (Value: double.Parse(cells[0], CultureInfo.InvariantCulture), IsWorn: cells[1] == "worn")).ToList();
+            var rows = File.ReadAllLines(dataset.Source!.Paths[0])[1..]
+                .Select(line => line.Split(','))
+                .Select(cells => (Value: double.Parse(cells[0], CultureInfo.InvariantCulture), IsWorn: cells[1] == "worn"))
+                .ToList();
             var ok = rows.Where(row => !row.IsWorn).ToList();
-var worn = rows.Where(row => row.IsWorn).ToList();
+            var worn = rows.Where(row => row.IsWorn).ToList();
             var learned = ok.SkipLast(6).Concat(worn.SkipLast(3)).Select(row => row.Value).ToList();
             var mean = learned.Average();
-var deviation = Math.Sqrt(learned.Average(value => value * value) - (learned.Average() * learned.Average()));
+            var deviation = Math.Sqrt(learned.Average(value => value * value) - (learned.Average() * learned.Average()));
             foreach (var (value, isWorn) in ok.TakeLast(6).Concat(worn.TakeLast(3)))
             {
                 var x = (value - mean) / deviation;

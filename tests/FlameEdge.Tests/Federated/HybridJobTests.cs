@@ -13,8 +13,18 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class HybridJobTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 3,
+        Deadline = TimeSpan.FromSeconds(30),
+        Patience = TimeSpan.FromSeconds(30),
+    };
 
     private readonly VirtualClock _clock = new();
 
@@ -31,34 +41,47 @@ public class HybridJobTests
         Assert.Equal("completed", hybrid.End!.State);
         AssertNear(classical.End!.Model.Values.ToArray(), hybrid.End.Model.Values.ToArray());
         Assert.Equal(classical.Rounds.Select(round => round.Accuracy), hybrid.Rounds.Select(round => round.Accuracy));
-        Assert.All(classical.Rounds.Zip(hybrid.Rounds), pair => Assert.Equal(pair.First.TrainingLoss!.Value, pair.Second.TrainingLoss!.Value, 1e-5));
+        Assert.All(classical.Rounds.Zip(hybrid.Rounds), pair =>
+            Assert.Equal(pair.First.TrainingLoss!.Value, pair.Second.TrainingLoss!.Value, 1e-5)
+        );
 
         // The record says the same of everybody, whoever brought it.
         Assert.Equal(
-            classical.Rounds.SelectMany(round => round.Verdicts.Select(verdict => (round.Round, verdict.Worker, verdict.Verdict, verdict.Samples, verdict.Via))),
-            hybrid.Rounds.SelectMany(round => round.Verdicts.Select(verdict => (round.Round, verdict.Worker, verdict.Verdict, verdict.Samples, verdict.Via))));
+            classical.Rounds.SelectMany(round =>
+                round.Verdicts.Select(verdict => (round.Round, verdict.Worker, verdict.Verdict, verdict.Samples, verdict.Via))
+            ),
+            hybrid.Rounds.SelectMany(round =>
+                round.Verdicts.Select(verdict => (round.Round, verdict.Worker, verdict.Verdict, verdict.Samples, verdict.Via))
+            )
+        );
     }
 
     [Fact]
     public async Task Groups_below_an_aggregator_in_the_middle_come_to_the_classical_model_too()
     {
-        var plan = Expansion.Expand(Topology.JobTexts.Sound("""
-            { "job": "tiers", "backend": "memory", "seed": 5, "datasets": [ "d-0", "d-1", "d-2", "d-3", "d-4", "test" ], "evaluation": "test",
-              "model": { "kind": "softmax" }, "training": { "learningRate": 0.5, "steps": 3, "batchSize": "all" }, "rounds": { "count": 3, "deadline": "30s", "patience": "30s" },
-              "topology": {
-                "roles": [ { "name": "trainer", "isDataConsumer": true, "datasets": { "a": [ "d-0", "d-1" ], "b": [ "d-2" ], "c": [ "d-3", "d-4" ] },
-                             "groupAssociation": [ { "ring": "a", "low": "west" }, { "ring": "b", "low": "west" }, { "ring": "c", "low": "east" } ] },
-                           { "name": "middle" }, { "name": "aggregator" } ],
-                "channels": [ { "name": "ring", "pair": [ "trainer", "trainer" ], "groupBy": [ "a", "b", "c" ] },
-                              { "name": "low", "pair": [ "trainer", "middle" ], "groupBy": [ "west", "east" ] }, { "name": "high", "pair": [ "middle", "aggregator" ] } ] } }
-            """));
+        var plan = Expansion.Expand(
+            Topology.JobTexts.Sound(
+                """
+                { "job": "tiers", "backend": "memory", "seed": 5, "datasets": [ "d-0", "d-1", "d-2", "d-3", "d-4", "test" ], "evaluation": "test",
+                  "model": { "kind": "softmax" }, "training": { "learningRate": 0.5, "steps": 3, "batchSize": "all" }, "rounds": { "count": 3, "deadline": "30s", "patience": "30s" },
+                  "topology": {
+                    "roles": [ { "name": "trainer", "isDataConsumer": true, "datasets": { "a": [ "d-0", "d-1" ], "b": [ "d-2" ], "c": [ "d-3", "d-4" ] },
+                                 "groupAssociation": [ { "ring": "a", "low": "west" }, { "ring": "b", "low": "west" }, { "ring": "c", "low": "east" } ] },
+                               { "name": "middle" }, { "name": "aggregator" } ],
+                    "channels": [ { "name": "ring", "pair": [ "trainer", "trainer" ], "groupBy": [ "a", "b", "c" ] },
+                                  { "name": "low", "pair": [ "trainer", "middle" ], "groupBy": [ "west", "east" ] }, { "name": "high", "pair": [ "middle", "aggregator" ] } ] } }
+                """
+            )
+        );
 
         var classical = await new InMemoryJob(TestJobs.Flat(5, s_rounds, s_training)) { Load = Uneven }.RunAsync();
         var tiers = await new InMemoryJob(plan) { Load = Uneven }.RunAsync();
 
         AssertNear(classical.End!.Model.Values.ToArray(), tiers.End!.Model.Values.ToArray());
         Assert.All(tiers.Rounds, round => Assert.Equal(7, round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted)));
-        Assert.All(tiers.Rounds, round => Assert.Equal(round.Samples, round.Verdicts.Where(verdict => verdict.Via is not null).Sum(verdict => verdict.Samples)));
+        Assert.All(tiers.Rounds, round =>
+            Assert.Equal(round.Samples, round.Verdicts.Where(verdict => verdict.Via is not null).Sum(verdict => verdict.Samples))
+        );
     }
 
     [Fact]
@@ -79,7 +102,7 @@ public class HybridJobTests
         var plan = TestJobs.Hybrid(5, 2, s_rounds with { Count = 4, QuorumShare = 0.6 }, s_training);
         var lost = WorkerId.Of(new("trainer"), victim);
         var hub = new MemoryHub();
-var state = new MemoryStateStore();
+        var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
         using var gone = new ManualResetEventSlim();
 
@@ -96,8 +119,20 @@ var state = new MemoryStateStore();
                 }
             },
         };
-        var others = new InMemoryJob(plan) { Hub = hub, State = state, Engine = engine, Workers = [.. plan.Workers.Select(worker => worker.Id).Where(id => id != lost)] }.RunAsync(cancellationToken);
-        var first = new InMemoryJob(plan) { Hub = hub, State = state, Engine = engine, Workers = [lost] }.RunAsync(death.Token);
+        var others = new InMemoryJob(plan)
+        {
+            Hub = hub,
+            State = state,
+            Engine = engine,
+            Workers = [.. plan.Workers.Select(worker => worker.Id).Where(id => id != lost)],
+        }.RunAsync(cancellationToken);
+        var first = new InMemoryJob(plan)
+        {
+            Hub = hub,
+            State = state,
+            Engine = engine,
+            Workers = [lost],
+        }.RunAsync(death.Token);
         await Task.Run(() => death.Token.WaitHandle.WaitOne(TimeSpan.FromSeconds(30)), cancellationToken);
         gone.Set();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
@@ -108,21 +143,30 @@ var state = new MemoryStateStore();
         Assert.All(observer.Rounds, round => Assert.Equal(RoundOutcome.Completed, round.Outcome));
         Assert.Equal([200, 160, 160, 160], observer.Rounds.Select(round => round.Samples));
         Assert.All(observer.Rounds, round => Assert.Equal(round.Samples, round.Verdicts.Sum(verdict => verdict.Samples)));
-        Assert.Equal([Verdict.Counted, Verdict.Left], observer.Rounds.Take(2).Select(round => round.Verdicts.Single(verdict => verdict.Worker == lost.Value).Verdict));
-        Assert.All(observer.Rounds.Skip(2), round => Assert.Equal(Verdict.Absent, round.Verdicts.Single(verdict => verdict.Worker == lost.Value).Verdict));
+        Assert.Equal(
+            [Verdict.Counted, Verdict.Left],
+            observer.Rounds.Take(2).Select(round => round.Verdicts.Single(verdict => verdict.Worker == lost.Value).Verdict)
+        );
+        Assert.All(observer.Rounds.Skip(2), round =>
+            Assert.Equal(Verdict.Absent, round.Verdicts.Single(verdict => verdict.Worker == lost.Value).Verdict)
+        );
     }
 
     [Fact]
-    public Task A_group_counts_once_whoever_of_it_sends() => LeadersAsync(
-        (0, [(0, 40), (2, 40)], "\"counted\""),
-        (2, [(0, 40), (2, 40)], "already counted"),
-        (3, [(1, 40), (3, 40)], "\"counted\""));
+    public Task A_group_counts_once_whoever_of_it_sends() =>
+        LeadersAsync(
+            (0, [(0, 40), (2, 40)], "\"counted\""),
+            (2, [(0, 40), (2, 40)], "already counted"),
+            (3, [(1, 40), (3, 40)], "\"counted\"")
+        );
 
     [Fact]
-    public Task An_update_counts_only_with_a_report_that_accounts_for_it_by_its_own_group() => LeadersAsync(
-        (1, [(1, 40), (0, 40)], "accounts for its 80 samples"),
-        (3, [(1, 40), (3, 40)], "\"counted\""),
-        (0, [(0, 40), (2, 40)], "\"counted\""));
+    public Task An_update_counts_only_with_a_report_that_accounts_for_it_by_its_own_group() =>
+        LeadersAsync(
+            (1, [(1, 40), (0, 40)], "accounts for its 80 samples"),
+            (3, [(1, 40), (3, 40)], "\"counted\""),
+            (0, [(0, 40), (2, 40)], "\"counted\"")
+        );
 
     /// <summary>An aggregator that died between the two has taken the report along: its successor asks for both.</summary>
     [Fact]
@@ -139,11 +183,18 @@ var state = new MemoryStateStore();
         var job = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[0].Id] }.RunAsync(cancellationToken);
 
         Assert.Contains("\"counted\"", await AnswerAsync(first, [(0, 40), (2, 40)], lostReports: 1), StringComparison.Ordinal);
-        Assert.Contains("accounts for its 80 samples", await AnswerAsync(second, [(1, 40), (3, 40)], lostReports: int.MaxValue), StringComparison.Ordinal);
+        Assert.Contains(
+            "accounts for its 80 samples",
+            await AnswerAsync(second, [(1, 40), (3, 40)], lostReports: int.MaxValue),
+            StringComparison.Ordinal
+        );
         await second.LeaveAsync(cancellationToken);
         var observer = await job;
 
-        Assert.Equal([Verdict.Counted, Verdict.Refused, Verdict.Counted, Verdict.Unheard], observer.Rounds[0].Verdicts.Select(verdict => verdict.Verdict));
+        Assert.Equal(
+            [Verdict.Counted, Verdict.Refused, Verdict.Counted, Verdict.Unheard],
+            observer.Rounds[0].Verdicts.Select(verdict => verdict.Verdict)
+        );
     }
 
     [Fact]
@@ -158,7 +209,12 @@ var state = new MemoryStateStore();
         await using var successor = await backend.OpenAsync(EndOf(plan, 2), cancellationToken);
         await counted.JoinAsync(new(80), cancellationToken);
         await lost.JoinAsync(new(80), cancellationToken);
-        var job = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[0].Id], Time = _clock }.RunAsync(cancellationToken);
+        var job = new InMemoryJob(plan)
+        {
+            Hub = hub,
+            Workers = [plan.Workers[0].Id],
+            Time = _clock,
+        }.RunAsync(cancellationToken);
         Assert.Contains("\"counted\"", await AnswerAsync(counted, [(1, 40), (3, 40)]), StringComparison.Ordinal);
 
         await lost.LeaveAsync(cancellationToken);
@@ -168,7 +224,10 @@ var state = new MemoryStateStore();
         var observer = await _clock.RunAsync(job);
 
         Assert.Equal(120, observer.Rounds[0].Samples);
-        Assert.Equal([Verdict.Left, Verdict.Counted, Verdict.Counted, Verdict.Counted], observer.Rounds[0].Verdicts.Select(verdict => verdict.Verdict));
+        Assert.Equal(
+            [Verdict.Left, Verdict.Counted, Verdict.Counted, Verdict.Counted],
+            observer.Rounds[0].Verdicts.Select(verdict => verdict.Verdict)
+        );
     }
 
     // One round of an aggregator whose groups' leaders send what a test has them send; at the end every worker must have counted once.
@@ -202,11 +261,21 @@ var state = new MemoryStateStore();
     }
 
     // Takes the model, sends a report and an update of no change, and gives the answer.
-    private static async Task<string> AnswerAsync(IChannel leader, (int Worker, long Samples)[] report, long samples = 80, int lostReports = 0)
+    private static async Task<string> AnswerAsync(
+        IChannel leader,
+        (int Worker, long Samples)[] report,
+        long samples = 80,
+        int lostReports = 0
+    )
     {
         using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(30), TimeProvider.System);
         var cancellationToken = bound.Token;
-        var said = string.Join(",", report.Select(entry => $$"""{"worker":"trainer_{{entry.Worker}}","verdict":"{{(entry.Samples > 0 ? "counted" : "left")}}","samples":{{entry.Samples}}}"""));
+        var said = string.Join(
+            ",",
+            report.Select(entry =>
+                $$"""{"worker":"trainer_{{entry.Worker}}","verdict":"{{(entry.Samples > 0 ? "counted" : "left")}}","samples":{{entry.Samples}}}"""
+            )
+        );
         await foreach (var item in leader.ReceiveAsync(cancellationToken))
         {
             using var arrived = item as MessageArrived;
@@ -216,13 +285,34 @@ var state = new MemoryStateStore();
                     using (var head = JsonDocument.Parse(model.Head))
                     {
                         var run = head.RootElement.GetProperty("run").GetString();
-var start = head.RootElement.GetProperty("base").GetString();
+                        var start = head.RootElement.GetProperty("base").GetString();
                         if (lostReports-- <= 0)
                         {
-                            await leader.SendAsync(item.Worker, new Message { Kind = MessageKind.Report, Round = 1, Body = new(Encoding.UTF8.GetBytes($"[{said}]")) }, cancellationToken);
+                            await leader.SendAsync(
+                                item.Worker,
+                                new Message
+                                {
+                                    Kind = MessageKind.Report,
+                                    Round = 1,
+                                    Body = new(Encoding.UTF8.GetBytes($"[{said}]")),
+                                },
+                                cancellationToken
+                            );
                         }
 
-                        await leader.SendAsync(item.Worker, new Message { Kind = MessageKind.Update, Round = 1, Head = Encoding.UTF8.GetBytes($$"""{"run":"{{run}}","base":"{{start}}","samples":{{samples}},"hasReport":true}"""), Body = model.Body }, cancellationToken);
+                        await leader.SendAsync(
+                            item.Worker,
+                            new Message
+                            {
+                                Kind = MessageKind.Update,
+                                Round = 1,
+                                Head = Encoding.UTF8.GetBytes(
+                                    $$"""{"run":"{{run}}","base":"{{start}}","samples":{{samples}},"hasReport":true}"""
+                                ),
+                                Body = model.Body,
+                            },
+                            cancellationToken
+                        );
                     }
 
                     break;
@@ -237,13 +327,14 @@ var start = head.RootElement.GetProperty("base").GetString();
     }
 
     // The more a trainer's number, the more rows it has.
-    private static Dataset Uneven(DatasetSpec spec) => TestJobs.Rows(spec.Id, char.IsAsciiDigit(spec.Id.Value[^1]) ? 16 + (14 * (spec.Id.Value[^1] - '0')) : 40);
+    private static Dataset Uneven(DatasetSpec spec) =>
+        TestJobs.Rows(spec.Id, char.IsAsciiDigit(spec.Id.Value[^1]) ? 16 + (14 * (spec.Id.Value[^1] - '0')) : 40);
 
     private static ChannelEndpoint EndOf(JobPlan plan, int trainer)
     {
         var worker = plan.Find(WorkerId.Of(new("trainer"), trainer))!;
-var aggregator = plan.Workers[0];
-var channel = new ChannelName("global");
+        var aggregator = plan.Workers[0];
+        var channel = new ChannelName("global");
         return new()
         {
             Job = plan.Job.Name,

@@ -19,7 +19,8 @@ internal static class LoneWorker
         RoleName other,
         MemoryStateStore state,
         long incarnation = 1,
-        TimeProvider? time = null)
+        TimeProvider? time = null
+    )
     {
         var worker = plan.Find(id)!; // Of the plan.
         var channel = await backend.OpenAsync(
@@ -35,7 +36,8 @@ internal static class LoneWorker
                 Placement = plan.Workers.Where(peer => peer.Role == other).ToDictionary(peer => peer.Id, _ => new AgentId("here")),
                 Incarnation = incarnation,
             },
-            CancellationToken.None);
+            CancellationToken.None
+        );
         return new RoleContext
         {
             Plan = plan,

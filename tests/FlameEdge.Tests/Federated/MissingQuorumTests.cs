@@ -11,8 +11,19 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class MissingQuorumTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(60), Patience = TimeSpan.FromSeconds(60), WaitsForQuorum = true };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 4,
+        Deadline = TimeSpan.FromSeconds(60),
+        Patience = TimeSpan.FromSeconds(60),
+        WaitsForQuorum = true,
+    };
 
     private readonly VirtualClock _clock = new();
 
@@ -47,7 +58,9 @@ public class MissingQuorumTests
         var rounds = s_rounds with { MaxFailures = 2 };
         var engine = new SoftmaxEngine { OnTrained = (_, values) => values[0] = float.NaN };
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(() => new InMemoryJob(TestJobs.Flat(2, rounds, s_training)) { Engine = engine }.RunAsync());
+        var error = await Assert.ThrowsAsync<JobFailedException>(() =>
+            new InMemoryJob(TestJobs.Flat(2, rounds, s_training)) { Engine = engine }.RunAsync()
+        );
 
         Assert.Contains("learning diverged", error.Message, StringComparison.Ordinal);
     }
@@ -77,11 +90,18 @@ public class MissingQuorumTests
         async Task RunAsync(WorkerId worker, MemoryStateStore state)
         {
             var isAway = worker.Value == away;
-            for (var isOver = false; !isOver;)
+            for (var isOver = false; !isOver; )
             {
                 try
                 {
-                    var job = new InMemoryJob(plan) { Hub = hub, Workers = [worker], State = state, Observer = observer, Time = _clock };
+                    var job = new InMemoryJob(plan)
+                    {
+                        Hub = hub,
+                        Workers = [worker],
+                        State = state,
+                        Observer = observer,
+                        Time = _clock,
+                    };
                     await job.RunAsync(isAway ? leaving.Token : CancellationToken.None);
                     isOver = true;
                 }

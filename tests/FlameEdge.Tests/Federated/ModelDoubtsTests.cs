@@ -23,14 +23,18 @@ public sealed class ModelDoubtsTests
         Assert.Equal(doubts, Of(ConfusionMatrix.Of([ok, okAsWorn, wornAsOk, worn], ["ok", "worn"])));
 
     [Fact]
-    public void A_class_that_is_never_found_is_named_although_the_others_are_right() => Assert.Equal(
-        "the model never finds 'leak' (6 rows)",
-        Of(ConfusionMatrix.Of([500, 0, 0, 0, 400, 0, 6, 0, 0], ["ok", "worn", "leak"])));
+    public void A_class_that_is_never_found_is_named_although_the_others_are_right() =>
+        Assert.Equal(
+            "the model never finds 'leak' (6 rows)",
+            Of(ConfusionMatrix.Of([500, 0, 0, 0, 400, 0, 6, 0, 0], ["ok", "worn", "leak"]))
+        );
 
     [Fact]
-    public void Classes_without_scored_rows_do_not_lower_the_recall_of_guessing() => Assert.Equal(
-        $"the model never finds '2' (50 rows); the model is no better {Guessing} 0.50, and guessing gives 0.50",
-        Of(ConfusionMatrix.Of([0, 0, 0, 0, 50, 0, 0, 50, 0])));
+    public void Classes_without_scored_rows_do_not_lower_the_recall_of_guessing() =>
+        Assert.Equal(
+            $"the model never finds '2' (50 rows); the model is no better {Guessing} 0.50, and guessing gives 0.50",
+            Of(ConfusionMatrix.Of([0, 0, 0, 0, 50, 0, 0, 50, 0]))
+        );
 
     [Theory]
     [InlineData(LabelKind.Numbers, "too few rows were scored to judge '3' (0 rows)")]
@@ -38,10 +42,16 @@ public sealed class ModelDoubtsTests
     public void A_gap_between_labels_that_are_numbers_is_no_class(LabelKind kind, string doubt)
     {
         var matrix = ConfusionMatrix.Of([new("0", 0, 0, 0), new("1", 40, 40, 40), new("2", 40, 40, 40), new ClassScore("3", 0, 0, 0)]);
-        var learned = new Dictionary<string, long> { ["1"] = 200, ["2"] = 200, ["3"] = 2 };
+        var learned = new Dictionary<string, long>
+        {
+            ["1"] = 200,
+            ["2"] = 200,
+            ["3"] = 2,
+        };
         var data = new DescribedData(
             new() { Classes = ["0", "1", "2", "3"], Labels = kind },
-            new Dictionary<string, DescribedDataset> { ["press"] = new("press.csv", 402, learned, new Dictionary<string, string>()) });
+            new Dictionary<string, DescribedDataset> { ["press"] = new("press.csv", 402, learned, new Dictionary<string, string>()) }
+        );
 
         Assert.Equal(doubt, Assert.Single(ModelDoubts.Of(80, matrix, null, data)));
     }
@@ -60,9 +70,11 @@ public sealed class ModelDoubtsTests
     }
 
     [Fact]
-    public void A_number_on_a_handful_of_rows_is_doubted_too() => Assert.Equal(
-        ["power: error 6.00 kW, no better than the mean (5.00)", "the score is of only 1 row and may be chance: score at least 30"],
-        ModelDoubts.Of(1, null, [new("power", "kW", 1, 6, 6, null) { Mean = new(5, 5) }]));
+    public void A_number_on_a_handful_of_rows_is_doubted_too() =>
+        Assert.Equal(
+            ["power: error 6.00 kW, no better than the mean (5.00)", "the score is of only 1 row and may be chance: score at least 30"],
+            ModelDoubts.Of(1, null, [new("power", "kW", 1, 6, 6, null) { Mean = new(5, 5) }])
+        );
 
     private static string Of(ConfusionMatrix matrix) => string.Join("; ", ModelDoubts.Of((int)matrix.Rows, matrix, null));
 }

@@ -74,11 +74,21 @@ public class ModelVersionTests
 
     private static OutgoingModel Next(ModelWriter writer, ParameterSet model) => writer.Next(model, model.ContentHash());
 
-    private static ParameterSet Model(int round) => new(s_layout, [.. Enumerable.Range(0, 500).Select(i => MathF.Sin(i + (0.01f * round * i)) * 0.5f)]);
+    private static ParameterSet Model(int round) =>
+        new(s_layout, [.. Enumerable.Range(0, 500).Select(i => MathF.Sin(i + (0.01f * round * i)) * 0.5f)]);
 
     private static bool TryRead(ModelReader reader, string hash, string? against, ReadOnlySequence<byte> body, out float[] values)
     {
-        var head = new ModelHead { Run = "run", Base = hash, Against = against, RemainingSeconds = 1, StepExponent = 0, WeightLimit = 1, LargestValue = 1 };
+        var head = new ModelHead
+        {
+            Run = "run",
+            Base = hash,
+            Against = against,
+            RemainingSeconds = 1,
+            StepExponent = 0,
+            WeightLimit = 1,
+            LargestValue = 1,
+        };
         var read = reader.TryRead(head, body, s_layout);
         values = read?.Values.ToArray() ?? [];
         return read is not null;

@@ -16,38 +16,46 @@ namespace FlameEdge.Tests.Federated;
 /// <summary>Faults in the code of a user's own kinds: the job ends with the name of the kind, and a job that is stopped does not wait for code that never ends.</summary>
 public class OwnKindFaultTests
 {
-    public static TheoryData<string, string> Choices => new()
-    {
-        { "throws", "the selector 'odd' failed with InvalidOperationException: tired. Correct the program" },
-        { "null", "the selector 'odd' failed with" },
-        { "nobody", "the selector 'odd' wants none of those present" },
-        { "twice", "the selector 'odd' chose trainer_0 twice" },
-        { "stranger", "the selector 'odd' chose trainer_77, who is not among the candidates" },
-    };
+    public static TheoryData<string, string> Choices =>
+        new()
+        {
+            { "throws", "the selector 'odd' failed with InvalidOperationException: tired. Correct the program" },
+            { "null", "the selector 'odd' failed with" },
+            { "nobody", "the selector 'odd' wants none of those present" },
+            { "twice", "the selector 'odd' chose trainer_0 twice" },
+            { "stranger", "the selector 'odd' chose trainer_77, who is not among the candidates" },
+        };
 
     [Theory]
     [MemberData(nameof(Choices))]
-    public Task A_selector_at_fault_is_named(string how, string fault) => FailsAsync(fault, """, "selector": { "kind": "odd" } """, "", roles => roles.AddSelector("odd", (_, _) => new Chooser(candidates => how switch
-    {
-        "throws" => throw new InvalidOperationException("tired"),
-        "null" => null!,
-        "nobody" => [],
-        "twice" => [candidates[0], candidates[0]],
-        _ => [candidates[0] with { Worker = new("trainer_77") }],
-    })));
+    public Task A_selector_at_fault_is_named(string how, string fault) =>
+        FailsAsync(fault, """, "selector": { "kind": "odd" } """, "", roles => roles.AddSelector("odd", (_, _) => new Chooser(candidates =>
+                    how switch
+                    {
+                        "throws" => throw new InvalidOperationException("tired"),
+                        "null" => null!,
+                        "nobody" => [],
+                        "twice" => [candidates[0], candidates[0]],
+                        _ => [candidates[0] with { Worker = new("trainer_77") }],
+                    }
+                )));
 
     [Theory]
     [InlineData(float.NaN, "the robust rule 'odd' gave values that are not finite numbers")]
     [InlineData(float.PositiveInfinity, "the robust rule 'odd' gave values that are not finite numbers")]
     [InlineData(0, "the robust rule 'odd' failed with InvalidOperationException: tired. Correct the program")]
     public Task A_robust_rule_at_fault_is_named(float value, string fault) =>
-        FailsAsync(fault, "", """, "robust": { "kind": "odd" } """, roles => roles.AddRobustRule("odd", _ => new Rule(() => value == 0 ? throw new InvalidOperationException("tired") : value)));
+        FailsAsync(fault, "", """, "robust": { "kind": "odd" } """, roles =>
+            roles.AddRobustRule("odd", _ => new Rule(() => value == 0 ? throw new InvalidOperationException("tired") : value))
+        );
 
     [Theory]
     [InlineData(float.NaN, "the optimizer 'odd' made a model with values that are not finite numbers")]
     [InlineData(0, "the optimizer 'odd' failed with InvalidOperationException: tired. Correct the program")]
     public Task An_optimizer_at_fault_is_named(float value, string fault) =>
-        FailsAsync(fault, "", """, "optimizer": { "kind": "odd" } """, roles => roles.AddOptimizer("odd", (_, _) => new Optimizer(() => value == 0 ? throw new InvalidOperationException("tired") : value)));
+        FailsAsync(fault, "", """, "optimizer": { "kind": "odd" } """, roles =>
+            roles.AddOptimizer("odd", (_, _) => new Optimizer(() => value == 0 ? throw new InvalidOperationException("tired") : value))
+        );
 
     [Fact]
     public async Task A_job_stops_while_a_robust_rule_hangs()
@@ -56,11 +64,11 @@ public class OwnKindFaultTests
         using var release = new ManualResetEventSlim();
         var reached = new TaskCompletionSource();
         var running = RunAsync("", """, "robust": { "kind": "odd" } """, roles => roles.AddRobustRule("odd", _ => new Rule(() =>
-        {
-            reached.TrySetResult();
-            release.Wait(CancellationToken.None);
-            return 1;
-        })), stop.Token);
+                {
+                    reached.TrySetResult();
+                    release.Wait(CancellationToken.None);
+                    return 1;
+                })), stop.Token);
         await reached.Task;
 
         await stop.CancelAsync();
@@ -78,12 +86,15 @@ public class OwnKindFaultTests
     {
         using var folder = new TemporaryFolder();
         var dataset = Declared(folder.Path, new KindCatalog().AddDatasetFormat("odd", _ => how switch
-        {
-            "throws" => throw new InvalidOperationException("row 7 says Miller"),
-            "null" => null!,
-            "missing" => throw new FileNotFoundException(),
-            _ => new Dataset("rows", [1], 1, new float[1], new int[1]) { Measured = new(new double[1], []) { Labels = [new("temperature", null, 0, 1)] } },
-        }));
+                {
+                    "throws" => throw new InvalidOperationException("row 7 says Miller"),
+                    "null" => null!,
+                    "missing" => throw new FileNotFoundException(),
+                    _ => new Dataset("rows", [1], 1, new float[1], new int[1])
+                    {
+                        Measured = new(new double[1], []) { Labels = [new("temperature", null, 0, 1)] },
+                    },
+                }));
 
         var error = Assert.Throws<DatasetException>(() => new DatasetLoader().Survey(dataset));
 
@@ -100,25 +111,34 @@ public class OwnKindFaultTests
         File.CreateSymbolicLink(folder["data", "rows.odd"], folder["secret.odd"]);
         var calls = 0;
         var dataset = Declared(folder["data"], new KindCatalog().AddDatasetFormat("odd", _ =>
-        {
-            calls++;
-            return new("rows", [1], 1, new float[1], new int[1]);
-        }));
+            {
+                calls++;
+                return new("rows", [1], 1, new float[1], new int[1]);
+            }));
 
         Assert.Equal(1, new DatasetLoader().Survey(dataset).Rows);
-        Assert.Contains("outside", Assert.Throws<DatasetException>(() => new DatasetLoader().Survey(dataset.In(new(folder["data"])))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "outside",
+            Assert.Throws<DatasetException>(() => new DatasetLoader().Survey(dataset.In(new(folder["data"])))).Message,
+            StringComparison.Ordinal
+        );
         Assert.Equal(1, calls);
     }
 
     private static DatasetSpec Declared(string folder, KindCatalog kinds)
     {
         var found = new SpecProblems();
-        var list = (SpecSequence)JsonSpecReader.Read("""[{ "name": "rows", "format": "odd", "path": "rows.odd" }]"""u8.ToArray(), "agent.json", found)!; // not null: it is JSON
+        var list = (SpecSequence)
+            JsonSpecReader.Read("""[{ "name": "rows", "format": "odd", "path": "rows.odd" }]"""u8.ToArray(), "agent.json", found)!; // not null: it is JSON
         return DatasetDeclarations.Read(list, folder, found, kinds).Single().Value;
     }
 
     private static async Task FailsAsync(string fault, string ofChannel, string ofJob, Action<RoleCatalog> add) =>
-        Assert.Contains(fault, (await Assert.ThrowsAnyAsync<FlameEdgeException>(() => RunAsync(ofChannel, ofJob, add, CancellationToken.None))).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            fault,
+            (await Assert.ThrowsAnyAsync<FlameEdgeException>(() => RunAsync(ofChannel, ofJob, add, CancellationToken.None))).Message,
+            StringComparison.Ordinal
+        );
 
     private static Task RunAsync(string ofChannel, string ofJob, Action<RoleCatalog> add, CancellationToken cancellationToken)
     {
@@ -130,14 +150,26 @@ public class OwnKindFaultTests
         var roles = StandardRoles.Catalog();
         add(roles);
         var found = new SpecProblems();
-        var job = JobReader.Read(JsonSpecReader.Read(Encoding.UTF8.GetBytes(text), "job.json", found)!, "/jobs", [], Programs.BuiltIn, roles.Kinds, found); // not null: it is JSON
+        var job = JobReader.Read(
+            JsonSpecReader.Read(Encoding.UTF8.GetBytes(text), "job.json", found)!,
+            "/jobs",
+            [],
+            Programs.BuiltIn,
+            roles.Kinds,
+            found
+        ); // not null: it is JSON
         Assert.Empty(found.All);
-        return new InMemoryJob(Expansion.Expand(job!)) { Roles = roles, Load = _ => new("rows", [2], 2, new float[] { 0, 1, 1, 0 }, new[] { 0, 1 }) }.RunAsync(cancellationToken); // not null: nothing was found
+        return new InMemoryJob(Expansion.Expand(job!))
+        {
+            Roles = roles,
+            Load = _ => new("rows", [2], 2, new float[] { 0, 1, 1, 0 }, new[] { 0, 1 }),
+        }.RunAsync(cancellationToken); // not null: nothing was found
     }
 
     private sealed class Chooser(Func<IReadOnlyList<Candidate>, IReadOnlyList<Candidate>> choose) : ISelector
     {
-        public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates) => choose([.. candidates.OrderBy(candidate => candidate.Worker.Value, StringComparer.Ordinal)]);
+        public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates) =>
+            choose([.. candidates.OrderBy(candidate => candidate.Worker.Value, StringComparer.Ordinal)]);
     }
 
     private sealed class Rule(Func<float> value) : IRobustRule

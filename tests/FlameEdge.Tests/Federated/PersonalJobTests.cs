@@ -9,8 +9,18 @@ namespace FlameEdge.Tests.Federated;
 /// <summary>Whole jobs whose clients have models of their own.</summary>
 public class PersonalJobTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 4, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 4,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 4,
+        Deadline = TimeSpan.FromSeconds(20),
+        Patience = TimeSpan.FromSeconds(20),
+    };
 
     public static TheoryData<string> Kinds => [PersonalSpec.FedPer, PersonalSpec.Ditto, PersonalSpec.FineTune];
 
@@ -59,7 +69,9 @@ public class PersonalJobTests
         var loose = await Job(Of(PersonalSpec.Ditto) with { Lambda = 0 }).RunAsync(TestContext.Current.CancellationToken);
         var tight = await Job(Of(PersonalSpec.Ditto) with { Lambda = 1.5 }).RunAsync(TestContext.Current.CancellationToken);
 
-        Assert.All(loose.Personal.Keys, worker => Assert.True(Distance(tight, worker) < 0.4 * Distance(loose, worker), $"{Distance(tight, worker)} of {Distance(loose, worker)}"));
+        Assert.All(loose.Personal.Keys, worker =>
+            Assert.True(Distance(tight, worker) < 0.4 * Distance(loose, worker), $"{Distance(tight, worker)} of {Distance(loose, worker)}")
+        );
     }
 
     [Fact]
@@ -72,23 +84,46 @@ public class PersonalJobTests
         var bias = layout.Entries.Single(entry => entry.Name == "bias");
         Assert.All(observer.End.Model.Values.Slice(bias.Offset, bias.Length).ToArray(), value => Assert.Equal(0, value));
         Assert.Contains(observer.End.Model.Values[..bias.Offset].ToArray(), value => value != 0);
-        Assert.All(observer.Personal.Values, own => Assert.Contains(own.Model.Values.Slice(bias.Offset, bias.Length).ToArray(), value => value != 0));
+        Assert.All(observer.Personal.Values, own =>
+            Assert.Contains(own.Model.Values.Slice(bias.Offset, bias.Length).ToArray(), value => value != 0)
+        );
     }
 
     [Fact]
     public async Task A_tensor_that_the_model_has_not_ends_the_job_in_clear_words()
     {
-        var error = await Assert.ThrowsAsync<TopologyException>(() => Job(new() { Kind = PersonalSpec.FedPer, Tensors = ["head"] }).RunAsync(TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<TopologyException>(() =>
+            Job(new() { Kind = PersonalSpec.FedPer, Tensors = ["head"] }).RunAsync(TestContext.Current.CancellationToken)
+        );
 
         Assert.Contains("personal: the model has no tensor 'head'; it has weight, bias", error.Message, StringComparison.Ordinal);
     }
 
-    private static PersonalSpec Of(string kind) => new() { Kind = kind, Tensors = kind == PersonalSpec.FedPer ? ["bias"] : [], Lambda = 0.05, Steps = 30, HoldOut = 0.3 };
+    private static PersonalSpec Of(string kind) =>
+        new()
+        {
+            Kind = kind,
+            Tensors = kind == PersonalSpec.FedPer ? ["bias"] : [],
+            Lambda = 0.05,
+            Steps = 30,
+            HoldOut = 0.3,
+        };
 
-    private static List<string> Hashes(RecordingObserver observer) => [.. observer.Personal.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => $"{pair.Key} {pair.Value.Model.ContentHash()} {pair.Value.Own}")];
+    private static List<string> Hashes(RecordingObserver observer) =>
+        [
+            .. observer
+                .Personal.OrderBy(pair => pair.Key, StringComparer.Ordinal)
+                .Select(pair => $"{pair.Key} {pair.Value.Model.ContentHash()} {pair.Value.Own}"),
+        ];
 
     private static double Distance(RecordingObserver observer, string worker) =>
-        Math.Sqrt(observer.Personal[worker].Model.Values.ToArray().Zip(observer.End!.Model.Values.ToArray()).Sum(pair => Math.Pow(pair.First - pair.Second, 2)));
+        Math.Sqrt(
+            observer
+                .Personal[worker]
+                .Model.Values.ToArray()
+                .Zip(observer.End!.Model.Values.ToArray())
+                .Sum(pair => Math.Pow(pair.First - pair.Second, 2))
+        );
 
     private static InMemoryJob Job(PersonalSpec? personal, MemoryStateStore? state = null, RoundSpec? rounds = null)
     {
@@ -100,7 +135,18 @@ public class PersonalJobTests
     private static Dataset Load(DatasetSpec spec)
     {
         var rows = TestJobs.Rows(spec.Id);
-        var index = spec.Id == TestJobs.Data(0) ? 0 : spec.Id == TestJobs.Data(1) ? 1 : -1;
-        return index < 0 ? rows : new(rows.Name, rows.SampleShape, 2, rows.Features, Enumerable.Range(0, rows.Count).Select(row => row % 8 == 0 ? 1 - index : index).ToArray());
+        var index =
+            spec.Id == TestJobs.Data(0) ? 0
+            : spec.Id == TestJobs.Data(1) ? 1
+            : -1;
+        return index < 0
+            ? rows
+            : new(
+                rows.Name,
+                rows.SampleShape,
+                2,
+                rows.Features,
+                Enumerable.Range(0, rows.Count).Select(row => row % 8 == 0 ? 1 - index : index).ToArray()
+            );
     }
 }

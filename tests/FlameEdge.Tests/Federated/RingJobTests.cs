@@ -13,8 +13,18 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class RingJobTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 3,
+        Deadline = TimeSpan.FromSeconds(30),
+        Patience = TimeSpan.FromSeconds(30),
+    };
 
     private readonly VirtualClock _clock = new();
 
@@ -42,7 +52,9 @@ public class RingJobTests
 
         await job.RunAsync();
 
-        var checkpoints = (await job.State.ListAsync("checkpoints", TestContext.Current.CancellationToken)).Where(entry => entry.Key.EndsWith("00000003", StringComparison.Ordinal)).ToList();
+        var checkpoints = (await job.State.ListAsync("checkpoints", TestContext.Current.CancellationToken))
+            .Where(entry => entry.Key.EndsWith("00000003", StringComparison.Ordinal))
+            .ToList();
         Assert.Equal(4, checkpoints.Count);
         Assert.Single(checkpoints.Select(entry => System.Text.Encoding.UTF8.GetString(entry.Value)).Distinct());
     }
@@ -51,7 +63,7 @@ public class RingJobTests
     public async Task An_optimizer_that_carries_state_takes_the_same_steps_on_every_member()
     {
         var flat = TestJobs.Flat(3, s_rounds, s_training);
-var ring = TestJobs.Ring(3, s_rounds, s_training);
+        var ring = TestJobs.Ring(3, s_rounds, s_training);
         var optimizer = new OptimizerSpec { Kind = "fedadam", Rate = 0.05 };
 
         var expected = await new InMemoryJob(new(flat.Job with { Optimizer = optimizer }, flat.Workers)).RunAsync();
@@ -65,12 +77,18 @@ var ring = TestJobs.Ring(3, s_rounds, s_training);
     public async Task A_member_that_hangs_is_late_and_the_others_go_on_without_it()
     {
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-0", token) };
-        var job = new InMemoryJob(TestJobs.Ring(4, s_rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(1), Quorum = 2 }, s_training)) { Engine = engine };
+        var job = new InMemoryJob(TestJobs.Ring(4, s_rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(1), Quorum = 2 }, s_training))
+        {
+            Engine = engine,
+        };
 
         var observer = await job.RunAsync(_clock);
 
         // It coordinates all the same, and carries the sum of the others.
-        Assert.Equal([Verdict.Late, Verdict.Counted, Verdict.Counted, Verdict.Counted], observer.Rounds[0].Verdicts.Select(verdict => verdict.Verdict));
+        Assert.Equal(
+            [Verdict.Late, Verdict.Counted, Verdict.Counted, Verdict.Counted],
+            observer.Rounds[0].Verdicts.Select(verdict => verdict.Verdict)
+        );
         Assert.Equal(120, observer.Rounds[0].Samples);
     }
 
@@ -81,19 +99,23 @@ var ring = TestJobs.Ring(3, s_rounds, s_training);
 
         var observer = await new InMemoryJob(TestJobs.Ring(4, s_rounds with { Quorum = 2 }, s_training)) { Engine = engine }.RunAsync();
 
-        Assert.All(observer.Rounds, round => Assert.Equal(Verdict.Refused, round.Verdicts.Single(verdict => verdict.Worker == "trainer_1").Verdict));
+        Assert.All(observer.Rounds, round =>
+            Assert.Equal(Verdict.Refused, round.Verdicts.Single(verdict => verdict.Worker == "trainer_1").Verdict)
+        );
         Assert.DoesNotContain(observer.End!.Model.Values.ToArray(), value => !float.IsFinite(value));
     }
 
     [Theory]
     [InlineData(0)]
     [InlineData(2)]
-    public async Task Where_a_member_is_lost_in_the_midst_of_a_round_the_rest_sum_again_without_it_and_it_comes_back_to_their_model(int victim)
+    public async Task Where_a_member_is_lost_in_the_midst_of_a_round_the_rest_sum_again_without_it_and_it_comes_back_to_their_model(
+        int victim
+    )
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         var plan = TestJobs.Ring(4, s_rounds with { Count = 4, Quorum = 3 }, s_training);
         var hub = new MemoryHub();
-var state = new MemoryStateStore();
+        var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
         using var trained = new CountdownEvent(4);
         using var gone = new ManualResetEventSlim();
@@ -113,20 +135,43 @@ var state = new MemoryStateStore();
         };
         WorkerId[] rest = [.. plan.Workers.Select(worker => worker.Id).Where(id => id != WorkerId.Of(new("trainer"), victim))];
         var observer = new RecordingObserver();
-        var others = new InMemoryJob(plan) { Hub = hub, State = state, Engine = engine, Workers = rest, Observer = observer }.RunAsync(cancellationToken);
-        var first = new InMemoryJob(plan) { Hub = hub, State = state, Engine = engine, Workers = [WorkerId.Of(new("trainer"), victim)] }.RunAsync(death.Token);
+        var others = new InMemoryJob(plan)
+        {
+            Hub = hub,
+            State = state,
+            Engine = engine,
+            Workers = rest,
+            Observer = observer,
+        }.RunAsync(cancellationToken);
+        var first = new InMemoryJob(plan)
+        {
+            Hub = hub,
+            State = state,
+            Engine = engine,
+            Workers = [WorkerId.Of(new("trainer"), victim)],
+        }.RunAsync(death.Token);
         await Task.Run(() => death.Token.WaitHandle.WaitOne(TimeSpan.FromSeconds(30)), cancellationToken);
         gone.Set();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         var back = new RecordingObserver();
-        await new InMemoryJob(plan) { Hub = hub, State = state, Workers = [WorkerId.Of(new("trainer"), victim)], Observer = back }.RunAsync(cancellationToken);
+        await new InMemoryJob(plan)
+        {
+            Hub = hub,
+            State = state,
+            Workers = [WorkerId.Of(new("trainer"), victim)],
+            Observer = back,
+        }.RunAsync(cancellationToken);
         await others;
 
         var end = observer.End ?? back.End!;
         Assert.Equal("completed", end.State);
         Assert.Equal([1, 2, 3, 4], end.Rounds.Select(round => round.Round));
-        Assert.All(end.Rounds, round => Assert.Equal(round.Samples, 40 * round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted)));
-        var last = (await state.ListAsync("checkpoints", cancellationToken)).Where(entry => entry.Key.EndsWith("00000004", StringComparison.Ordinal)).ToList();
+        Assert.All(end.Rounds, round =>
+            Assert.Equal(round.Samples, 40 * round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted))
+        );
+        var last = (await state.ListAsync("checkpoints", cancellationToken))
+            .Where(entry => entry.Key.EndsWith("00000004", StringComparison.Ordinal))
+            .ToList();
         Assert.Equal(4, last.Count);
         Assert.Single(last.Select(entry => System.Text.Encoding.UTF8.GetString(entry.Value)).Distinct());
     }
@@ -150,7 +195,9 @@ var state = new MemoryStateStore();
                 var standing = head.RootElement.GetProperty("standing").GetRawText();
                 await SayAsync($$"""{"kind":"here","standing":{{standing}},"order":2147483647}""");
                 await SayAsync($$"""{"kind":"here","standing":{{standing}},"samples":9223372036854775807,"isReady":true}""");
-                await SayAsync($$"""{"kind":"commit","standing":{{standing}},"order":1,"coordinator":"trainer_0","hash":"","run":"mine"}""");
+                await SayAsync(
+                    $$"""{"kind":"commit","standing":{{standing}},"order":1,"coordinator":"trainer_0","hash":"","run":"mine"}"""
+                );
                 await SayAsync("""{"kind":"begin"}""");
                 break;
             }
@@ -162,7 +209,17 @@ var state = new MemoryStateStore();
         Assert.Equal("completed", observer.End!.State);
         Assert.All(observer.Rounds, round => Assert.Equal(80, round.Samples));
 
-        Task SayAsync(string head) => liar.SendAsync(plan.Workers[0].Id, new Message { Kind = MessageKind.Ring, Round = 1, Head = System.Text.Encoding.UTF8.GetBytes(head) }, cancellationToken);
+        Task SayAsync(string head) =>
+            liar.SendAsync(
+                plan.Workers[0].Id,
+                new Message
+                {
+                    Kind = MessageKind.Ring,
+                    Round = 1,
+                    Head = System.Text.Encoding.UTF8.GetBytes(head),
+                },
+                cancellationToken
+            );
     }
 
     [Fact]
@@ -171,8 +228,9 @@ var state = new MemoryStateStore();
         var plan = TestJobs.Ring(3, s_rounds with { Deadline = TimeSpan.FromSeconds(1), Patience = TimeSpan.FromSeconds(1) }, s_training);
         var observer = new RecordingObserver();
 
-        var error = await Assert.ThrowsAsync<JobFailedException>(
-            () => new InMemoryJob(plan) { Workers = [plan.Workers[0].Id, plan.Workers[1].Id], Observer = observer }.RunAsync(_clock));
+        var error = await Assert.ThrowsAsync<JobFailedException>(() =>
+            new InMemoryJob(plan) { Workers = [plan.Workers[0].Id, plan.Workers[1].Id], Observer = observer }.RunAsync(_clock)
+        );
 
         Assert.Contains("2 of 3 members of its ring ready", error.Message);
         Assert.Equal("failed", observer.End!.State);
@@ -249,7 +307,7 @@ var state = new MemoryStateStore();
     private static ChannelEndpoint EndOf(JobPlan plan, int index)
     {
         var worker = plan.Workers[index];
-var channel = plan.Job.Graph.Channels[0].Name;
+        var channel = plan.Job.Graph.Channels[0].Name;
         return new()
         {
             Job = plan.Job.Name,

@@ -8,11 +8,34 @@ namespace FlameEdge.Tests.Federated;
 
 public class RobustJobTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 4, Quorum = 5, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30), LargestValue = 1e6 };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 4,
+        Quorum = 5,
+        Deadline = TimeSpan.FromSeconds(30),
+        Patience = TimeSpan.FromSeconds(30),
+        LargestValue = 1e6,
+    };
 
     public static TheoryData<RobustSpec> Rules { get; } =
-        new(new RobustSpec { Kind = "median" }, new RobustSpec { Kind = "trimmed-mean", Trim = 2 }, new RobustSpec { Kind = "krum", Attackers = 2 }, new RobustSpec { Kind = "multi-krum", Attackers = 2, Keep = 5 }, new RobustSpec { Kind = "geometric-median" });
+        new(
+            new RobustSpec { Kind = "median" },
+            new RobustSpec { Kind = "trimmed-mean", Trim = 2 },
+            new RobustSpec { Kind = "krum", Attackers = 2 },
+            new RobustSpec
+            {
+                Kind = "multi-krum",
+                Attackers = 2,
+                Keep = 5,
+            },
+            new RobustSpec { Kind = "geometric-median" }
+        );
 
     [Theory]
     [MemberData(nameof(Rules), DisableDiscoveryEnumeration = true)]
@@ -29,9 +52,15 @@ public class RobustJobTests
     [Fact]
     public async Task A_rule_that_needs_more_updates_than_there_are_is_named()
     {
-        var error = await Assert.ThrowsAsync<JobFailedException>(() => Job(5, new RobustSpec { Kind = "krum", Attackers = 2 }, (_, _) => { }).RunAsync());
+        var error = await Assert.ThrowsAsync<JobFailedException>(() =>
+            Job(5, new RobustSpec { Kind = "krum", Attackers = 2 }, (_, _) => { }).RunAsync()
+        );
 
-        Assert.Contains("without the 7 updates that the robust rule 'krum' needs (there are 5 workers)", error.Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "without the 7 updates that the robust rule 'krum' needs (there are 5 workers)",
+            error.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -52,7 +81,18 @@ public class RobustJobTests
     {
         var rule = new RobustSpec { Kind = "trimmed-mean", Trim = 2 };
         var first = await Job(8, rule, (data, values) => values[0] = IsHostile(data) ? float.NaN : values[0]).RunAsync();
-        var script = new ReplayScript(new JobResult { Job = "j", Title = "j", State = "completed", Runtime = "test", Workers = 9, Model = "m", Rounds = first.Rounds });
+        var script = new ReplayScript(
+            new JobResult
+            {
+                Job = "j",
+                Title = "j",
+                State = "completed",
+                Runtime = "test",
+                Workers = 9,
+                Model = "m",
+                Rounds = first.Rounds,
+            }
+        );
 
         var again = await Job(8, rule, (_, _) => { }, script).RunAsync();
 
@@ -72,6 +112,11 @@ public class RobustJobTests
     private static InMemoryJob Job(int trainers, RobustSpec? rule, Action<string, float[]> attack, ReplayScript? replay = null)
     {
         var plan = TestJobs.Flat(trainers, s_rounds, s_training);
-        return new(new(plan.Job with { Robust = rule }, plan.Workers)) { Engine = new SoftmaxEngine { OnTrained = attack }, Replay = replay, State = new MemoryStateStore() };
+        return new(new(plan.Job with { Robust = rule }, plan.Workers))
+        {
+            Engine = new SoftmaxEngine { OnTrained = attack },
+            Replay = replay,
+            State = new MemoryStateStore(),
+        };
     }
 }

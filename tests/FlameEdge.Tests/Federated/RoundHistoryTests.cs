@@ -15,8 +15,27 @@ public class RoundHistoryTests
         var history = new RoundHistory(checkpoints);
         for (var round = 1; round <= 1500; round++)
         {
-            var result = new RoundResult { Round = round, Outcome = round % 3 == 0 ? RoundOutcome.NoQuorum : RoundOutcome.Completed, Base = "b", Model = "m", Verdicts = [], Accuracy = 0.5 };
-            await checkpoints.SaveAsync(new Checkpoint { Run = "run", Round = round, Blob = "blob", Samples = [] }, result, [], TestContext.Current.CancellationToken);
+            var result = new RoundResult
+            {
+                Round = round,
+                Outcome = round % 3 == 0 ? RoundOutcome.NoQuorum : RoundOutcome.Completed,
+                Base = "b",
+                Model = "m",
+                Verdicts = [],
+                Accuracy = 0.5,
+            };
+            await checkpoints.SaveAsync(
+                new Checkpoint
+                {
+                    Run = "run",
+                    Round = round,
+                    Blob = "blob",
+                    Samples = [],
+                },
+                result,
+                [],
+                TestContext.Current.CancellationToken
+            );
             history.Add(result);
         }
 

@@ -10,8 +10,18 @@ namespace FlameEdge.Tests.Federated;
 public class SampledPrivacyTests
 {
     private const int Clients = 6;
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly PrivacySpec s_noisy = new() { Kind = PrivacySpec.Server, Clip = 0.5, Noise = 2 };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly PrivacySpec s_noisy = new()
+    {
+        Kind = PrivacySpec.Server,
+        Clip = 0.5,
+        Noise = 2,
+    };
 
     [Fact]
     public async Task What_is_spent_is_that_of_the_draw_and_of_any_other_choice_that_of_everybody()
@@ -20,7 +30,7 @@ public class SampledPrivacyTests
         var chosen = await RunAsync(s_noisy, new() { Kind = SelectorSpec.Random, Count = 2 }, 3);
 
         var sampled = new RdpAccountant(0.25, 2);
-var plain = new RdpAccountant(1, 2);
+        var plain = new RdpAccountant(1, 2);
         Assert.All(drawn.Rounds, round => Assert.Equal(sampled.Epsilon(round.Round, 1e-5).Epsilon, round.Epsilon!.Value, 1e-12));
         Assert.All(chosen.Rounds, round => Assert.Equal(plain.Epsilon(round.Round, 1e-5).Epsilon, round.Epsilon!.Value, 1e-12));
         Assert.True(drawn.Rounds[^1].Epsilon < chosen.Rounds[^1].Epsilon / 2);
@@ -33,7 +43,7 @@ var plain = new RdpAccountant(1, 2);
 
         // Where the integral begins to be used it is below that bound, and by no more than the logarithm of the rate allows: A is at least q^α times the unsampled moment.
         var sampled = RdpAccountant.Divergence(0.25, 0.05, 2);
-var plain = RdpAccountant.Divergence(1, 0.05, 2);
+        var plain = RdpAccountant.Divergence(1, 0.05, 2);
         Assert.InRange(sampled, plain + (2 * Math.Log(0.25)) - 1e-9, plain);
     }
 
@@ -49,7 +59,10 @@ var plain = RdpAccountant.Divergence(1, 0.05, 2);
         foreach (var round in observer.Rounds)
         {
             var counted = round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted);
-            Assert.Equal((RoundOutcome.Completed, Clients - counted), (round.Outcome, round.Verdicts.Count(verdict => verdict.Verdict == Verdict.NotSelected)));
+            Assert.Equal(
+                (RoundOutcome.Completed, Clients - counted),
+                (round.Outcome, round.Verdicts.Count(verdict => verdict.Verdict == Verdict.NotSelected))
+            );
             Assert.Equal(before + (counted * 0.5 / (0.5 * Clients)), round.Norm, 1e-5);
             before = round.Norm;
         }
@@ -72,11 +85,25 @@ var plain = RdpAccountant.Divergence(1, 0.05, 2);
 
     private static Task<RecordingObserver> RunAsync(PrivacySpec privacy, SelectorSpec selector, int count, SoftmaxEngine? engine = null)
     {
-        var plan = TestJobs.Flat(Clients, new() { Count = count, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) }, s_training);
+        var plan = TestJobs.Flat(
+            Clients,
+            new()
+            {
+                Count = count,
+                Deadline = TimeSpan.FromSeconds(30),
+                Patience = TimeSpan.FromSeconds(30),
+            },
+            s_training
+        );
         var graph = plan.Job.Graph with { Channels = [.. plan.Job.Graph.Channels.Select(channel => channel with { Selector = selector })] };
-        return new InMemoryJob(new(plan.Job with { Privacy = privacy, Graph = graph }, plan.Workers)) { Engine = engine ?? new(), Load = spec => Wide(spec.Id) }.RunAsync(TestContext.Current.CancellationToken);
+        return new InMemoryJob(new(plan.Job with { Privacy = privacy, Graph = graph }, plan.Workers))
+        {
+            Engine = engine ?? new(),
+            Load = spec => Wide(spec.Id),
+        }.RunAsync(TestContext.Current.CancellationToken);
     }
 
     // Many values, so that the spread of their noise is known well.
-    private static Dataset Wide(DatasetId id) => new(id.Value, [300], 2, Enumerable.Range(0, 4 * 300).Select(i => (i % 7) - 3f).ToArray(), new[] { 0, 1, 0, 1 });
+    private static Dataset Wide(DatasetId id) =>
+        new(id.Value, [300], 2, Enumerable.Range(0, 4 * 300).Select(i => (i % 7) - 3f).ToArray(), new[] { 0, 1, 0, 1 });
 }

@@ -8,8 +8,18 @@ namespace FlameEdge.Tests.Federated;
 
 public sealed class ScoredRoundsTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 3,
+        Deadline = TimeSpan.FromSeconds(30),
+        Patience = TimeSpan.FromSeconds(30),
+    };
 
     public static TheoryData<JobPlan> Plans => [TestJobs.Flat(3, s_rounds, s_training), TestJobs.Ring(3, s_rounds, s_training)];
 
@@ -25,15 +35,20 @@ public sealed class ScoredRoundsTests
         Assert.All(rounds, round => Assert.Equal(rows.Count, round.EvaluationRows));
         Assert.Equal([false, false, true], rounds.Select(round => round.Matrix is not null));
         Assert.Equal(rounds[^1].Accuracy, (double)rounds[^1].Matrix!.Right / rows.Count);
-        Assert.Equal(rows.Labels.ToArray().CountBy(label => label).OrderBy(pair => pair.Key).Select(pair => (long)pair.Value), rounds[^1].Matrix!.Classes.Select(one => one.Rows));
-        Assert.All(await job.State.ListAsync("rounds", TestContext.Current.CancellationToken), record => Assert.DoesNotContain("matrix", Encoding.UTF8.GetString(record.Value), StringComparison.Ordinal));
+        Assert.Equal(
+            rows.Labels.ToArray().CountBy(label => label).OrderBy(pair => pair.Key).Select(pair => (long)pair.Value),
+            rounds[^1].Matrix!.Classes.Select(one => one.Rows)
+        );
+        Assert.All(await job.State.ListAsync("rounds", TestContext.Current.CancellationToken), record =>
+            Assert.DoesNotContain("matrix", Encoding.UTF8.GetString(record.Value), StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public async Task A_resumed_job_still_has_the_matrix_of_its_last_round()
     {
         var plan = TestJobs.Flat(3, s_rounds, s_training);
-var state = new MemoryStateStore();
+        var state = new MemoryStateStore();
         var first = await new InMemoryJob(plan) { State = state }.RunAsync();
 
         var again = await new InMemoryJob(plan) { State = state }.RunAsync();

@@ -9,8 +9,18 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class SecureJobTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 3,
+        Deadline = TimeSpan.FromSeconds(30),
+        Patience = TimeSpan.FromSeconds(30),
+    };
 
     private readonly VirtualClock _clock = new();
 
@@ -25,7 +35,12 @@ public class SecureJobTests
         Assert.Equal("completed", secure.End!.State);
         AssertNear(plain.End!.Model.Values.ToArray(), secure.End.Model.Values.ToArray());
         Assert.Equal(plain.Rounds.Select(round => round.Samples), secure.Rounds.Select(round => round.Samples));
-        Assert.All(secure.Rounds.SelectMany(round => round.Verdicts).Where(verdict => verdict.Worker.StartsWith("trainer", StringComparison.Ordinal)), verdict => Assert.Equal(Verdict.Counted, verdict.Verdict));
+        Assert.All(
+            secure
+                .Rounds.SelectMany(round => round.Verdicts)
+                .Where(verdict => verdict.Worker.StartsWith("trainer", StringComparison.Ordinal)),
+            verdict => Assert.Equal(Verdict.Counted, verdict.Verdict)
+        );
     }
 
     [Fact]
@@ -54,7 +69,16 @@ public class SecureJobTests
     {
         // A quorum of one would take any sum; the threshold of four is three.
         var rounds = s_rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(2), Quorum = 1, MaxFailures = 1 };
-        var engine = new SoftmaxEngine { OnTrain = (data, token) => { if (data is "d-0" or "d-1") { token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20)); } } };
+        var engine = new SoftmaxEngine
+        {
+            OnTrain = (data, token) =>
+            {
+                if (data is "d-0" or "d-1")
+                {
+                    token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20));
+                }
+            },
+        };
         var observer = new RecordingObserver();
 
         await Assert.ThrowsAsync<JobFailedException>(() => Job(4, false, rounds, isSecure: true, engine, observer).RunAsync(_clock));
@@ -69,7 +93,18 @@ public class SecureJobTests
         var engine = new SoftmaxEngine { OnTrained = (data, values) => values[0] = data == "d-1" ? float.NaN : values[0] };
 
         var observer = await Job(
-            5, false, s_rounds with { Count = 1, Deadline = TimeSpan.FromSeconds(3), Quorum = 1 }, isSecure: true, engine).RunAsync(_clock);
+                5,
+                false,
+                s_rounds with
+                {
+                    Count = 1,
+                    Deadline = TimeSpan.FromSeconds(3),
+                    Quorum = 1,
+                },
+                isSecure: true,
+                engine
+            )
+            .RunAsync(_clock);
 
         Assert.Equal(4, observer.Rounds[0].Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted));
         Assert.DoesNotContain(observer.End!.Model.Values.ToArray(), value => !float.IsFinite(value));
@@ -78,7 +113,14 @@ public class SecureJobTests
     [Fact]
     public void A_member_takes_no_part_in_a_sum_that_fewer_can_unmask_than_the_job_says()
     {
-        var begin = new SecureMessage { Step = SecureMessage.Begin, Attempt = "a", Run = "r", Threshold = 2, Places = Enumerable.Range(0, 6).ToDictionary(index => $"trainer_{index}", index => (byte)(index + 1)) };
+        var begin = new SecureMessage
+        {
+            Step = SecureMessage.Begin,
+            Attempt = "a",
+            Run = "r",
+            Threshold = 2,
+            Places = Enumerable.Range(0, 6).ToDictionary(index => $"trainer_{index}", index => (byte)(index + 1)),
+        };
 
         var error = Assert.Throws<PayloadException>(() => new SecureSession(begin, 1, new WorkerId("trainer_3"), new()));
 
@@ -93,12 +135,24 @@ public class SecureJobTests
     [InlineData(9, 7)]
     [InlineData(10, 7)]
     [InlineData(255, 171)]
-    public void More_than_two_thirds_must_stay(int clients, int threshold) => Assert.Equal(threshold, new SecureAggregationSpec().ThresholdOf(clients));
+    public void More_than_two_thirds_must_stay(int clients, int threshold) =>
+        Assert.Equal(threshold, new SecureAggregationSpec().ThresholdOf(clients));
 
-    private static InMemoryJob Job(int trainers, bool isTree, RoundSpec rounds, bool isSecure, SoftmaxEngine? engine = null, RecordingObserver? observer = null)
+    private static InMemoryJob Job(
+        int trainers,
+        bool isTree,
+        RoundSpec rounds,
+        bool isSecure,
+        SoftmaxEngine? engine = null,
+        RecordingObserver? observer = null
+    )
     {
         var plan = isTree ? TestJobs.Tree(trainers, 2, rounds, s_training) : TestJobs.Flat(trainers, rounds, s_training);
-        return new(new(plan.Job with { SecureAggregation = isSecure ? new() : null }, plan.Workers)) { Engine = engine ?? new(), Observer = observer ?? new() };
+        return new(new(plan.Job with { SecureAggregation = isSecure ? new() : null }, plan.Workers))
+        {
+            Engine = engine ?? new(),
+            Observer = observer ?? new(),
+        };
     }
 
     // Masked numbers end 24 bits behind the point.

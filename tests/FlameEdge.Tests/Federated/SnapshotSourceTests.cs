@@ -38,7 +38,12 @@ public sealed class SnapshotSourceTests
         await CommitAsync("first", 20);
         await AssertWholeAsync(source, 20);
 
-        await SaveAsync("first", 30, Result(30), [.. Enumerable.Range(1, 29).Select(round => new Checkpoints(_state, s_top).Again(Result(round) with { Seconds = 9 }))]);
+        await SaveAsync(
+            "first",
+            30,
+            Result(30),
+            [.. Enumerable.Range(1, 29).Select(round => new Checkpoints(_state, s_top).Again(Result(round) with { Seconds = 9 }))]
+        );
         await AssertWholeAsync(source, 30);
 
         var former = await _state.ListAsync("checkpoints", TestContext.Current.CancellationToken);
@@ -68,14 +73,16 @@ public sealed class SnapshotSourceTests
         }
 
         var checkpoint = await _state.ReadAsync("checkpoints", $"aggregator_0.{round:D8}", TestContext.Current.CancellationToken);
-        var head = System.Text.Encoding.UTF8.GetBytes(new JsonObject
-        {
-            ["worker"] = "aggregator_0",
-            ["key"] = $"aggregator_0.{round:D8}",
-            ["checkpoint"] = JsonNode.Parse(checkpoint),
-            ["rounds"] = rounds,
-            ["description"] = new JsonObject { ["rounds"] = new JsonObject(), ["unit"] = "µm" },
-        }.ToJsonString());
+        var head = System.Text.Encoding.UTF8.GetBytes(
+            new JsonObject
+            {
+                ["worker"] = "aggregator_0",
+                ["key"] = $"aggregator_0.{round:D8}",
+                ["checkpoint"] = JsonNode.Parse(checkpoint),
+                ["rounds"] = rounds,
+                ["description"] = new JsonObject { ["rounds"] = new JsonObject(), ["unit"] = "µm" },
+            }.ToJsonString()
+        );
         var length = new byte[4];
         BinaryPrimitives.WriteInt32LittleEndian(length, head.Length);
         return [.. length, .. head, .. Model(round)];
@@ -83,7 +90,10 @@ public sealed class SnapshotSourceTests
 
     private async Task CommitAsync(string run, int last)
     {
-        await _state.CommitAsync([new StateChange("descriptions", "aggregator_0", "{\"rounds\":{},\"unit\":\"\\u00B5m\"}"u8.ToArray())], TestContext.Current.CancellationToken);
+        await _state.CommitAsync(
+            [new StateChange("descriptions", "aggregator_0", "{\"rounds\":{},\"unit\":\"\\u00B5m\"}"u8.ToArray())],
+            TestContext.Current.CancellationToken
+        );
         for (; _committed <= last; _committed++)
         {
             await SaveAsync(run, _committed, _committed == 0 ? null : Result(_committed));
@@ -93,10 +103,30 @@ public sealed class SnapshotSourceTests
     private async Task SaveAsync(string run, int round, RoundResult? result, IReadOnlyList<StateChange>? also = null)
     {
         var blob = await _state.BlobsOf(s_top).PutAsync(new(Model(round)), TestContext.Current.CancellationToken);
-        await new Checkpoints(_state, s_top).SaveAsync(new Checkpoint { Run = run, Round = round, Blob = blob, Samples = new() { ["trainer_0"] = 60 } }, result, also ?? [], TestContext.Current.CancellationToken);
+        await new Checkpoints(_state, s_top).SaveAsync(
+            new Checkpoint
+            {
+                Run = run,
+                Round = round,
+                Blob = blob,
+                Samples = new() { ["trainer_0"] = 60 },
+            },
+            result,
+            also ?? [],
+            TestContext.Current.CancellationToken
+        );
     }
 
     private static byte[] Model(int round) => [.. Enumerable.Repeat((byte)round, 40)];
 
-    private static RoundResult Result(int round) => new() { Round = round, Outcome = RoundOutcome.Completed, Base = "before", Model = "after", Verdicts = [], Seconds = 1.0 / round };
+    private static RoundResult Result(int round) =>
+        new()
+        {
+            Round = round,
+            Outcome = RoundOutcome.Completed,
+            Base = "before",
+            Model = "after",
+            Verdicts = [],
+            Seconds = 1.0 / round,
+        };
 }

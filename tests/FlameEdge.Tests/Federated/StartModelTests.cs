@@ -12,7 +12,21 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class StartModelTests
 {
-    private static readonly JobPlan s_plan = TestJobs.Flat(2, new RoundSpec { Count = 5, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) }, new TrainingSpec { LearningRate = 0.5f, Steps = 5, BatchSize = null });
+    private static readonly JobPlan s_plan = TestJobs.Flat(
+        2,
+        new RoundSpec
+        {
+            Count = 5,
+            Deadline = TimeSpan.FromSeconds(20),
+            Patience = TimeSpan.FromSeconds(20),
+        },
+        new TrainingSpec
+        {
+            LearningRate = 0.5f,
+            Steps = 5,
+            BatchSize = null,
+        }
+    );
 
     private readonly VirtualClock _clock = new();
 
@@ -75,27 +89,47 @@ public class StartModelTests
     {
         var (first, snapshot) = await RunAsync(Files(["ok", "worn"], ["hot", "ok"]));
         var files = Files(["ok", "worn"], ["hot", "ok"]);
-var state = new MemoryStateStore();
+        var state = new MemoryStateStore();
         var vain = TestJobs.Flat(2, s_plan.Job.Rounds with { Count = 1, Deadline = TimeSpan.FromMilliseconds(300) }, s_plan.Job.Training);
         var broken = new SoftmaxEngine { OnTrain = (_, token) => Assert.True(token.WaitHandle.WaitOne(TimeSpan.FromSeconds(20))) };
 
-        await Assert.ThrowsAsync<JobFailedException>(
-            () => new InMemoryJob(vain) { State = state, Datasets = files, Engine = broken, Start = new StartModel(snapshot) }
-            .RunAsync(_clock));
+        await Assert.ThrowsAsync<JobFailedException>(() =>
+            new InMemoryJob(vain)
+            {
+                State = state,
+                Datasets = files,
+                Engine = broken,
+                Start = new StartModel(snapshot),
+            }.RunAsync(_clock)
+        );
         var resumed = await new InMemoryJob(s_plan) { State = state, Datasets = files }.RunAsync(_clock);
 
         Assert.Equal(first.Rounds[^1].Model, resumed.Rounds[0].Base);
     }
 
     private static DeviceFiles Files(string[] one, string[] other) =>
-        new(new Dictionary<DatasetId, string[]> { [TestJobs.Data(0)] = one, [TestJobs.Data(1)] = other, [TestJobs.Test] = ["ok"] });
+        new(
+            new Dictionary<DatasetId, string[]>
+            {
+                [TestJobs.Data(0)] = one,
+                [TestJobs.Data(1)] = other,
+                [TestJobs.Test] = ["ok"],
+            }
+        );
 
     // Each worker in a process of its own, as on a fleet.
     private static async Task<(RecordingObserver Observer, byte[] Snapshot)> RunAsync(DeviceFiles files, StartModel? start = null)
     {
         var hub = new MemoryHub();
-var state = new MemoryStateStore();
-        var runs = s_plan.Workers.Select(worker => new InMemoryJob(s_plan) { Hub = hub, Workers = [worker.Id], Datasets = files, State = worker.Id == s_top ? state : new(), Start = worker.Id == s_top ? start : null });
+        var state = new MemoryStateStore();
+        var runs = s_plan.Workers.Select(worker => new InMemoryJob(s_plan)
+        {
+            Hub = hub,
+            Workers = [worker.Id],
+            Datasets = files,
+            State = worker.Id == s_top ? state : new(),
+            Start = worker.Id == s_top ? start : null,
+        });
         var observers = await Task.WhenAll(runs.Select(run => run.RunAsync()));
         return (observers[0], (await RunSnapshot.TakeAsync(state, s_top, CancellationToken.None))!); // not null: it has rounds
     }

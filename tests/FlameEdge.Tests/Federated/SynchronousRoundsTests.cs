@@ -9,8 +9,18 @@ namespace FlameEdge.Tests.Federated;
 [Collection(VirtualClock.Alone)]
 public class SynchronousRoundsTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 4,
+        Deadline = TimeSpan.FromSeconds(30),
+        Patience = TimeSpan.FromSeconds(30),
+    };
 
     private readonly VirtualClock _clock = new();
 
@@ -21,7 +31,12 @@ public class SynchronousRoundsTests
 
         Assert.Equal("completed", observer.End!.State);
         Assert.Equal([1, 2, 3, 4], observer.Rounds.Select(round => round.Round));
-        Assert.All(observer.Rounds, round => Assert.Equal(["trainer_0", "trainer_1", "trainer_2"], round.Verdicts.Where(v => v.Verdict == Verdict.Counted).Select(v => v.Worker)));
+        Assert.All(observer.Rounds, round =>
+            Assert.Equal(
+                ["trainer_0", "trainer_1", "trainer_2"],
+                round.Verdicts.Where(v => v.Verdict == Verdict.Counted).Select(v => v.Worker)
+            )
+        );
         Assert.All(observer.Rounds, round => Assert.Equal(120, round.Samples));
         Assert.True(observer.Rounds[3].Loss < observer.Rounds[0].Loss);
         Assert.Equal(observer.Rounds[0].Model, observer.Rounds[1].Base);
@@ -89,7 +104,11 @@ public class SynchronousRoundsTests
         // Fewer rounds than failures allowed: no rule but this one ends it as failed.
         var rounds = s_rounds with { Count = 2, Deadline = TimeSpan.FromMilliseconds(300), MaxFailures = 3 };
         var state = new MemoryStateStore();
-        var broken = new InMemoryJob(TestJobs.Flat(1, rounds, s_training)) { Engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(true, token) }, State = state };
+        var broken = new InMemoryJob(TestJobs.Flat(1, rounds, s_training))
+        {
+            Engine = new SoftmaxEngine { OnTrain = (_, token) => Hang(true, token) },
+            State = state,
+        };
 
         var error = await Assert.ThrowsAsync<JobFailedException>(() => broken.RunAsync(_clock));
 
@@ -132,11 +151,16 @@ public class SynchronousRoundsTests
     public async Task Who_is_absent_from_the_start_is_called_absent_and_costs_one_deadline_only()
     {
         var rounds = s_rounds with { Count = 3, Quorum = 2, Deadline = TimeSpan.FromSeconds(4) };
-        var job = new InMemoryJob(TestJobs.Flat(3, rounds, s_training)) { Workers = [new("aggregator_0"), new("trainer_0"), new("trainer_2")] };
+        var job = new InMemoryJob(TestJobs.Flat(3, rounds, s_training))
+        {
+            Workers = [new("aggregator_0"), new("trainer_0"), new("trainer_2")],
+        };
 
         var observer = await job.RunAsync(_clock);
 
-        Assert.All(observer.Rounds, round => Assert.Equal(Verdict.Absent, round.Verdicts.Single(verdict => verdict.Worker == "trainer_1").Verdict));
+        Assert.All(observer.Rounds, round =>
+            Assert.Equal(Verdict.Absent, round.Verdicts.Single(verdict => verdict.Worker == "trainer_1").Verdict)
+        );
         Assert.All(observer.Rounds, round => Assert.InRange(round.Seconds, 0, 3.5));
     }
 
@@ -215,12 +239,26 @@ public class SynchronousRoundsTests
         var rounds = s_rounds with { Count = 3, Quorum = 2, Deadline = TimeSpan.FromSeconds(1) };
         var engine = new SoftmaxEngine { OnTrain = (data, token) => Hang(data == "d-1", token) };
         var original = await new InMemoryJob(TestJobs.Flat(3, rounds, s_training)) { Engine = engine }.RunAsync(_clock);
-        var script = new ReplayScript(new JobResult { Job = "j", Title = "j", State = "completed", Runtime = "test", Workers = 4, Model = "m", Rounds = original.End!.Rounds });
+        var script = new ReplayScript(
+            new JobResult
+            {
+                Job = "j",
+                Title = "j",
+                State = "completed",
+                Runtime = "test",
+                Workers = 4,
+                Model = "m",
+                Rounds = original.End!.Rounds,
+            }
+        );
 
-        var replayed = await new InMemoryJob(
-            TestJobs.Flat(3, rounds with { Deadline = TimeSpan.FromSeconds(30) }, s_training)) { Replay = script }.RunAsync(_clock);
-        var free = await new InMemoryJob(TestJobs.Flat(3, rounds with { Quorum = 3, Deadline = TimeSpan.FromSeconds(30) }, s_training))
-            .RunAsync(_clock);
+        var replayed = await new InMemoryJob(TestJobs.Flat(3, rounds with { Deadline = TimeSpan.FromSeconds(30) }, s_training))
+        {
+            Replay = script,
+        }.RunAsync(_clock);
+        var free = await new InMemoryJob(
+            TestJobs.Flat(3, rounds with { Quorum = 3, Deadline = TimeSpan.FromSeconds(30) }, s_training)
+        ).RunAsync(_clock);
 
         Assert.Equal(original.Rounds.Select(round => round.Model), replayed.Rounds.Select(round => round.Model));
         Assert.NotEqual(original.Rounds[0].Model, free.Rounds[0].Model);

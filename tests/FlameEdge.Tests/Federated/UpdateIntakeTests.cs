@@ -89,19 +89,33 @@ public sealed class UpdateIntakeTests : IAsyncLifetime
     public async Task What_was_counted_is_counted_again_after_a_restart_and_forgotten_with_its_round()
     {
         await JudgeAsync();
-        var again = new CollectedRound(_round.Terms, _round.Cohort, s_layout.Length) { Sum = new ExactSum(s_layout.Length, _round.Terms.Step) };
+        var again = new CollectedRound(_round.Terms, _round.Cohort, s_layout.Length)
+        {
+            Sum = new ExactSum(s_layout.Length, _round.Terms.Step),
+        };
 
         await (await IntakeAsync()).FoldStoredAsync(again, s_layout, [s_trainer], CancellationToken.None);
 
         Assert.Equal(Mean(), Mean(again));
         Assert.Equal(4, again.Samples);
         await _state.CommitAsync([.. _intake.Forget(_round)], CancellationToken.None);
-        var third = new CollectedRound(_round.Terms, _round.Cohort, s_layout.Length) { Sum = new ExactSum(s_layout.Length, _round.Terms.Step) };
+        var third = new CollectedRound(_round.Terms, _round.Cohort, s_layout.Length)
+        {
+            Sum = new ExactSum(s_layout.Length, _round.Terms.Step),
+        };
         await (await IntakeAsync()).FoldStoredAsync(third, s_layout, [s_trainer], CancellationToken.None);
         Assert.Empty(third.Counted);
     }
 
-    private static UpdateHead Head() => new() { Run = "run", Base = "base", Ticket = 5, Plan = 7, Samples = 4 };
+    private static UpdateHead Head() =>
+        new()
+        {
+            Run = "run",
+            Base = "base",
+            Ticket = 5,
+            Plan = 7,
+            Samples = 4,
+        };
 
     private float[] Mean(CollectedRound? of = null)
     {
@@ -111,7 +125,13 @@ public sealed class UpdateIntakeTests : IAsyncLifetime
     }
 
     private async Task<VerdictHead> JudgeAsync(
-        UpdateHead? head = null, int number = 3, float[]? values = null, int cut = 0, byte[]? json = null, WorkerId? from = null)
+        UpdateHead? head = null,
+        int number = 3,
+        float[]? values = null,
+        int cut = 0,
+        byte[]? json = null,
+        WorkerId? from = null
+    )
     {
         var body = new ArrayBufferWriter<byte>();
         UpdateCodec.Plain.Encode(s_layout, values ?? [1, -2], body);

@@ -49,8 +49,19 @@ public class UpdateWriterTests
     private async Task<byte[]> KeepAsync(int round, string run, params float[] change)
     {
         var writer = new UpdateWriter(new UpdateCodec(new Float32Values(), 0.125), _state, new WorkerId("trainer_0"));
-        var head = new UpdateHead { Run = run, Base = "base", Samples = 1 };
-        var (_, body) = await writer.KeepAsync(round, head, new ParameterSet(s_layout, change), null, TestContext.Current.CancellationToken);
+        var head = new UpdateHead
+        {
+            Run = run,
+            Base = "base",
+            Samples = 1,
+        };
+        var (_, body) = await writer.KeepAsync(
+            round,
+            head,
+            new ParameterSet(s_layout, change),
+            null,
+            TestContext.Current.CancellationToken
+        );
         return body.ToArray();
     }
 

@@ -67,7 +67,9 @@ public sealed class DataFolderTests : IDisposable
         Directory.CreateSymbolicLink(_machine["data", "home"], "../home");
 
         Assert.Equal(Rows, Read(Data, "inside.csv"));
-        Assert.All(["outside.csv", "chain.csv", "home/secret"], name => Assert.Contains("a link leads out of it", Refused(Data, name), StringComparison.Ordinal));
+        Assert.All(["outside.csv", "chain.csv", "home/secret"], name =>
+            Assert.Contains("a link leads out of it", Refused(Data, name), StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -115,7 +117,7 @@ public sealed class DataFolderTests : IDisposable
     public async Task A_link_that_changes_all_the_time_never_leads_outside()
     {
         var link = _machine["data", "link.csv"];
-var next = _machine["data", "next"];
+        var next = _machine["data", "next"];
         File.CreateSymbolicLink(link, "rows.csv");
         using var stopping = new CancellationTokenSource();
         var changing = Task.Run(
@@ -127,7 +129,8 @@ var next = _machine["data", "next"];
                     File.Move(next, link, overwrite: true);
                 }
             },
-            TestContext.Current.CancellationToken);
+            TestContext.Current.CancellationToken
+        );
 
         List<string> seen = [.. Enumerable.Range(0, 5000).Select(_ => ReadOrRefusal("link.csv"))];
         await stopping.CancelAsync();
@@ -153,7 +156,8 @@ var next = _machine["data", "next"];
     }
 
     [Fact]
-    public void Commands_of_the_machines_own_user_read_every_file() => Assert.Equal(Secret, Read(DataFolder.Everywhere, _machine["home", "secret"]));
+    public void Commands_of_the_machines_own_user_read_every_file() =>
+        Assert.Equal(Secret, Read(DataFolder.Everywhere, _machine["home", "secret"]));
 
     private static string Read(DataFolder folder, string name)
     {

@@ -34,7 +34,7 @@ public sealed class AddedClassRowsTests
     public async Task Two_gateways_that_added_classes_in_other_orders_give_their_rows_the_same_labels()
     {
         var first = new MemoryStateStore();
-var second = new MemoryStateStore();
+        var second = new MemoryStateStore();
         await TeachAsync(first, ("ok", 1), ("bearing", 4), ("belt", 9));
         await TeachAsync(second, ("ok", 1), ("belt", 9), ("bearing", 4));
         await using var one = await StartAsync(first);
@@ -67,7 +67,15 @@ var second = new MemoryStateStore();
     }
 
     private static TelemetrySettings Settings() =>
-        new() { Name = "saws", Filter = "saws/+", Fields = ["x"], Window = new() { Samples = 1 }, Features = ["mean"], Classes = ["ok"] };
+        new()
+        {
+            Name = "saws",
+            Filter = "saws/+",
+            Fields = ["x"],
+            Window = new() { Samples = 1 },
+            Features = ["mean"],
+            Classes = ["ok"],
+        };
 
     private static TelemetryDatasets DatasetsOf(TelemetryCollector collector) => new(collector, TimeSpan.Zero, new FileDatasets(new()));
 
@@ -87,8 +95,11 @@ var second = new MemoryStateStore();
         {
             var time = DateTimeOffset.UnixEpoch.AddHours(value);
             Assert.Null(await ((IFollowedDatasets)DatasetsOf(collector)).AddClassAsync(s_saws, name, Token));
-            await new PeoplesRows(state, "saws", RowForm.Of(Settings()))
-                .PutAsync(new("all", time, time, []) { Class = name }, [new(time, [value], false)], Token);
+            await new PeoplesRows(state, "saws", RowForm.Of(Settings())).PutAsync(
+                new("all", time, time, []) { Class = name },
+                [new(time, [value], false)],
+                Token
+            );
         }
     }
 

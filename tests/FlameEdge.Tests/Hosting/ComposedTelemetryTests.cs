@@ -63,7 +63,13 @@ public sealed class ComposedTelemetryTests
 
     private static DataReport ReportOf(string name, bool hasFormerRules = false, string field = "x")
     {
-        var settings = new TelemetrySettings { Name = "bolts", Fields = [field], Features = ["mean"], Classes = ["fest", name] };
+        var settings = new TelemetrySettings
+        {
+            Name = "bolts",
+            Fields = [field],
+            Features = ["mean"],
+            Classes = ["fest", name],
+        };
         var dataset = new DatasetSpec { Id = new("bolts"), HasFormerRules = hasFormerRules };
         return TelemetryReports.Of(dataset, settings, new Dataset("bolts", [1], 2, new float[] { 1, 2 }, new[] { 0, 1 }));
     }

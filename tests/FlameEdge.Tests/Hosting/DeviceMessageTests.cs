@@ -21,15 +21,27 @@ public sealed class DeviceMessageTests
         settings.Label = new() { Field = "state" };
         await using var collector = await StartAsync(settings);
         Send("hall/a", """{"temp":1,"state":"cold"}""", """{"temp":1,"state":"cold"}""", """{"temp":5,"state":"cold"}""");
-        Send("hall/a", """{"temp":9,"state":" Hot "}""", """{"temp":9,"state":"HOT"}""", """{"temp":7,"state":"hott"}""", """{"temp":7}""", """{"temp":7,"state":null}""");
+        Send(
+            "hall/a",
+            """{"temp":9,"state":" Hot "}""",
+            """{"temp":9,"state":"HOT"}""",
+            """{"temp":7,"state":"hott"}""",
+            """{"temp":7}""",
+            """{"temp":7,"state":null}"""
+        );
         var status = await collector.UntilAsync(status => status.Messages == 8);
 
         Assert.Equal([("cold", 1), ("hot", 1)], status.RowsByClass.Select(rows => (rows.Key, rows.Value)).Order());
         Assert.Equal(
             [("class changed", 1), ("no label state", 1), ("unknown label state", 1)],
-            status.DroppedByField.Select(drop => (drop.Key, (int)drop.Value)).Order());
+            status.DroppedByField.Select(drop => (drop.Key, (int)drop.Value)).Order()
+        );
         await FeaturesAsync(collector, 1f, 9f);
-        Assert.Contains("'hott' on hall/a is none of the classes cold, hot (did you mean 'hot'?)", Assert.Single(_told, text => text.Contains("hott", StringComparison.Ordinal)), StringComparison.Ordinal);
+        Assert.Contains(
+            "'hott' on hall/a is none of the classes cold, hot (did you mean 'hot'?)",
+            Assert.Single(_told, text => text.Contains("hott", StringComparison.Ordinal)),
+            StringComparison.Ordinal
+        );
         Assert.Single(_told, text => text.Contains("counts as the class 'hot'", StringComparison.Ordinal));
     }
 
@@ -52,9 +64,14 @@ public sealed class DeviceMessageTests
     {
         var settings = Settings("temperature", "humidity", "door");
         settings.Filter = string.Empty;
-settings.DeviceLevel = 1;
-settings.Window.Samples = 1;
-        settings.Topics = new() { ["temperature"] = "home/+/temperature", ["humidity"] = "home/+/humidity", ["door"] = "home/+/door" };
+        settings.DeviceLevel = 1;
+        settings.Window.Samples = 1;
+        settings.Topics = new()
+        {
+            ["temperature"] = "home/+/temperature",
+            ["humidity"] = "home/+/humidity",
+            ["door"] = "home/+/door",
+        };
         await using var collector = await StartAsync(settings);
         Send("home/kitchen/door", "OFF");
         Send("home/kitchen/temperature", "21.5");
@@ -88,7 +105,12 @@ settings.Window.Samples = 1;
     [InlineData("current", null, 3, true)]
     [InlineData("current", 50.0, 3, false)]
     [InlineData("current.0", null, 1, false)]
-    public async Task Three_values_are_samples_or_phases_and_a_warning_names_the_choice(string field, double? rateHz, int rows, bool isWarned)
+    public async Task Three_values_are_samples_or_phases_and_a_warning_names_the_choice(
+        string field,
+        double? rateHz,
+        int rows,
+        bool isWarned
+    )
     {
         var settings = Settings(field);
         settings.RateHz = rateHz;
@@ -97,7 +119,10 @@ settings.Window.Samples = 1;
         await collector.UntilAsync(status => status.Messages == 2);
 
         Assert.Equal(rows, Assert.Single(await collector.StatusAsync(TestContext.Current.CancellationToken)).Rows);
-        Assert.Equal(isWarned, _told.Exists(text => text.Contains("name 'current.0', 'current.1' and 'current.2' in 'fields'", StringComparison.Ordinal)));
+        Assert.Equal(
+            isWarned,
+            _told.Exists(text => text.Contains("name 'current.0', 'current.1' and 'current.2' in 'fields'", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
@@ -108,7 +133,15 @@ settings.Window.Samples = 1;
         await collector.UntilAsync(status => status.Rows == 2);
 
         // Standardized, a missing value is the mean, 0. Without, a row that lacks one is left out, as a dropped message was.
-        var standardized = await collector.LoadAsync(new() { Id = new("room"), Standardize = new() { Kind = "local" } }, TimeSpan.Zero, TestContext.Current.CancellationToken);
+        var standardized = await collector.LoadAsync(
+            new()
+            {
+                Id = new("room"),
+                Standardize = new() { Kind = "local" },
+            },
+            TimeSpan.Zero,
+            TestContext.Current.CancellationToken
+        );
         Assert.Equal([-1f, 0, 1, 0], standardized.Features.ToArray());
         await FeaturesAsync(collector, 3f, 50);
         Assert.Contains(_told, text => text.Contains("field 'hum' has had no value", StringComparison.Ordinal));
@@ -141,23 +174,39 @@ settings.Window.Samples = 1;
         Send("hall/a", """{"hum":"wet"}""");
         var status = await collector.UntilAsync(status => status.Messages == 21);
 
-        Assert.Equal((21, 20, 1), (status.Dropped["malformed"], status.DroppedByField["malformed temp"], status.DroppedByField["malformed hum"]));
+        Assert.Equal(
+            (21, 20, 1),
+            (status.Dropped["malformed"], status.DroppedByField["malformed temp"], status.DroppedByField["malformed hum"])
+        );
         Assert.Equal(3, _told.Count);
         Assert.Contains("all messages are dropped", _told[1], StringComparison.Ordinal);
         Assert.Contains("no field 'temp' (did you mean 'Temp'?)", _told[0], StringComparison.Ordinal);
         Assert.Contains("""field 'hum' holds '"wet"', which is no number""", _told[2], StringComparison.Ordinal);
     }
 
-    private static TelemetrySettings Settings(params string[] fields) => new()
-    {
-        Name = "room",
-        Filter = "hall/+",
-        Fields = [.. fields],
-        Window = new() { Samples = 2 },
-        Features = ["mean"],
-        Classes = ["cold", "hot"],
-        Label = new() { Rules = [new() { Field = fields[0], Above = 1000, Class = "hot" }], Otherwise = "cold" },
-    };
+    private static TelemetrySettings Settings(params string[] fields) =>
+        new()
+        {
+            Name = "room",
+            Filter = "hall/+",
+            Fields = [.. fields],
+            Window = new() { Samples = 2 },
+            Features = ["mean"],
+            Classes = ["cold", "hot"],
+            Label = new()
+            {
+                Rules =
+                [
+                    new()
+                    {
+                        Field = fields[0],
+                        Above = 1000,
+                        Class = "hot",
+                    },
+                ],
+                Otherwise = "cold",
+            },
+        };
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings)
     {

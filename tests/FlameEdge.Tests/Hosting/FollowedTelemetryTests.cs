@@ -73,18 +73,19 @@ public sealed class FollowedTelemetryTests
         Assert.Equal(3, _diary.All.Count);
     }
 
-    private static TelemetrySettings SettingsOf(params string[] features) => new()
-    {
-        Name = "rows",
-        Filter = "plant/+/x",
-        Fields = ["x"],
-        DeviceLevel = 1,
-        Window = new() { Samples = 2 },
-        Features = [.. features],
-        Classes = ["good", "bad"],
-        Label = new() { Topic = "plant/+/label" },
-        Reservoir = new() { Capacity = 8, Seed = 5 },
-    };
+    private static TelemetrySettings SettingsOf(params string[] features) =>
+        new()
+        {
+            Name = "rows",
+            Filter = "plant/+/x",
+            Fields = ["x"],
+            DeviceLevel = 1,
+            Window = new() { Samples = 2 },
+            Features = [.. features],
+            Classes = ["good", "bad"],
+            Label = new() { Topic = "plant/+/label" },
+            Reservoir = new() { Capacity = 8, Seed = 5 },
+        };
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings)
     {

@@ -42,7 +42,9 @@ public sealed class MeasuredTelemetryTests
             Assert.Equal(10, held.Count);
             Assert.InRange(learned.Count, 20, 40);
             Assert.True(latest < held.Measured!.Last.ToArray().Min());
-            Assert.All(held.Measured.Values.ToArray().Zip(held.Measured.Last.ToArray()), static pair => Assert.Equal(10, pair.First - pair.Second));
+            Assert.All(held.Measured.Values.ToArray().Zip(held.Measured.Last.ToArray()), static pair =>
+                Assert.Equal(10, pair.First - pair.Second)
+            );
         }
     }
 
@@ -53,7 +55,12 @@ public sealed class MeasuredTelemetryTests
         var before = await KeptAsync(settings, 40);
 
         Assert.Equal(25, before.Count);
-        Assert.Equal(["oven"], (await _state.ListAsync("telemetry", TestContext.Current.CancellationToken)).Select(static document => document.Key.Split('.')[0]).Distinct());
+        Assert.Equal(
+            ["oven"],
+            (await _state.ListAsync("telemetry", TestContext.Current.CancellationToken))
+                .Select(static document => document.Key.Split('.')[0])
+                .Distinct()
+        );
         var after = await KeptAsync(settings, 0);
         Assert.Equal(before.Features.ToArray(), after.Features.ToArray());
         Assert.Equal(before.Measured!.Values.ToArray(), after.Measured!.Values.ToArray()); // Rows of measured values have them.
@@ -81,7 +88,10 @@ public sealed class MeasuredTelemetryTests
         var rows = (await datasets.LoadAsync(s_dataset, description, TestContext.Current.CancellationToken)).Rows;
 
         // 0 to 4 and 12 to 16: the mean is 8, the variance 38.
-        Assert.Equal((LabelKind.Measured, "power", "kW"), (description.Labels, description.Measured![0].Column, description.Measured[0].Unit));
+        Assert.Equal(
+            (LabelKind.Measured, "power", "kW"),
+            (description.Labels, description.Measured![0].Column, description.Measured[0].Unit)
+        );
         Assert.Equal([.. Enumerable.Range(0, 5).Select(static value => (float)((value - 8) / Math.Sqrt(38)))], rows.Targets.ToArray());
         Assert.True(rows.HasNumbers);
     }
@@ -112,15 +122,21 @@ public sealed class MeasuredTelemetryTests
     {
         var settings = Settings(null);
         settings.Label.Mean = 2;
-settings.Label.Deviation = 4;
+        settings.Label.Deviation = 4;
         await using var collector = await StartAsync(settings);
         Measure(1, 0, 3);
         await collector.UntilAsync(static status => status.Rows == 3);
 
-        var report = await new TelemetryDatasets(collector, TimeSpan.Zero, new FileDatasets(new())).SurveyAsync(s_dataset, TestContext.Current.CancellationToken);
+        var report = await new TelemetryDatasets(collector, TimeSpan.Zero, new FileDatasets(new())).SurveyAsync(
+            s_dataset,
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Null(Assert.Single(report!.Measured!).Moments); // The dataset is collected here.
-        Assert.Equal<float[]>([-0.5f, -0.25f, 0], (await collector.LoadAsync(s_dataset, TimeSpan.Zero, TestContext.Current.CancellationToken)).Targets.ToArray());
+        Assert.Equal<float[]>(
+            [-0.5f, -0.25f, 0],
+            (await collector.LoadAsync(s_dataset, TimeSpan.Zero, TestContext.Current.CancellationToken)).Targets.ToArray()
+        );
     }
 
     [Fact]
@@ -128,20 +144,26 @@ settings.Label.Deviation = 4;
     {
         var classes = Settings(null);
         classes.Classes = ["on", "off"];
-classes.Label = new() { Field = "status" };
+        classes.Label = new() { Field = "status" };
         await using (var collector = await StartAsync(Settings(null)))
         {
-            var error = await Assert.ThrowsAsync<DatasetException>(() => collector.LoadAsync(new() { Id = new("oven") }, TimeSpan.Zero, TestContext.Current.CancellationToken));
+            var error = await Assert.ThrowsAsync<DatasetException>(() =>
+                collector.LoadAsync(new() { Id = new("oven") }, TimeSpan.Zero, TestContext.Current.CancellationToken)
+            );
             Assert.Contains("measured values as labels (power): add 'predict: number'", error.Message, StringComparison.Ordinal);
 
             var datasets = new TelemetryDatasets(collector, TimeSpan.Zero, new FileDatasets(new()));
-            error = await Assert.ThrowsAsync<DatasetException>(() => datasets.SurveyAsync(new() { Id = new("oven"), IsLive = true }, TestContext.Current.CancellationToken));
+            error = await Assert.ThrowsAsync<DatasetException>(() =>
+                datasets.SurveyAsync(new() { Id = new("oven"), IsLive = true }, TestContext.Current.CancellationToken)
+            );
             Assert.Contains("(power), and a live job learns classes: have the section telemetry", error.Message, StringComparison.Ordinal);
         }
 
         await using (var collector = await StartAsync(classes))
         {
-            var error = await Assert.ThrowsAsync<DatasetException>(() => collector.LoadAsync(s_dataset, TimeSpan.Zero, TestContext.Current.CancellationToken));
+            var error = await Assert.ThrowsAsync<DatasetException>(() =>
+                collector.LoadAsync(s_dataset, TimeSpan.Zero, TestContext.Current.CancellationToken)
+            );
             Assert.Contains("has classes as labels, and the job has 'predict: number'", error.Message, StringComparison.Ordinal);
         }
     }
@@ -183,21 +205,22 @@ classes.Label = new() { Field = "status" };
         return await collector.LoadAsync(s_dataset, TimeSpan.Zero, TestContext.Current.CancellationToken);
     }
 
-    private static TelemetrySettings Settings(string? ahead, params string[] lags) => new()
-    {
-        Name = "oven",
-        Filter = "plant/+",
-        DeviceLevel = 1,
-        Fields = ["speed"],
-        TimeField = "t",
-        TimeUnitSeconds = 60,
-        Window = new() { Samples = 1 },
-        Features = ["mean"],
-        Label = new() { Field = "power", Unit = "kW" },
-        Ahead = ahead,
-        Lags = [.. lags],
-        Reservoir = new() { Capacity = 50 },
-    };
+    private static TelemetrySettings Settings(string? ahead, params string[] lags) =>
+        new()
+        {
+            Name = "oven",
+            Filter = "plant/+",
+            DeviceLevel = 1,
+            Fields = ["speed"],
+            TimeField = "t",
+            TimeUnitSeconds = 60,
+            Window = new() { Samples = 1 },
+            Features = ["mean"],
+            Label = new() { Field = "power", Unit = "kW" },
+            Ahead = ahead,
+            Lags = [.. lags],
+            Reservoir = new() { Capacity = 50 },
+        };
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings)
     {

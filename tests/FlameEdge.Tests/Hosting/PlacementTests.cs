@@ -13,7 +13,12 @@ namespace FlameEdge.Tests.Hosting;
 public sealed class PlacementTests
 {
     private static readonly WorkerId s_top = new("aggregator_0");
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
     private readonly MemoryHub _hub = new();
 
     [Fact]
@@ -46,8 +51,21 @@ public sealed class PlacementTests
         await newcomer.WaitAsync(TimeSpan.FromSeconds(60));
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => leaver);
 
-        string[][] expected = [["trainer_0", "trainer_1"], ["trainer_0", "trainer_1"], ["trainer_0", "trainer_1", "trainer_2"], ["trainer_0", "trainer_1", "trainer_2"], ["trainer_1", "trainer_2"], ["trainer_1", "trainer_2"]];
-        Assert.Equal(expected, observer.Rounds.Select(round => round.Verdicts.Where(verdict => verdict.Verdict == Verdict.Counted).Select(verdict => verdict.Worker).ToArray()));
+        string[][] expected =
+        [
+            ["trainer_0", "trainer_1"],
+            ["trainer_0", "trainer_1"],
+            ["trainer_0", "trainer_1", "trainer_2"],
+            ["trainer_0", "trainer_1", "trainer_2"],
+            ["trainer_1", "trainer_2"],
+            ["trainer_1", "trainer_2"],
+        ];
+        Assert.Equal(
+            expected,
+            observer.Rounds.Select(round =>
+                round.Verdicts.Where(verdict => verdict.Verdict == Verdict.Counted).Select(verdict => verdict.Worker).ToArray()
+            )
+        );
     }
 
     [Fact]
@@ -55,7 +73,8 @@ public sealed class PlacementTests
     {
         var plan = TestJobs.Flat(3, Rounds(5), s_training);
         var undisturbed = new RecordingObserver();
-        await RunnerOf(plan, new MemoryStateStore(), undisturbed, "aggregator_0", "trainer_0", "trainer_1", "trainer_2").RunAsync(CancellationToken.None);
+        await RunnerOf(plan, new MemoryStateStore(), undisturbed, "aggregator_0", "trainer_0", "trainer_1", "trainer_2")
+            .RunAsync(CancellationToken.None);
 
         using var death = new CancellationTokenSource();
         var first = new MemoryStateStore();
@@ -67,7 +86,10 @@ public sealed class PlacementTests
 
         var second = new MemoryStateStore();
         await RunSnapshot.PutAsync(second, s_top, snapshot, CancellationToken.None);
-        var moved = new JobPlan(plan.Job, [.. plan.Workers.Select(worker => worker.Id == s_top ? worker with { Agent = new AgentId("elsewhere") } : worker)]);
+        var moved = new JobPlan(
+            plan.Job,
+            [.. plan.Workers.Select(worker => worker.Id == s_top ? worker with { Agent = new AgentId("elsewhere") } : worker)]
+        );
         await trainers.PlaceAsync(moved, CancellationToken.None);
         var observer = new RecordingObserver();
         await RunnerOf(moved, second, observer, "aggregator_0").RunAsync(CancellationToken.None).WaitAsync(TimeSpan.FromSeconds(60));
@@ -85,22 +107,33 @@ public sealed class PlacementTests
         }
     }
 
-    private static RoundSpec Rounds(int count) => new() { Count = count, Deadline = TimeSpan.FromSeconds(30), Patience = TimeSpan.FromSeconds(30) };
+    private static RoundSpec Rounds(int count) =>
+        new()
+        {
+            Count = count,
+            Deadline = TimeSpan.FromSeconds(30),
+            Patience = TimeSpan.FromSeconds(30),
+        };
 
-    private static JobPlan Without(JobPlan plan, string worker) => new(plan.Job, [.. plan.Workers.Where(other => other.Id.Value != worker)]);
+    private static JobPlan Without(JobPlan plan, string worker) =>
+        new(plan.Job, [.. plan.Workers.Where(other => other.Id.Value != worker)]);
 
-    private JobRunner RunnerOf(JobPlan plan, params string[] workers) => RunnerOf(plan, new MemoryStateStore(), new RecordingObserver(), workers);
+    private JobRunner RunnerOf(JobPlan plan, params string[] workers) =>
+        RunnerOf(plan, new MemoryStateStore(), new RecordingObserver(), workers);
 
-    private JobRunner RunnerOf(JobPlan plan, IStateStore state, RecordingObserver observer, params string[] workers) => new(new JobSetup
-    {
-        Plan = plan,
-        Workers = [.. workers.Select(worker => new WorkerId(worker))],
-        Roles = StandardRoles.Catalog(),
-        Engines = [new SoftmaxEngine()],
-        LoadAsync = (spec, _) => Task.FromResult(TestJobs.Rows(spec.Id)),
-        State = state,
-        Backends = new Dictionary<string, IChannelBackend> { ["memory"] = new MemoryChannelBackend(_hub) },
-        Observer = observer,
-        ComputeLimit = 4,
-    });
+    private JobRunner RunnerOf(JobPlan plan, IStateStore state, RecordingObserver observer, params string[] workers) =>
+        new(
+            new JobSetup
+            {
+                Plan = plan,
+                Workers = [.. workers.Select(worker => new WorkerId(worker))],
+                Roles = StandardRoles.Catalog(),
+                Engines = [new SoftmaxEngine()],
+                LoadAsync = (spec, _) => Task.FromResult(TestJobs.Rows(spec.Id)),
+                State = state,
+                Backends = new Dictionary<string, IChannelBackend> { ["memory"] = new MemoryChannelBackend(_hub) },
+                Observer = observer,
+                ComputeLimit = 4,
+            }
+        );
 }

@@ -14,7 +14,16 @@ namespace FlameEdge.Tests.Hosting;
 /// <summary>Retained notices hold 4 KiB: the matrix goes first, then lists, last the ends of texts.</summary>
 public sealed class RetainedScoreTests
 {
-    private static readonly JobStatus s_status = new() { Job = "j", Generation = "g", State = JobPhase.Running, Controller = "c", Epoch = 1, Reason = "why", Workers = new Dictionary<string, int> { ["running"] = 3 } };
+    private static readonly JobStatus s_status = new()
+    {
+        Job = "j",
+        Generation = "g",
+        State = JobPhase.Running,
+        Controller = "c",
+        Epoch = 1,
+        Reason = "why",
+        Workers = new Dictionary<string, int> { ["running"] = 3 },
+    };
 
     [Theory]
     [InlineData(3, true, true)]
@@ -24,14 +33,28 @@ public sealed class RetainedScoreTests
     {
         var bulletin = new MemoryBulletin();
         var plan = TestJobs.Flat(3, new RoundSpec(), new TrainingSpec());
-        var round = new RoundResult { Round = 1, Outcome = RoundOutcome.Completed, Base = "", Model = "", Verdicts = [], Accuracy = 0.5, EvaluationRows = 7, Matrix = Matrix(classes) };
+        var round = new RoundResult
+        {
+            Round = 1,
+            Outcome = RoundOutcome.Completed,
+            Base = "",
+            Model = "",
+            Verdicts = [],
+            Accuracy = 0.5,
+            EvaluationRows = 7,
+            Matrix = Matrix(classes),
+        };
 
         await using (var notices = new JobNotices(bulletin, plan, new AgentId("a")))
         {
             notices.RoundEnded(new WorkerId("aggregator_0"), round);
         }
 
-        var posted = await bulletin.ReadAsync(BulletinTopic.OfJob(plan.Job.Name, new AgentId("a"), BulletinKind.Round), TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+        var posted = await bulletin.ReadAsync(
+            BulletinTopic.OfJob(plan.Job.Name, new AgentId("a"), BulletinKind.Round),
+            TimeSpan.FromSeconds(10),
+            TestContext.Current.CancellationToken
+        );
         Assert.InRange(posted!.Json.Length, 1, BulletinTopic.MaximumRetainedBytes);
         var notice = JsonSerializer.Deserialize(posted.Json.Span, NoticeJson.Default.RoundNotice)!;
         Assert.Equal((0.5, 7), (notice.Accuracy, notice.EvaluationRows));
@@ -46,15 +69,45 @@ public sealed class RetainedScoreTests
     {
         var bulletin = new MemoryBulletin();
         var plan = TestJobs.Flat(3, new RoundSpec(), new TrainingSpec());
-        NumberScore[] numbers = [.. Enumerable.Range(0, 8).Select(label => new NumberScore($"{(fits ? column : string.Concat(Enumerable.Repeat(column, 199)))}{label}", "µg/m³", 123456, 1 / 3.0, 2 / 3.0, 1 / 7.0) { Mean = new(1 / 3.0, 1 / 3.0), Last = new(1 / 3.0, 1 / 3.0), Matrix = Matrix(34) })];
-        var round = new RoundResult { Round = 1, Outcome = RoundOutcome.Completed, Base = "", Model = "", Verdicts = [], EvaluationRows = 7, Numbers = numbers };
+        NumberScore[] numbers =
+        [
+            .. Enumerable
+                .Range(0, 8)
+                .Select(label => new NumberScore(
+                    $"{(fits ? column : string.Concat(Enumerable.Repeat(column, 199)))}{label}",
+                    "µg/m³",
+                    123456,
+                    1 / 3.0,
+                    2 / 3.0,
+                    1 / 7.0
+                )
+                {
+                    Mean = new(1 / 3.0, 1 / 3.0),
+                    Last = new(1 / 3.0, 1 / 3.0),
+                    Matrix = Matrix(34),
+                }),
+        ];
+        var round = new RoundResult
+        {
+            Round = 1,
+            Outcome = RoundOutcome.Completed,
+            Base = "",
+            Model = "",
+            Verdicts = [],
+            EvaluationRows = 7,
+            Numbers = numbers,
+        };
 
         await using (var notices = new JobNotices(bulletin, plan, new AgentId("a")))
         {
             notices.RoundEnded(new WorkerId("aggregator_0"), round);
         }
 
-        var posted = await bulletin.ReadAsync(BulletinTopic.OfJob(plan.Job.Name, new AgentId("a"), BulletinKind.Round), TimeSpan.FromSeconds(10), TestContext.Current.CancellationToken);
+        var posted = await bulletin.ReadAsync(
+            BulletinTopic.OfJob(plan.Job.Name, new AgentId("a"), BulletinKind.Round),
+            TimeSpan.FromSeconds(10),
+            TestContext.Current.CancellationToken
+        );
         Assert.InRange(posted!.Json.Length, 1, BulletinTopic.MaximumRetainedBytes);
         NumberScore[] bare = [.. numbers.Select(number => number with { Matrix = null })];
         Assert.Equal(fits ? bare : null, JsonSerializer.Deserialize(posted.Json.Span, NoticeJson.Default.RoundNotice)!.Numbers);
@@ -99,7 +152,13 @@ public sealed class RetainedScoreTests
         Assert.Equal((true, 3, 3800), (crowded.Matrix is null, crowded.Workers["running"], crowded.Refusal!.Length));
 
         // Letters of other scripts take six bytes each as JSON, and no pair of surrogates is cut in two.
-        var full = Written(s_status with { Reason = string.Concat(Enumerable.Repeat("磨損", 400)), Refusal = string.Concat(Enumerable.Repeat("a🔧", 700)) });
+        var full = Written(
+            s_status with
+            {
+                Reason = string.Concat(Enumerable.Repeat("磨損", 400)),
+                Refusal = string.Concat(Enumerable.Repeat("a🔧", 700)),
+            }
+        );
         Assert.Empty(full.Workers);
         Assert.StartsWith("磨損", full.Reason, StringComparison.Ordinal);
         Assert.EndsWith("…", full.Refusal, StringComparison.Ordinal);
@@ -113,7 +172,8 @@ public sealed class RetainedScoreTests
         return FleetJson.Read(json, FleetJson.Default.JobStatus)!;
     }
 
-    private static ConfusionMatrix Matrix(int classes) => classes <= ConfusionMatrix.LargestTable
-        ? ConfusionMatrix.Of([.. Enumerable.Range(0, classes * classes).Select(cell => (long)cell)])
-        : ConfusionMatrix.Of([.. Enumerable.Range(0, classes).Select(index => new ClassScore($"{index}", 2, 2, 1))]);
+    private static ConfusionMatrix Matrix(int classes) =>
+        classes <= ConfusionMatrix.LargestTable
+            ? ConfusionMatrix.Of([.. Enumerable.Range(0, classes * classes).Select(cell => (long)cell)])
+            : ConfusionMatrix.Of([.. Enumerable.Range(0, classes).Select(index => new ClassScore($"{index}", 2, 2, 1))]);
 }

@@ -46,7 +46,7 @@ public sealed class TelemetryCollectorTests
     {
         var settings = Settings();
         settings.Classes = [];
-settings.Label = new();
+        settings.Label = new();
         await using var collector = await StartAsync(settings);
         var seen = new Seen();
         await collector.ObserveAsync(_ => seen, TestContext.Current.CancellationToken);
@@ -101,7 +101,9 @@ settings.Label = new();
         settings.Label = new();
         await using (var collector = await StartAsync(settings))
         {
-            var error = await Assert.ThrowsAsync<DatasetException>(() => collector.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken));
+            var error = await Assert.ThrowsAsync<DatasetException>(() =>
+                collector.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken)
+            );
             Assert.Contains("has no labels", error.Message, StringComparison.Ordinal);
 
             await AnswerAsync(settings);
@@ -111,7 +113,10 @@ settings.Label = new();
 
         await using var again = await StartAsync(settings);
         Assert.True(Assert.Single(await again.StatusAsync(TestContext.Current.CancellationToken)).IsLearnable);
-        Assert.Equal<float[]>([3f, 4f, 5f, 6f], (await again.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray());
+        Assert.Equal<float[]>(
+            [3f, 4f, 5f, 6f],
+            (await again.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray()
+        );
     }
 
     // Five answers; the last one is held aside.
@@ -131,7 +136,19 @@ settings.Label = new();
     public async Task A_rule_labels_by_the_windows_mean()
     {
         var settings = Settings();
-        settings.Label = new() { Rules = [new() { Field = "load", Above = 3, Class = "bad" }], Otherwise = "good" };
+        settings.Label = new()
+        {
+            Rules =
+            [
+                new()
+                {
+                    Field = "load",
+                    Above = 3,
+                    Class = "bad",
+                },
+            ],
+            Otherwise = "good",
+        };
         await using var collector = await StartAsync(settings);
         Say("plant/a/x", """{"x":[1,1],"load":[2,3.9]}""");
         Say("plant/a/x", """{"x":[2,2],"load":[2.2,3.9]}""");
@@ -231,7 +248,7 @@ settings.Label = new();
     public async Task The_newest_rows_are_held_out_and_none_of_them_was_ever_learned()
     {
         var dataset = s_rows with { HoldOut = 0.25 };
-var learned = new HashSet<float>();
+        var learned = new HashSet<float>();
         for (var start = 0; start < 60; start += 6)
         {
             await using var collector = await StartAsync(Settings());
@@ -243,7 +260,9 @@ var learned = new HashSet<float>();
 
             await collector.UntilAsync(status => status.Windows == 6);
             var kept = (await collector.LoadAsync(dataset, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray();
-            var held = (await collector.LoadAsync(dataset with { IsScored = true }, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray();
+            var held = (
+                await collector.LoadAsync(dataset with { IsScored = true }, TimeSpan.Zero, TestContext.Current.CancellationToken)
+            ).Features.ToArray();
 
             Assert.Equal(start == 0 ? 1 : 2, held.Length);
             Assert.True(kept.Max() < held.Min());
@@ -261,9 +280,16 @@ var learned = new HashSet<float>();
         Measure("a", 3, 3);
         await collector.UntilAsync(status => status.Windows == 2);
         var datasets = new TelemetryDatasets(collector, TimeSpan.Zero, new FileDatasets(new()));
-        var dataset = s_rows with { Standardize = new() { Kind = "pooled" }, ReportsSums = true };
+        var dataset = s_rows with
+        {
+            Standardize = new() { Kind = "pooled" },
+            ReportsSums = true,
+        };
         var own = await datasets.SurveyAsync(dataset, TestContext.Current.CancellationToken);
-        var other = own! with { Columns = [own.Columns[0] with { Moments = [.. own.Columns[0].Moments!.Select(sums => sums.Plus(sums))] }] };
+        var other = own! with
+        {
+            Columns = [own.Columns[0] with { Moments = [.. own.Columns[0].Moments!.Select(sums => sums.Plus(sums))] }],
+        };
 
         var merged = DescriptionMerge.Of([new("rows", own), new("others", other)]).Description;
         var rows = (await datasets.LoadAsync(dataset, merged, TestContext.Current.CancellationToken)).Rows;
@@ -298,7 +324,14 @@ var learned = new HashSet<float>();
             await collector.UntilAsync(status => status.Rows == 4);
 
             // Of the largest values only the last is known, and the mean of those known stands for the others.
-            var standardized = await collector.LoadAsync(s_rows with { Standardize = new() { Kind = "local" } }, TimeSpan.Zero, TestContext.Current.CancellationToken);
+            var standardized = await collector.LoadAsync(
+                s_rows with
+                {
+                    Standardize = new() { Kind = "local" },
+                },
+                TimeSpan.Zero,
+                TestContext.Current.CancellationToken
+            );
             Assert.Equal([0f, 0f, 0f, 0f], standardized.Features.ToArray().Where((_, index) => index % 2 == 0));
         }
 
@@ -345,7 +378,10 @@ var learned = new HashSet<float>();
 
         await using var last = await StartAsync(settings);
         Assert.Equal([("bad", 2), ("worn", 1)], await CountsAsync(last));
-        Assert.Equal([2f, 3f, 4f], (await last.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray().Order());
+        Assert.Equal(
+            [2f, 3f, 4f],
+            (await last.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken)).Features.ToArray().Order()
+        );
     }
 
     [Fact]
@@ -367,7 +403,9 @@ var learned = new HashSet<float>();
         settings.Reservoir.Least = 2;
         await using var collector = await StartAsync(settings);
 
-        var error = await Assert.ThrowsAsync<DatasetException>(() => collector.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<DatasetException>(() =>
+            collector.LoadAsync(s_rows, TimeSpan.Zero, TestContext.Current.CancellationToken)
+        );
 
         Assert.Contains("'rows' has 0 rows of telemetry after 0 s and needs 2", error.Message, StringComparison.Ordinal);
         Assert.False(collector.Has(new("others")));
@@ -384,21 +422,24 @@ var learned = new HashSet<float>();
         Assert.False(collector.Has(new("rows")));
     }
 
-    private static TelemetrySettings Settings() => new()
-    {
-        Name = "rows",
-        Filter = "plant/+/x",
-        Fields = ["x"],
-        DeviceLevel = 1,
-        Window = new() { Samples = 2 },
-        Features = ["mean"],
-        Classes = ["good", "bad"],
-        Label = new() { Topic = "plant/+/label" },
-        Reservoir = new() { Capacity = 8, Seed = 5 },
-    };
+    private static TelemetrySettings Settings() =>
+        new()
+        {
+            Name = "rows",
+            Filter = "plant/+/x",
+            Fields = ["x"],
+            DeviceLevel = 1,
+            Window = new() { Samples = 2 },
+            Features = ["mean"],
+            Classes = ["good", "bad"],
+            Label = new() { Topic = "plant/+/label" },
+            Reservoir = new() { Capacity = 8, Seed = 5 },
+        };
 
     private static async Task<IEnumerable<(string Class, int Rows)>> CountsAsync(TelemetryCollector collector) =>
-        (await collector.StatusAsync(TestContext.Current.CancellationToken))[0].RowsByClass.Select(static rows => (rows.Key, rows.Value)).Order();
+        (await collector.StatusAsync(TestContext.Current.CancellationToken))[0]
+            .RowsByClass.Select(static rows => (rows.Key, rows.Value))
+            .Order();
 
     private async Task<TelemetryCollector> StartAsync(TelemetrySettings settings, IStateStore? store = null)
     {

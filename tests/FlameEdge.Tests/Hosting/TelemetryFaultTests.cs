@@ -112,16 +112,10 @@ public sealed class TelemetryFaultTests : IAsyncLifetime
 
         public NamedClass? Name(string? device, ReadOnlySpan<float> window) => null;
 
-        public void Begin(RowForm form)
-        {
-        }
+        public void Begin(RowForm form) { }
 
-        public void Learn(string? device, float[] window, string name)
-        {
-        }
+        public void Learn(string? device, float[] window, string name) { }
 
-        public void Learn(IReadOnlyList<AnsweredWindows> answers)
-        {
-        }
+        public void Learn(IReadOnlyList<AnsweredWindows> answers) { }
     }
 }

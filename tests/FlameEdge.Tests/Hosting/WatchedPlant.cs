@@ -34,20 +34,23 @@ internal sealed class WatchedPlant : IAsyncDisposable
     public WatchedPlant()
     {
         Collector = new(Feed, Disk, Time, Log.Enqueue);
-        _monitors = new(Collector, new()
-        {
-            Agent = new("line-1"),
-            Board = new TestBoard { Posted = NoteAlarm },
-            State = Disk,
-            DataFolder = ".",
-            Open = static (_, _, _, _) => throw new NotSupportedException(),
-            IsListening = () => Interlocked.Increment(ref _turns) > 0 && IsListening,
-            BrokerQuiet = () => BrokerHeardAt is { } heardAt ? Time.GetElapsedTime(heardAt) : TimeSpan.Zero,
-            Ping = () => Interlocked.Increment(ref _pings),
-            Refuse = static (_, _, _) => Task.CompletedTask,
-            Tell = Log.Enqueue,
-            Time = Time,
-        });
+        _monitors = new(
+            Collector,
+            new()
+            {
+                Agent = new("line-1"),
+                Board = new TestBoard { Posted = NoteAlarm },
+                State = Disk,
+                DataFolder = ".",
+                Open = static (_, _, _, _) => throw new NotSupportedException(),
+                IsListening = () => Interlocked.Increment(ref _turns) > 0 && IsListening,
+                BrokerQuiet = () => BrokerHeardAt is { } heardAt ? Time.GetElapsedTime(heardAt) : TimeSpan.Zero,
+                Ping = () => Interlocked.Increment(ref _pings),
+                Refuse = static (_, _, _) => Task.CompletedTask,
+                Tell = Log.Enqueue,
+                Time = Time,
+            }
+        );
     }
 
     public FakeTimeProvider Time { get; } = new(new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero));

@@ -15,7 +15,8 @@ public sealed class CodeLimitsTests
     [InlineData(@"SuppressThrowing|ContinueWith\(|_ = [\w.]+(Async|\.Run)\(", 3)]
     public void Few_places_wait_by_hand(string pattern, int most)
     {
-        var places = Sources.Where(path => Path.GetFileName(Path.GetDirectoryName(path)) != "Waiting")
+        var places = Sources
+            .Where(path => Path.GetFileName(Path.GetDirectoryName(path)) != "Waiting")
             .SelectMany(path => File.ReadLines(path).Select((line, index) => (Line: line, Place: $"{Path.GetFileName(path)}:{index + 1}")))
             .Where(line => Regex.IsMatch(line.Line, pattern, RegexOptions.ExplicitCapture, SourceTree.RegexBound))
             .Select(line => line.Place)

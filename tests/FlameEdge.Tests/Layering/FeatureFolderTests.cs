@@ -51,7 +51,12 @@ public partial class FeatureFolderTests
     [Fact]
     public void Only_the_file_of_all_features_names_a_feature_outside_its_folder()
     {
-        var broken = Uses.Where(use => s_features.Contains(use.Used) && !s_features.Contains(use.Folder) && use.File != nameof(s_features) && !s_exceptions.ContainsKey((use.File, use.Used)));
+        var broken = Uses.Where(use =>
+            s_features.Contains(use.Used)
+            && !s_features.Contains(use.Folder)
+            && use.File != nameof(s_features)
+            && !s_exceptions.ContainsKey((use.File, use.Used))
+        );
 
         Assert.Empty(broken.Select(use => use.Place));
     }
@@ -59,7 +64,12 @@ public partial class FeatureFolderTests
     [Fact]
     public void A_folder_uses_those_below_it()
     {
-        var broken = Uses.Where(use => LevelOf(use.Folder) is { } level && LevelOf(use.Used) >= level && !(level == 0 && LevelOf(use.Used) == 0) && !s_exceptions.ContainsKey((use.File, use.Used)));
+        var broken = Uses.Where(use =>
+            LevelOf(use.Folder) is { } level
+            && LevelOf(use.Used) >= level
+            && !(level == 0 && LevelOf(use.Used) == 0)
+            && !s_exceptions.ContainsKey((use.File, use.Used))
+        );
 
         Assert.Empty(broken.Select(use => use.Place));
     }
@@ -74,11 +84,20 @@ public partial class FeatureFolderTests
 
     [Fact]
     public void Every_folder_has_its_place() =>
-        Assert.Empty(Directory.EnumerateDirectories(s_federated).Select(path => Path.GetFileName(path)).Except(s_order.SelectMany(level => level)));
+        Assert.Empty(
+            Directory.EnumerateDirectories(s_federated).Select(path => Path.GetFileName(path)).Except(s_order.SelectMany(level => level))
+        );
 
     // Corrections and rules are part of the mathematics that they stand in.
-    private static int? LevelOf(string folder) => folder is "Corrections" or "Robust" ? 0 : Array.FindIndex(s_order, level => level.Contains(folder)) is >= 0 and var index ? index : null;
+    private static int? LevelOf(string folder) =>
+        folder is "Corrections" or "Robust" ? 0
+        : Array.FindIndex(s_order, level => level.Contains(folder)) is >= 0 and var index ? index
+        : null;
 
-    [GeneratedRegex(@"(^\s*using FlameEdge\.Federated\.(Aggregation\.)?|(?<![\w.""])(?=[A-Z]\w+\.[A-Z]))(?<folder>[A-Z]\w+)", RegexOptions.ExplicitCapture, SourceTree.RegexBoundMilliseconds)]
+    [GeneratedRegex(
+        @"(^\s*using FlameEdge\.Federated\.(Aggregation\.)?|(?<![\w.""])(?=[A-Z]\w+\.[A-Z]))(?<folder>[A-Z]\w+)",
+        RegexOptions.ExplicitCapture,
+        SourceTree.RegexBoundMilliseconds
+    )]
     private static partial Regex Name();
 }

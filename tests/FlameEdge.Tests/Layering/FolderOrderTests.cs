@@ -13,20 +13,32 @@ public partial class FolderOrderTests
         ["Control"] = "., Content, Fleet | Gates, Jobs, Profiles",
         ["Data"] = ". | Csv, Released, Vibration | Loading",
         ["Hosting"] = ". | Agents",
-        ["Live"] = "., Answers, Detecting | Settings | Classifying, History, Questions | Numbers "
+        ["Live"] =
+            "., Answers, Detecting | Settings | Classifying, History, Questions | Numbers "
             + "| Devices | HomeAssistant, Notifying | Running | Playing",
         ["Models"] = "Description | . | Declared",
         ["Parameters"] = ". | Codecs",
         ["Telemetry"] = ". | Payloads, Readings | Collecting | Finding",
         ["Topology"] = ". | Reading | Checks | Flame",
-        ["Collaborative"] = "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance | Drift | . | "
+        ["Collaborative"] =
+            "Snapshots | Streams, Networks | Packets | Boosting | Directory, Significance | Drift | . | "
             + "Relative | Regression, Stored, Live | Messages | Roles, Bench",
     };
 
     // Where a type lies, by its full name: a few public ones keep the namespace of their first release in another folder.
-    private static readonly Dictionary<string, string> s_folders = SourceTree.Files(Path.Combine(SourceTree.Root, "src", "FlameEdge"), "*.cs")
-        .SelectMany(path => TypesOf(File.ReadAllText(path)).Select(name => (Name: name, Folder: Path.GetRelativePath(Path.Combine(SourceTree.Root, "src", "FlameEdge"), Path.GetDirectoryName(path)!))))
-        .DistinctBy(type => type.Name).ToDictionary(type => type.Name, type => type.Folder, StringComparer.Ordinal);
+    private static readonly Dictionary<string, string> s_folders = SourceTree
+        .Files(Path.Combine(SourceTree.Root, "src", "FlameEdge"), "*.cs")
+        .SelectMany(path =>
+            TypesOf(File.ReadAllText(path))
+                .Select(name =>
+                    (
+                        Name: name,
+                        Folder: Path.GetRelativePath(Path.Combine(SourceTree.Root, "src", "FlameEdge"), Path.GetDirectoryName(path)!)
+                    )
+                )
+        )
+        .DistinctBy(type => type.Name)
+        .ToDictionary(type => type.Name, type => type.Folder, StringComparer.Ordinal);
 
     public static TheoryData<string> Large => [.. s_orders.Keys];
 
@@ -44,7 +56,8 @@ public partial class FolderOrderTests
     [Fact]
     public void A_type_uses_only_lower_layers_whatever_its_namespace()
     {
-        var broken = CoreTypes.SelectMany(type => TypeUses.Of(type).Select(used => (Type: type, Used: used)))
+        var broken = CoreTypes
+            .SelectMany(type => TypeUses.Of(type).Select(used => (Type: type, Used: used)))
             .Where(use => TopOf(use.Type) is { } from && TopOf(use.Used) is { } to && from != to && LayerOf(to) >= LayerOf(from))
             .Select(use => $"{use.Type.FullName} uses {use.Used.FullName}");
 
@@ -57,7 +70,10 @@ public partial class FolderOrderTests
     [MemberData(nameof(Large))]
     public void Every_folder_inside_has_its_place(string large)
     {
-        var inside = Directory.EnumerateDirectories(Path.Combine(SourceTree.Root, "src", "FlameEdge", large)).Select(path => Path.GetFileName(path)).Append(".");
+        var inside = Directory
+            .EnumerateDirectories(Path.Combine(SourceTree.Root, "src", "FlameEdge", large))
+            .Select(path => Path.GetFileName(path))
+            .Append(".");
 
         Assert.Equal(inside.Order(StringComparer.Ordinal), Ranks(large).Keys.Order(StringComparer.Ordinal));
     }
@@ -69,7 +85,10 @@ public partial class FolderOrderTests
         var ranks = Ranks(large);
         var types = CoreTypes.Where(type => TopOf(type) == large).ToArray();
 
-        var broken = types.SelectMany(type => TypeUses.Of(type).Select(used => (Type: type, From: PlaceIn(large, type)!, Used: used, To: PlaceIn(large, used))))
+        var broken = types
+            .SelectMany(type =>
+                TypeUses.Of(type).Select(used => (Type: type, From: PlaceIn(large, type)!, Used: used, To: PlaceIn(large, used)))
+            )
             .Where(use => use.To is not null && use.To != use.From && ranks[use.To] >= ranks[use.From])
             .Select(use => $"{use.From}/{use.Type.Name} uses {use.To}/{use.Used.Name}");
 
@@ -89,23 +108,38 @@ public partial class FolderOrderTests
     }
 
     private static Dictionary<string, int> Ranks(string large) =>
-        s_orders[large].Split('|').SelectMany((bar, rank) => bar.Split(',').Select(folder => (Folder: folder.Trim(), rank))).ToDictionary(place => place.Folder, place => place.rank, StringComparer.Ordinal);
+        s_orders[large]
+            .Split('|')
+            .SelectMany((bar, rank) => bar.Split(',').Select(folder => (Folder: folder.Trim(), rank)))
+            .ToDictionary(place => place.Folder, place => place.rank, StringComparer.Ordinal);
 
     private static string? TopOf(Type type) =>
         s_folders.GetValueOrDefault($"{type.Namespace}.{type.Name.Split('`')[0]}")?.Split(Path.DirectorySeparatorChar)[0];
 
     /// <summary>The folder inside the large one, null for a type from elsewhere. Folders further inside belong to it.</summary>
     private static string? PlaceIn(string large, Type type) =>
-        s_folders.GetValueOrDefault($"{type.Namespace}.{type.Name.Split('`')[0]}")?.Split(Path.DirectorySeparatorChar) is [var first, .. var rest] && first == large
-            ? rest is [var inside, ..] ? inside : "."
+        s_folders.GetValueOrDefault($"{type.Namespace}.{type.Name.Split('`')[0]}")?.Split(Path.DirectorySeparatorChar)
+            is [var first, .. var rest]
+        && first == large
+            ? rest is [var inside, ..]
+                ? inside
+                : "."
             : null;
 
     private static IEnumerable<string> TypesOf(string source) =>
         Declaration().Matches(source).Select(type => $"{Namespace().Match(source).Groups["name"].Value}.{type.Groups["name"].Value}");
 
-    [GeneratedRegex(@"^namespace (?<name>[\w.]+);", RegexOptions.Multiline | RegexOptions.ExplicitCapture, SourceTree.RegexBoundMilliseconds)]
+    [GeneratedRegex(
+        @"^namespace (?<name>[\w.]+);",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture,
+        SourceTree.RegexBoundMilliseconds
+    )]
     private static partial Regex Namespace();
 
-    [GeneratedRegex(@"^[a-z][a-z ]*? (class|struct|interface|enum|record struct|record class|record|delegate [^(]+?) (?<name>\w+)(?=[\s(<:;{])", RegexOptions.Multiline | RegexOptions.ExplicitCapture, SourceTree.RegexBoundMilliseconds)]
+    [GeneratedRegex(
+        @"^[a-z][a-z ]*? (class|struct|interface|enum|record struct|record class|record|delegate [^(]+?) (?<name>\w+)(?=[\s(<:;{])",
+        RegexOptions.Multiline | RegexOptions.ExplicitCapture,
+        SourceTree.RegexBoundMilliseconds
+    )]
     private static partial Regex Declaration();
 }

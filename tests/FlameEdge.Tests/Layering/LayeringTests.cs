@@ -72,9 +72,21 @@ public partial class LayeringTests
         ["Topology/SpecProblems.cs"] = "Topology.Reading",
     };
 
-    private static readonly HashSet<(string Folder, string Type)> s_coreTypes = [.. typeof(ParameterSet).Assembly.GetTypes()
-        .Where(type => type is { IsNested: false, Namespace: not null } && type.Namespace.StartsWith("FlameEdge.", StringComparison.Ordinal))
-        .SelectMany(type => (IEnumerable<(string, string)>)[(type.Namespace!.Split('.')[1], type.Name.Split('`')[0]), (type.Namespace.Split('.')[1], type.Namespace.Split('.')[^1])])];
+    private static readonly HashSet<(string Folder, string Type)> s_coreTypes =
+    [
+        .. typeof(ParameterSet)
+            .Assembly.GetTypes()
+            .Where(type =>
+                type is { IsNested: false, Namespace: not null } && type.Namespace.StartsWith("FlameEdge.", StringComparison.Ordinal)
+            )
+            .SelectMany(type =>
+                (IEnumerable<(string, string)>)
+                    [
+                        (type.Namespace!.Split('.')[1], type.Name.Split('`')[0]),
+                        (type.Namespace.Split('.')[1], type.Namespace.Split('.')[^1]),
+                    ]
+            ),
+    ];
 
     public static TheoryData<string> Projects => [.. SourceTree.Projects];
 
@@ -84,7 +96,10 @@ public partial class LayeringTests
     {
         var references = References(project, "ProjectReference").Select(path => Path.GetFileNameWithoutExtension(path)).ToArray();
 
-        string[] allowed = project == "FlameEdge" ? [] : s_adapters.Contains(project) ? ["FlameEdge"] : s_hosts[project];
+        string[] allowed =
+            project == "FlameEdge" ? []
+            : s_adapters.Contains(project) ? ["FlameEdge"]
+            : s_hosts[project];
         Assert.Empty(references.Except(allowed));
     }
 
@@ -92,7 +107,10 @@ public partial class LayeringTests
     [MemberData(nameof(Projects))]
     public void A_technology_is_named_by_one_project(string project)
     {
-        var foreign = s_owners.Where(owner => owner.Value != project && !(project == "FlameEdge.Cli" && owner.Value == "FlameEdge.Agent")).Select(owner => owner.Key).ToArray();
+        var foreign = s_owners
+            .Where(owner => owner.Value != project && !(project == "FlameEdge.Cli" && owner.Value == "FlameEdge.Agent"))
+            .Select(owner => owner.Key)
+            .ToArray();
 
         Assert.DoesNotContain(References(project, "PackageReference"), package => foreign.Any(name => IsOf(package, name)));
         Assert.DoesNotContain(SourceTree.Lines(project), line => foreign.Any(name => Names(line.Text, name)));
@@ -101,8 +119,13 @@ public partial class LayeringTests
     [Fact]
     public void A_package_is_referenced_by_one_project()
     {
-        var packages = SourceTree.Projects.SelectMany(project => References(project, "PackageReference").Distinct())
-            .Where(package => !package.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal) && !package.StartsWith("System.IO.", StringComparison.Ordinal) && !package.StartsWith("System.Numerics.", StringComparison.Ordinal));
+        var packages = SourceTree
+            .Projects.SelectMany(project => References(project, "PackageReference").Distinct())
+            .Where(package =>
+                !package.StartsWith("Microsoft.Extensions.", StringComparison.Ordinal)
+                && !package.StartsWith("System.IO.", StringComparison.Ordinal)
+                && !package.StartsWith("System.Numerics.", StringComparison.Ordinal)
+            );
 
         Assert.DoesNotContain(packages.CountBy(package => package), count => count.Value > 1);
     }
@@ -121,12 +144,16 @@ public partial class LayeringTests
     [InlineData("src/FlameEdge.Cli/FlameEdge.Cli.csproj")]
     [InlineData("samples/my-own-role/MyOwnRole.csproj")]
     public void A_program_publishes_as_native_code(string project) =>
-        Assert.Contains(XDocument.Load(Path.Combine(SourceTree.Root, project)).Descendants("Import"), import => import.Attribute("Project")!.Value.EndsWith("NativeProgram.props", StringComparison.Ordinal)); // An import names something.
+        Assert.Contains(XDocument.Load(Path.Combine(SourceTree.Root, project)).Descendants("Import"), import =>
+            import.Attribute("Project")!.Value.EndsWith("NativeProgram.props", StringComparison.Ordinal)
+        ); // An import names something.
 
     [Fact]
     public void Who_carries_libtorch_cures_its_binding()
     {
-        var carriers = SourceTree.Files(SourceTree.Root, "*.csproj").Select(path => (Path: path, Text: File.ReadAllText(path)))
+        var carriers = SourceTree
+            .Files(SourceTree.Root, "*.csproj")
+            .Select(path => (Path: path, Text: File.ReadAllText(path)))
             .Where(project => project.Text.Contains("\"libtorch-", StringComparison.Ordinal));
 
         Assert.All(carriers, project =>
@@ -138,20 +165,28 @@ public partial class LayeringTests
 
     [Fact]
     public void Every_folder_of_the_core_has_its_layer() =>
-        Assert.Empty(Directory.EnumerateDirectories(Path.Combine(SourceTree.Root, "src", "FlameEdge"))
-            .Select(path => Path.GetFileName(path)).Except(["bin", "obj", .. CoreLayers.All.SelectMany(layer => layer)]));
+        Assert.Empty(
+            Directory
+                .EnumerateDirectories(Path.Combine(SourceTree.Root, "src", "FlameEdge"))
+                .Select(path => Path.GetFileName(path))
+                .Except(["bin", "obj", .. CoreLayers.All.SelectMany(layer => layer)])
+        );
 
     [Fact]
     public void A_folder_of_the_core_uses_lower_ones_only()
     {
         var broken = new List<string>();
-        foreach (var (rank, folder) in CoreLayers.All.SelectMany((layer, rank) => layer.Select(folder => (rank, folder)))
-            .Where(pair => Directory.Exists(Path.Combine(SourceTree.Root, "src", "FlameEdge", pair.folder))))
+        foreach (
+            var (rank, folder) in CoreLayers
+                .All.SelectMany((layer, rank) => layer.Select(folder => (rank, folder)))
+                .Where(pair => Directory.Exists(Path.Combine(SourceTree.Root, "src", "FlameEdge", pair.folder)))
+        )
         {
             string[] forbidden = [.. CoreLayers.All.Skip(rank).SelectMany(layer => layer).Where(other => other != folder)];
             var lines = SourceTree.Lines("FlameEdge", folder).Where(line => !NamesKeptNamespace(line.Text));
-            broken.AddRange(lines.Where(line => Used(line.Text).Any(forbidden.Contains))
-                .Select(line => $"{line.Place}: {line.Text.Trim()}"));
+            broken.AddRange(
+                lines.Where(line => Used(line.Text).Any(forbidden.Contains)).Select(line => $"{line.Place}: {line.Text.Trim()}")
+            );
         }
 
         Assert.Empty(broken);
@@ -164,17 +199,21 @@ public partial class LayeringTests
     [InlineData("    var nearest = Topology.Reading.NearestName.Of(name, names);", "Topology")]
     [InlineData("    Parameters.Replace(file, problems);", null)]
     [InlineData("    await context.State.CommitAsync(changes);", null)]
-    public void The_rule_sees_usings_and_qualified_names(string line, string? folder) => Assert.Equal(folder is null ? [] : [folder], Used(line));
+    public void The_rule_sees_usings_and_qualified_names(string line, string? folder) =>
+        Assert.Equal(folder is null ? [] : [folder], Used(line));
 
     [Theory]
     [MemberData(nameof(Projects))]
     public void A_folder_is_a_namespace(string project)
     {
         var source = Path.Combine(SourceTree.Root, "src", project);
-        var broken = SourceTree.Files(source, "*.cs")
+        var broken = SourceTree
+            .Files(source, "*.cs")
             .Select(path => (Path: path, Namespace: Namespace().Match(File.ReadAllText(path))))
             .Where(file => file.Namespace.Success && file.Namespace.Groups["name"].Value != Expected(file.Path))
-            .Select(file => $"{Path.GetRelativePath(source, file.Path).Replace(Path.DirectorySeparatorChar, '/')}: {file.Namespace.Groups["name"].Value}");
+            .Select(file =>
+                $"{Path.GetRelativePath(source, file.Path).Replace(Path.DirectorySeparatorChar, '/')}: {file.Namespace.Groups["name"].Value}"
+            );
 
         Assert.Equal(
             project switch
@@ -183,17 +222,28 @@ public partial class LayeringTests
                 "FlameEdge.Sdk" => ["Services/FlameEdgeServices.cs: Microsoft.Extensions.DependencyInjection"], // Where .NET programs find it without a using.
                 _ => [],
             },
-            broken);
+            broken
+        );
 
-        string Expected(string path) => string.Join('.', Path.GetRelativePath(source, path).Split(Path.DirectorySeparatorChar)[..^1].Prepend(project == "FlameEdge.Sdk" ? "FlameEdge" : project));
+        string Expected(string path) =>
+            string.Join(
+                '.',
+                Path.GetRelativePath(source, path)
+                    .Split(Path.DirectorySeparatorChar)[..^1]
+                    .Prepend(project == "FlameEdge.Sdk" ? "FlameEdge" : project)
+            );
     }
 
     [Fact]
     public void No_file_knows_a_developers_machine()
     {
-        var broken = SourceTree.Files(SourceTree.Root)
+        var broken = SourceTree
+            .Files(SourceTree.Root)
             .Where(path => !IsBinary(path))
-            .SelectMany(path => File.ReadLines(path).Select((line, index) => (Place: $"{Path.GetRelativePath(SourceTree.Root, path)}:{index + 1}", Line: line)))
+            .SelectMany(path =>
+                File.ReadLines(path)
+                    .Select((line, index) => (Place: $"{Path.GetRelativePath(SourceTree.Root, path)}:{index + 1}", Line: line))
+            )
             .Where(line => MachinePath().IsMatch(line.Line) || Registry().IsMatch(line.Line))
             .Select(line => $"{line.Place}: {line.Line.Trim()}");
 
@@ -206,18 +256,32 @@ public partial class LayeringTests
         || line.EndsWith(" FlameEdge.Hosting.Monitoring;", StringComparison.Ordinal);
 
     private static string[] References(string project, string kind) =>
-        [.. XDocument.Load(SourceTree.ProjectFile(project)).Descendants(kind).Attributes("Include").Select(include => include.Value.Replace('\\', '/'))];
+        [
+            .. XDocument
+                .Load(SourceTree.ProjectFile(project))
+                .Descendants(kind)
+                .Attributes("Include")
+                .Select(include => include.Value.Replace('\\', '/')),
+        ];
 
     private static bool IsOf(string package, string name) => package == name || package.StartsWith(name + ".", StringComparison.Ordinal);
 
     private static bool Names(string line, string name) =>
-        Regex.IsMatch(line, $@"(?<![\w.""-]){Regex.Escape(name)}\.[A-Z]|^\s*(global )?using (static )?{Regex.Escape(name)}\s*[.;]", RegexOptions.None, SourceTree.RegexBound);
+        Regex.IsMatch(
+            line,
+            $@"(?<![\w.""-]){Regex.Escape(name)}\.[A-Z]|^\s*(global )?using (static )?{Regex.Escape(name)}\s*[.;]",
+            RegexOptions.None,
+            SourceTree.RegexBound
+        );
 
     /// <summary>Folders of the core that a line names: in a using, or before the name of a type that stands there.</summary>
     private static IEnumerable<string> Used(string line) =>
         Using().Match(line) is { Success: true } match
             ? [match.Groups["folder"].Value]
-            : Qualified().Matches(line).Where(one => one.Groups["root"].Success || s_coreTypes.Contains((one.Groups["folder"].Value, one.Groups["type"].Value))).Select(one => one.Groups["folder"].Value);
+            : Qualified()
+                .Matches(line)
+                .Where(one => one.Groups["root"].Success || s_coreTypes.Contains((one.Groups["folder"].Value, one.Groups["type"].Value)))
+                .Select(one => one.Groups["folder"].Value);
 
     private static bool IsBinary(string path)
     {
@@ -229,7 +293,11 @@ public partial class LayeringTests
     [GeneratedRegex(@"^\s*(?:global )?using (?:static )?(?:\w+ = )?FlameEdge\.(?<folder>\w+)", RegexOptions.ExplicitCapture, Bound)]
     private static partial Regex Using();
 
-    [GeneratedRegex(@"(?<![\w.])(?<root>FlameEdge\.)?(?<folder>[A-Z]\w+)(\.[A-Z]\w+)*?\.(?<type>[A-Z]\w+)", RegexOptions.ExplicitCapture, Bound)]
+    [GeneratedRegex(
+        @"(?<![\w.])(?<root>FlameEdge\.)?(?<folder>[A-Z]\w+)(\.[A-Z]\w+)*?\.(?<type>[A-Z]\w+)",
+        RegexOptions.ExplicitCapture,
+        Bound
+    )]
     private static partial Regex Qualified();
 
     [GeneratedRegex(@"^namespace (?<name>[\w.]+);", RegexOptions.Multiline | RegexOptions.ExplicitCapture, Bound)]

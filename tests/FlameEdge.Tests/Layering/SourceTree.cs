@@ -19,14 +19,26 @@ internal static class SourceTree
     public static string Root => SharedData.RepositoryRoot;
 
     /// <summary>Names of the projects in <c>src/</c>. What a template holds is the start of a user's program.</summary>
-    public static IEnumerable<string> Projects => Directory.EnumerateDirectories(Path.Combine(Root, "src")).Select(path => Path.GetFileName(path)).Where(static name => name != "FlameEdge.Templates").Order(StringComparer.Ordinal);
+    public static IEnumerable<string> Projects =>
+        Directory
+            .EnumerateDirectories(Path.Combine(Root, "src"))
+            .Select(path => Path.GetFileName(path))
+            .Where(static name => name != "FlameEdge.Templates")
+            .Order(StringComparer.Ordinal);
 
     public static string ProjectFile(string project) => Path.Combine(Root, "src", project, project + ".csproj");
 
     /// <summary>All files below a folder of the repository.</summary>
     public static IEnumerable<string> Files(string folder, string pattern = "*") =>
-        Directory.EnumerateFiles(folder, pattern).Where(path => !s_skipped.Contains(Path.GetFileName(path)))
-            .Concat(Directory.EnumerateDirectories(folder).Where(child => !s_skipped.Contains(Path.GetFileName(child))).SelectMany(child => Files(child, pattern)))
+        Directory
+            .EnumerateFiles(folder, pattern)
+            .Where(path => !s_skipped.Contains(Path.GetFileName(path)))
+            .Concat(
+                Directory
+                    .EnumerateDirectories(folder)
+                    .Where(child => !s_skipped.Contains(Path.GetFileName(child)))
+                    .SelectMany(child => Files(child, pattern))
+            )
             .Order(StringComparer.Ordinal);
 
     /// <summary>The C# lines of a project, or of a folder of it.</summary>
@@ -35,5 +47,12 @@ internal static class SourceTree
 
     /// <summary>The C# lines of a file.</summary>
     private static IEnumerable<SourceLine> LinesOf(string path) =>
-        File.ReadLines(path).Select((line, index) => new SourceLine($"{Path.GetRelativePath(Root, path)}:{index + 1}", Regex.Replace(line, "(?<=^|[^:])//.*$", string.Empty, RegexOptions.None, RegexBound)));
+        File.ReadLines(path)
+            .Select(
+                (line, index) =>
+                    new SourceLine(
+                        $"{Path.GetRelativePath(Root, path)}:{index + 1}",
+                        Regex.Replace(line, "(?<=^|[^:])//.*$", string.Empty, RegexOptions.None, RegexBound)
+                    )
+            );
 }

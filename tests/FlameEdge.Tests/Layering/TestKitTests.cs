@@ -25,13 +25,13 @@ public class TestKitTests
     }
 
     private static List<(string Place, bool HasComment)> Find(string pattern, string except) =>
-    [
-        .. from path in SourceTree.Files(Path.Combine(SourceTree.Root, "tests"), "*.cs")
-           let name = Path.GetRelativePath(SourceTree.Root, path)
-           where !name.StartsWith(Path.Combine("tests", except), StringComparison.Ordinal)
-           let lines = File.ReadAllLines(path)
-           from index in Enumerable.Range(0, lines.Length)
-           where Regex.IsMatch(lines[index], pattern, RegexOptions.None, SourceTree.RegexBound)
-           select ($"{name}:{index + 1}", $"{lines[index - 1]}{lines[index]}".Contains("// ", StringComparison.Ordinal)),
-    ];
+        [
+            .. from path in SourceTree.Files(Path.Combine(SourceTree.Root, "tests"), "*.cs")
+            let name = Path.GetRelativePath(SourceTree.Root, path)
+            where !name.StartsWith(Path.Combine("tests", except), StringComparison.Ordinal)
+            let lines = File.ReadAllLines(path)
+            from index in Enumerable.Range(0, lines.Length)
+            where Regex.IsMatch(lines[index], pattern, RegexOptions.None, SourceTree.RegexBound)
+            select ($"{name}:{index + 1}", $"{lines[index - 1]}{lines[index]}".Contains("// ", StringComparison.Ordinal)),
+        ];
 }

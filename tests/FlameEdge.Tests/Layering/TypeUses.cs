@@ -7,9 +7,13 @@ namespace FlameEdge.Tests.Layering;
 /// <summary>The types that a compiled type names: in its signatures and in the code of its methods. Constants are copied by the compiler, so they are not seen.</summary>
 internal static class TypeUses
 {
-    private const BindingFlags Own = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
+    private const BindingFlags Own =
+        BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static | BindingFlags.DeclaredOnly;
 
-    private static readonly Dictionary<short, OpCode> s_codes = typeof(OpCodes).GetFields().Select(field => (OpCode)field.GetValue(null)!).ToDictionary(code => code.Value);
+    private static readonly Dictionary<short, OpCode> s_codes = typeof(OpCodes)
+        .GetFields()
+        .Select(field => (OpCode)field.GetValue(null)!)
+        .ToDictionary(code => code.Value);
 
     /// <summary>Top-level types of the same assembly; those that are nested in <paramref name="type"/> count as part of it.</summary>
     public static IReadOnlySet<Type> Of(Type type)
@@ -61,7 +65,9 @@ internal static class TypeUses
         {
             var opCode = s_codes[code[0] == 0xFE ? BinaryPrimitives.ReadInt16BigEndian(code) : code[0]];
             code = code[opCode.Size..];
-            if (opCode.OperandType is OperandType.InlineField or OperandType.InlineMethod or OperandType.InlineTok or OperandType.InlineType)
+            if (
+                opCode.OperandType is OperandType.InlineField or OperandType.InlineMethod or OperandType.InlineTok or OperandType.InlineType
+            )
             {
                 var member = method.Module.ResolveMember(BinaryPrimitives.ReadInt32LittleEndian(code), typeArguments, methodArguments);
                 Note(member as Type ?? member?.DeclaringType, found);
@@ -75,15 +81,16 @@ internal static class TypeUses
         }
     }
 
-    private static int SizeOf(OperandType operand, ReadOnlySpan<byte> code) => operand switch
-    {
-        OperandType.InlineNone => 0,
-        OperandType.ShortInlineBrTarget or OperandType.ShortInlineI or OperandType.ShortInlineVar => 1,
-        OperandType.InlineVar => 2,
-        OperandType.InlineI8 or OperandType.InlineR => 8,
-        OperandType.InlineSwitch => 4 + (4 * BinaryPrimitives.ReadInt32LittleEndian(code)),
-        _ => 4,
-    };
+    private static int SizeOf(OperandType operand, ReadOnlySpan<byte> code) =>
+        operand switch
+        {
+            OperandType.InlineNone => 0,
+            OperandType.ShortInlineBrTarget or OperandType.ShortInlineI or OperandType.ShortInlineVar => 1,
+            OperandType.InlineVar => 2,
+            OperandType.InlineI8 or OperandType.InlineR => 8,
+            OperandType.InlineSwitch => 4 + (4 * BinaryPrimitives.ReadInt32LittleEndian(code)),
+            _ => 4,
+        };
 
     private static void Note(Type? type, HashSet<Type> found)
     {

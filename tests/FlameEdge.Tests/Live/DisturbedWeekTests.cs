@@ -80,12 +80,19 @@ public sealed class DisturbedWeekTests
         Assert.True(delay >= earliest && delay <= unheard + Lateness, $"seed {seed}: {disturbed} for {calm}, {unheard} min unheard");
     }
 
-    private static string KindOf(Fault fault) => fault switch { Fault.TooWarm => "unusual", Fault.WarmClass => "class", _ => "silent" };
+    private static string KindOf(Fault fault) =>
+        fault switch
+        {
+            Fault.TooWarm => "unusual",
+            Fault.WarmClass => "class",
+            _ => "silent",
+        };
 
     // One every few hours, and one within the first minutes of each fault and of its end.
     private static List<Outage> OutagesOf(Plan plan, PortableRandom random)
     {
-        var begins = plan.Faults.SelectMany(fault => new[] { fault.From + random.Below(20), fault.From + FaultLasts + random.Below(10) })
+        var begins = plan
+            .Faults.SelectMany(fault => new[] { fault.From + random.Below(20), fault.From + FaultLasts + random.Below(10) })
             .ToList();
         for (var minute = 30; minute < Week; minute += 30 + random.Below(180))
         {
@@ -101,17 +108,35 @@ public sealed class DisturbedWeekTests
     // A lost message moves all later windows of several samples, whatever the agent does. So with such windows, a gateway keeps the
     // messages during an outage. With windows of one sample they are lost.
     private static async Task<PlayedAgent> PlayAsync(
-        Plan plan, string? silentAfter, TelemetryWindow window, List<Outage> outages, PortableRandom? random)
+        Plan plan,
+        string? silentAfter,
+        TelemetryWindow window,
+        List<Outage> outages,
+        PortableRandom? random
+    )
     {
         var dataset = PlayedRoom.Dataset;
         dataset.TimeField = "time";
         dataset.Window = window;
         var kept = new List<string>();
-        var alarm = new AlarmSettings { Classes = ["warm"], RaiseAfter = "22m", ClearAfter = "7m" };
+        var alarm = new AlarmSettings
+        {
+            Classes = ["warm"],
+            RaiseAfter = "22m",
+            ClearAfter = "7m",
+        };
         var agent = new PlayedAgent(
-            dataset, new() { Dataset = "rooms", SilentAfter = silentAfter, Alarm = alarm }, static () => new PlayedRoom.Thermostat());
+            dataset,
+            new()
+            {
+                Dataset = "rooms",
+                SilentAfter = silentAfter,
+                Alarm = alarm,
+            },
+            static () => new PlayedRoom.Thermostat()
+        );
         var late = (string?)null;
-var retained = (string?)null;
+        var retained = (string?)null;
         for (var minute = 1; minute <= Week; minute++)
         {
             agent.Time.Advance(TimeSpan.FromMinutes(1));
@@ -205,7 +230,14 @@ var retained = (string?)null;
         private static string? MessageOf(int minute, Fault? fault, PortableRandom random)
         {
             // One warm sample gives a whole window the class. A window below the limit would raise the alarm "unusual" first.
-            var celsius = Text(fault switch { Fault.TooWarm => 11, Fault.WarmClass => 80, _ => 4 } + random.Uniform(-0.5, 0.5));
+            var celsius = Text(
+                fault switch
+                {
+                    Fault.TooWarm => 11,
+                    Fault.WarmClass => 80,
+                    _ => 4,
+                } + random.Uniform(-0.5, 0.5)
+            );
             var damp = Text(random.Uniform(55, 65));
             var time = 1_772_409_600_000 + (minute * 60_000L);
             return fault switch

@@ -8,7 +8,9 @@ namespace FlameEdge.Tests.Live;
 public sealed class FiveWeeksTests
 {
     private const int Weeks = 5;
-    private const int Replaced = 1, Stopped = 2, Worn = 3;
+    private const int Replaced = 1,
+        Stopped = 2,
+        Worn = 3;
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
 
     /// <summary>A few machines: what every run of the tests plays.</summary>
@@ -22,15 +24,21 @@ public sealed class FiveWeeksTests
 
     private static void Play(int machines)
     {
-        var played = new PlayedMonitor(new MonitorSettings { Dataset = "presses", Alarm = new() { RaiseAfter = "3m", ClearAfter = "3m" } });
+        var played = new PlayedMonitor(
+            new MonitorSettings
+            {
+                Dataset = "presses",
+                Alarm = new() { RaiseAfter = "3m", ClearAfter = "3m" },
+            }
+        );
         var random = new Random(1);
         var names = Enumerable.Range(0, machines).Select(machine => $"press-{machine}").ToList();
         var history = names.ToDictionary(name => name, _ => new Queue<HistoryRow>());
         var levels = names.Select(_ => 1 + (random.NextDouble() * 0.2)).ToArray();
         var falseAlarms = 0;
-var hasFound = false;
-var hasRejected = false;
-var wasSilent = false;
+        var hasFound = false;
+        var hasRejected = false;
+        var wasSilent = false;
         var alarmed = new HashSet<string>();
         for (var minute = 0; minute < Weeks * 7 * 24 * 60; minute++)
         {
@@ -93,7 +101,9 @@ var wasSilent = false;
             }
         }
 
-        Console.WriteLine($"{machines} machines, {Weeks} weeks: {falseAlarms} false alarms, {(double)falseAlarms / machines / Weeks:0.00} a week and machine; {played.Posts} messages");
+        Console.WriteLine(
+            $"{machines} machines, {Weeks} weeks: {falseAlarms} false alarms, {(double)falseAlarms / machines / Weeks:0.00} a week and machine; {played.Posts} messages"
+        );
         Assert.True(hasFound, "the worn machine raised no alarm");
         Assert.True(hasRejected, "the new sensor raised no alarm");
         Assert.False(wasSilent, "a planned stop raised an alarm");
@@ -113,7 +123,8 @@ var wasSilent = false;
     {
         Assert.Null(played.Monitor.Requests.Answer(name, "usual"));
         Assert.True(played.Monitor.Requests.Answers.TryTake(out var answer));
-        var windows = Enumerable.Range(0, 30)
+        var windows = Enumerable
+            .Range(0, 30)
             .Select(_ => new[] { (float)((usualLevel * 3) + 0.8 + Noise(random, 0.05)), (float)(0.3 + Noise(random, 0.01)) });
         played.Monitor.Requests.Judge(answer, [.. windows], isFitDue: false);
     }
@@ -121,5 +132,6 @@ var wasSilent = false;
     // Day and hour as a minute, from the first Monday's midnight.
     private static int Day(int day, int hour) => ((day * 24) + hour) * 60;
 
-    private static double Noise(Random random, double deviation) => deviation * (random.NextDouble() + random.NextDouble() + random.NextDouble() - 1.5) * 2;
+    private static double Noise(Random random, double deviation) =>
+        deviation * (random.NextDouble() + random.NextDouble() + random.NextDouble() - 1.5) * 2;
 }

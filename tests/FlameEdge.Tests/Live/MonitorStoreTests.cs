@@ -22,7 +22,12 @@ public sealed class MonitorStoreTests
     public async Task A_device_is_kept_until_it_is_forgotten()
     {
         var store = new MonitorStore(new MemoryStateStore());
-        var memory = new DeviceMemory { Name = "Press 1", Dataset = "presses", SilentSeconds = 7 };
+        var memory = new DeviceMemory
+        {
+            Name = "Press 1",
+            Dataset = "presses",
+            SilentSeconds = 7,
+        };
         await store.SaveAsync("presses", [("press-1", memory), ("press-2", memory with { Name = "press-2" })], CancellationToken.None);
 
         await store.SaveAsync("presses", [("press-2", null)], CancellationToken.None);

@@ -156,8 +156,11 @@ internal sealed class PlayedAgent
         {
             Ended.Add((Time.Elapsed, topic.Device));
         }
-        else if (json is not null && JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) is { } alarm
-            && (!isOn || raised[^1].Alarm.Time != alarm.Time))
+        else if (
+            json is not null
+            && JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) is { } alarm
+            && (!isOn || raised[^1].Alarm.Time != alarm.Time)
+        )
         {
             Raised.Add((Time.Elapsed, topic.Device, alarm));
         }

@@ -19,12 +19,24 @@ internal sealed class PlayedRun
     private MonitorRun _run;
     private AddedClasses? _added;
 
-    public PlayedRun(MonitorSettings? settings = null, TelemetrySettings? dataset = null, IStateStore? state = null, OpenClassifier? open = null)
+    public PlayedRun(
+        MonitorSettings? settings = null,
+        TelemetrySettings? dataset = null,
+        IStateStore? state = null,
+        OpenClassifier? open = null
+    )
     {
         State = state ?? new MemoryStateStore();
         _open = open ?? (static (_, name, _, _) => throw new ModelMismatchException($"no {name}"));
         _settings = settings ?? new() { Dataset = "presses", SilentAfter = "1h" };
-        Dataset = dataset ?? new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1 };
+        Dataset = dataset
+            ?? new()
+            {
+                Name = "presses",
+                Fields = ["x"],
+                Features = ["mean", "std"],
+                DeviceLevel = 1,
+            };
         _run = Start();
     }
 
@@ -75,22 +87,26 @@ internal sealed class PlayedRun
         }
     }
 
-    private MonitorRun Start() => new(new(MonitorTerms.Of(_settings, Dataset) with { Added = _added }, Time), new()
-    {
-        Models = Models = new(State),
-        Agent = new("line-3"),
-        Board = Board,
-        State = State,
-        DataFolder = ".",
-        Open = _open,
-        LearnerOf = _ => Learner,
-        IsListening = static () => true,
-        Refuse = (topic, why, _) =>
-        {
-            Refused.Add($"{topic}: {why}");
-            return Task.CompletedTask;
-        },
-        Tell = Log.Add,
-        Time = Time,
-    });
+    private MonitorRun Start() =>
+        new(
+            new(MonitorTerms.Of(_settings, Dataset) with { Added = _added }, Time),
+            new()
+            {
+                Models = Models = new(State),
+                Agent = new("line-3"),
+                Board = Board,
+                State = State,
+                DataFolder = ".",
+                Open = _open,
+                LearnerOf = _ => Learner,
+                IsListening = static () => true,
+                Refuse = (topic, why, _) =>
+                {
+                    Refused.Add($"{topic}: {why}");
+                    return Task.CompletedTask;
+                },
+                Tell = Log.Add,
+                Time = Time,
+            }
+        );
 }

@@ -36,7 +36,8 @@ public sealed class RetainedKeeperTests
 
         Assert.Equal(
             [("", LiveKind.Devices), ("oven-2", LiveKind.State), ("oven-2", LiveKind.Discovery)],
-            _broker.Retained.Keys.OrderBy(static key => key.Level, StringComparer.Ordinal).ThenBy(static key => key.Kind));
+            _broker.Retained.Keys.OrderBy(static key => key.Level, StringComparer.Ordinal).ThenBy(static key => key.Kind)
+        );
         Assert.Equal("""{"datasets":{"ovens":["oven-2"]},"discovery":["home/found"]}""", _broker.Retained[("", LiveKind.Devices)]);
         Assert.Equal((LiveKind.Discovery, "home/found"), (_cleared[0].Kind, _cleared[0].DiscoveryPrefix));
         Assert.Contains("does not know: ovens/oven-1.", Assert.Single(_log), StringComparison.Ordinal);
@@ -54,8 +55,10 @@ public sealed class RetainedKeeperTests
         keeper.Take([new(new(new("bakery"), "", "", LiveKind.Devices), Encoding.UTF8.GetBytes(list))]);
         await keeper.TidyAsync(isUrgent: false, CancellationToken.None);
 
-        Assert.Equal(isRead ? ["oven-9"] : [],
-            _cleared.Where(static topic => topic.Kind == LiveKind.Alarm).Select(static topic => topic.Device));
+        Assert.Equal(
+            isRead ? ["oven-9"] : [],
+            _cleared.Where(static topic => topic.Kind == LiveKind.Alarm).Select(static topic => topic.Device)
+        );
     }
 
     [Fact]

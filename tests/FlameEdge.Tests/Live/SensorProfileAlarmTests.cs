@@ -18,9 +18,7 @@ public sealed class SensorProfileAlarmTests
     private static readonly TimeSpan s_betweenBursts = TimeSpan.FromMinutes(5);
 
     public static TheoryData<string> Sensors =>
-    [
-        .. Directory.EnumerateDirectories(s_profiles).Select(static folder => Path.GetFileName(folder)).Where(IsSensor),
-    ];
+        [.. Directory.EnumerateDirectories(s_profiles).Select(static folder => Path.GetFileName(folder)).Where(IsSensor)];
 
     [Theory]
     [MemberData(nameof(Sensors))]

@@ -13,7 +13,8 @@ public sealed class SparkplugAlarmTests
 
     private readonly PlayedAgent _agent = new(
         PlayedReader.SettingsOf(""" "format":"sparkplug", "filter":"spBv1.0/dairy/#", "deviceLevel":4, "fields":["heat"] """).Sources[0],
-        MonitorReading.Read("""[{"dataset":"x","silentAfter":"10m"}]"""u8).For(["x"]).Monitors[0]);
+        MonitorReading.Read("""[{"dataset":"x","silentAfter":"10m"}]"""u8).For(["x"]).Monitors[0]
+    );
 
     private ulong Now => Midnight + (ulong)_agent.Time.Elapsed.TotalMilliseconds;
 

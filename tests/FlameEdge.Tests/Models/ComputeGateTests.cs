@@ -14,13 +14,22 @@ public sealed class ComputeGateTests
         using var gate = new ComputeGate(limit);
         using var release = new ManualResetEventSlim();
         var now = 0;
-var most = 0;
-        var all = Enumerable.Range(0, 8).Select(_ => gate.RunAsync(threads, () =>
-        {
-            InterlockedMax(ref most, Interlocked.Increment(ref now));
-            release.Wait(Eventually.Limit);
-            return Interlocked.Decrement(ref now);
-        }, TestContext.Current.CancellationToken)).ToList();
+        var most = 0;
+        var all = Enumerable
+            .Range(0, 8)
+            .Select(_ =>
+                gate.RunAsync(
+                    threads,
+                    () =>
+                    {
+                        InterlockedMax(ref most, Interlocked.Increment(ref now));
+                        release.Wait(Eventually.Limit);
+                        return Interlocked.Decrement(ref now);
+                    },
+                    TestContext.Current.CancellationToken
+                )
+            )
+            .ToList();
 
         await Eventually.HoldsAsync(() => Volatile.Read(ref now) == expected, () => $"{now} compute");
         release.Set();
@@ -42,8 +51,10 @@ var most = 0;
         release.Set();
         await running;
 
-        Assert.True(await gate.RunAsync(2, () => true, TestContext.Current.CancellationToken)
-            .WaitAsync(Eventually.Limit, TestContext.Current.CancellationToken));
+        Assert.True(
+            await gate.RunAsync(2, () => true, TestContext.Current.CancellationToken)
+                .WaitAsync(Eventually.Limit, TestContext.Current.CancellationToken)
+        );
     }
 
     private static void InterlockedMax(ref int most, int seen)

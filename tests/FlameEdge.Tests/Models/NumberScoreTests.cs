@@ -52,7 +52,10 @@ public class NumberScoreTests
         double[] predicted = [.. values.Select(value => value + random.NextDouble() - 0.5)];
         var whole = SumsOf(Rows(values), predicted);
 
-        var parts = Enumerable.Range(0, 3).Select(part => SumsOf(Rows(values[(part * 100)..((part + 1) * 100)]), predicted[(part * 100)..((part + 1) * 100)])).ToList();
+        var parts = Enumerable
+            .Range(0, 3)
+            .Select(part => SumsOf(Rows(values[(part * 100)..((part + 1) * 100)]), predicted[(part * 100)..((part + 1) * 100)]))
+            .ToList();
 
         Assert.Equal(whole, parts[2].Plus(parts[0]).Plus(parts[1]));
         Assert.Equal(whole, parts[0].Plus(parts[1].Plus(parts[2])));
@@ -73,7 +76,12 @@ public class NumberScoreTests
     public void Values_fall_into_steps_of_a_quarter_deviation(double scaled, int step)
     {
         Assert.Equal(step, NumberBins.Of(scaled));
-        Assert.Equal(step == 0 ? "≤ -5" : step == 33 ? "> 11" : $"{-5 + ((step - 1) * 0.5)} to {-5 + (step * 0.5)}", NumberBins.NamesOf(s_power)[step]);
+        Assert.Equal(
+            step == 0 ? "≤ -5"
+                : step == 33 ? "> 11"
+                : $"{-5 + ((step - 1) * 0.5)} to {-5 + (step * 0.5)}",
+            NumberBins.NamesOf(s_power)[step]
+        );
     }
 
     [Fact]
@@ -95,12 +103,23 @@ public class NumberScoreTests
     {
         var classes = new Dataset("classes", [1], 2, new float[2], new int[2]);
 
-        Assert.Contains("measured values", Assert.Throws<Diagnostics.DatasetException>(() => classes.RequireFit(1, 1, predictsNumbers: true)).Message, StringComparison.Ordinal);
-        Assert.Contains("opened for classes", Assert.Throws<Diagnostics.DatasetException>(() => Rows([1]).RequireFit(1, 1, predictsNumbers: false)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "measured values",
+            Assert.Throws<Diagnostics.DatasetException>(() => classes.RequireFit(1, 1, predictsNumbers: true)).Message,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "opened for classes",
+            Assert.Throws<Diagnostics.DatasetException>(() => Rows([1]).RequireFit(1, 1, predictsNumbers: false)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     private static Dataset Rows(double[] values, double[]? last = null) =>
-        new("rows", [1], 1, new float[values.Length], new int[values.Length]) { Measured = new(values, []) { Labels = [s_power], Last = last } };
+        new("rows", [1], 1, new float[values.Length], new int[values.Length])
+        {
+            Measured = new(values, []) { Labels = [s_power], Last = last },
+        };
 
     private static EvaluationResult Score(Dataset data, double[] predicted)
     {

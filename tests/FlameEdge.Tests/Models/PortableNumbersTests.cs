@@ -7,13 +7,14 @@ public class PortableNumbersTests
 {
     [Fact]
     public void Functions_agree_with_those_of_the_runtime() =>
-        Gen.Double[-50, 50].Sample(x =>
-        {
-            Assert.Equal(Math.Sin(2 * Math.PI * x), PortableMath.SinTurns(x), 2e-13); // 2πx itself is rounded: 300 × 2⁻⁵³ × a few.
-            Assert.Equal(Math.Cos(2 * Math.PI * x), PortableMath.CosTurns(x), 2e-13);
-            Assert.Equal(1, PortableMath.Exp(x) / Math.Exp(x), 1e-13);
-            Assert.Equal(Math.Log(1e-3 + Math.Abs(x)), PortableMath.Log(1e-3 + Math.Abs(x)), 1e-14);
-        });
+        Gen.Double[-50, 50]
+            .Sample(x =>
+            {
+                Assert.Equal(Math.Sin(2 * Math.PI * x), PortableMath.SinTurns(x), 2e-13); // 2πx itself is rounded: 300 × 2⁻⁵³ × a few.
+                Assert.Equal(Math.Cos(2 * Math.PI * x), PortableMath.CosTurns(x), 2e-13);
+                Assert.Equal(1, PortableMath.Exp(x) / Math.Exp(x), 1e-13);
+                Assert.Equal(Math.Log(1e-3 + Math.Abs(x)), PortableMath.Log(1e-3 + Math.Abs(x)), 1e-14);
+            });
 
     [Fact]
     public void Quarter_turns_are_exact() =>
@@ -58,7 +59,13 @@ public class PortableNumbersTests
     [Fact]
     public void Streams_of_different_keys_differ()
     {
-        ulong[] first = [new PortableRandom(1, 2).NextBits(), new PortableRandom(2, 1).NextBits(), new PortableRandom(1).NextBits(), new PortableRandom(1, 2, 0).NextBits()];
+        ulong[] first =
+        [
+            new PortableRandom(1, 2).NextBits(),
+            new PortableRandom(2, 1).NextBits(),
+            new PortableRandom(1).NextBits(),
+            new PortableRandom(1, 2, 0).NextBits(),
+        ];
 
         Assert.Equal(4, first.Distinct().Count());
     }

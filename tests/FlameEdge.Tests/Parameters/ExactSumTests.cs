@@ -23,55 +23,70 @@ public class ExactSumTests
 
     [Fact]
     public void Any_order_and_any_grouping_give_the_same_bits() =>
-        Gen.Select(Gen.Int[1, 40], Gen.Int[1, 12], Gen.Int).SelectMany((length, clients, seed) =>
-                Gen.Select(s_value.Array[length].Array[clients], Gen.Long[1, 5000].Array[clients], Gen.Shuffle(Enumerable.Range(0, clients).ToArray())))
-            .Sample((vectors, weights, order) =>
-            {
-                var step = SumStep.For(weights.Sum(), 1000);
-                var inOrder = new ExactSum(vectors[0].Length, step);
-                var left = new ExactSum(vectors[0].Length, step);
-var right = new ExactSum(vectors[0].Length, step);
-                for (var i = 0; i < vectors.Length; i++)
+        Gen.Select(Gen.Int[1, 40], Gen.Int[1, 12], Gen.Int)
+            .SelectMany(
+                (length, clients, seed) =>
+                    Gen.Select(
+                        s_value.Array[length].Array[clients],
+                        Gen.Long[1, 5000].Array[clients],
+                        Gen.Shuffle(Enumerable.Range(0, clients).ToArray())
+                    )
+            )
+            .Sample(
+                (vectors, weights, order) =>
                 {
-                    inOrder.Add(weights[i], vectors[i]);
-                    (i % 2 == 0 ? left : right).Add(weights[order[i]], vectors[order[i]]);
-                }
+                    var step = SumStep.For(weights.Sum(), 1000);
+                    var inOrder = new ExactSum(vectors[0].Length, step);
+                    var left = new ExactSum(vectors[0].Length, step);
+                    var right = new ExactSum(vectors[0].Length, step);
+                    for (var i = 0; i < vectors.Length; i++)
+                    {
+                        inOrder.Add(weights[i], vectors[i]);
+                        (i % 2 == 0 ? left : right).Add(weights[order[i]], vectors[order[i]]);
+                    }
 
-                right.Merge(left);
-                return Bits(Mean(inOrder, vectors[0].Length)).SequenceEqual(Bits(Mean(right, vectors[0].Length)));
-            });
+                    right.Merge(left);
+                    return Bits(Mean(inOrder, vectors[0].Length)).SequenceEqual(Bits(Mean(right, vectors[0].Length)));
+                }
+            );
 
     [Fact]
     public void Every_vector_path_gives_the_bits_of_the_scalar_one() =>
-        Gen.Select(s_value.Array[0, 70], Gen.Int[-60, 40]).Sample((values, exponent) =>
-        {
-            var factor = Math.ScaleB(1.0, -exponent) * 3;
-            var limit = Math.ScaleB(1.0, 61) / 1000;
-            if (factor > limit)
-            {
-                return true;
-            }
+        Gen.Select(s_value.Array[0, 70], Gen.Int[-60, 40])
+            .Sample(
+                (values, exponent) =>
+                {
+                    var factor = Math.ScaleB(1.0, -exponent) * 3;
+                    var limit = Math.ScaleB(1.0, 61) / 1000;
+                    if (factor > limit)
+                    {
+                        return true;
+                    }
 
-            var expected = new long[values.Length];
-            FixedPoint.AccumulateScalar(values, factor, expected);
-            return Same(FixedPoint.AccumulateLarge) && (factor * 1000 >= Math.ScaleB(1.0, 51) || Same(AddSmall)) && Same(AsItChooses);
+                    var expected = new long[values.Length];
+                    FixedPoint.AccumulateScalar(values, factor, expected);
+                    return Same(FixedPoint.AccumulateLarge)
+                        && (factor * 1000 >= Math.ScaleB(1.0, 51) || Same(AddSmall))
+                        && Same(AsItChooses);
 
-            static int AddSmall(ReadOnlySpan<float> values, double factor, Span<long> sums)
-            {
-                FixedPoint.AddSmall(values, factor, sums);
-                return values.Length;
-            }
+                    static int AddSmall(ReadOnlySpan<float> values, double factor, Span<long> sums)
+                    {
+                        FixedPoint.AddSmall(values, factor, sums);
+                        return values.Length;
+                    }
 
-            static int AsItChooses(ReadOnlySpan<float> values, double factor, Span<long> sums) => FixedPoint.TryAccumulate(values, 1000, factor, sums) ? values.Length : 0;
+                    static int AsItChooses(ReadOnlySpan<float> values, double factor, Span<long> sums) =>
+                        FixedPoint.TryAccumulate(values, 1000, factor, sums) ? values.Length : 0;
 
-            bool Same(Accumulate path)
-            {
-                var sums = new long[values.Length];
-                var done = path(values, factor, sums);
-                FixedPoint.AccumulateScalar(values.AsSpan(done), factor, sums.AsSpan(done));
-                return sums.SequenceEqual(expected);
-            }
-        });
+                    bool Same(Accumulate path)
+                    {
+                        var sums = new long[values.Length];
+                        var done = path(values, factor, sums);
+                        FixedPoint.AccumulateScalar(values.AsSpan(done), factor, sums.AsSpan(done));
+                        return sums.SequenceEqual(expected);
+                    }
+                }
+            );
 
     [Theory]
     [InlineData(float.NaN)]
@@ -102,57 +117,82 @@ var right = new ExactSum(vectors[0].Length, step);
 
     [Fact]
     public void The_mean_is_rounded_once_against_whole_number_arithmetic() =>
-        Gen.Select(Gen.Float[-4f, 4f].Array[3], Gen.Long[1, 100000].Array[3]).Sample((values, weights) =>
-        {
-            var step = SumStep.For(weights.Sum(), 4);
-            var sum = new ExactSum(1, step);
-            var total = BigInteger.Zero;
-            for (var i = 0; i < 3; i++)
-            {
-                sum.Add(weights[i], [values[i]]);
-                total += new BigInteger(Math.Round(values[i] * (weights[i] * Math.ScaleB(1.0, -step.Exponent))));
-            }
+        Gen.Select(Gen.Float[-4f, 4f].Array[3], Gen.Long[1, 100000].Array[3])
+            .Sample(
+                (values, weights) =>
+                {
+                    var step = SumStep.For(weights.Sum(), 4);
+                    var sum = new ExactSum(1, step);
+                    var total = BigInteger.Zero;
+                    for (var i = 0; i < 3; i++)
+                    {
+                        sum.Add(weights[i], [values[i]]);
+                        total += new BigInteger(Math.Round(values[i] * (weights[i] * Math.ScaleB(1.0, -step.Exponent))));
+                    }
 
-            var mean = Mean(sum, 1)[0];
-            return IsNearest(mean, total, weights.Sum(), step.Exponent);
-        });
+                    var mean = Mean(sum, 1)[0];
+                    return IsNearest(mean, total, weights.Sum(), step.Exponent);
+                }
+            );
 
     [Fact]
     public void The_mean_of_many_values_is_that_of_each_alone() =>
-        Gen.Select(Gen.Int[1, 60].SelectMany(length => Gen.OneOf(s_value, Gen.Float[-1e-38f, 1e-38f], Gen.Const(0f), Gen.Int[-9, 9].Select(whole => whole / 8f)).Array[length]), Gen.Long[1, 1_000_000]).Sample((values, weight) =>
-        {
-            var step = SumStep.For(weight * 4, 1000);
-            var whole = new ExactSum(values.Length, step);
-var onto = new float[values.Length];
-            whole.Add(weight, values);
-            Array.Fill(onto, 0.25f);
-            whole.AddMean(onto, onto);
-            var mean = Mean(whole, values.Length);
-            return Enumerable.Range(0, values.Length).All(i =>
-            {
-                var alone = new ExactSum(1, step);
-                alone.Add(weight, [values[i]]);
-                var expected = Mean(alone, 1)[0];
-                return BitConverter.SingleToInt32Bits(expected) == BitConverter.SingleToInt32Bits(mean[i]) && onto[i] == 0.25f + expected;
-            });
-        });
+        Gen.Select(
+                Gen.Int[1, 60]
+                    .SelectMany(length =>
+                        Gen.OneOf(s_value, Gen.Float[-1e-38f, 1e-38f], Gen.Const(0f), Gen.Int[-9, 9].Select(whole => whole / 8f)).Array[
+                            length
+                        ]
+                    ),
+                Gen.Long[1, 1_000_000]
+            )
+            .Sample(
+                (values, weight) =>
+                {
+                    var step = SumStep.For(weight * 4, 1000);
+                    var whole = new ExactSum(values.Length, step);
+                    var onto = new float[values.Length];
+                    whole.Add(weight, values);
+                    Array.Fill(onto, 0.25f);
+                    whole.AddMean(onto, onto);
+                    var mean = Mean(whole, values.Length);
+                    return Enumerable
+                        .Range(0, values.Length)
+                        .All(i =>
+                        {
+                            var alone = new ExactSum(1, step);
+                            alone.Add(weight, [values[i]]);
+                            var expected = Mean(alone, 1)[0];
+                            return BitConverter.SingleToInt32Bits(expected) == BitConverter.SingleToInt32Bits(mean[i])
+                                && onto[i] == 0.25f + expected;
+                        });
+                }
+            );
 
     [Fact]
     public void Means_in_or_beside_the_middle_between_two_floats_are_rounded_as_each_alone() =>
-        Gen.Select(Gen.Select(Gen.Int[1 << 23, (1 << 24) - 1], Gen.Int[-3, 3], Gen.Bool).Array[24], Gen.Int[1, 1 << 29]).Sample((picks, weight) =>
-        {
-            // The middle has 25 bits; with the weight and this shift the sum has 53, so that a step more or less is lost in the quotient.
-            var shift = Math.Max(0, 27 - (BitOperations.Log2((uint)weight) + 1));
-            var sums = picks.Select(pick => (pick.Item3 ? -1 : 1) * ((weight * (((2L * pick.Item1) + 1) << shift)) + pick.Item2)).ToArray();
-            var mean = new float[sums.Length];
-            FixedPoint.Mean(sums, weight, -40, mean);
-            return Enumerable.Range(0, sums.Length).All(i =>
-            {
-                var alone = new float[1];
-                FixedPoint.Mean(sums.AsSpan(i, 1), weight, -40, alone);
-                return BitConverter.SingleToInt32Bits(alone[0]) == BitConverter.SingleToInt32Bits(mean[i]) && IsNearest(mean[i], sums[i], weight, -40);
-            });
-        });
+        Gen.Select(Gen.Select(Gen.Int[1 << 23, (1 << 24) - 1], Gen.Int[-3, 3], Gen.Bool).Array[24], Gen.Int[1, 1 << 29])
+            .Sample(
+                (picks, weight) =>
+                {
+                    // The middle has 25 bits; with the weight and this shift the sum has 53, so that a step more or less is lost in the quotient.
+                    var shift = Math.Max(0, 27 - (BitOperations.Log2((uint)weight) + 1));
+                    var sums = picks
+                        .Select(pick => (pick.Item3 ? -1 : 1) * ((weight * (((2L * pick.Item1) + 1) << shift)) + pick.Item2))
+                        .ToArray();
+                    var mean = new float[sums.Length];
+                    FixedPoint.Mean(sums, weight, -40, mean);
+                    return Enumerable
+                        .Range(0, sums.Length)
+                        .All(i =>
+                        {
+                            var alone = new float[1];
+                            FixedPoint.Mean(sums.AsSpan(i, 1), weight, -40, alone);
+                            return BitConverter.SingleToInt32Bits(alone[0]) == BitConverter.SingleToInt32Bits(mean[i])
+                                && IsNearest(mean[i], sums[i], weight, -40);
+                        });
+                }
+            );
 
     public static TheoryData<string> GoldenCases()
     {
@@ -186,9 +226,17 @@ var onto = new float[values.Length];
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var file = name[..name.IndexOf(':', StringComparison.Ordinal)];
         using var json = JsonDocument.Parse(File.ReadAllBytes(SharedData.Path("golden", "algorithms", "exact-sums", file)));
-        var item = json.RootElement.GetProperty("cases").EnumerateArray().Single(element => $"{file}: {element.GetProperty("name").GetString()}" == name);
+        var item = json
+            .RootElement.GetProperty("cases")
+            .EnumerateArray()
+            .Single(element => $"{file}: {element.GetProperty("name").GetString()}" == name);
         float[][] vectors = [.. item.GetProperty("vectors_float32_hex").EnumerateArray().Select(row => FromHex(row.GetString()!))];
-        long[] weights = [.. item.GetProperty("weights").EnumerateArray().Select(weight => weight.ValueKind == JsonValueKind.String ? long.Parse(weight.GetString()!) : weight.GetInt64())];
+        long[] weights =
+        [
+            .. item.GetProperty("weights")
+                .EnumerateArray()
+                .Select(weight => weight.ValueKind == JsonValueKind.String ? long.Parse(weight.GetString()!) : weight.GetInt64()),
+        ];
         var expected = FromHex(item.GetProperty("exact_mean_float32_hex").GetString()!);
         var step = SumStep.For(weights.Sum(), vectors.Max(row => row.Max(Math.Abs)));
 
@@ -206,7 +254,9 @@ var onto = new float[values.Length];
             }
             else
             {
-                var bound = (0.5 * vectors.Length * Math.ScaleB(1.0, step.Exponent) / weights.Sum()) + (Math.Abs(expected[i]) * Math.ScaleB(1, -23));
+                var bound =
+                    (0.5 * vectors.Length * Math.ScaleB(1.0, step.Exponent) / weights.Sum())
+                    + (Math.Abs(expected[i]) * Math.ScaleB(1, -23));
                 Assert.InRange(Math.Abs((double)forward[i] - expected[i]), 0, bound);
             }
         }
@@ -233,7 +283,8 @@ var onto = new float[values.Length];
         var mantissa = (bits & 0xF_FFFF_FFFF_FFFF) | (exponent == 0 ? 0 : 1L << 52);
         var product = new BigInteger(mantissa) * weight;
         var shift = (exponent == 0 ? 1 : exponent) - 1075 - step.Exponent;
-        return product.GetBitLength() <= 105 && (product.IsZero || shift >= 0 || (product & ((BigInteger.One << -shift) - 1)).IsZero)
+        return product.GetBitLength() <= 105
+            && (product.IsZero || shift >= 0 || (product & ((BigInteger.One << -shift) - 1)).IsZero)
             && weight < 1L << 29;
     }
 

@@ -57,9 +57,10 @@ public sealed class PortableSumsTests
     {
         var call = new Regex(
             @"TensorPrimitives\.(Sum|Dot|Norm|Distance|Cosine|Average|StdDev|Product|Exp|Log|Pow|Sin|Cos|Tan|Sigmoid|SoftMax|Lerp)"
-            + @"|MultiplyAddEstimate|Vector\d*\.(Dot|Exp|Log|Sin|Cos|Lerp)",
+                + @"|MultiplyAddEstimate|Vector\d*\.(Dot|Exp|Log|Sin|Cos|Lerp)",
             RegexOptions.ExplicitCapture,
-            SourceTree.RegexBound);
+            SourceTree.RegexBound
+        );
 
         Assert.DoesNotContain(SourceTree.Projects.SelectMany(static project => SourceTree.Lines(project)), line => call.IsMatch(line.Text));
     }
@@ -73,8 +74,14 @@ public sealed class PortableSumsTests
         if (length > 0 && Vector256.IsHardwareAccelerated && !Vector512.IsHardwareAccelerated)
         {
             Assert.Equal(
-                [TensorPrimitives.Sum<T>(x), TensorPrimitives.Dot<T>(x, y), TensorPrimitives.Norm<T>(x), TensorPrimitives.Distance<T>(x, y)],
-                sums);
+                [
+                    TensorPrimitives.Sum<T>(x),
+                    TensorPrimitives.Dot<T>(x, y),
+                    TensorPrimitives.Norm<T>(x),
+                    TensorPrimitives.Distance<T>(x, y),
+                ],
+                sums
+            );
         }
 
         return sums.Sum(static sum => double.CreateChecked(sum));

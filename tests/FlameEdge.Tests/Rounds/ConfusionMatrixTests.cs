@@ -44,17 +44,22 @@ public sealed class ConfusionMatrixTests
 
     [Fact]
     public void Json_reads_back_to_the_same_matrix_and_sums_do_not_depend_on_the_order() =>
-        Gen.Int[1, 6].SelectMany(size => Gen.Select(Counts(size), Counts(size), Gen.Bool)).Sample((a, b, isTable) =>
-        {
-            var one = Form(a);
-var other = Form(b);
-            Assert.Equal(one.Plus(other), other.Plus(one));
-            Assert.Equal(a.Sum() + b.Sum(), one.Plus(other).Rows);
-            Assert.Equal(one, JsonSerializer.Deserialize<ConfusionMatrix>(JsonSerializer.Serialize(one)));
-            Assert.Equal(one, Round(one).Matrix);
+        Gen.Int[1, 6]
+            .SelectMany(size => Gen.Select(Counts(size), Counts(size), Gen.Bool))
+            .Sample(
+                (a, b, isTable) =>
+                {
+                    var one = Form(a);
+                    var other = Form(b);
+                    Assert.Equal(one.Plus(other), other.Plus(one));
+                    Assert.Equal(a.Sum() + b.Sum(), one.Plus(other).Rows);
+                    Assert.Equal(one, JsonSerializer.Deserialize<ConfusionMatrix>(JsonSerializer.Serialize(one)));
+                    Assert.Equal(one, Round(one).Matrix);
 
-            ConfusionMatrix Form(long[] counts) => isTable ? ConfusionMatrix.Of(counts) : ConfusionMatrix.Of(counts).WithoutCounts();
-        });
+                    ConfusionMatrix Form(long[] counts) =>
+                        isTable ? ConfusionMatrix.Of(counts) : ConfusionMatrix.Of(counts).WithoutCounts();
+                }
+            );
 
     [Theory]
     [InlineData("""{"counts":[[1]]}""")]
@@ -76,7 +81,18 @@ var other = Form(b);
 
     private static RoundResult Round(ConfusionMatrix matrix)
     {
-        var json = JsonSerializer.Serialize(new RoundResult { Round = 1, Outcome = RoundOutcome.Completed, Base = "", Model = "", Verdicts = [], Matrix = matrix }, RoundsJson.Default.RoundResult);
+        var json = JsonSerializer.Serialize(
+            new RoundResult
+            {
+                Round = 1,
+                Outcome = RoundOutcome.Completed,
+                Base = "",
+                Model = "",
+                Verdicts = [],
+                Matrix = matrix,
+            },
+            RoundsJson.Default.RoundResult
+        );
 
         // People read this file: a class and a row of counts have a line each.
         Assert.True(json.Split('\n').Length >= matrix.Classes.Count * (matrix.HasCounts ? 2 : 1), json);

@@ -115,8 +115,22 @@ public sealed class FileBlobStoreTests : IDisposable
 
     private FileAssembly Assemble()
     {
-        var offer = new PacketHeader { Kind = PacketKind.Offer, Incarnation = 1, MessageId = 1, BodyBytes = Length, ChunkBytes = 1_000_000, ChunkCount = 9 };
-        var assembly = new FileAssembly(Path.Combine(_folder.Path, "incoming"), new Fleet(1).AggregatorEnd(), Fleet.Trainer(0), offer, new ChunkMap(9));
+        var offer = new PacketHeader
+        {
+            Kind = PacketKind.Offer,
+            Incarnation = 1,
+            MessageId = 1,
+            BodyBytes = Length,
+            ChunkBytes = 1_000_000,
+            ChunkCount = 9,
+        };
+        var assembly = new FileAssembly(
+            Path.Combine(_folder.Path, "incoming"),
+            new Fleet(1).AggregatorEnd(),
+            Fleet.Trainer(0),
+            offer,
+            new ChunkMap(9)
+        );
         for (var offset = 0; offset < Length; offset += 1_000_000)
         {
             assembly.Write(offset, _content.AsSpan(offset, Math.Min(1_000_000, Length - offset)));

@@ -28,7 +28,7 @@ public sealed class StoredContentTests
     public async Task A_site_with_any_number_set_to_0_or_1_is_restored_or_reported()
     {
         var site = NewSite();
-var writer = new SnapshotWriter();
+        var writer = new SnapshotWriter();
         site.Learn(new float[] { 1, 1, -1, -1 }, [0, 1]);
         ((IRemembered)site).Write(writer);
         var snapshot = writer.Bytes.ToArray();
@@ -48,7 +48,13 @@ var writer = new SnapshotWriter();
     [Fact]
     public async Task Collected_rows_with_any_odd_value_are_restored_or_reported()
     {
-        var settings = new TelemetrySettings { Name = "t", Fields = ["x"], Features = ["mean"], Classes = ["a"] };
+        var settings = new TelemetrySettings
+        {
+            Name = "t",
+            Fields = ["x"],
+            Features = ["mean"],
+            Classes = ["a"],
+        };
         settings.Window.Samples = 2;
         var sound = new MemoryStateStore();
         var store = new TelemetryStore(sound, settings);
@@ -87,21 +93,29 @@ var writer = new SnapshotWriter();
     private static void AssertReported(List<Exception?> errors, string owner)
     {
         Assert.NotEmpty(errors.OfType<Exception>());
-        Assert.All(
-            errors.OfType<Exception>(),
-            error => Assert.Contains($"{owner} {Damaged}", Assert.IsType<StateException>(error).Message, StringComparison.Ordinal));
+        Assert.All(errors.OfType<Exception>(), error =>
+            Assert.Contains($"{owner} {Damaged}", Assert.IsType<StateException>(error).Message, StringComparison.Ordinal)
+        );
     }
 
-    private static Site NewSite() => new(
-        new() { Name = "site", Classes = ["a", "b"], SampleShape = [2], Inputs = "corners" },
-        DenseNetwork.Drawn(1, [2, 2, 2]),
-        new() { ReplayPerClass = 2 },
-        new TestClock());
+    private static Site NewSite() =>
+        new(
+            new()
+            {
+                Name = "site",
+                Classes = ["a", "b"],
+                SampleShape = [2],
+                Inputs = "corners",
+            },
+            DenseNetwork.Drawn(1, [2, 2, 2]),
+            new() { ReplayPerClass = 2 },
+            new TestClock()
+        );
 
     private static async Task RecallAsync(byte[] snapshot)
     {
         var state = new MemoryStateStore();
-var owner = new WorkerId("site_0");
+        var owner = new WorkerId("site_0");
         var blob = await state.BlobsOf(owner).PutAsync(new(snapshot), Token);
         await state.CommitAsync([new(SiteMemory.Collection, owner.Value, Encoding.UTF8.GetBytes($$"""{"blob":"{{blob}}"}"""))], Token);
         await new SiteMemory(state, owner).RecallAsync(NewSite(), null, Token);

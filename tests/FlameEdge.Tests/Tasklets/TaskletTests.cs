@@ -10,7 +10,10 @@ public class TaskletTests
     public async Task A_chain_runs_its_steps_in_order_and_a_loop_until_its_exit_holds()
     {
         var passes = 0;
-        var role = Note("a") >> Loop.Until(() => passes == 2, Note("b") >> new Tasklet("count", _ => Task.FromResult(passes++)) >> Note("c")) >> Note("d");
+        var role =
+            Note("a")
+            >> Loop.Until(() => passes == 2, Note("b") >> new Tasklet("count", _ => Task.FromResult(passes++)) >> Note("c"))
+            >> Note("d");
 
         await role.RunAsync(default);
 
@@ -21,7 +24,14 @@ public class TaskletTests
     public async Task Again_goes_back_to_the_loops_first_step_and_leave_ends_the_innermost_loop()
     {
         var pass = 0;
-        var inner = Loop.Until(() => false, Note("b") >> new Tasklet("turn", _ => Task.FromResult(++pass switch { 1 => Flow.Again, 2 => Flow.Next, _ => Flow.Leave })) >> Note("c"));
+        var inner = Loop.Until(() => false, Note("b") >> new Tasklet("turn", _ => Task.FromResult(
+                        ++pass switch
+                        {
+                            1 => Flow.Again,
+                            2 => Flow.Next,
+                            _ => Flow.Leave,
+                        }
+                    )) >> Note("c"));
 
         await (Note("a") >> inner >> Note("d")).RunAsync(default);
 
@@ -32,9 +42,14 @@ public class TaskletTests
     public async Task Surgery_reaches_into_loops_and_leaves_the_original_alone()
     {
         var done = false;
-        var role = Note("initialize") >> Loop.Until(() => done, Note("fetch") >> Note("train") >> new Tasklet("upload", _ => Task.FromResult(done = true)));
+        var role =
+            Note("initialize")
+            >> Loop.Until(() => done, Note("fetch") >> Note("train") >> new Tasklet("upload", _ => Task.FromResult(done = true)));
 
-        var changed = role.InsertAfter("train", Note("clip")).InsertBefore("fetch", Note("look")).Remove("initialize").Replace("train", Note("learn"));
+        var changed = role.InsertAfter("train", Note("clip"))
+            .InsertBefore("fetch", Note("look"))
+            .Remove("initialize")
+            .Replace("train", Note("learn"));
         await changed.RunAsync(default);
 
         Assert.Equal("look fetch learn clip", string.Join(' ', _log));
@@ -62,8 +77,8 @@ public class TaskletTests
     }
 
     private Tasklet Note(string name) => new(name, _ =>
-    {
-        _log.Add(name);
-        return Task.CompletedTask;
-    });
+        {
+            _log.Add(name);
+            return Task.CompletedTask;
+        });
 }

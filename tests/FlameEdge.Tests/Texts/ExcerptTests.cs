@@ -19,6 +19,5 @@ public sealed class ExcerptTests
         Assert.Equal($"{new string('a', 58)}…", Excerpt.Of($"{new string('a', 58)}\U0001F525 and more"));
 
     private static string Filled(string text) =>
-        text.Replace("#", new string('a', 100), StringComparison.Ordinal)
-            .Replace("~", $"{new string('a', 59)}…", StringComparison.Ordinal);
+        text.Replace("#", new string('a', 100), StringComparison.Ordinal).Replace("~", $"{new string('a', 59)}…", StringComparison.Ordinal);
 }

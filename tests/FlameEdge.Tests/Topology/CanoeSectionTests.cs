@@ -12,7 +12,10 @@ public class CanoeSectionTests
     [InlineData("\"learningRate\": 0", "canoe: learningRate is '0', but must be a number from 0.000001 to 10")]
     [InlineData("\"handOver\": 2.5", "canoe: handOver is '2.5', but must be a whole number from 1 to 1000000")]
     [InlineData("\"units\": [0]", "canoe: units is a list, but must be one to eight whole numbers from 1 to 4096, one per hidden layer")]
-    [InlineData("\"revoked\": [\"abc\"]", "canoe: revoked is 'abc', but must be model hashes of 16 hexadecimal digits, as events call them 'source'")]
+    [InlineData(
+        "\"revoked\": [\"abc\"]",
+        "canoe: revoked is 'abc', but must be model hashes of 16 hexadecimal digits, as events call them 'source'"
+    )]
     [InlineData("\"classes\": [\"a\", \"a\"]", "canoe: classes is a list, but must be names of which each occurs once")]
     [InlineData("\"lockstep\": {}", "canoe: lockstep keeps the sites of a stored stream in step; name one with stream, or remove it")]
     [InlineData("\"offers\": \"50\"", "canoe: offers are of a stored stream that is played in step; add lockstep, or remove it")]
@@ -20,7 +23,12 @@ public class CanoeSectionTests
     [InlineData("\"batchPerSecond\": 3", "canoe: unknown key 'batchPerSecond'; known are preset")]
     public void A_bad_value_is_told_in_one_line_that_names_the_place(string setting, string line)
     {
-        var (job, found) = JobTexts.Read(CanoeJobs.OfCorners("corners", "memory", "\"rows-0\"", setting + ",").Replace(", \"classes\": [\"c0\", \"c1\", \"c2\"]", "", StringComparison.Ordinal), Programs.BuiltIn);
+        var (job, found) = JobTexts.Read(
+            CanoeJobs
+                .OfCorners("corners", "memory", "\"rows-0\"", setting + ",")
+                .Replace(", \"classes\": [\"c0\", \"c1\", \"c2\"]", "", StringComparison.Ordinal),
+            Programs.BuiltIn
+        );
 
         Assert.Null(job);
         Assert.Contains($": {line}", Assert.Single(found.All).ToString(), StringComparison.Ordinal);
@@ -29,14 +37,38 @@ public class CanoeSectionTests
     [Fact]
     public void Every_number_of_the_section_changes_what_a_site_or_a_directory_does()
     {
-        string[] others = ["preset", "inputs", "classes", "warmUp", "batches", "batchesPerSecond", "scoreEvery", "saveEvery", "stream", "streamData", "lockstep", "offers", "value", "denied", "revoked", "units", "oldestRecord", "significance"];
+        string[] others =
+        [
+            "preset",
+            "inputs",
+            "classes",
+            "warmUp",
+            "batches",
+            "batchesPerSecond",
+            "scoreEvery",
+            "saveEvery",
+            "stream",
+            "streamData",
+            "lockstep",
+            "offers",
+            "value",
+            "denied",
+            "revoked",
+            "units",
+            "oldestRecord",
+            "significance",
+        ];
         var settings = CanoeTerms.SettingsOf(new CanoeSpec());
-var directory = CanoeTerms.DirectoryOf(new CanoeSpec());
+        var directory = CanoeTerms.DirectoryOf(new CanoeSpec());
 
         foreach (var key in JobKeys.Canoe.Except(others))
         {
             var spec = new CanoeSpec { Numbers = new Dictionary<string, double> { [key] = key == "collaborates" ? 0 : 0.75 + 8 } };
-            Assert.True(CanoeTerms.SettingsOf(spec) != settings || CanoeTerms.DirectoryOf(spec) != directory with { OldestRecord = spec.OldestRecord, Denied = spec.Denied }, $"{key} changes nothing");
+            Assert.True(
+                CanoeTerms.SettingsOf(spec) != settings
+                    || CanoeTerms.DirectoryOf(spec) != directory with { OldestRecord = spec.OldestRecord, Denied = spec.Denied },
+                $"{key} changes nothing"
+            );
         }
     }
 

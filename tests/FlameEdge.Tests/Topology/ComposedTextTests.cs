@@ -33,7 +33,8 @@ public class ComposedTextTests
 
     [Fact]
     public void Composing_any_text_twice_changes_nothing_more() =>
-        Gen.OneOf(Gen.Char['a', 'u'], Gen.Char['\u0300', '\u0345'], Gen.Char['\u1100', '\u11C2'], Gen.Char).Array[0, 12]
+        Gen.OneOf(Gen.Char['a', 'u'], Gen.Char['\u0300', '\u0345'], Gen.Char['\u1100', '\u11C2'], Gen.Char)
+            .Array[0, 12]
             .Select(static characters => ComposedText.Of(new string(characters)))
             .Sample(static once => ReferenceEquals(once, ComposedText.Of(once)), seed: "0000KfQ2_M34", iter: 2000, threads: 1);
 }

@@ -12,12 +12,19 @@ public class FleetKeyTests
     {
         var (job, problems) = Read(
             fleet: """{ "deadline": "2h", "lease": "20s", "retries": 5, "patience": "10m" }""",
-            needs: """{ "memory": "512MB", "storage": "2GiB", "threads": 2, "architecture": "arm64", "power": "mains", "labels": { "site": "north" } }""");
+            needs: """{ "memory": "512MB", "storage": "2GiB", "threads": 2, "architecture": "arm64", "power": "mains", "labels": { "site": "north" } }"""
+        );
 
         Assert.Empty(problems);
-        Assert.Equal((TimeSpan.FromHours(2), TimeSpan.FromSeconds(20), 5, TimeSpan.FromMinutes(10)), (job!.Fleet.Deadline, job.Fleet.Lease, job.Fleet.Retries, job.Fleet.Patience));
+        Assert.Equal(
+            (TimeSpan.FromHours(2), TimeSpan.FromSeconds(20), 5, TimeSpan.FromMinutes(10)),
+            (job!.Fleet.Deadline, job.Fleet.Lease, job.Fleet.Retries, job.Fleet.Patience)
+        );
         var needs = job.Graph.Roles[0].Needs;
-        Assert.Equal((512_000_000L, 2L << 30, 2, "arm64", "mains", "north"), (needs.MemoryBytes, needs.StorageBytes, needs.Threads, needs.Architecture, needs.Power, needs.Labels["site"]));
+        Assert.Equal(
+            (512_000_000L, 2L << 30, 2, "arm64", "mains", "north"),
+            (needs.MemoryBytes, needs.StorageBytes, needs.Threads, needs.Architecture, needs.Power, needs.Labels["site"])
+        );
     }
 
     [Theory]
@@ -41,11 +48,20 @@ public class FleetKeyTests
     }
 
     [Theory]
-    [InlineData("""[{ "name": "trainer", "isDataConsumer": true }]""", """[{ "name": "ring", "pair": ["trainer", "trainer"], "funcTags": { "trainer": ["ring_allreduce"] } }]""", "has none")]
-    [InlineData("""[{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator", "replica": 2 }]""", """[{ "name": "param", "pair": ["trainer", "aggregator"] }]""", "has 2")]
+    [InlineData(
+        """[{ "name": "trainer", "isDataConsumer": true }]""",
+        """[{ "name": "ring", "pair": ["trainer", "trainer"], "funcTags": { "trainer": ["ring_allreduce"] } }]""",
+        "has none"
+    )]
+    [InlineData(
+        """[{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator", "replica": 2 }]""",
+        """[{ "name": "param", "pair": ["trainer", "aggregator"] }]""",
+        "has 2"
+    )]
     public void A_job_repeats_only_with_one_aggregator_that_keeps_the_model(string roles, string channels, string named)
     {
-        var text = $$"""{ "job": "demo", "topology": { "roles": {{roles}}, "channels": {{channels}} }, "datasets": [{ "name": "d" }], "fleet": { "repeat": "1d" } }""";
+        var text =
+            $$"""{ "job": "demo", "topology": { "roles": {{roles}}, "channels": {{channels}} }, "datasets": [{ "name": "d" }], "fleet": { "repeat": "1d" } }""";
 
         Assert.Contains(ReadText(text).Problems, problem => problem.Contains(named, StringComparison.Ordinal));
     }
@@ -99,14 +115,21 @@ public class FleetKeyTests
     {
         var (_, problems) = Read(datasets: datasets);
 
-        Assert.Contains(problems, problem => problem.StartsWith("job.json:", StringComparison.Ordinal) && problem.Contains(named, StringComparison.Ordinal));
+        Assert.Contains(problems, problem =>
+            problem.StartsWith("job.json:", StringComparison.Ordinal) && problem.Contains(named, StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public void How_many_workers_a_pattern_stands_for_is_not_known_to_the_text() =>
         Assert.Empty(Read(datasets: """[{ "name": "lines", "onBoard": "line-*" }]""", more: """, "rounds": { "quorum": 2 }""").Problems);
 
-    private static (JobSpec? Job, IReadOnlyList<string> Problems) Read(string fleet = "{}", string needs = "{}", string datasets = """[{ "name": "d" }]""", string more = "")
+    private static (JobSpec? Job, IReadOnlyList<string> Problems) Read(
+        string fleet = "{}",
+        string needs = "{}",
+        string datasets = """[{ "name": "d" }]""",
+        string more = ""
+    )
     {
         var text = $$"""
             { "job": "demo", "topology": { "roles": [{ "name": "trainer", "isDataConsumer": true, "needs": {{needs}} }, { "name": "aggregator" }],

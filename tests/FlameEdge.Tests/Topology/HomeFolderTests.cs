@@ -33,7 +33,13 @@ public class HomeFolderTests
     [Fact]
     public void A_job_may_name_files_there()
     {
-        var job = JobTexts.Sound(JobTexts.ThreeTiers.Replace("\"d-0\", \"d-1\", \"d-2\", \"d-3\" ],", "{ \"name\": \"d-0\", \"path\": \"~/x.csv\" }, \"d-1\", \"d-2\", \"d-3\" ],", StringComparison.Ordinal));
+        var job = JobTexts.Sound(
+            JobTexts.ThreeTiers.Replace(
+                "\"d-0\", \"d-1\", \"d-2\", \"d-3\" ],",
+                "{ \"name\": \"d-0\", \"path\": \"~/x.csv\" }, \"d-1\", \"d-2\", \"d-3\" ],",
+                StringComparison.Ordinal
+            )
+        );
 
         Assert.Equal([Path.Combine(s_home, "x.csv")], job.Datasets[new("d-0")].Source!.Paths);
     }

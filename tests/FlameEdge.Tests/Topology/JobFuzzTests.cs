@@ -9,37 +9,64 @@ namespace FlameEdge.Tests.Topology;
 public class JobFuzzTests
 {
     private static readonly string[] s_pieces =
-        ["null", "[]", "{}", "-1", "1e999", "\"\"", "\"${x}\"", "true", "[null]", "{\"a\":{}}", "\"#\"", "0", "\"t\"", "[[]]", "9999999999999999999", "\"\\u0000\""];
+    [
+        "null",
+        "[]",
+        "{}",
+        "-1",
+        "1e999",
+        "\"\"",
+        "\"${x}\"",
+        "true",
+        "[null]",
+        "{\"a\":{}}",
+        "\"#\"",
+        "0",
+        "\"t\"",
+        "[[]]",
+        "9999999999999999999",
+        "\"\\u0000\"",
+    ];
 
     [Fact]
     public void A_file_with_other_bytes_never_throws() =>
-        Gen.Select(Gen.Int[0, JobTexts.ThreeTiers.Length - 1], Gen.Byte, Gen.Int[0, 40]).Array[1, 4].Sample(edits =>
-        {
-            var bytes = Encoding.UTF8.GetBytes(JobTexts.ThreeTiers).ToList();
-            foreach (var (at, value, length) in edits)
-            {
-                var from = Math.Min(at, bytes.Count);
-                bytes.RemoveRange(from, Math.Min(length, bytes.Count - from));
-                bytes.Insert(from, value);
-            }
+        Gen.Select(Gen.Int[0, JobTexts.ThreeTiers.Length - 1], Gen.Byte, Gen.Int[0, 40])
+            .Array[1, 4]
+            .Sample(
+                edits =>
+                {
+                    var bytes = Encoding.UTF8.GetBytes(JobTexts.ThreeTiers).ToList();
+                    foreach (var (at, value, length) in edits)
+                    {
+                        var from = Math.Min(at, bytes.Count);
+                        bytes.RemoveRange(from, Math.Min(length, bytes.Count - from));
+                        bytes.Insert(from, value);
+                    }
 
-            Try([.. bytes]);
-        }, iter: 1000);
+                    Try([.. bytes]);
+                },
+                iter: 1000
+            );
 
     [Fact]
     public void A_file_with_other_values_never_throws() =>
-        Gen.Select(Gen.Int[0, 10_000], Gen.Int[0, s_pieces.Length - 1]).Array[1, 3].Sample(edits =>
-        {
-            var text = Rich;
-            foreach (var (which, piece) in edits)
-            {
-                var ends = Ends(text);
-                var (from, to) = ends[which % ends.Count];
-                text = text[..from] + s_pieces[piece] + text[to..];
-            }
+        Gen.Select(Gen.Int[0, 10_000], Gen.Int[0, s_pieces.Length - 1])
+            .Array[1, 3]
+            .Sample(
+                edits =>
+                {
+                    var text = Rich;
+                    foreach (var (which, piece) in edits)
+                    {
+                        var ends = Ends(text);
+                        var (from, to) = ends[which % ends.Count];
+                        text = text[..from] + s_pieces[piece] + text[to..];
+                    }
 
-            Try(Encoding.UTF8.GetBytes(text));
-        }, iter: 1500);
+                    Try(Encoding.UTF8.GetBytes(text));
+                },
+                iter: 1500
+            );
 
     private const string Rich = """
         { "job": "rich", "seed": 7, "parameters": { "p": "v" }, "optimizer": { "kind": "fedavg", "rate": 1 }, "robust": { "kind": "trimmed-mean", "trim": 1 }, "evaluation": "test", "backend": "memory",

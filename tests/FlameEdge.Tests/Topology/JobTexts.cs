@@ -29,7 +29,11 @@ internal static class JobTexts
         }
         """;
 
-    public static (JobSpec? Job, SpecProblems Found) Read(string json, IReadOnlySet<string>? programs = null, params SpecOverride[] overrides)
+    public static (JobSpec? Job, SpecProblems Found) Read(
+        string json,
+        IReadOnlySet<string>? programs = null,
+        params SpecOverride[] overrides
+    )
     {
         var found = new SpecProblems();
         var root = JsonSpecReader.Read(Encoding.UTF8.GetBytes(json), "job.json", found);
@@ -47,5 +51,9 @@ internal static class JobTexts
 
     /// <summary>"m(param: eu, global: default)" for every worker, in plan order.</summary>
     public static string[] Lines(JobPlan plan) =>
-        [.. plan.Workers.Select(worker => $"{worker.Role}{(worker.Dataset is { } dataset ? $" {dataset}" : "")} {string.Join(' ', worker.Groups.Values)}")];
+        [
+            .. plan.Workers.Select(worker =>
+                $"{worker.Role}{(worker.Dataset is { } dataset ? $" {dataset}" : "")} {string.Join(' ', worker.Groups.Values)}"
+            ),
+        ];
 }

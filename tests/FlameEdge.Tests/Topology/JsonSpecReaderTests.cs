@@ -11,7 +11,12 @@ public class JsonSpecReaderTests
         var root = (SpecMapping)Read("{\n  \"ä\": [ 1, \"x\",\n true ],\r\n\t\"b\": null }", out _)!;
 
         var list = (SpecSequence)root["ä"]!;
-        Assert.Equal(["f.json:2:8", "f.json:2:10", "f.json:2:13", "f.json:3:2"], new SpecNode[] { list }.Concat(list.Items).Select(node => node.Position.ToString()));
+        Assert.Equal(
+            ["f.json:2:8", "f.json:2:10", "f.json:2:13", "f.json:3:2"],
+            new SpecNode[] { list }
+                .Concat(list.Items)
+                .Select(node => node.Position.ToString())
+        );
         Assert.Equal("f.json:4:7", root["b"]!.Position.ToString());
         Assert.True(((SpecScalar)root["b"]!).IsNull);
         Assert.Equal((true, false), (((SpecScalar)list.Items[1]).IsQuoted, ((SpecScalar)list.Items[0]).IsQuoted));

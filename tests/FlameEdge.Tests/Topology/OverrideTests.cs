@@ -20,7 +20,13 @@ public class OverrideTests
     [Fact]
     public void A_parameter_or_a_path_can_be_set()
     {
-        var job = JobTexts.Sound(Text, JobTexts.Set("data", "/else"), JobTexts.Set("rounds.count", "3"), JobTexts.Set("topology.roles.a.replica", "4"), JobTexts.Set("topology.channels.0.codec", "float32"));
+        var job = JobTexts.Sound(
+            Text,
+            JobTexts.Set("data", "/else"),
+            JobTexts.Set("rounds.count", "3"),
+            JobTexts.Set("topology.roles.a.replica", "4"),
+            JobTexts.Set("topology.channels.0.codec", "float32")
+        );
 
         Assert.Equal(["/else/a${b}.csv"], job.Datasets[new("d")].Source!.Paths);
         Assert.Equal((3, 4), (job.Rounds.Count, job.Graph.Roles[1].Replica));
@@ -29,9 +35,23 @@ public class OverrideTests
     [Fact]
     public void A_role_s_settings_stand_above_the_job_s()
     {
-        var job = JobTexts.Sound(Text, JobTexts.Set("training.learningRate", "0.5"), JobTexts.Set("training.epochs", "3"), JobTexts.Set("topology.roles.t.settings.learningRate", "0.05"), JobTexts.Set("topology.roles.t.settings.batchSize", "all"));
+        var job = JobTexts.Sound(
+            Text,
+            JobTexts.Set("training.learningRate", "0.5"),
+            JobTexts.Set("training.epochs", "3"),
+            JobTexts.Set("topology.roles.t.settings.learningRate", "0.05"),
+            JobTexts.Set("topology.roles.t.settings.batchSize", "all")
+        );
 
-        Assert.Equal(new() { LearningRate = 0.05, Epochs = 3, BatchSize = null }, job.TrainingOf(job.Graph.Roles[0].Name));
+        Assert.Equal(
+            new()
+            {
+                LearningRate = 0.05,
+                Epochs = 3,
+                BatchSize = null,
+            },
+            job.TrainingOf(job.Graph.Roles[0].Name)
+        );
         Assert.Equal(new() { LearningRate = 0.5, Epochs = 3 }, job.TrainingOf(job.Graph.Roles[1].Name));
     }
 
@@ -46,6 +66,8 @@ public class OverrideTests
         var (job, found) = JobTexts.Read(Text, null, JobTexts.Set(path, "1"));
 
         Assert.Null(job);
-        Assert.Contains(found.All, problem => problem.ToString().Contains(fault, StringComparison.Ordinal) && problem.Message.Contains(remedy, StringComparison.Ordinal));
+        Assert.Contains(found.All, problem =>
+            problem.ToString().Contains(fault, StringComparison.Ordinal) && problem.Message.Contains(remedy, StringComparison.Ordinal)
+        );
     }
 }

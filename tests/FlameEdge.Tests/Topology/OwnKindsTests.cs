@@ -29,14 +29,17 @@ public class OwnKindsTests
     public async Task A_job_runs_with_a_selector_an_optimizer_and_a_format_of_the_programs_own()
     {
         var roles = Roles();
-var loader = new DatasetLoader();
+        var loader = new DatasetLoader();
         var (job, found) = Read(Job, roles.Kinds);
         Assert.Empty(found.All);
         var run = new InMemoryJob(Expansion.Expand(job!)) { Roles = roles, Load = spec => loader.Load(spec) }; // not null: nothing was found
 
         var rounds = (await run.RunAsync()).Rounds;
 
-        Assert.Equal(["trainer_0", "trainer_1", "trainer_2"], rounds.Select(round => Assert.Single(round.Verdicts, verdict => verdict.Verdict == Verdict.Counted).Worker));
+        Assert.Equal(
+            ["trainer_0", "trainer_1", "trainer_2"],
+            rounds.Select(round => Assert.Single(round.Verdicts, verdict => verdict.Verdict == Verdict.Counted).Worker)
+        );
         var quick = Expansion.Expand(Read(Job.Replace("0.25", "1", StringComparison.Ordinal), roles.Kinds).Job!); // As above.
         Assert.Equal(rounds[0].Norm * 4, (await new InMemoryJob(quick) { Roles = roles, Load = run.Load }.RunAsync()).Rounds[0].Norm, 1e-5);
     }
@@ -46,11 +49,17 @@ var loader = new DatasetLoader();
     [InlineData("\"in-turn\", \"count\": 1", "\"in-turn\"", "count is missing")]
     [InlineData("\"rate\": 0.25", "\"rat\": 0.25", "unknown key 'rat'; known are kind, rate (did you mean 'rate'?)")]
     [InlineData("\"rate\": 0.25", "\"rate\": 0", "optimizer: must be above 0")]
-    [InlineData("\"in-turn\"", "\"in-trun\"", "unknown selector 'in-trun'; use all, random, power-of-choice, oort, deadline, budget, poisson, in-turn (did you mean 'in-turn'?)")]
+    [InlineData(
+        "\"in-turn\"",
+        "\"in-trun\"",
+        "unknown selector 'in-trun'; use all, random, power-of-choice, oort, deadline, budget, poisson, in-turn (did you mean 'in-turn'?)"
+    )]
     [InlineData("\"slow\"", "\"solw\"", "(did you mean 'slow'?)")]
     [InlineData("\"ramp\", \"path\": \"ramp-4\" }, {", "\"rmap\", \"path\": \"ramp-4\" }, {", "(did you mean 'ramp'?)")]
     public void A_wrong_word_or_setting_is_named(string text, string instead, string fault) =>
-        Assert.Contains(Read(Job.Replace(text, instead, StringComparison.Ordinal), Roles().Kinds).Found.All, problem => problem.Message.Contains(fault, StringComparison.Ordinal));
+        Assert.Contains(Read(Job.Replace(text, instead, StringComparison.Ordinal), Roles().Kinds).Found.All, problem =>
+            problem.Message.Contains(fault, StringComparison.Ordinal)
+        );
 
     [Fact]
     public void Jobs_for_other_programs_are_read_but_not_run()
@@ -75,8 +84,12 @@ var loader = new DatasetLoader();
     public async Task Updates_travel_in_a_format_of_the_programs_own()
     {
         var roles = Roles().AddValueFormat(static () => new WholeNumbers(128));
-var loader = new DatasetLoader();
-        var (job, found) = Read(Job.Replace("\"selector\"", "\"codec\": { \"up\": \"whole-numbers\" }, \"selector\"", StringComparison.Ordinal).Replace("0.25", "1", StringComparison.Ordinal), roles.Kinds);
+        var loader = new DatasetLoader();
+        var (job, found) = Read(
+            Job.Replace("\"selector\"", "\"codec\": { \"up\": \"whole-numbers\" }, \"selector\"", StringComparison.Ordinal)
+                .Replace("0.25", "1", StringComparison.Ordinal),
+            roles.Kinds
+        );
         Assert.Empty(found.All);
 
         var rounds = (await new InMemoryJob(Expansion.Expand(job!)) { Roles = roles, Load = loader.Load }.RunAsync()).Rounds; // not null: nothing was found
@@ -88,19 +101,33 @@ var loader = new DatasetLoader();
         Assert.Throws<ArgumentException>(() => Roles().AddValueFormat(static () => new WholeNumbers(4)));
     }
 
-    private static RoleCatalog Roles() => StandardRoles.Catalog()
-        .AddSelector("in-turn", static (settings, _) => new InTurn(settings.Whole("count", 1, 100)))
-        .AddOptimizer("slow", static (settings, layout) => new FedAvg(layout, settings.Number("rate", 0, 1)))
-        .AddDatasetFormat("ramp", static source => Ramp(int.Parse(source.Paths[0].Split('-')[^1], System.Globalization.CultureInfo.InvariantCulture)));
+    private static RoleCatalog Roles() =>
+        StandardRoles
+            .Catalog()
+            .AddSelector("in-turn", static (settings, _) => new InTurn(settings.Whole("count", 1, 100)))
+            .AddOptimizer("slow", static (settings, layout) => new FedAvg(layout, settings.Number("rate", 0, 1)))
+            .AddDatasetFormat("ramp", static source =>
+                Ramp(int.Parse(source.Paths[0].Split('-')[^1], System.Globalization.CultureInfo.InvariantCulture))
+            );
 
-    private static Dataset Ramp(int count) => new("ramp", [2], 2, Enumerable.Range(0, count * 2).Select(value => (float)value).ToArray(), Enumerable.Range(0, count).Select(row => row % 2).ToArray());
+    private static Dataset Ramp(int count) =>
+        new(
+            "ramp",
+            [2],
+            2,
+            Enumerable.Range(0, count * 2).Select(value => (float)value).ToArray(),
+            Enumerable.Range(0, count).Select(row => row % 2).ToArray()
+        );
 
     private static (JobSpec? Job, SpecProblems Found) Read(string json, KindCatalog kinds) => Read(json, kinds, Programs.BuiltIn);
 
     private static (JobSpec? Job, SpecProblems Found) Read(string json, KindCatalog kinds, IReadOnlySet<string>? programs)
     {
         var found = new SpecProblems();
-        return (JobReader.Read(JsonSpecReader.Read(Encoding.UTF8.GetBytes(json), "job.json", found)!, "/jobs", [], programs, kinds, found), found); // not null: it is JSON
+        return (
+            JobReader.Read(JsonSpecReader.Read(Encoding.UTF8.GetBytes(json), "job.json", found)!, "/jobs", [], programs, kinds, found),
+            found
+        ); // not null: it is JSON
     }
 
     /// <summary>Rounds every value to a whole number of steps, in one byte.</summary>
@@ -137,6 +164,11 @@ var loader = new DatasetLoader();
     private sealed class InTurn(int count) : ISelector
     {
         public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates) =>
-            [.. candidates.OrderBy(candidate => candidate.Worker.Value, StringComparer.Ordinal).Skip((round - 1) * count % candidates.Count).Take(count)];
+            [
+                .. candidates
+                    .OrderBy(candidate => candidate.Worker.Value, StringComparer.Ordinal)
+                    .Skip((round - 1) * count % candidates.Count)
+                    .Take(count),
+            ];
     }
 }

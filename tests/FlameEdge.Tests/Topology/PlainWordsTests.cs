@@ -71,11 +71,12 @@ public class PlainWordsTests
         return (job, [.. Texts(root)]);
     }
 
-    private static IEnumerable<string> Texts(SpecNode node) => node switch
-    {
-        SpecScalar scalar => [scalar.Text],
-        SpecSequence list => list.Items.SelectMany(Texts),
-        SpecMapping mapping => mapping.Entries.SelectMany(entry => Texts(entry.Value)),
-        _ => [],
-    };
+    private static IEnumerable<string> Texts(SpecNode node) =>
+        node switch
+        {
+            SpecScalar scalar => [scalar.Text],
+            SpecSequence list => list.Items.SelectMany(Texts),
+            SpecMapping mapping => mapping.Entries.SelectMany(entry => Texts(entry.Value)),
+            _ => [],
+        };
 }

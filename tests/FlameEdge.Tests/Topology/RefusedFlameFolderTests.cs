@@ -20,45 +20,103 @@ public sealed class RefusedFlameFolderTests : IDisposable
                   "funcTags": { "trainer": [ "fetch", "upload" ], "aggregator": [ "distribute", "aggregate" ] } }
               ] }
             """,
-        ["job.json"] = """{ "name": "Two Tiers!", "designId": "x", "backend": "mqtt", "dataSpecPath": "data/spec.json", "modelSpecPath": "modelSpec.json" }""",
+        ["job.json"] =
+            """{ "name": "Two Tiers!", "designId": "x", "backend": "mqtt", "dataSpecPath": "data/spec.json", "modelSpecPath": "modelSpec.json" }""",
         ["data/spec.json"] = """[ { "role": "trainer", "datasetGroups": { "us": [ "d1" ], "eu": [ "d2" ] } } ]""",
-        ["modelSpec.json"] = """{ "hyperparameters": { "rounds": 7, "batchSize": 8, "mine": { "x": 1 } }, "selector": { "sort": "default", "kwargs": { "//": "free" } }, "optimizer": { "sort": "fedavg", "kwargs": {} } }""",
-        ["datasets.json"] = """{ "d1": { "id": "d1", "url": "file://1", "realm": "default/us", "computeId": "GW1.plant.local" }, "d2": { "url": "file://2", "//": "comment" } }""",
+        ["modelSpec.json"] =
+            """{ "hyperparameters": { "rounds": 7, "batchSize": 8, "mine": { "x": 1 } }, "selector": { "sort": "default", "kwargs": { "//": "free" } }, "optimizer": { "sort": "fedavg", "kwargs": {} } }""",
+        ["datasets.json"] =
+            """{ "d1": { "id": "d1", "url": "file://1", "realm": "default/us", "computeId": "GW1.plant.local" }, "d2": { "url": "file://2", "//": "comment" } }""",
     };
 
     private readonly string _folder = Directory.CreateTempSubdirectory("flame-").FullName;
 
-    public static TheoryData<string, string, string, string, string> Rows => new()
-    {
-        { "schema.json", "\"us\", \"eu\" ] }", "\"us\", \"eu\", §\"a+\" ] }", "group 'a+' is not valid as a topic level", "use 1 to 36" },
-        { "schema.json", "\"us\", \"eu\" ] }", "\"us\", \"eu\", §\"EU\" ] }", "group 'EU' and 'eu' would both become 'eu'", "rename one" },
-        { "schema.json", "\"type\": \"tag\"", "\"type\": §\"realm\"", "groupBy: unknown type 'realm'", "use tag" },
-        { "schema.json", ", \"aggregator\": [ \"distribute\", \"aggregate\" ]", "", "channel 'param-channel': funcTags are missing for role 'aggregator'", "say what it does" },
-        { "schema.json", "\"replica\": 1", "§\"replicas\": 1", "role: unknown key 'replicas'", "did you mean 'replica'?" },
-        { "schema.json", "[ \"trainer\", \"aggregator\" ]", "§[ \"trainer\", \"aggregator\", \"trainer\" ]", "pair names 3 roles", "name exactly two" },
-        { "schema.json", "\"replica\": 1, \"groupAssociation\": [ { \"param-channel\": \"us\" }, { \"param-channel\": \"eu\" } ]", "\"replica\": 1", "role 'aggregator' makes no worker", "name its group" },
-        { "schema.json", "{ \"param-channel\": \"eu\" } ] }\n  ],", "{ \"param-channel\": §\"uk\" } ] }\n  ],", "unknown group 'uk' of channel 'param-channel'", "use one of us, eu" },
-        { "schema.json", "\"roles\": [", "\"roles\": §[ ], \"connectors\": [", "schema: roles is missing or empty", "name at least one" },
-        { "schema.json", "] } }\n", "], } }\n", "malformed JSON", "correct the text here" },
-        { "job.json", "\"mqtt\"", "§\"pigeon\"", "unknown backend 'pigeon'", "use mqtt, p2p" },
-        { "job.json", "\"mqtt\"", "§\"\"", "job: backend is missing", "write mqtt" },
-        { "job.json", "\"Two Tiers!\"", "§\"round\"", "job 'round' is not valid as a topic level", "none of here, spec, state, round" },
-        { "job.json", "data/spec.json", "data/none.json", "the file does not exist", "check the path" },
-        { "job.json", "\"designId\"", "§\"desinId\"", "job: unknown key 'desinId'", "did you mean 'designId'?" },
-        { "data/spec.json", "[ {", "§{ \"fromUser\": [ {", "malformed JSON", "correct the text" },
-        { "data/spec.json", "\"trainer\"", "§\"trainr\"", "dataSpec: unknown role 'trainr'", "did you mean 'trainer'?" },
-        { "data/spec.json", "\"trainer\"", "\"aggregator\"", "role 'aggregator' consumes no data but is given datasets", "set isDataConsumer" },
-        { "data/spec.json", "\"eu\"", "§\"uk\"", "no groupAssociation knows the dataset group 'uk'", "add one that names it" },
-        { "data/spec.json", "\"d2\"", "§\"d3\"", "unknown dataset 'd3' in group 'eu'", "declare it under datasets" },
-        { "data/spec.json", "[ \"d2\" ]", "[ ]", "the dataset group 'eu' is empty", "name its datasets" },
-        { "data/spec.json", "} } ]", "} }, { \"role\": §\"trainer\", \"datasetGroups\": { } } ]", "dataSpec: two entries are for role 'trainer'", "join them" },
-        { "modelSpec.json", "\"rounds\": 7", "\"rounds\": §0", "hyperparameters: rounds is '0'", "at least 1" },
-        { "modelSpec.json", "\"fedavg\"", "§\"fedagv\"", "unknown optimizer 'fedagv'", "did you mean 'fedavg'?" },
-        { "modelSpec.json", "\"default\"", "§\"oorrt\"", "unknown selector 'oorrt'", "did you mean 'oort'?" },
-        { "datasets.json", "\"id\": \"d1\"", "\"id\": §\"d9\"", "dataset 'd1': its id says 'd9'", "make both the same" },
-        { "datasets.json", "\"d2\": {", "§\"d1\": {", "the key 'd1' occurs twice here", "keep one" },
-        { "datasets.json", "\"url\": \"file://2\"", "§\"uri\": \"file://2\"", "dataset: unknown key 'uri'", "did you mean 'url'?" },
-    };
+    public static TheoryData<string, string, string, string, string> Rows =>
+        new()
+        {
+            {
+                "schema.json",
+                "\"us\", \"eu\" ] }",
+                "\"us\", \"eu\", §\"a+\" ] }",
+                "group 'a+' is not valid as a topic level",
+                "use 1 to 36"
+            },
+            {
+                "schema.json",
+                "\"us\", \"eu\" ] }",
+                "\"us\", \"eu\", §\"EU\" ] }",
+                "group 'EU' and 'eu' would both become 'eu'",
+                "rename one"
+            },
+            { "schema.json", "\"type\": \"tag\"", "\"type\": §\"realm\"", "groupBy: unknown type 'realm'", "use tag" },
+            {
+                "schema.json",
+                ", \"aggregator\": [ \"distribute\", \"aggregate\" ]",
+                "",
+                "channel 'param-channel': funcTags are missing for role 'aggregator'",
+                "say what it does"
+            },
+            { "schema.json", "\"replica\": 1", "§\"replicas\": 1", "role: unknown key 'replicas'", "did you mean 'replica'?" },
+            {
+                "schema.json",
+                "[ \"trainer\", \"aggregator\" ]",
+                "§[ \"trainer\", \"aggregator\", \"trainer\" ]",
+                "pair names 3 roles",
+                "name exactly two"
+            },
+            {
+                "schema.json",
+                "\"replica\": 1, \"groupAssociation\": [ { \"param-channel\": \"us\" }, { \"param-channel\": \"eu\" } ]",
+                "\"replica\": 1",
+                "role 'aggregator' makes no worker",
+                "name its group"
+            },
+            {
+                "schema.json",
+                "{ \"param-channel\": \"eu\" } ] }\n  ],",
+                "{ \"param-channel\": §\"uk\" } ] }\n  ],",
+                "unknown group 'uk' of channel 'param-channel'",
+                "use one of us, eu"
+            },
+            {
+                "schema.json",
+                "\"roles\": [",
+                "\"roles\": §[ ], \"connectors\": [",
+                "schema: roles is missing or empty",
+                "name at least one"
+            },
+            { "schema.json", "] } }\n", "], } }\n", "malformed JSON", "correct the text here" },
+            { "job.json", "\"mqtt\"", "§\"pigeon\"", "unknown backend 'pigeon'", "use mqtt, p2p" },
+            { "job.json", "\"mqtt\"", "§\"\"", "job: backend is missing", "write mqtt" },
+            { "job.json", "\"Two Tiers!\"", "§\"round\"", "job 'round' is not valid as a topic level", "none of here, spec, state, round" },
+            { "job.json", "data/spec.json", "data/none.json", "the file does not exist", "check the path" },
+            { "job.json", "\"designId\"", "§\"desinId\"", "job: unknown key 'desinId'", "did you mean 'designId'?" },
+            { "data/spec.json", "[ {", "§{ \"fromUser\": [ {", "malformed JSON", "correct the text" },
+            { "data/spec.json", "\"trainer\"", "§\"trainr\"", "dataSpec: unknown role 'trainr'", "did you mean 'trainer'?" },
+            {
+                "data/spec.json",
+                "\"trainer\"",
+                "\"aggregator\"",
+                "role 'aggregator' consumes no data but is given datasets",
+                "set isDataConsumer"
+            },
+            { "data/spec.json", "\"eu\"", "§\"uk\"", "no groupAssociation knows the dataset group 'uk'", "add one that names it" },
+            { "data/spec.json", "\"d2\"", "§\"d3\"", "unknown dataset 'd3' in group 'eu'", "declare it under datasets" },
+            { "data/spec.json", "[ \"d2\" ]", "[ ]", "the dataset group 'eu' is empty", "name its datasets" },
+            {
+                "data/spec.json",
+                "} } ]",
+                "} }, { \"role\": §\"trainer\", \"datasetGroups\": { } } ]",
+                "dataSpec: two entries are for role 'trainer'",
+                "join them"
+            },
+            { "modelSpec.json", "\"rounds\": 7", "\"rounds\": §0", "hyperparameters: rounds is '0'", "at least 1" },
+            { "modelSpec.json", "\"fedavg\"", "§\"fedagv\"", "unknown optimizer 'fedagv'", "did you mean 'fedavg'?" },
+            { "modelSpec.json", "\"default\"", "§\"oorrt\"", "unknown selector 'oorrt'", "did you mean 'oort'?" },
+            { "datasets.json", "\"id\": \"d1\"", "\"id\": §\"d9\"", "dataset 'd1': its id says 'd9'", "make both the same" },
+            { "datasets.json", "\"d2\": {", "§\"d1\": {", "the key 'd1' occurs twice here", "keep one" },
+            { "datasets.json", "\"url\": \"file://2\"", "§\"uri\": \"file://2\"", "dataset: unknown key 'uri'", "did you mean 'url'?" },
+        };
 
     [Theory]
     [MemberData(nameof(Rows))]
@@ -90,12 +148,20 @@ public sealed class RefusedFlameFolderTests : IDisposable
         Write("", "");
         var found = new SpecProblems();
 
-        var job = FlameFolder.Read(_folder, [JobTexts.Set("modelSpec.hyperparameters.rounds", "9"), JobTexts.Set("schema.roles.aggregator.replica", "2")], null, found);
+        var job = FlameFolder.Read(
+            _folder,
+            [JobTexts.Set("modelSpec.hyperparameters.rounds", "9"), JobTexts.Set("schema.roles.aggregator.replica", "2")],
+            null,
+            found
+        );
 
         Assert.NotNull(job);
         Assert.Equal("two-tiers", job.Name.Value);
         Assert.Equal("Two Tiers!", job.Title);
-        Assert.Equal(["'Two Tiers!' becomes 'two-tiers' (job)", "'GW1.plant.local' becomes 'gw1-plant-local' (agent)"], found.Notes.Order(StringComparer.Ordinal).Reverse());
+        Assert.Equal(
+            ["'Two Tiers!' becomes 'two-tiers' (job)", "'GW1.plant.local' becomes 'gw1-plant-local' (agent)"],
+            found.Notes.Order(StringComparer.Ordinal).Reverse()
+        );
         Assert.Equal((9, 8), (job.Rounds.Count, job.Training.BatchSize));
         Assert.Equal("gw1-plant-local", job.Datasets[new("d1")].Agent?.Value);
         Assert.Equal(6, FlameEdge.Topology.Expansion.Expand(job).Workers.Count);
@@ -112,7 +178,9 @@ public sealed class RefusedFlameFolderTests : IDisposable
         var found = new SpecProblems();
 
         Assert.Null(FlameFolder.Read(_folder, [], null, found));
-        Assert.Contains(found.All, problem => problem.ToString().StartsWith($"{Path.Combine(_folder, file)}: the file does not exist", StringComparison.Ordinal));
+        Assert.Contains(found.All, problem =>
+            problem.ToString().StartsWith($"{Path.Combine(_folder, file)}: the file does not exist", StringComparison.Ordinal)
+        );
     }
 
     [Theory]

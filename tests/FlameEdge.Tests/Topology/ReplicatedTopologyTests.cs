@@ -26,13 +26,41 @@ public class ReplicatedTopologyTests
     }
 
     [Theory]
-    [InlineData("{ \"name\": \"a\" }", "{ \"name\": \"a\", \"replica\": 2 }", "role 'a': several workers of it share a group of channel 'global', and each would keep a model and a record of its own; keep one (killed, it goes on with --resume)")]
-    [InlineData("\"pair\": [ \"t\", \"m\" ]", "\"pair\": [ \"t\", \"m\" ], \"selector\": { \"kind\": \"random\", \"count\": 2 }", "role 'm' with replicas needs to be the only one that chooses who takes part, which channel 'param': selector: random prevents")]
-    [InlineData("\"pair\": [ \"m\", \"a\" ]", "\"pair\": [ \"m\", \"a\" ], \"selector\": { \"kind\": \"random\", \"count\": 2 }", "channel 'global': selector: random")]
-    [InlineData("\"pair\": [ \"t\", \"m\" ]", "\"pair\": [ \"t\", \"m\" ], \"codec\": { \"down\": \"delta + int8\" }", "channel 'param': codec 'delta' needs workers that hold the model of the round before, which role 'm' with replicas prevents")]
-    [InlineData("\"job\": \"replicated\",", "\"job\": \"replicated\", \"secureAggregation\": {},", "secureAggregation needs members that stay the same during a round, which role 'm' with replicas prevents")]
-    [InlineData("\"replica\": 2 }, { \"name\": \"a\" } ]", "\"groupAssociation\": [ { \"param\": \"default\", \"global\": \"x\" }, { \"param\": \"default\", \"global\": \"y\" } ] }, { \"name\": \"a\", \"groupAssociation\": [ { \"global\": \"x\" }, { \"global\": \"y\" } ] } ]", "role 'm': workers that share group 'default' of channel 'param' replace each other, but are in different groups of channel 'global'")]
-    [InlineData("{ \"name\": \"a\" } ], \"channels\": [", "{ \"name\": \"h\", \"replica\": 2 }, { \"name\": \"a\" } ], \"channels\": [ { \"name\": \"high\", \"pair\": [ \"h\", \"a\" ] },", "role 'h': its replicas share role 'm', and only trainers choose among replicas")]
+    [InlineData(
+        "{ \"name\": \"a\" }",
+        "{ \"name\": \"a\", \"replica\": 2 }",
+        "role 'a': several workers of it share a group of channel 'global', and each would keep a model and a record of its own; keep one (killed, it goes on with --resume)"
+    )]
+    [InlineData(
+        "\"pair\": [ \"t\", \"m\" ]",
+        "\"pair\": [ \"t\", \"m\" ], \"selector\": { \"kind\": \"random\", \"count\": 2 }",
+        "role 'm' with replicas needs to be the only one that chooses who takes part, which channel 'param': selector: random prevents"
+    )]
+    [InlineData(
+        "\"pair\": [ \"m\", \"a\" ]",
+        "\"pair\": [ \"m\", \"a\" ], \"selector\": { \"kind\": \"random\", \"count\": 2 }",
+        "channel 'global': selector: random"
+    )]
+    [InlineData(
+        "\"pair\": [ \"t\", \"m\" ]",
+        "\"pair\": [ \"t\", \"m\" ], \"codec\": { \"down\": \"delta + int8\" }",
+        "channel 'param': codec 'delta' needs workers that hold the model of the round before, which role 'm' with replicas prevents"
+    )]
+    [InlineData(
+        "\"job\": \"replicated\",",
+        "\"job\": \"replicated\", \"secureAggregation\": {},",
+        "secureAggregation needs members that stay the same during a round, which role 'm' with replicas prevents"
+    )]
+    [InlineData(
+        "\"replica\": 2 }, { \"name\": \"a\" } ]",
+        "\"groupAssociation\": [ { \"param\": \"default\", \"global\": \"x\" }, { \"param\": \"default\", \"global\": \"y\" } ] }, { \"name\": \"a\", \"groupAssociation\": [ { \"global\": \"x\" }, { \"global\": \"y\" } ] } ]",
+        "role 'm': workers that share group 'default' of channel 'param' replace each other, but are in different groups of channel 'global'"
+    )]
+    [InlineData(
+        "{ \"name\": \"a\" } ], \"channels\": [",
+        "{ \"name\": \"h\", \"replica\": 2 }, { \"name\": \"a\" } ], \"channels\": [ { \"name\": \"high\", \"pair\": [ \"h\", \"a\" ] },",
+        "role 'h': its replicas share role 'm', and only trainers choose among replicas"
+    )]
     public void What_cannot_work_is_refused_in_one_line(string text, string instead, string error)
     {
         var flat = string.Join(' ', Job.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
@@ -45,7 +73,11 @@ public class ReplicatedTopologyTests
 
         if (instead.Contains("\"x\"", StringComparison.Ordinal))
         {
-            changed = changed.Replace("\"name\": \"global\",", "\"name\": \"global\", \"groupBy\": [ \"x\", \"y\" ],", StringComparison.Ordinal);
+            changed = changed.Replace(
+                "\"name\": \"global\",",
+                "\"name\": \"global\", \"groupBy\": [ \"x\", \"y\" ],",
+                StringComparison.Ordinal
+            );
         }
 
         var (job, found) = JobTexts.Read(changed, Programs.BuiltIn);

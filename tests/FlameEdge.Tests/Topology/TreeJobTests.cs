@@ -61,7 +61,8 @@ public sealed class TreeJobTests
         var job = JobTexts.Sound(Star(job: """ "evaluation": "test", """, datasets: Entries));
 
         Assert.All(job.Datasets.Values, dataset =>
-            Assert.Equal(["a.csv", "b.csv"], dataset.Standardize.Pool.Select(source => Path.GetFileName(source.Paths[0]))));
+            Assert.Equal(["a.csv", "b.csv"], dataset.Standardize.Pool.Select(source => Path.GetFileName(source.Paths[0])))
+        );
     }
 
     [Theory]
@@ -74,11 +75,13 @@ public sealed class TreeJobTests
     [InlineData("", "", """, "replica": 2""", "float32", Changes)]
     public void Changes_go_down_as_far_as_workers_hold_the_last_model(string lower, string upper, string middle, string below, string above)
     {
-        var job = JobTexts.Sound($$"""
+        var job = JobTexts.Sound(
+            $$"""
             { "job": "tiers", "datasets": [{{Files}}], "model": { "kind": "trees" }, "topology": {
               "roles": [{ "name": "t", "isDataConsumer": true }, { "name": "m"{{middle}} }, { "name": "a" }],
               "channels": [{ "name": "p", "pair": ["t", "m"]{{lower}} }, { "name": "g", "pair": ["m", "a"]{{upper}} }] } }
-            """);
+            """
+        );
 
         Assert.Equal([below, above], job.Graph.Channels.Select(channel => $"{channel.DownCodec}"));
     }
@@ -132,9 +135,10 @@ public sealed class TreeJobTests
         Assert.Equal(3, prints.Distinct(StringComparer.Ordinal).Count());
     }
 
-    private static string Star(string job = "", string model = "", string channel = "", string datasets = Files) => $$"""
-        { "job": "star", {{job}} "datasets": [{{datasets}}], "model": { "kind": "trees"{{model}} }, "topology": {
-          "roles": [{ "name": "t", "isDataConsumer": true }, { "name": "a" }],
-          "channels": [{ "name": "p", "pair": ["t", "a"]{{channel}} }] } }
-        """;
+    private static string Star(string job = "", string model = "", string channel = "", string datasets = Files) =>
+        $$"""
+            { "job": "star", {{job}} "datasets": [{{datasets}}], "model": { "kind": "trees"{{model}} }, "topology": {
+              "roles": [{ "name": "t", "isDataConsumer": true }, { "name": "a" }],
+              "channels": [{ "name": "p", "pair": ["t", "a"]{{channel}} }] } }
+            """;
 }

@@ -11,7 +11,8 @@ public sealed class WindowKeyTests
     public void Names_ranges_and_words_in_any_capitals_are_read()
     {
         var source = SourceOf(
-            """  "ignore": ["note", "p08..p10"], "window": { "samples": 64, "step": 16, "features": ["RMS", "envelope"] }""");
+            """  "ignore": ["note", "p08..p10"], "window": { "samples": 64, "step": 16, "features": ["RMS", "envelope"] }"""
+        );
 
         Assert.Equal(["note", "p08", "p09", "p10"], source.Ignore);
         Assert.Equal("64 16 rms envelope", source.Window?.Key);
@@ -47,8 +48,12 @@ public sealed class WindowKeyTests
     {
         string[] keys =
         [
-            """ "scale": 1 """, """ "ignore": "a" """, """ "ignore": "b" """, """ "window": { "samples": 8 } """,
-            """ "window": { "samples": 8, "step": 4 } """, """ "window": { "samples": 8, "features": "rms" } """,
+            """ "scale": 1 """,
+            """ "ignore": "a" """,
+            """ "ignore": "b" """,
+            """ "window": { "samples": 8 } """,
+            """ "window": { "samples": 8, "step": 4 } """,
+            """ "window": { "samples": 8, "features": "rms" } """,
         ];
 
         Assert.Distinct(keys.Select(static one => SourceKey.Of(SourceOf(one), static path => path)));
@@ -56,16 +61,19 @@ public sealed class WindowKeyTests
     }
 
     [Fact]
-    public void A_source_without_them_keeps_its_key() => Assert.Equal(
-        "7[3:csv1:y-1:1:11:0-1:1:1]1[11:/jobs/d.csv]0[]0[]0[]0[]0[]0[]0[]2[1:03:|||]0[]",
-        SourceKey.Of(SourceOf(""" "ignore": [] """), static path => path));
+    public void A_source_without_them_keeps_its_key() =>
+        Assert.Equal(
+            "7[3:csv1:y-1:1:11:0-1:1:1]1[11:/jobs/d.csv]0[]0[]0[]0[]0[]0[]0[]2[1:03:|||]0[]",
+            SourceKey.Of(SourceOf(""" "ignore": [] """), static path => path)
+        );
 
     private static SourceSpec SourceOf(string keys) => JobTexts.Sound(Job(keys)).Datasets[new("d")].Source!;
 
-    private static string Job(string keys) => $$"""
-        { "job": "signals", "datasets": [{ "name": "d", "path": "d.csv", "label": "y", {{keys}} }],
-          "topology": {
-            "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }],
-            "channels": [{ "name": "c", "pair": ["trainer", "aggregator"] }] } }
-        """;
+    private static string Job(string keys) =>
+        $$"""
+            { "job": "signals", "datasets": [{ "name": "d", "path": "d.csv", "label": "y", {{keys}} }],
+              "topology": {
+                "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }],
+                "channels": [{ "name": "c", "pair": ["trainer", "aggregator"] }] } }
+            """;
 }

@@ -33,9 +33,9 @@ public class BackboneTests
         using var other = SiteModels.Backbone("onnx", seed: 2, Width);
         var random = new PortableRandom(2);
         var helper = Site("north", torch, 1);
-var target = Site("south", onnx, 2);
-var stranger = Site("east", other, 3);
-var plain = SiteModels.Site("west", SiteModels.Mlp("plain", 4, 10, 6), 4);
+        var target = Site("south", onnx, 2);
+        var stranger = Site("east", other, 3);
+        var plain = SiteModels.Site("west", SiteModels.Mlp("plain", 4, 10, 6), 4);
         foreach (var site in new[] { target, stranger, plain })
         {
             site.IsAsking = false;
@@ -76,5 +76,13 @@ var plain = SiteModels.Site("west", SiteModels.Mlp("plain", 4, 10, 6), 4);
     }
 
     private static Site Site(string name, TrainerBackbone backbone, ulong seed) =>
-        new(SiteModels.Setup(name, seed) with { Backbone = backbone }, DenseNetwork.Drawn(seed, [Width, 16, 8, SiteModels.Classes]), new CanoeSettings(), TimeProvider.System);
+        new(
+            SiteModels.Setup(name, seed) with
+            {
+                Backbone = backbone,
+            },
+            DenseNetwork.Drawn(seed, [Width, 16, 8, SiteModels.Classes]),
+            new CanoeSettings(),
+            TimeProvider.System
+        );
 }

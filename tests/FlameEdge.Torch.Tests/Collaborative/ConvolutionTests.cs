@@ -19,9 +19,15 @@ public class ConvolutionTests
     public void Kept_channels_give_what_the_engine_gives(string engine)
     {
         var trainer = SiteModels.Open(engine, TestModels.LeNet, s_shape, SiteModels.Classes, seed: 5);
-        var pool = ((IGradientSource)trainer).TapPoints.Last(tap => tap.Kind.StartsWith("MaxPool", StringComparison.OrdinalIgnoreCase)).Name;
+        var pool = ((IGradientSource)trainer)
+            .TapPoints.Last(tap => tap.Kind.StartsWith("MaxPool", StringComparison.OrdinalIgnoreCase))
+            .Name;
         using var pass = ((IGradientSource)trainer).OpenPass([pool]);
-        using var model = TrainerModel.Of(trainer, FlameEdge.Models.Declared.DeclaredModel.Of(TestModels.LeNet, s_shape, SiteModels.Classes), 0.02f);
+        using var model = TrainerModel.Of(
+            trainer,
+            FlameEdge.Models.Declared.DeclaredModel.Of(TestModels.LeNet, s_shape, SiteModels.Classes),
+            0.02f
+        );
         var rows = Rows(8, new PortableRandom(1));
 
         var knowledge = Extract(model, new ExtractionSettings { Channels = [6, 16], RepairEpochs = 0 });
@@ -40,7 +46,11 @@ public class ConvolutionTests
     {
         using var model = SiteModels.Of(engine, TestModels.LeNet, s_shape, SiteModels.Classes);
         var random = new PortableRandom(2);
-        var sample = new ClassSample(1, [.. Enumerable.Range(0, 6).SelectMany(_ => Image(1, random))], [.. Enumerable.Range(0, 6).SelectMany(_ => Image(0, random))]);
+        var sample = new ClassSample(
+            1,
+            [.. Enumerable.Range(0, 6).SelectMany(_ => Image(1, random))],
+            [.. Enumerable.Range(0, 6).SelectMany(_ => Image(0, random))]
+        );
 
         var scores = new TaylorSignificance().Score(model, sample);
 
@@ -48,7 +58,11 @@ public class ConvolutionTests
         Assert.Equal([6, 16, 120, 84], scores.Select(layer => layer.Length));
         for (var channel = 0; channel < 6; channel++)
         {
-            Assert.Equal(Math.Abs(Shrunk(model, channel, sample, sample.Positives) - Shrunk(model, channel, sample, sample.Negatives)), scores[0][channel], 0.02 * scores[0].Max());
+            Assert.Equal(
+                Math.Abs(Shrunk(model, channel, sample, sample.Positives) - Shrunk(model, channel, sample, sample.Negatives)),
+                scores[0][channel],
+                0.02 * scores[0].Max()
+            );
         }
     }
 
@@ -105,7 +119,9 @@ public class ConvolutionTests
     {
         var logits = new float[rows.Length / (Edge * Edge) * SiteModels.Classes];
         model.Forward(rows, logits);
-        return logits.Chunk(SiteModels.Classes).Average(row => row[label] - Math.Log(row.Where((_, j) => j != label).Sum(value => Math.Exp(value))));
+        return logits
+            .Chunk(SiteModels.Classes)
+            .Average(row => row[label] - Math.Log(row.Where((_, j) => j != label).Sum(value => Math.Exp(value))));
     }
 
     private static ClassKnowledge Extract(TrainerModel model, ExtractionSettings settings)
@@ -117,7 +133,15 @@ public class ConvolutionTests
             examples.Add(Image(i % SiteModels.Classes, random), i % SiteModels.Classes);
         }
 
-        return new SpecialistExtractor(new TaylorSignificance(), settings).Extract(1, 2, model, null, examples, s_plain, new PortableRandom(5))!; // There are examples.
+        return new SpecialistExtractor(new TaylorSignificance(), settings).Extract(
+            1,
+            2,
+            model,
+            null,
+            examples,
+            s_plain,
+            new PortableRandom(5)
+        )!; // There are examples.
     }
 
     private static SiteStep Learn(Site site, PortableRandom random, int classes)
@@ -130,17 +154,20 @@ public class ConvolutionTests
     {
         const int label = SiteModels.Classes - 1;
         var logits = site.Predict(Enumerable.Range(0, 100).SelectMany(_ => Image(label, random)).ToArray());
-        return logits.Chunk(SiteModels.Classes).Average(row => System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(row) == label ? 1.0 : 0);
+        return logits
+            .Chunk(SiteModels.Classes)
+            .Average(row => System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(row) == label ? 1.0 : 0);
     }
 
-    private static float[] Rows(int count, PortableRandom random) => [.. Enumerable.Range(0, count).SelectMany(i => Image(i % SiteModels.Classes, random))];
+    private static float[] Rows(int count, PortableRandom random) =>
+        [.. Enumerable.Range(0, count).SelectMany(i => Image(i % SiteModels.Classes, random))];
 
     // A bright bar in the quarter of the image that the class names, somewhere in it.
     private static float[] Image(int label, PortableRandom random)
     {
         float[] image = [.. Enumerable.Range(0, Edge * Edge).Select(_ => (float)(0.3 * random.Normal()))];
         var top = (label / 2 * 6) + random.Below(4);
-var left = (label % 2 * 6) + random.Below(3);
+        var left = (label % 2 * 6) + random.Below(3);
         for (var x = 0; x < 4; x++)
         {
             image[(top * Edge) + left + x] += 1.5f;
@@ -150,5 +177,13 @@ var left = (label % 2 * 6) + random.Below(3);
         return image;
     }
 
-    private static SiteSetup Setup(string name, ulong seed) => new() { Name = name, Classes = ["a", "b", "c", "d"], SampleShape = s_shape, Inputs = "images", Seed = seed };
+    private static SiteSetup Setup(string name, ulong seed) =>
+        new()
+        {
+            Name = name,
+            Classes = ["a", "b", "c", "d"],
+            SampleShape = s_shape,
+            Inputs = "images",
+            Seed = seed,
+        };
 }

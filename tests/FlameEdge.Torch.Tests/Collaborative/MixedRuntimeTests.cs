@@ -35,14 +35,18 @@ public class MixedRuntimeTests
 
         Assert.True(after > 0.8 && after > before + 0.3, $"recall of the new class: {before:0.00} before the packet, {after:0.00} after");
         Assert.NotEmpty(step.Verdicts);
-        Assert.Null(target.Help(new FlameEdge.Collaborative.Directory.KnowledgeRequest
-        {
-            Target = "north",
-            Classes = [new(SiteSetup.LabelId("a"), 1)],
-            Counts = new Dictionary<ulong, double>(),
-            InputContract = SiteModels.Setup("north", 1).InputContract,
-            Lineage = 0,
-        }));
+        Assert.Null(
+            target.Help(
+                new FlameEdge.Collaborative.Directory.KnowledgeRequest
+                {
+                    Target = "north",
+                    Classes = [new(SiteSetup.LabelId("a"), 1)],
+                    Counts = new Dictionary<ulong, double>(),
+                    InputContract = SiteModels.Setup("north", 1).InputContract,
+                    Lineage = 0,
+                }
+            )
+        );
     }
 
     // The helper knows classes 0 to 3, the target 0 to 2; then class 3 comes to the target, and one packet.
@@ -72,6 +76,13 @@ public class MixedRuntimeTests
     {
         const int label = SiteModels.Classes - 1;
         var logits = site.Predict(Enumerable.Range(0, 200).SelectMany(_ => SiteModels.Row(label, random)).ToArray());
-        return Enumerable.Range(0, 200).Average(row => System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(row * SiteModels.Classes, SiteModels.Classes)) == label ? 1.0 : 0);
+        return Enumerable
+            .Range(0, 200)
+            .Average(row =>
+                System.Numerics.Tensors.TensorPrimitives.IndexOfMax<float>(logits.AsSpan(row * SiteModels.Classes, SiteModels.Classes))
+                == label
+                    ? 1.0
+                    : 0
+            );
     }
 }

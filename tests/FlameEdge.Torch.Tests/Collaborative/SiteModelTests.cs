@@ -15,7 +15,12 @@ public class SiteModelTests
     // Relative to the largest value: both compute in float32, in another order.
     private const double Tolerance = 1e-4;
 
-    public static TheoryData<string, string> Criteria => [.. SiteModels.Engines.SelectMany(engine => new[] { "taylor", "fisher", "activation", "magnitude" }.Select(name => (engine.Data, name)))];
+    public static TheoryData<string, string> Criteria =>
+        [
+            .. SiteModels.Engines.SelectMany(engine =>
+                new[] { "taylor", "fisher", "activation", "magnitude" }.Select(name => (engine.Data, name))
+            ),
+        ];
 
     [Theory]
     [MemberData(nameof(SiteModels.Engines), MemberType = typeof(SiteModels))]
@@ -25,7 +30,7 @@ public class SiteModelTests
         using var model = SiteModels.Mlp(engine, 7, 10, 6);
         var (samples, _) = SiteModels.Batch(new PortableRandom(1), SiteModels.Classes);
         var expected = new float[16 * SiteModels.Classes];
-var logits = new float[16 * SiteModels.Classes];
+        var logits = new float[16 * SiteModels.Classes];
         var seeds = expected.Select((_, i) => MathF.Sin(i)).ToArray();
 
         plain.Forward(samples, expected);
@@ -64,14 +69,24 @@ var logits = new float[16 * SiteModels.Classes];
     [MemberData(nameof(Criteria))]
     public void Significance_does_not_depend_on_the_engine(string engine, string name)
     {
-        ISignificance criterion = name switch { "taylor" => new TaylorSignificance(), "fisher" => new FisherSignificance(), "activation" => new ActivationSignificance(), _ => new MagnitudeSignificance() };
+        ISignificance criterion = name switch
+        {
+            "taylor" => new TaylorSignificance(),
+            "fisher" => new FisherSignificance(),
+            "activation" => new ActivationSignificance(),
+            _ => new MagnitudeSignificance(),
+        };
         using var plain = SiteModels.Mlp("plain", 7, 10, 6);
         using var model = SiteModels.Mlp(engine, 7, 10, 6);
         var random = new PortableRandom(2);
-        var sample = new ClassSample(1, [.. Enumerable.Range(0, 30).SelectMany(_ => SiteModels.Row(1, random))], [.. Enumerable.Range(0, 30).SelectMany(i => SiteModels.Row(2 * (i % 2), random))]);
+        var sample = new ClassSample(
+            1,
+            [.. Enumerable.Range(0, 30).SelectMany(_ => SiteModels.Row(1, random))],
+            [.. Enumerable.Range(0, 30).SelectMany(i => SiteModels.Row(2 * (i % 2), random))]
+        );
 
         var expected = criterion.Score(plain, sample);
-var scores = criterion.Score(model, sample);
+        var scores = criterion.Score(model, sample);
 
         for (var layer = 0; layer < expected.Length; layer++)
         {
@@ -89,7 +104,7 @@ var scores = criterion.Score(model, sample);
         model.Load(plain.Parameters);
 
         var expected = Cut(plain);
-var knowledge = Cut(model);
+        var knowledge = Cut(model);
 
         Assert.Equal(expected.Units.SelectMany(units => units.Kept), knowledge.Units.SelectMany(units => units.Kept));
         Assert.True(expected.Claims.Auc > 0.9, $"{expected.Claims}");
@@ -97,7 +112,9 @@ var knowledge = Cut(model);
         {
             // A weight half way between two bytes may fall either way.
             Assert.All(one.Weights.Zip(other.Weights), pair => Assert.InRange(Math.Abs(pair.First - pair.Second), 0, 1));
-            Assert.All(one.Scales.Zip(other.Scales), pair => Assert.Equal((float)pair.First, (float)pair.Second, 1e-3f * (float)pair.First));
+            Assert.All(one.Scales.Zip(other.Scales), pair =>
+                Assert.Equal((float)pair.First, (float)pair.Second, 1e-3f * (float)pair.First)
+            );
         }
     }
 
@@ -114,8 +131,18 @@ var knowledge = Cut(model);
     {
         using var trainer = SiteModels.Open("onnx", TestModels.Mlp("relu", 4), [3], 2, seed: 1);
 
-        Assert.Contains("nothing", Assert.Throws<ModelMismatchException>(() => new TrainerModel(trainer, [new LayerPlace("nothing", "layer1.bias", null)], 3, 2, 0.1f)).Message, StringComparison.Ordinal);
-        Assert.Throws<ModelMismatchException>(() => new TrainerModel(trainer, [new LayerPlace("layer1.weight", "layer2.bias", null)], 3, 2, 0.1f));
+        Assert.Contains(
+            "nothing",
+            Assert
+                .Throws<ModelMismatchException>(() =>
+                    new TrainerModel(trainer, [new LayerPlace("nothing", "layer1.bias", null)], 3, 2, 0.1f)
+                )
+                .Message,
+            StringComparison.Ordinal
+        );
+        Assert.Throws<ModelMismatchException>(() =>
+            new TrainerModel(trainer, [new LayerPlace("layer1.weight", "layer2.bias", null)], 3, 2, 0.1f)
+        );
     }
 
     private static ClassKnowledge Cut(ISiteModel model)
@@ -127,8 +154,15 @@ var knowledge = Cut(model);
             examples.Add(SiteModels.Row(i % 3, random), i % 3);
         }
 
-        return new SpecialistExtractor(new TaylorSignificance(), new ExtractionSettings { Units = [6, 4] })
-            .Extract(1, 2, model, null, examples, InputAveraging.None(SiteModels.Features), new PortableRandom(5))!; // There are examples.
+        return new SpecialistExtractor(new TaylorSignificance(), new ExtractionSettings { Units = [6, 4] }).Extract(
+            1,
+            2,
+            model,
+            null,
+            examples,
+            InputAveraging.None(SiteModels.Features),
+            new PortableRandom(5)
+        )!; // There are examples.
     }
 
     private static void Learn(ISiteModel model, int batches)
@@ -144,7 +178,12 @@ var knowledge = Cut(model);
 
     // Engines watch what ReLU gives, and so does the plain network; its gradient counts where the unit is on.
     private static float[] Masked(ISiteModel model, int tap) =>
-        [.. model.Activation(tap).ToArray().Zip(model.ActivationGradient(tap).ToArray(), (activation, gradient) => activation > 0 ? gradient : 0)];
+        [
+            .. model
+                .Activation(tap)
+                .ToArray()
+                .Zip(model.ActivationGradient(tap).ToArray(), (activation, gradient) => activation > 0 ? gradient : 0),
+        ];
 
     private static float[] Moved(ReadOnlySpan<float> now, float[] before) => [.. now.ToArray().Zip(before, (one, other) => one - other)];
 

@@ -52,7 +52,12 @@ internal static class SiteModels
     public static TrainerBackbone Backbone(string engine, ulong seed, params int[] hidden)
     {
         var trainer = Open(engine, TestModels.Mlp("relu", hidden), [Features], Classes, seed);
-        return new TrainerBackbone(trainer, ((IGradientSource)trainer).TapPoints.Last(tap => tap.Kind is "Relu" or "ReLU").Name, Features, Classes);
+        return new TrainerBackbone(
+            trainer,
+            ((IGradientSource)trainer).TapPoints.Last(tap => tap.Kind is "Relu" or "ReLU").Name,
+            Features,
+            Classes
+        );
     }
 
     /// <summary>Rows of a class: a raised pair of features, and noise.</summary>
@@ -70,5 +75,13 @@ internal static class SiteModels
     public static Site Site(string name, ISiteModel model, ulong seed, CanoeSettings? settings = null) =>
         new(Setup(name, seed), model, settings ?? new CanoeSettings(), TimeProvider.System);
 
-    public static SiteSetup Setup(string name, ulong seed) => new() { Name = name, Classes = ["a", "b", "c", "d"], SampleShape = [Features], Inputs = "rows", Seed = seed };
+    public static SiteSetup Setup(string name, ulong seed) =>
+        new()
+        {
+            Name = name,
+            Classes = ["a", "b", "c", "d"],
+            SampleShape = [Features],
+            Inputs = "rows",
+            Seed = seed,
+        };
 }

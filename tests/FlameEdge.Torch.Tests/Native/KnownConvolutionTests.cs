@@ -21,12 +21,14 @@ public class KnownConvolutionTests
     {
         Assert.True(KnownConvolution.AreAllRight(known => known.ByHand()));
 
-        Assert.False(KnownConvolution.AreAllRight(known =>
-        {
-            var result = known.ByHand();
-            float[][] parts = [result.Output, result.InputGradient, result.WeightGradient];
-            parts[part][^1] += error;
-            return result;
-        }));
+        Assert.False(
+            KnownConvolution.AreAllRight(known =>
+            {
+                var result = known.ByHand();
+                float[][] parts = [result.Output, result.InputGradient, result.WeightGradient];
+                parts[part][^1] += error;
+                return result;
+            })
+        );
     }
 }

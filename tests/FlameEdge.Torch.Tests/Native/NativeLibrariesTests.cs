@@ -69,7 +69,12 @@ public class NativeLibrariesTests
 
     [Fact]
     public void Ballast_stays_ashore() =>
-        Assert.Empty(Directory.EnumerateFiles(s_board).Select(path => Path.GetFileName(path)).Intersect(["libtorch_python.so", "libtorchbind_test.so", "libnnapi_backend.so", "libshm.so"]));
+        Assert.Empty(
+            Directory
+                .EnumerateFiles(s_board)
+                .Select(path => Path.GetFileName(path))
+                .Intersect(["libtorch_python.so", "libtorchbind_test.so", "libnnapi_backend.so", "libshm.so"])
+        );
 
     // The cured copy with its one mark taken away again: the demand is found by the hash of its name, behind which its flags stand.
     private static byte[] AsShipped()

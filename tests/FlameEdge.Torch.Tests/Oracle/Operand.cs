@@ -18,13 +18,12 @@ internal sealed record Operand(long[] Shape)
     /// <summary>Values in [0.5, 2).</summary>
     public static Operand Positive(params long[] shape) => Between(0.5, 2, shape);
 
-    public static Operand Between(double low, double high, params long[] shape) => new(shape) { Draw = generator => generator.Uniform(low, high) };
+    public static Operand Between(double low, double high, params long[] shape) =>
+        new(shape) { Draw = generator => generator.Uniform(low, high) };
 
     /// <summary>Values at least 0.2 from zero, where kinks are.</summary>
-    public static Operand Apart(params long[] shape) => new(shape)
-    {
-        Draw = generator => generator.Normal() is var value && value < 0 ? value - 0.2 : value + 0.2,
-    };
+    public static Operand Apart(params long[] shape) =>
+        new(shape) { Draw = generator => generator.Normal() is var value && value < 0 ? value - 0.2 : value + 0.2 };
 
     public static Operand Constant(params long[] shape) => new(shape) { IsTrained = false };
 

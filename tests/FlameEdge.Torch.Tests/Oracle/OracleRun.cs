@@ -23,7 +23,11 @@ internal static class OracleRun
     public static OracleResult Onnx(OracleCase oracle, bool openBatch)
     {
         var (forward, trained, outputs) = Forward(oracle, openBatch);
-        var backward = new BackwardGraph(forward, trained, new ProjectionLoss([.. outputs.Select(output => (output, $"weight of {output}"))]));
+        var backward = new BackwardGraph(
+            forward,
+            trained,
+            new ProjectionLoss([.. outputs.Select(output => (output, $"weight of {output}"))])
+        );
         var results = outputs.Select(output => backward.Writer.Output(backward.Writer.Existing(output), "result")).ToList();
         var reached = trained.Where(name => backward.GradientOf(name) is not null).ToList();
         results.AddRange(reached.Select(name => backward.Writer.Output(backward.GradientOf(name)!.Value, "gradient")));
@@ -38,7 +42,10 @@ internal static class OracleRun
             value.Dispose();
         }
 
-        return new OracleResult(arrays[..outputs.Count], reached.Zip(arrays.Skip(outputs.Count)).ToDictionary(pair => pair.First, pair => pair.Second));
+        return new OracleResult(
+            arrays[..outputs.Count],
+            reached.Zip(arrays.Skip(outputs.Count)).ToDictionary(pair => pair.First, pair => pair.Second)
+        );
     }
 
     public static OracleResult Torch(OracleCase oracle, bool openBatch)
@@ -56,14 +63,22 @@ internal static class OracleRun
         }
 
         var outputs = oracle.Torch(inputs);
-        outputs.Select((output, index) => (output * Leaf(output.shape, WeightOf(oracle, index, output.numel()), false)).sum()).Aggregate((left, right) => left + right).backward();
+        outputs
+            .Select((output, index) => (output * Leaf(output.shape, WeightOf(oracle, index, output.numel()), false)).sum())
+            .Aggregate((left, right) => left + right)
+            .backward();
         return new OracleResult(
             [.. outputs.Select(Floats)],
-            names.Zip(leaves).Where(pair => pair.Second.requires_grad && pair.Second.grad is not null).ToDictionary(pair => pair.First, pair => Floats(pair.Second.grad!)));
+            names
+                .Zip(leaves)
+                .Where(pair => pair.Second.requires_grad && pair.Second.grad is not null)
+                .ToDictionary(pair => pair.First, pair => Floats(pair.Second.grad!))
+        );
     }
 
     /// <summary>True where reading a model takes the case's operator apart, so that it needs no rule.</summary>
-    public static bool IsTakenApart(OracleCase oracle) => Forward(oracle, openBatch: false).Forward.Graph.Node.All(node => node.OpType != oracle.Operator);
+    public static bool IsTakenApart(OracleCase oracle) =>
+        Forward(oracle, openBatch: false).Forward.Graph.Node.All(node => node.OpType != oracle.Operator);
 
     /// <summary>What a Dropout of a case keeps: a quarter is dropped.</summary>
     public static float[] Mask(long count)
@@ -81,7 +96,13 @@ internal static class OracleRun
         {
             var isShift = openBatch && place == 0;
             var shape = isShift ? ShiftOf(oracle) : operand.Shape;
-            graph.Initializer.Add(Tensors.Of($"x{place}", shape, isShift ? new float[shape.Aggregate((product, size) => product * size)] : oracle.ValuesOf(place)));
+            graph.Initializer.Add(
+                Tensors.Of(
+                    $"x{place}",
+                    shape,
+                    isShift ? new float[shape.Aggregate((product, size) => product * size)] : oracle.ValuesOf(place)
+                )
+            );
         }
 
         var writer = new GraphWriter(graph);
@@ -93,9 +114,25 @@ internal static class OracleRun
 
         var outputs = oracle.Onnx(writer, values).Select(value => value.Name).ToList();
         graph.Output.Add(outputs.Select(name => new ValueInfoProto { Name = name }));
-        var model = new ModelProto { IrVersion = oracle.Opset <= 18 ? 8 : oracle.Opset <= 20 ? 9 : 10, Graph = graph };
+        var model = new ModelProto
+        {
+            IrVersion =
+                oracle.Opset <= 18 ? 8
+                : oracle.Opset <= 20 ? 9
+                : 10,
+            Graph = graph,
+        };
         model.OpsetImport.Add(new OperatorSetIdProto { Version = oracle.Opset });
-        return (new ForwardGraph(ModelFile.Parse(model.ToByteArray(), oracle.Name), oracle.Name), [.. oracle.Operands.Select((operand, place) => (operand, place)).Where(pair => pair.operand.IsTrained).Select(pair => $"x{pair.place}")], outputs);
+        return (
+            new ForwardGraph(ModelFile.Parse(model.ToByteArray(), oracle.Name), oracle.Name),
+            [
+                .. oracle
+                    .Operands.Select((operand, place) => (operand, place))
+                    .Where(pair => pair.operand.IsTrained)
+                    .Select(pair => $"x{pair.place}"),
+            ],
+            outputs
+        );
     }
 
     private static OrtValue DataOf(OracleCase oracle, ForwardGraph forward, List<string> outputs, ValueInfoProto input)
@@ -127,7 +164,9 @@ internal static class OracleRun
     {
         using var _ = no_grad();
         using var scope = NewDisposeScope();
-        return oracle.Torch([.. oracle.Operands.Select((operand, place) => Leaf(operand.Shape, oracle.ValuesOf(place), false))])[output].shape;
+        return oracle
+            .Torch([.. oracle.Operands.Select((operand, place) => Leaf(operand.Shape, oracle.ValuesOf(place), false))])[output]
+            .shape;
     }
 
     private static float[] WeightOf(OracleCase oracle, int output, long count) => Operand.X(count).Values(oracle.Seed, 100 + output);

@@ -10,15 +10,65 @@ public class OracleTests
     // The largest difference relative to the largest value; a gradient that is small beside the case's largest counts as a hundredth of that.
     private const double Tolerance = 1e-4;
 
-    private static readonly Dictionary<string, OracleCase> s_cases = AllCases.All.ToDictionary(oracle => oracle.Name, StringComparer.Ordinal);
+    private static readonly Dictionary<string, OracleCase> s_cases = AllCases.All.ToDictionary(
+        oracle => oracle.Name,
+        StringComparer.Ordinal
+    );
 
     // What users were promised; whole nets need them together.
     private static readonly string[] s_promised =
     [
-        "Gemm", "MatMul", "Add", "Sub", "Mul", "Div", "Pow", "Neg", "Relu", "LeakyRelu", "Elu", "Gelu", "Erf", "Sigmoid", "HardSigmoid", "Tanh", "Softplus", "Clip", "Exp", "Log",
-        "Sqrt", "Abs", "Softmax", "LogSoftmax", "ReduceMean", "ReduceSum", "ReduceMax", "Conv", "ConvTranspose", "MaxPool", "AveragePool", "GlobalAveragePool", "BatchNormalization",
-        "LayerNormalization", "GroupNormalization", "InstanceNormalization", "Dropout", "Concat", "Split", "Slice", "Pad", "Gather", "Reshape", "Flatten", "Squeeze", "Unsqueeze",
-        "Transpose", "Expand", "Where", "Cast", "Identity",
+        "Gemm",
+        "MatMul",
+        "Add",
+        "Sub",
+        "Mul",
+        "Div",
+        "Pow",
+        "Neg",
+        "Relu",
+        "LeakyRelu",
+        "Elu",
+        "Gelu",
+        "Erf",
+        "Sigmoid",
+        "HardSigmoid",
+        "Tanh",
+        "Softplus",
+        "Clip",
+        "Exp",
+        "Log",
+        "Sqrt",
+        "Abs",
+        "Softmax",
+        "LogSoftmax",
+        "ReduceMean",
+        "ReduceSum",
+        "ReduceMax",
+        "Conv",
+        "ConvTranspose",
+        "MaxPool",
+        "AveragePool",
+        "GlobalAveragePool",
+        "BatchNormalization",
+        "LayerNormalization",
+        "GroupNormalization",
+        "InstanceNormalization",
+        "Dropout",
+        "Concat",
+        "Split",
+        "Slice",
+        "Pad",
+        "Gather",
+        "Reshape",
+        "Flatten",
+        "Squeeze",
+        "Unsqueeze",
+        "Transpose",
+        "Expand",
+        "Where",
+        "Cast",
+        "Identity",
     ];
 
     public static TheoryData<string, bool> Runs
@@ -66,7 +116,8 @@ public class OracleTests
     [Fact]
     public void Every_rule_has_a_case_and_every_case_a_rule()
     {
-        var rules = typeof(GradientRules).Assembly.GetTypes()
+        var rules = typeof(GradientRules)
+            .Assembly.GetTypes()
             .Where(type => type.Namespace == $"{typeof(GradientRules).Namespace}.Rules")
             .Select(type => type.GetProperty("All", BindingFlags.Public | BindingFlags.Static)?.GetValue(null))
             .OfType<IReadOnlyList<GradientRule>>()
@@ -77,14 +128,17 @@ public class OracleTests
         var cases = AllCases.All.Where(oracle => oracle.Operator != WholeNetCases.Prefix).ToList();
 
         Assert.Empty(rules.Except(cases.Select(oracle => oracle.Operator)));
-        Assert.Empty(cases.Where(oracle => !rules.Contains(oracle.Operator) && !OracleRun.IsTakenApart(oracle)).Select(oracle => oracle.Name));
+        Assert.Empty(
+            cases.Where(oracle => !rules.Contains(oracle.Operator) && !OracleRun.IsTakenApart(oracle)).Select(oracle => oracle.Name)
+        );
         Assert.Empty(s_promised.Except(cases.Select(oracle => oracle.Operator)));
     }
 
     private static double Largest(float[] values) => values.Length == 0 ? 0 : values.Max(value => Math.Abs((double)value));
 
     // NaN is infinitely far away: it would pass every comparison otherwise.
-    private static double Distance(float[] left, float[] right) => left.Length != right.Length
-        ? double.PositiveInfinity
-        : left.Zip(right, (a, b) => double.IsNaN(a - b) ? double.PositiveInfinity : Math.Abs((double)a - b)).DefaultIfEmpty(0).Max();
+    private static double Distance(float[] left, float[] right) =>
+        left.Length != right.Length
+            ? double.PositiveInfinity
+            : left.Zip(right, (a, b) => double.IsNaN(a - b) ? double.PositiveInfinity : Math.Abs((double)a - b)).DefaultIfEmpty(0).Max();
 }

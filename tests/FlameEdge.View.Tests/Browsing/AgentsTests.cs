@@ -18,15 +18,23 @@ public sealed class AgentsTests(Chromium chromium)
     public async Task An_agent_shows_its_datasets_work_alerts_and_log_lines(int width)
     {
         await using var fleet = await StartAsync();
-        var agent = await JoinAsync(fleet, "line-1", """
+        var agent = await JoinAsync(
+            fleet,
+            "line-1",
+            """
             ,"telemetry":{"presses":{"messages":9,"rows":{"ok":58,"worn":7},"dropped":{},"fault":"most messages are <b>dropped</b>"}},
             "notify":[{"isWell":true,"text":"a has accepted it"},{"isWell":false,"text":"b does not answer"}],
             "log":[{"time":"2026-03-01T12:00:00Z","text":"heat is no number"}]
-            """);
-        await NoteAsync(agent, BulletinTopic.OfFleet(agent.Agent, BulletinKind.State), """
+            """
+        );
+        await NoteAsync(
+            agent,
+            BulletinTopic.OfFleet(agent.Agent, BulletinKind.State),
+            """
             {"agent":"line-1","incarnation":1,"state":"busy",
              "work":[{"job":"wear","generation":"0123456789ab","worker":"trainer_0","attempt":1,"phase":"running","round":3}]}
-            """);
+            """
+        );
         await PostAsync(agent, "press-1", new() { Device = "Press 1", Since = OpenPage.Noon });
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("agents=all&open=line-1"), width);
 
@@ -44,7 +52,8 @@ public sealed class AgentsTests(Chromium chromium)
         var topic = BulletinTopic.OfJob(new("wear"), agent.Agent, BulletinKind.Event);
         await Eventually.RepeatAsync(
             () => NoteAsync(agent, topic, """{"event":"log","level":"warning","text":"no rows"}"""),
-            until: tab.UntilTextAsync(".log li:first-child span", "wear: no rows"));
+            until: tab.UntilTextAsync(".log li:first-child span", "wear: no rows")
+        );
     }
 
     [Fact]
@@ -54,7 +63,7 @@ public sealed class AgentsTests(Chromium chromium)
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("agents=all"));
         await tab.UntilAsync("document.querySelector('#agents-view .shown')?.textContent.startsWith('No agents yet')");
         var first = await JoinAsync(fleet, "line-1");
-var second = await JoinAsync(fleet, "line-2");
+        var second = await JoinAsync(fleet, "line-2");
         await tab.UntilAsync($"{States} === 'line-1 init,line-2 init'");
 
         await second.DisposeAsync();
@@ -67,10 +76,14 @@ var second = await JoinAsync(fleet, "line-2");
     internal static async Task<MqttSession> JoinAsync(WatchedFleet fleet, string name, string more = "")
     {
         var agent = await fleet.AddAgentAsync(name);
-        await NoteAsync(agent, BulletinTopic.OfFleet(agent.Agent, BulletinKind.Birth), $$"""
+        await NoteAsync(
+            agent,
+            BulletinTopic.OfFleet(agent.Agent, BulletinKind.Birth),
+            $$"""
             {"agent":"{{name}}","incarnation":1,"version":"flame-edge-agent 0.7.1 (linux-x64, native)","limits":{},
              "hardware":{"architecture":"x64","cores":2,"memoryBytes":1000000,"freeStorageBytes":1000000} {{more}} }
-            """);
+            """
+        );
         return agent;
     }
 

@@ -62,8 +62,9 @@ public sealed class ChartTests(Chromium chromium)
     public async Task A_zoomed_chart_reads_the_windows_that_a_long_time_leaves_out()
     {
         await using var fleet = await StartAsync();
-        await using var agent = await AgentAsync(
-            fleet, words => words.Contains(" until ", StringComparison.Ordinal) ? Rows(20.5, 20, 99) : Rows(500, 1, 5));
+        await using var agent = await AgentAsync(fleet, words =>
+            words.Contains(" until ", StringComparison.Ordinal) ? Rows(20.5, 20, 99) : Rows(500, 1, 5)
+        );
         await using var tab = await OpenAsync(fleet);
 
         await ZoomAsync(tab.Page, "button");
@@ -112,7 +113,21 @@ public sealed class ChartTests(Chromium chromium)
                 var y = await page.EvaluateExpressionAsync<int>($"Math.round({Plot}.getBoundingClientRect().top + 100)");
                 foreach (var (type, right) in new[] { ("touchStart", 400), ("touchMove", 450), ("touchMove", 500) })
                 {
-                    var touchPoints = new[] { new { id = 0, x = 300, y }, new { id = 1, x = right, y } };
+                    var touchPoints = new[]
+                    {
+                        new
+                        {
+                            id = 0,
+                            x = 300,
+                            y,
+                        },
+                        new
+                        {
+                            id = 1,
+                            x = right,
+                            y,
+                        },
+                    };
                     await page.Client.SendAsync("Input.dispatchTouchEvent", new { type, touchPoints });
                 }
 
@@ -125,7 +140,17 @@ public sealed class ChartTests(Chromium chromium)
     {
         var session = await fleet.AddAgentAsync("line-1");
         var values = new Dictionary<string, double>(StringComparer.Ordinal) { ["heat"] = 5 };
-        await PostAsync(session, "press-1", new LiveState { Device = "P", Heard = OpenPage.Noon, Values = values, Since = OpenPage.Noon });
+        await PostAsync(
+            session,
+            "press-1",
+            new LiveState
+            {
+                Device = "P",
+                Heard = OpenPage.Noon,
+                Values = values,
+                Since = OpenPage.Noon,
+            }
+        );
         return new(session, history);
     }
 
@@ -141,7 +166,8 @@ public sealed class ChartTests(Chromium chromium)
     // A window of each minute, from so many minutes ago to so many.
     private string Rows(double first, double last, int value)
     {
-        var rows = Enumerable.Range(0, (int)(first - last + 1))
+        var rows = Enumerable
+            .Range(0, (int)(first - last + 1))
             .Select(row => FormattableString.Invariant($"[\"{Ago(first - row)}\",{value}]"));
         return $$""" "values":["heat"],"usual":[],"classes":["ok","worn"],"rows":[{{string.Join(',', rows)}}] """;
     }

@@ -34,7 +34,9 @@ public sealed class Chromium : IAsyncDisposable
     {
         var session = await (await _browser.Value).Target.CreateCDPSessionAsync();
         var processes = await session.SendAsync("SystemInfo.getProcessInfo");
-        return processes!.Value.GetProperty("processInfo").EnumerateArray()
+        return processes!
+            .Value.GetProperty("processInfo")
+            .EnumerateArray()
             .Where(static one => one.GetProperty("type").GetString() == "renderer")
             .ToDictionary(static one => one.GetProperty("id").GetInt32(), static one => one.GetProperty("cpuTime").GetDouble());
     }
@@ -56,16 +58,24 @@ public sealed class Chromium : IAsyncDisposable
         }
 
         Assert.SkipWhen(program is null, Absent);
-        return Puppeteer.LaunchAsync(new()
-        {
-            ExecutablePath = program,
-            TransportFactory = BrowserTransport.OpenAsync,
-            Args =
-            [
-                .. Environment.UserName == "root" ? new[] { "--no-sandbox" } : [], // It does not start as root with its sandbox.
-                "\"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost\"",
-                "--disable-quic", "--disable-background-networking", "--disable-component-update", "--disable-sync", "--no-first-run", "--disable-gpu", "--disable-dev-shm-usage",
-            ],
-        });
+        return Puppeteer.LaunchAsync(
+            new()
+            {
+                ExecutablePath = program,
+                TransportFactory = BrowserTransport.OpenAsync,
+                Args =
+                [
+                    .. Environment.UserName == "root" ? new[] { "--no-sandbox" } : [], // It does not start as root with its sandbox.
+                    "\"--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost\"",
+                    "--disable-quic",
+                    "--disable-background-networking",
+                    "--disable-component-update",
+                    "--disable-sync",
+                    "--no-first-run",
+                    "--disable-gpu",
+                    "--disable-dev-shm-usage",
+                ],
+            }
+        );
     }
 }

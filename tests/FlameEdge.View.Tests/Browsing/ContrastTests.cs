@@ -49,17 +49,58 @@ public class ContrastTests(Chromium chromium)
     {
         await using var fleet = await StartAsync();
         var session = await AgentsTests.JoinAsync(
-            fleet, "line-1", """ ,"stateFault":"full","log":[{"time":"2026-03-01T12:00:00Z","text":"late"}] """);
+            fleet,
+            "line-1",
+            """ ,"stateFault":"full","log":[{"time":"2026-03-01T12:00:00Z","text":"late"}] """
+        );
         var values = new Dictionary<string, double>(StringComparer.Ordinal) { ["heat mean"] = 21 };
-        await using var agent = new RememberingAgent(session, """ "values":["heat mean"],"usual":[[18,25]],"rows":[["2026-03-01T12:00:00Z",20.5],["2026-03-01T12:01:00Z",21]],"states":[{"time":"2026-03-01T12:00:30Z","kind":"class","text":"worn"}],"classes":["fine","worn"] """);
+        await using var agent = new RememberingAgent(
+            session,
+            """ "values":["heat mean"],"usual":[[18,25]],"rows":[["2026-03-01T12:00:00Z",20.5],["2026-03-01T12:01:00Z",21]],"states":[{"time":"2026-03-01T12:00:30Z","kind":"class","text":"worn"}],"classes":["fine","worn"] """
+        );
         LiveState[] devices =
         [
-            new() { Device = "warm", Alarm = true, Text = "heat", Unusual = 1.4, Since = OpenPage.Noon },
-            new() { Device = "asked", Class = "fine", Confidence = 0.9, Heard = OpenPage.Noon, Values = values, Since = OpenPage.Noon },
-            new() { Device = "quiet", Silent = true, Since = OpenPage.Noon },
-            new() { Device = "paused", Paused = OpenPage.Noon.AddYears(9), Since = OpenPage.Noon },
-            new() { Device = "young", LearningUntil = OpenPage.Noon, Since = OpenPage.Noon },
-            new() { Device = "odd", Unusual = 1.2, Since = OpenPage.Noon },
+            new()
+            {
+                Device = "warm",
+                Alarm = true,
+                Text = "heat",
+                Unusual = 1.4,
+                Since = OpenPage.Noon,
+            },
+            new()
+            {
+                Device = "asked",
+                Class = "fine",
+                Confidence = 0.9,
+                Heard = OpenPage.Noon,
+                Values = values,
+                Since = OpenPage.Noon,
+            },
+            new()
+            {
+                Device = "quiet",
+                Silent = true,
+                Since = OpenPage.Noon,
+            },
+            new()
+            {
+                Device = "paused",
+                Paused = OpenPage.Noon.AddYears(9),
+                Since = OpenPage.Noon,
+            },
+            new()
+            {
+                Device = "young",
+                LearningUntil = OpenPage.Noon,
+                Since = OpenPage.Noon,
+            },
+            new()
+            {
+                Device = "odd",
+                Unusual = 1.2,
+                Since = OpenPage.Noon,
+            },
         ];
         foreach (var device in devices)
         {
@@ -69,8 +110,21 @@ public class ContrastTests(Chromium chromium)
         await AskAsync(session, "asked", new("w81", OpenPage.Noon, "worn", 0.5, ["fine", "worn"], []));
         foreach (var phase in Enum.GetValues<JobPhase>())
         {
-            var job = new JobStatus { Job = $"job-{(int)phase}", Generation = "0123456789ab", State = phase, Reason = "as it is", Rounds = 9, Controller = "line-1", Epoch = 1 };
-            await session.Bulletin.PostAsync(BulletinTopic.OfJob(new(job.Job), session.Agent, BulletinKind.State), FleetJson.Write(job, FleetJson.Default.JobStatus), TestContext.Current.CancellationToken);
+            var job = new JobStatus
+            {
+                Job = $"job-{(int)phase}",
+                Generation = "0123456789ab",
+                State = phase,
+                Reason = "as it is",
+                Rounds = 9,
+                Controller = "line-1",
+                Epoch = 1,
+            };
+            await session.Bulletin.PostAsync(
+                BulletinTopic.OfJob(new(job.Job), session.Agent, BulletinKind.State),
+                FleetJson.Write(job, FleetJson.Default.JobStatus),
+                TestContext.Current.CancellationToken
+            );
         }
 
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("open=line-1/presses/asked"), isDark: isDark);

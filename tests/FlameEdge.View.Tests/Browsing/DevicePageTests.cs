@@ -49,21 +49,27 @@ public class DevicePageTests(Chromium chromium)
         Assert.StartsWith("#", await tab.ReadAsync($"{Plot}.querySelector('path').getAttribute('stroke')"), StringComparison.Ordinal);
 
         // Where the browser would save a file, the test reads it.
-        await tab.Page.EvaluateExpressionAsync("""
+        await tab.Page.EvaluateExpressionAsync(
+            """
             HTMLAnchorElement.prototype.click = function () { window.saved = this; };
             const addressOf = URL.createObjectURL;
             URL.createObjectURL = file => { window.file = file; return addressOf(file); };
-            """);
+            """
+        );
         await tab.PressAsync("Table");
         await tab.UntilAsync("window.saved?.download.endsWith('.csv')");
         Assert.Matches("^Press-1-signals-[0-9]{8}-[0-9]{4}[.]csv$", await tab.ReadAsync("saved.download"));
         var lines = (await tab.Page.EvaluateExpressionAsync<string>("file.text()")).Split("\r\n");
-        Assert.Equal(["time,\"'=heat, mean\",state", $"{TextOf(0, ".000Z")},0.123457,\"'=1+1, worn\""], lines.Take(2).Select(static line => line.TrimStart('\ufeff')));
+        Assert.Equal(
+            ["time,\"'=heat, mean\",state", $"{TextOf(0, ".000Z")},0.123457,\"'=1+1, worn\""],
+            lines.Take(2).Select(static line => line.TrimStart('\ufeff'))
+        );
         Assert.Equal($"{TextOf(4, ".000Z")},,\"'=1+1, worn\"", lines[5]);
 
         await tab.PressAsync("Picture");
         await tab.UntilAsync("window.saved?.download.endsWith('.png')");
-        var colours = await tab.Page.EvaluateExpressionAsync<string>("""
+        var colours = await tab.Page.EvaluateExpressionAsync<string>(
+            """
             (async () => {
               const picture = new Image();
               picture.src = saved.href;
@@ -75,7 +81,8 @@ public class DevicePageTests(Chromium chromium)
               const dots = new Uint32Array(pen.getImageData(0, 0, picture.width, picture.height).data.buffer);
               return `${picture.width} ${new Set(dots).size > 20} ${dots[0] === 0xffffffff}`;
             })()
-            """);
+            """
+        );
         Assert.Equal("2400 true true", colours); // Wide enough for a report, with more than a ground, and that is white by day.
     }
 
@@ -118,9 +125,14 @@ public class DevicePageTests(Chromium chromium)
     {
         var agent = await fleet.AddAgentAsync("line-1");
         await PostAsync(agent, "press-1", new() { Device = "Press 1", Since = OpenPage.Noon });
-        return new(agent, $$"""
-            "values":["{{Signal}}"],"usual":[[0,2]],"rows":[["{{TextOf(0)}}",0.123457],["{{TextOf(1)}}",1],["{{TextOf(2)}}",2],["{{TextOf(3)}}",3],["{{TextOf(4)}}",null],["{{TextOf(5)}}",5],["{{TextOf(6)}}",6]],
+        return new(
+            agent,
+            $$"""
+            "values":["{{Signal}}"],"usual":[[0,2]],"rows":[["{{TextOf(0)}}",0.123457],["{{TextOf(1)}}",1],["{{TextOf(2)}}",2],["{{TextOf(
+                3
+            )}}",3],["{{TextOf(4)}}",null],["{{TextOf(5)}}",5],["{{TextOf(6)}}",6]],
             "states":[{"time":"{{TextOf(0)}}","kind":"class","text":"=1+1, worn"}],"classes":["fine","worn"]
-            """);
+            """
+        );
     }
 }

@@ -17,15 +17,35 @@ public class DevicesTests(Chromium chromium)
         const string Hostile = "<img src=x onerror=\"document.title='taken'\"><script>document.title='taken'</script>";
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
-        await PostAsync(agent, "press-1", new() { Device = Hostile, Class = Hostile, Text = Hostile, Since = OpenPage.Noon });
+        await PostAsync(
+            agent,
+            "press-1",
+            new()
+            {
+                Device = Hostile,
+                Class = Hostile,
+                Text = Hostile,
+                Since = OpenPage.Noon,
+            }
+        );
         await AskAsync(agent, "press-1", new("w81", OpenPage.Noon, Hostile, 0.5, [Hostile, "healthy"], []));
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("open=line-1/presses/press-1"));
 
         await tab.UntilAsync("document.querySelectorAll('.question button').length === 2");
 
-        Assert.Equal("0 0 FlameEdge", await tab.ReadAsync("`${document.images.length} ${document.body.querySelectorAll('script').length} ${document.title}`"));
-        Assert.Equal([Hostile, "healthy"], (await tab.ReadAsync("[...document.querySelectorAll('.question strong')].map(one => one.textContent).join('|')")).Split('|'));
-        Assert.StartsWith(Hostile, await tab.ReadAsync("document.querySelector('.device-name, .head .name').textContent"), StringComparison.Ordinal);
+        Assert.Equal(
+            "0 0 FlameEdge",
+            await tab.ReadAsync("`${document.images.length} ${document.body.querySelectorAll('script').length} ${document.title}`")
+        );
+        Assert.Equal(
+            [Hostile, "healthy"],
+            (await tab.ReadAsync("[...document.querySelectorAll('.question strong')].map(one => one.textContent).join('|')")).Split('|')
+        );
+        Assert.StartsWith(
+            Hostile,
+            await tab.ReadAsync("document.querySelector('.device-name, .head .name').textContent"),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -33,9 +53,17 @@ public class DevicesTests(Chromium chromium)
     {
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
-        var state = new LiveState { Device = "press-1", Alarm = true, Since = OpenPage.Noon };
-        var alarm =
-            new LiveAlarm("press-1: bearing for 30 s", "major", OpenPage.Noon, "class", []) { Id = "a7", Classes = ["ok", "bearing"] };
+        var state = new LiveState
+        {
+            Device = "press-1",
+            Alarm = true,
+            Since = OpenPage.Noon,
+        };
+        var alarm = new LiveAlarm("press-1: bearing for 30 s", "major", OpenPage.Noon, "class", [])
+        {
+            Id = "a7",
+            Classes = ["ok", "bearing"],
+        };
         await PostAsync(agent, "press-1", state);
         await AskAsync(agent, "press-1", new("w81", OpenPage.Noon, "ok", 0.5, ["ok", "bearing"], []));
         var json = System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm);
@@ -45,8 +73,10 @@ public class DevicesTests(Chromium chromium)
         await tab.UntilAsync("document.querySelectorAll('.alarm button').length === 3 && !document.querySelector('.question button')");
 
         // A button that has just moved does nothing.
-        await tab.UntilAsync("document.querySelector('.details .report').textContent.startsWith('Sen')"
-            + " || document.querySelectorAll('.alarm button')[1].click()");
+        await tab.UntilAsync(
+            "document.querySelector('.details .report').textContent.startsWith('Sen')"
+                + " || document.querySelectorAll('.alarm button')[1].click()"
+        );
         Assert.Equal("""{"id":"a7","class":"bearing"}""", await posted);
 
         await PostAsync(agent, "press-1", state with { Answer = new("bearing", 58, OpenPage.Noon) });
@@ -67,7 +97,8 @@ public class DevicesTests(Chromium chromium)
 
         // The same browser, so it has the page's cookie: everything that a foreign page can send of its own accord.
         await tab.GoToAsync(site.Address);
-        await tab.ReadAsync($$"""
+        await tab.ReadAsync(
+            $$"""
             (async () => {
               const body = JSON.stringify({ id: "line-1/presses/press-1", command: "forget" });
               const tries = [{ mode: "no-cors", headers: { "Content-Type": "text/plain" } }, { headers: { "Content-Type": "application/json", "X-FlameEdge": "1" } }];
@@ -76,11 +107,14 @@ public class DevicesTests(Chromium chromium)
               }
               navigator.sendBeacon("{{target}}", body);
             })()
-            """);
-        await tab.Page.EvaluateExpressionAsync($$"""
+            """
+        );
+        await tab.Page.EvaluateExpressionAsync(
+            $$"""
             document.body.innerHTML = `<form method="post" enctype="text/plain" action="{{target}}"><input name='{"id":"line-1/presses/press-1","command":"forget","x":"' value='"}'></form>`;
             document.forms[0].submit();
-            """);
+            """
+        );
         await tab.UntilAsync("location.pathname === '/api/command'");
 
         await tab.GoToAsync(fleet.AddressOf("open=line-1/presses/press-1"));
@@ -130,7 +164,17 @@ public class DevicesTests(Chromium chromium)
     {
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
-        await PostAsync(agent, "press-1", new() { Device = new string('W', 200), Class = "healthy", Text = new string('M', 300), Since = OpenPage.Noon });
+        await PostAsync(
+            agent,
+            "press-1",
+            new()
+            {
+                Device = new string('W', 200),
+                Class = "healthy",
+                Text = new string('M', 300),
+                Since = OpenPage.Noon,
+            }
+        );
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("open=line-1/presses/press-1"), width);
 
         await tab.UntilAsync("document.querySelector('.details') !== null");

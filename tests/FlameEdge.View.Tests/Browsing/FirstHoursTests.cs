@@ -11,7 +11,12 @@ public sealed class FirstHoursTests(Chromium chromium)
 {
     private const string Opened = "open=line-1/presses/press-1";
     private const string Answers = "[...document.querySelectorAll('.alarm [data-answer]')].map(one => one.dataset.answer).join()";
-    private static readonly LiveState s_press = new() { Device = "press-1", Heard = OpenPage.Noon, Since = OpenPage.Noon };
+    private static readonly LiveState s_press = new()
+    {
+        Device = "press-1",
+        Heard = OpenPage.Noon,
+        Since = OpenPage.Noon,
+    };
 
     [Fact]
     public async Task A_new_device_learns_and_its_last_message_is_the_sensors()
@@ -54,7 +59,14 @@ public sealed class FirstHoursTests(Chromium chromium)
         await tab.PressUntilTakenAsync(() => tab.Page.Keyboard.PressAsync("Enter"));
 
         Assert.Equal("""{"id":"c7","class":"bearing","add":true,"before":"ok"}""", await posted);
-        await PostAsync(agent, "press-1", s_press with { Answer = new("bearing", 58, OpenPage.Noon) { Before = "ok", BeforeRows = 57 } });
+        await PostAsync(
+            agent,
+            "press-1",
+            s_press with
+            {
+                Answer = new("bearing", 58, OpenPage.Noon) { Before = "ok", BeforeRows = 57 },
+            }
+        );
         await tab.UntilTextAsync(".details > .report", "Kept: 58 rows of bearing, 57 of ok.");
     }
 
@@ -69,7 +81,7 @@ public sealed class FirstHoursTests(Chromium chromium)
     {
         await using var fleet = await StartAsync();
         var agent = await fleet.AddAgentAsync("line-1");
-var other = await fleet.AddAgentAsync("line-2");
+        var other = await fleet.AddAgentAsync("line-2");
         await NameClassesAsync("pumps", "dry");
         await NameClassesAsync("presses", first, "Worn", "coolant");
         await PostAsync(agent, "press-1", s_press with { Alarm = true });
@@ -87,10 +99,12 @@ var other = await fleet.AddAgentAsync("line-2");
 
         Assert.Equal(sent, await posted);
 
-        Task NameClassesAsync(string dataset, params string[] classes) => other.Live.PostAsync(
-            new(other.Agent, dataset, string.Empty, LiveKind.Model),
-            JsonSerializer.SerializeToUtf8Bytes(new() { Model = dataset, DatasetClasses = classes }, LiveJson.Default.LiveModel),
-            TestContext.Current.CancellationToken);
+        Task NameClassesAsync(string dataset, params string[] classes) =>
+            other.Live.PostAsync(
+                new(other.Agent, dataset, string.Empty, LiveKind.Model),
+                JsonSerializer.SerializeToUtf8Bytes(new() { Model = dataset, DatasetClasses = classes }, LiveJson.Default.LiveModel),
+                TestContext.Current.CancellationToken
+            );
     }
 
     [Fact]
@@ -98,17 +112,22 @@ var other = await fleet.AddAgentAsync("line-2");
     {
         await using var fleet = await StartAsync();
         await using var agent = new RememberingAgent(
-            await fleet.AddAgentAsync("line-1"), """ "values":["heat"],"usual":[],"rows":[["2026-03-01T12:00:00Z",1]],"classes":["ok"] """);
+            await fleet.AddAgentAsync("line-1"),
+            """ "values":["heat"],"usual":[],"rows":[["2026-03-01T12:00:00Z",1]],"classes":["ok"] """
+        );
         await PostAsync(agent.Session, "press-1", s_press);
         var posted = await NextMessage.ListenAsync(agent.Session, "press-1", LiveKind.Answer);
         await using var tab = await chromium.OpenAsync(
-            fleet.AddressOf("device=line-1/presses/press-1&from=2026-03-01T11:58:00Z&to=2026-03-01T12:00:00Z"));
+            fleet.AddressOf("device=line-1/presses/press-1&from=2026-03-01T11:58:00Z&to=2026-03-01T12:00:00Z")
+        );
         await tab.UntilAsync("document.querySelector('.period .another') !== null");
 
         await tab.Page.TypeAsync(".period .another input", "leak");
         await tab.PressUntilTakenAsync(() => tab.Page.Keyboard.PressAsync("Enter"));
 
         Assert.Equal(
-            """{"from":"2026-03-01T11:58:00Z","to":"2026-03-01T12:00:00Z","class":"leak","add":true,"before":"ok"}""", await posted);
+            """{"from":"2026-03-01T11:58:00Z","to":"2026-03-01T12:00:00Z","class":"leak","add":true,"before":"ok"}""",
+            await posted
+        );
     }
 }

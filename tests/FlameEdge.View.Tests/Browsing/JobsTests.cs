@@ -22,7 +22,9 @@ public class JobsTests(Chromium chromium)
         await using var tab = await chromium.OpenAsync(fleet.Address);
         await tab.PressAsync("Jobs");
 
-        await tab.UntilAsync("[...document.querySelectorAll('.jobs .name')].map(one => one.textContent).join() === 'c-failed,b-running,a-done'");
+        await tab.UntilAsync(
+            "[...document.querySelectorAll('.jobs .name')].map(one => one.textContent).join() === 'c-failed,b-running,a-done'"
+        );
         await tab.Page.FocusAsync(".jobs a");
         await tab.Page.Keyboard.PressAsync("Enter");
 
@@ -60,22 +62,46 @@ public class JobsTests(Chromium chromium)
         var hostile = $"<img src=x onerror=\"document.title='taken'\">{new string('W', 300)}";
         await using var fleet = await StartAsync();
         var controller = await fleet.AddAgentAsync("controller");
-        await PostAsync(controller, Job("mine", JobPhase.Waiting) with { Reason = hostile, Model = hostile, Workers = new Dictionary<string, int> { [hostile[..60]] = 3 } });
+        await PostAsync(
+            controller,
+            Job("mine", JobPhase.Waiting) with
+            {
+                Reason = hostile,
+                Model = hostile,
+                Workers = new Dictionary<string, int> { [hostile[..60]] = 3 },
+            }
+        );
         await using var tab = await chromium.OpenAsync(fleet.AddressOf("job=mine"), width);
 
         await tab.UntilAsync("document.querySelector('#job-view > .why')?.textContent.length > 300");
         Assert.Equal("0 true", await tab.ReadAsync("`${document.images.length} ${document.documentElement.scrollWidth <= innerWidth}`"));
         await tab.PressAsync("All jobs");
         await tab.UntilAsync("document.querySelector('.jobs .why')?.textContent.length > 300");
-        Assert.Equal("0 true FlameEdge", await tab.ReadAsync("`${document.images.length} ${document.documentElement.scrollWidth <= innerWidth} ${document.title}`"));
+        Assert.Equal(
+            "0 true FlameEdge",
+            await tab.ReadAsync("`${document.images.length} ${document.documentElement.scrollWidth <= innerWidth} ${document.title}`")
+        );
     }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    private static JobStatus Job(string name, JobPhase phase) => new() { Job = name, Generation = "0123456789ab", State = phase, Rounds = 9, Controller = "controller", Epoch = 1 };
+    private static JobStatus Job(string name, JobPhase phase) =>
+        new()
+        {
+            Job = name,
+            Generation = "0123456789ab",
+            State = phase,
+            Rounds = 9,
+            Controller = "controller",
+            Epoch = 1,
+        };
 
     private static Task PostAsync(MqttSession controller, JobStatus job) =>
-        controller.Bulletin.PostAsync(BulletinTopic.OfJob(new(job.Job), controller.Agent, BulletinKind.State), FleetJson.Write(job, FleetJson.Default.JobStatus), Token);
+        controller.Bulletin.PostAsync(
+            BulletinTopic.OfJob(new(job.Job), controller.Agent, BulletinKind.State),
+            FleetJson.Write(job, FleetJson.Default.JobStatus),
+            Token
+        );
 
     // Refuses the first request of an operator, and returns what it wanted.
     private static async Task<string> AnswerAsync(MqttSession controller, JobStatus job, string refusal)

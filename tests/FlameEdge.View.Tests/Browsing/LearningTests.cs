@@ -21,7 +21,8 @@ public sealed class LearningTests(Chromium chromium)
     private const string Generation = "0123456789ab";
 
     // Also no table is wider than its frame.
-    private const string FitsWindow = "[document.documentElement, ...document.querySelectorAll('#job-view .sheet')]"
+    private const string FitsWindow =
+        "[document.documentElement, ...document.querySelectorAll('#job-view .sheet')]"
         + ".every(one => one.scrollWidth <= one.clientWidth)";
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -60,16 +61,44 @@ public sealed class LearningTests(Chromium chromium)
         await tab.UntilAsync("document.querySelectorAll('.knowledge tbody tr').length === 2");
         Assert.Equal(
             "Gateway|ok|bearing|leak|gw-1|115 rows|115 rows, can help|4 rows; can help from 5|gw-2|58 rows|from gw-1, 536 bytes|–",
-            await tab.ReadAsync("[...document.querySelectorAll('.knowledge :is(th, td)')].map(one => one.textContent).join('|')"));
+            await tab.ReadAsync("[...document.querySelectorAll('.knowledge :is(th, td)')].map(one => one.textContent).join('|')")
+        );
         Assert.Equal("true", await tab.ReadAsync(FitsWindow));
 
-        CanoeEvent step = new() { Event = "request", Site = "site_1", Batch = 0 };
+        CanoeEvent step = new()
+        {
+            Event = "request",
+            Site = "site_1",
+            Batch = 0,
+        };
         CanoeEvent[] steps =
         [
-            step with { Request = 1, Classes = ["leak"] },
-            step with { Request = 2, Classes = ["bearing"] },
-            step with { Event = "received", Request = 2, Peer = "site_0", Bytes = 536, Content = "aa" },
-            step with { Event = "verdict", Peer = "site_0", Content = "aa", Classes = ["bearing"], Accepted = true },
+            step with
+            {
+                Request = 1,
+                Classes = ["leak"],
+            },
+            step with
+            {
+                Request = 2,
+                Classes = ["bearing"],
+            },
+            step with
+            {
+                Event = "received",
+                Request = 2,
+                Peer = "site_0",
+                Bytes = 536,
+                Content = "aa",
+            },
+            step with
+            {
+                Event = "verdict",
+                Peer = "site_0",
+                Content = "aa",
+                Classes = ["bearing"],
+                Accepted = true,
+            },
         ];
 
         // Events are not retained, so a server that has just started may miss the first ones.
@@ -92,14 +121,18 @@ public sealed class LearningTests(Chromium chromium)
         using var folder = new TemporaryFolder();
         var broker = $"mqtt://127.0.0.1:{fleet.Broker.Port}";
         var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Configuration.AddInMemoryCollection(
-            [new("FlameEdge:Mqtt:Broker", broker), new("FlameEdge:Controller:State", folder["controller"])]);
+        builder.Configuration.AddInMemoryCollection([
+            new("FlameEdge:Mqtt:Broker", broker),
+            new("FlameEdge:Controller:State", folder["controller"]),
+        ]);
         builder.Services.AddFlameEdge(builder.Configuration).AddController().AddAgent(agent => agent.State = folder["agent"]);
         using var host = builder.Build();
         await host.StartAsync(Token);
         var rows = Enumerable.Range(0, 44).Select(static row => row < 4 ? $"{row + 900},bearing" : $"{row},ok");
         await File.WriteAllLinesAsync(folder["rows.csv"], ["x,state", .. rows], Token);
-        await File.WriteAllTextAsync(folder["job.yaml"], """
+        await File.WriteAllTextAsync(
+            folder["job.yaml"],
+            """
             job: pumps
             topology:
               roles: [{ name: trainer, isDataConsumer: true }, { name: aggregator }]
@@ -108,7 +141,9 @@ public sealed class LearningTests(Chromium chromium)
             model: { kind: softmax }
             training: { learningRate: 0.5, epochs: 2 }
             rounds: { count: 10 }
-            """, Token);
+            """,
+            Token
+        );
         await using var client = new FlameEdgeClient(broker);
         await client.SubmitAsync(folder["job.yaml"], withData: true, Token);
         Assert.Equal(JobPhase.Completed, (await client.WatchJobAsync("pumps", Token).LastAsync(Token)).State);
@@ -117,7 +152,8 @@ public sealed class LearningTests(Chromium chromium)
         await tab.UntilAsync("document.querySelector('.untested')?.textContent.startsWith('bearing was not tested')");
         Assert.Equal(
             "bearing|not tested||0|ok|100.0 %|100.0 %|8",
-            await tab.ReadAsync("[...document.querySelectorAll('.result tbody :is(th, td)')].map(one => one.textContent).join('|')"));
+            await tab.ReadAsync("[...document.querySelectorAll('.result tbody :is(th, td)')].map(one => one.textContent).join('|')")
+        );
         await tab.UntilAsync("document.querySelector('[aria-label^=Rounds] tbody')?.innerText.startsWith('Rounds 1 to 10')");
         Assert.Equal("true", await tab.ReadAsync(FitsWindow));
 
@@ -138,9 +174,16 @@ public sealed class LearningTests(Chromium chromium)
         var controller = await fleet.AddAgentAsync("controller");
         JobStatus job = new()
         {
-            Job = "presses", Generation = Generation, State = JobPhase.Completed, Controller = "controller", Epoch = 1,
-            Round = 1, Rounds = 1, Reason = "the model never finds 'worn'",
-            Accuracy = 0.9, Matrix = ConfusionMatrix.Of([90, 0, 10, 0], ["ok", "worn"]),
+            Job = "presses",
+            Generation = Generation,
+            State = JobPhase.Completed,
+            Controller = "controller",
+            Epoch = 1,
+            Round = 1,
+            Rounds = 1,
+            Reason = "the model never finds 'worn'",
+            Accuracy = 0.9,
+            Matrix = ConfusionMatrix.Of([90, 0, 10, 0], ["ok", "worn"]),
             Importance = [new("<b>speed</b>", 0.75), new("a1 spectrum 3/16", 0.25), new("unused", 0)],
         };
         var round = """{"round":1,"rounds":1,"outcome":"completed","accuracy":0.9,"seconds":2,"counted":1,"workers":1}"""u8.ToArray();
@@ -155,7 +198,8 @@ public sealed class LearningTests(Chromium chromium)
         Assert.Equal(job.Reason, await tab.ReadAsync("document.querySelector('#job-view > .why').textContent"));
         Assert.Equal(
             "<b>speed</b>|75.0 %|a1 spectrum 3/16|25.0 %",
-            await tab.ReadAsync("[...document.querySelectorAll('.importance tbody :is(th, td)')].map(one => one.textContent).join('|')"));
+            await tab.ReadAsync("[...document.querySelectorAll('.importance tbody :is(th, td)')].map(one => one.textContent).join('|')")
+        );
         Assert.Equal("true", await tab.ReadAsync(FitsWindow));
     }
 
@@ -167,7 +211,13 @@ public sealed class LearningTests(Chromium chromium)
             Agent = name,
             Incarnation = 1,
             Version = "test",
-            Hardware = new() { Architecture = "x64", Cores = 1, MemoryBytes = 1, FreeStorageBytes = 1 },
+            Hardware = new()
+            {
+                Architecture = "x64",
+                Cores = 1,
+                MemoryBytes = 1,
+                FreeStorageBytes = 1,
+            },
             Limits = new(),
             Unlabelled = ["presses"],
             Uses = ["presses"],
@@ -184,9 +234,20 @@ public sealed class LearningTests(Chromium chromium)
         var agent = await fleet.AddAgentAsync($"gw-{number + 1}");
         WorkReport work = new()
         {
-            Job = "presses", Generation = Generation, Worker = $"site_{number}", Attempt = 1, Phase = WorkPhase.Running, Known = known,
+            Job = "presses",
+            Generation = Generation,
+            Worker = $"site_{number}",
+            Attempt = 1,
+            Phase = WorkPhase.Running,
+            Known = known,
         };
-        AgentState state = new() { Agent = agent.Agent.Value, Incarnation = 1, State = AgentCondition.Busy, Work = [work] };
+        AgentState state = new()
+        {
+            Agent = agent.Agent.Value,
+            Incarnation = 1,
+            State = AgentCondition.Busy,
+            Work = [work],
+        };
         var json = FleetJson.Write(state, FleetJson.Default.AgentState);
         await agent.Bulletin.PostAsync(BulletinTopic.OfFleet(agent.Agent, BulletinKind.State), json, Token);
         return agent;
@@ -196,7 +257,12 @@ public sealed class LearningTests(Chromium chromium)
     {
         JobStatus job = new()
         {
-            Job = "presses", Generation = Generation, State = JobPhase.Running, Controller = "controller", Epoch = 1, Request = request,
+            Job = "presses",
+            Generation = Generation,
+            State = JobPhase.Running,
+            Controller = "controller",
+            Epoch = 1,
+            Request = request,
         };
         var topic = BulletinTopic.OfJob(new(job.Job), controller.Agent, BulletinKind.State);
         return controller.Bulletin.PostAsync(topic, FleetJson.Write(job, FleetJson.Default.JobStatus), Token);

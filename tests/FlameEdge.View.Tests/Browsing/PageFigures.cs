@@ -49,7 +49,7 @@ public class PageFigures(Chromium chromium)
 
         // Each device changes once in ten seconds.
         var before = await chromium.RenderersAsync();
-var begun = Stopwatch.GetTimestamp();
+        var begun = Stopwatch.GetTimestamp();
         for (var turn = 1; Stopwatch.GetElapsedTime(begun) < s_watched; turn++)
         {
             await PostAllAsync(turn);
@@ -57,7 +57,9 @@ var begun = Stopwatch.GetTimestamp();
         }
 
         var after = await chromium.RenderersAsync();
-        var (process, computed) = after.Select(one => (one.Key, Seconds: one.Value - before.GetValueOrDefault(one.Key))).MaxBy(static one => one.Seconds);
+        var (process, computed) = after
+            .Select(one => (one.Key, Seconds: one.Value - before.GetValueOrDefault(one.Key)))
+            .MaxBy(static one => one.Seconds);
         Say("renderer's share of a core", computed / Stopwatch.GetElapsedTime(begun).TotalSeconds * 100, "%, at most 30");
         Say("renderer's memory", Process.GetProcessById(process).WorkingSet64 / 1e6, "MB, at most 300");
         Say("requests for curves", asked / Stopwatch.GetElapsedTime(begun).TotalSeconds, "a second");
@@ -71,16 +73,21 @@ var begun = Stopwatch.GetTimestamp();
             for (var device = 0; device < Devices; device++)
             {
                 var step = turn + device;
-                await PostAsync(agents[device % Agents], $"press-{device}", new()
-                {
-                    Device = $"Press {device}",
-                    Class = step % 9 == 0 ? "worn" : "healthy",
-                    Unusual = step % 13 / 10.0,
-                    Heard = OpenPage.Noon,
-                    Values = Enumerable.Range(0, 8)
-                        .ToDictionary(static value => $"value {value}", _ => step % 7 / 1.3, StringComparer.Ordinal),
-                    Since = TimeProvider.System.GetUtcNow(),
-                });
+                await PostAsync(
+                    agents[device % Agents],
+                    $"press-{device}",
+                    new()
+                    {
+                        Device = $"Press {device}",
+                        Class = step % 9 == 0 ? "worn" : "healthy",
+                        Unusual = step % 13 / 10.0,
+                        Heard = OpenPage.Noon,
+                        Values = Enumerable
+                            .Range(0, 8)
+                            .ToDictionary(static value => $"value {value}", _ => step % 7 / 1.3, StringComparer.Ordinal),
+                        Since = TimeProvider.System.GetUtcNow(),
+                    }
+                );
             }
         }
     }
@@ -91,14 +98,27 @@ var begun = Stopwatch.GetTimestamp();
         await using var fleet = await StartAsync();
         var stopped = await fleet.AddAgentAsync("line-1");
         await using var line = new LineProxy(() => fleet.Broker.Port);
-        await using var cut = await MqttSession.ConnectAsync(new MqttOptions { Broker = new($"mqtt://127.0.0.1:{line.Port}") }, new("line-2"));
+        await using var cut = await MqttSession.ConnectAsync(
+            new MqttOptions { Broker = new($"mqtt://127.0.0.1:{line.Port}") },
+            new("line-2")
+        );
         await PostAsync(stopped, "press-1", new() { Device = "Press 1", Since = OpenPage.Noon });
         await PostAsync(cut, "press-2", new() { Device = "Press 2", Since = OpenPage.Noon });
         await using var tab = await chromium.OpenAsync(fleet.Address);
         await tab.UntilAsync("document.querySelectorAll('#devices .device').length === 2");
 
-        await ShowsAsync("a stopped agent", () => stopped.DisposeAsync().AsTask(), "document.querySelectorAll('.device[data-state=unknown]').length === 1", 10);
-        await ShowsAsync("a cut line", () => Task.Run(line.Stall), "document.querySelectorAll('.device[data-state=unknown]').length === 2", 20);
+        await ShowsAsync(
+            "a stopped agent",
+            () => stopped.DisposeAsync().AsTask(),
+            "document.querySelectorAll('.device[data-state=unknown]').length === 1",
+            10
+        );
+        await ShowsAsync(
+            "a cut line",
+            () => Task.Run(line.Stall),
+            "document.querySelectorAll('.device[data-state=unknown]').length === 2",
+            20
+        );
         await ShowsAsync("a lost broker", fleet.Broker.KillAsync, "!document.getElementById('trouble').hidden", 10);
 
         async Task ShowsAsync(string what, Func<Task> loseAsync, string condition, int most)
@@ -110,7 +130,9 @@ var begun = Stopwatch.GetTimestamp();
         }
     }
 
-    private static string HasAll => $"document.querySelector('#conditions strong')?.textContent === '{Devices.ToString("N0", CultureInfo.InvariantCulture)}'";
+    private static string HasAll =>
+        $"document.querySelector('#conditions strong')?.textContent === '{Devices.ToString("N0", CultureInfo.InvariantCulture)}'";
 
-    private static void Say(string what, double figure, string unit) => TestContext.Current.TestOutputHelper!.WriteLine($"{what} {figure:0.0} {unit}");
+    private static void Say(string what, double figure, string unit) =>
+        TestContext.Current.TestOutputHelper!.WriteLine($"{what} {figure:0.0} {unit}");
 }

@@ -25,16 +25,27 @@ public class RefusalTests(Chromium chromium)
 
         await RefuseAsync("1", "stop", "there is no such command");
         await tab.UntilAsync(
-            $"document.querySelector('.details dl').textContent.includes('no such command') && {Report}.startsWith('Sent')");
+            $"document.querySelector('.details dl').textContent.includes('no such command') && {Report}.startsWith('Sent')"
+        );
 
         await RefuseAsync("2", "pause 8h", "the pause is over");
         await tab.UntilAsync($"{Report} === 'Refused: the pause is over.'");
 
-        Task RefuseAsync(string id, string command, string why) => agent.Live.PostAsync(
-            new(agent.Agent, "presses", "press-1", LiveKind.Refusal),
-            JsonSerializer.SerializeToUtf8Bytes(
-                new LiveRefusal { Id = id, Kind = "command", Command = command, Why = why, Time = OpenPage.Noon },
-                LiveJson.Default.LiveRefusal),
-            TestContext.Current.CancellationToken);
+        Task RefuseAsync(string id, string command, string why) =>
+            agent.Live.PostAsync(
+                new(agent.Agent, "presses", "press-1", LiveKind.Refusal),
+                JsonSerializer.SerializeToUtf8Bytes(
+                    new LiveRefusal
+                    {
+                        Id = id,
+                        Kind = "command",
+                        Command = command,
+                        Why = why,
+                        Time = OpenPage.Noon,
+                    },
+                    LiveJson.Default.LiveRefusal
+                ),
+                TestContext.Current.CancellationToken
+            );
     }
 }

@@ -12,9 +12,7 @@ internal sealed class RememberingAgent : IAsyncDisposable
     private readonly Task _answering;
 
     public RememberingAgent(MqttSession session, string history)
-        : this(session, _ => history)
-    {
-    }
+        : this(session, _ => history) { }
 
     /// <summary>The answer depends on the command's words between <c>history</c> and the mark, such as <c>3600s brief</c>.</summary>
     public RememberingAgent(MqttSession session, Func<string, string> history) =>
@@ -39,7 +37,14 @@ internal sealed class RememberingAgent : IAsyncDisposable
                 {
                     var content = history(string.Join(' ', words));
                     var answer = $$"""{"id":{{JsonSerializer.Serialize(mark)}},"part":1,"parts":1,{{content}}}""";
-                    await session.Live.PostAsync(message.Topic with { Kind = LiveKind.History }, Encoding.UTF8.GetBytes(answer), cancellationToken);
+                    await session.Live.PostAsync(
+                        message.Topic with
+                        {
+                            Kind = LiveKind.History,
+                        },
+                        Encoding.UTF8.GetBytes(answer),
+                        cancellationToken
+                    );
                 }
             }
         }

@@ -38,7 +38,10 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
         }
         catch (WaitTaskTimeoutException error)
         {
-            throw new TimeoutException($"Not so after {Seat.Bound.TotalSeconds:0} s: {condition}. Faults: {string.Join("; ", _faults)}. The page shows: {await ReadAsync("document.body.innerText")}", error);
+            throw new TimeoutException(
+                $"Not so after {Seat.Bound.TotalSeconds:0} s: {condition}. Faults: {string.Join("; ", _faults)}. The page shows: {await ReadAsync("document.body.innerText")}",
+                error
+            );
         }
     }
 
@@ -57,17 +60,19 @@ public sealed class Tab(IBrowserContext window, IPage page) : IAsyncDisposable
     public async Task PressAsync(string text)
     {
         var wanted = JsonSerializer.Serialize(text);
-        var find = $"[...document.querySelectorAll('button, a, summary')].find(one => one.checkVisibility() && (one.querySelector('strong') ?? one).textContent.trim() === {wanted})";
+        var find =
+            $"[...document.querySelectorAll('button, a, summary')].find(one => one.checkVisibility() && (one.querySelector('strong') ?? one).textContent.trim() === {wanted})";
         await UntilAsync($"{find} !== undefined");
         await page.EvaluateExpressionAsync($"{find}.click()");
     }
 
     /// <summary>Presses again while the page refuses it because the buttons have just moved.</summary>
-    public Task PressUntilTakenAsync(Func<Task> press) => Eventually.HoldsAsync(async () =>
-    {
-        await press();
-        return !(await TextAsync("body")).Contains("The buttons have just moved", StringComparison.Ordinal);
-    });
+    public Task PressUntilTakenAsync(Func<Task> press) =>
+        Eventually.HoldsAsync(async () =>
+        {
+            await press();
+            return !(await TextAsync("body")).Contains("The buttons have just moved", StringComparison.Ordinal);
+        });
 
     public async ValueTask DisposeAsync()
     {

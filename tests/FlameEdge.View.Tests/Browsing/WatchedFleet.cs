@@ -13,10 +13,11 @@ internal sealed class WatchedFleet : IAsyncDisposable
     private readonly List<MqttSession> _agents = [];
     private readonly ViewServer _server;
 
-    private WatchedFleet(Mosquitto broker, ViewServer server) {
-Broker = broker;
-_server = server;
-}
+    private WatchedFleet(Mosquitto broker, ViewServer server)
+    {
+        Broker = broker;
+        _server = server;
+    }
 
     public Mosquitto Broker { get; }
 
@@ -26,7 +27,9 @@ _server = server;
     public static async Task<WatchedFleet> StartAsync(MosquittoSetup? setup = null)
     {
         var broker = await Mosquitto.StartAsync(setup ?? new());
-        var settings = new ConfigurationBuilder().AddInMemoryCollection([new("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{broker.Port}")]).Build();
+        var settings = new ConfigurationBuilder()
+            .AddInMemoryCollection([new("FlameEdge:Mqtt:Broker", $"mqtt://127.0.0.1:{broker.Port}")])
+            .Build();
         return new(broker, await ViewServer.StartAsync(settings, TextWriter.Null, TimeProvider.System));
     }
 
@@ -43,17 +46,27 @@ _server = server;
 
     /// <summary>Posts what a device shows, as its agent does.</summary>
     public static Task PostAsync(MqttSession agent, string id, LiveState state) =>
-        agent.Live.PostAsync(new(agent.Agent, "presses", id, LiveKind.State), JsonSerializer.SerializeToUtf8Bytes(state, LiveJson.Default.LiveState), TestContext.Current.CancellationToken);
+        agent.Live.PostAsync(
+            new(agent.Agent, "presses", id, LiveKind.State),
+            JsonSerializer.SerializeToUtf8Bytes(state, LiveJson.Default.LiveState),
+            TestContext.Current.CancellationToken
+        );
 
     /// <summary>Asks a question about a device, as its agent does.</summary>
     public static Task AskAsync(MqttSession agent, string id, LiveQuestion question) =>
-        agent.Live.PostAsync(new(agent.Agent, "presses", id, LiveKind.Question), JsonSerializer.SerializeToUtf8Bytes(question, LiveJson.Default.LiveQuestion), TestContext.Current.CancellationToken);
+        agent.Live.PostAsync(
+            new(agent.Agent, "presses", id, LiveKind.Question),
+            JsonSerializer.SerializeToUtf8Bytes(question, LiveJson.Default.LiveQuestion),
+            TestContext.Current.CancellationToken
+        );
 
     /// <summary>Raises an alarm of a device, as its agent does.</summary>
-    public static Task RaiseAsync(MqttSession agent, string id, LiveAlarm alarm) => agent.Live.PostAsync(
-        new(agent.Agent, "presses", id, LiveKind.Alarm),
-        JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm),
-        TestContext.Current.CancellationToken);
+    public static Task RaiseAsync(MqttSession agent, string id, LiveAlarm alarm) =>
+        agent.Live.PostAsync(
+            new(agent.Agent, "presses", id, LiveKind.Alarm),
+            JsonSerializer.SerializeToUtf8Bytes(alarm, LiveJson.Default.LiveAlarm),
+            TestContext.Current.CancellationToken
+        );
 
     public async ValueTask DisposeAsync()
     {

@@ -81,7 +81,8 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
         await using var again = folder.Start("watch", "--port", "0");
         await again.SaidAsync("gw-2 goes on with cnc.");
         await Eventually.HoldsAsync(async () =>
-            (await folder.RunAsync("live", "--list", "--agent", "gw-2")).Contains("bearing", StringComparison.Ordinal));
+            (await folder.RunAsync("live", "--list", "--agent", "gw-2")).Contains("bearing", StringComparison.Ordinal)
+        );
         again.Signal("TERM");
         await again.EndAsync();
     }
@@ -100,6 +101,7 @@ public sealed class FirstDayTests(Chromium chromium) : IDisposable
         _plant.SetWorn(1, isWorn: false);
     }
 
-    private RunningProgram Watch(int number, string broker, params string[] more) => _folders[number - 1].Start(
-        ["watch", $"factory/+/cnc-{number}/#", .. more, "--broker", broker, "--name", $"gw-{number}", "--port", "0"]);
+    private RunningProgram Watch(int number, string broker, params string[] more) =>
+        _folders[number - 1]
+            .Start(["watch", $"factory/+/cnc-{number}/#", .. more, "--broker", broker, "--name", $"gw-{number}", "--port", "0"]);
 }

@@ -9,12 +9,17 @@ internal sealed class GatewayFolder : IDisposable
         SharedData.RepositoryRoot,
         "src/FlameEdge.Cli",
         Path.GetRelativePath(Path.Combine(SharedData.RepositoryRoot, "tests/FlameEdge.View.Tests"), AppContext.BaseDirectory),
-        "flame-edge.dll");
+        "flame-edge.dll"
+    );
 
     private readonly TemporaryFolder _folder = new();
 
-    public RunningProgram Start(params string[] arguments) => RunningProgram.Start(
-        "/bin/sh", ["-c", "cd \"$0\" && exec dotnet \"$@\"", _folder.Path, s_tool, .. arguments], RunningProgram.CompileQuickly);
+    public RunningProgram Start(params string[] arguments) =>
+        RunningProgram.Start(
+            "/bin/sh",
+            ["-c", "cd \"$0\" && exec dotnet \"$@\"", _folder.Path, s_tool, .. arguments],
+            RunningProgram.CompileQuickly
+        );
 
     /// <summary>Runs a command to its end, and returns all that it has written.</summary>
     public async Task<string> RunAsync(params string[] arguments)

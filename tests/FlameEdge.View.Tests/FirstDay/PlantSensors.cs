@@ -45,7 +45,13 @@ internal sealed class PlantSensors
 
         foreach (var plug in s_plugs.Where(_ => tick % 10 == 0))
         {
-            var message = new JsonObject { ["power"] = Around(80, 4), ["energy"] = tick / 100.0, ["state"] = "ON", ["linkquality"] = 120 };
+            var message = new JsonObject
+            {
+                ["power"] = Around(80, 4),
+                ["energy"] = tick / 100.0,
+                ["state"] = "ON",
+                ["linkquality"] = 120,
+            };
             yield return ($"zigbee2mqtt/{plug}", message);
         }
 
@@ -57,20 +63,31 @@ internal sealed class PlantSensors
 
         if (tick % 60 == 0)
         {
-            var climate = new JsonObject { ["temperature"] = Around(12, 0.2), ["humidity"] = Around(70, 1), ["battery"] = 97 };
+            var climate = new JsonObject
+            {
+                ["temperature"] = Around(12, 0.2),
+                ["humidity"] = Around(70, 1),
+                ["battery"] = 97,
+            };
             yield return ("zigbee2mqtt/Cellar", climate);
             yield return ("zigbee2mqtt/Hall light", new() { ["state"] = "OFF", ["linkquality"] = 80 });
         }
     }
 
-    private JsonObject Machine(int number, int tick) => new()
-    {
-        ["ts"] = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds(),
-        ["spindle"] = new JsonObject { ["load"] = Around(55, 6), ["rpm"] = Around(8000, 40), ["temp"] = Around(40 + number, 0.5) },
-        ["vib_rms"] = Around(_worn.GetValueOrDefault(number) ? 4.0 : 1.8, 0.35),
-        ["coolant_bar"] = Around(4, 0.2),
-        ["parts"] = 100 + (tick / 8),
-    };
+    private JsonObject Machine(int number, int tick) =>
+        new()
+        {
+            ["ts"] = TimeProvider.System.GetUtcNow().ToUnixTimeMilliseconds(),
+            ["spindle"] = new JsonObject
+            {
+                ["load"] = Around(55, 6),
+                ["rpm"] = Around(8000, 40),
+                ["temp"] = Around(40 + number, 0.5),
+            },
+            ["vib_rms"] = Around(_worn.GetValueOrDefault(number) ? 4.0 : 1.8, 0.35),
+            ["coolant_bar"] = Around(4, 0.2),
+            ["parts"] = 100 + (tick / 8),
+        };
 
     private double Around(double mean, double most) => Math.Round(mean + (most * ((2 * _random.NextDouble()) - 1)), 2);
 }

@@ -36,12 +36,24 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
     /// <param name="aloneRate">The step of a node that nobody helps.</param>
     /// <param name="sites">How many.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public async Task<BrokerFigures> PlayAsync(string dataset, string workload, string? badPackets, SeedFigures expected, string stream, int batches, float aloneRate, int sites, CancellationToken cancellationToken)
+    public async Task<BrokerFigures> PlayAsync(
+        string dataset,
+        string workload,
+        string? badPackets,
+        SeedFigures expected,
+        string stream,
+        int batches,
+        float aloneRate,
+        int sites,
+        CancellationToken cancellationToken
+    )
     {
         var name = badPackets is null ? workload : $"{workload}-{badPackets}";
         var place = Path.Combine(folder, $"{dataset}-{name}-s{expected.Seed}-{batches}");
         var isCompared = Compared.Contains(workload) && batches >= ComparedBatches;
-        var job = Write(place, $$"""
+        var job = Write(
+            place,
+            $$"""
             job: canoe-bench
             seed: 1
             topology:
@@ -61,12 +73,36 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
               {{(badPackets is null ? "" : $"offers: '{badPackets}'")}}
               scoreEvery: 1
               batchesPerSecond: {{(isCompared ? CountedPerSecond : 0)}}
-            """);
+            """
+        );
         string[] workers = ["directory_0", .. Enumerable.Range(0, sites).Select(site => $"site_{site}")];
-        var bytes = await CountAsync(job, place, workers, (relay, over) => isCompared ? WireWindow.OfBatchesAsync(relay, Path.Combine(place, "site_0", "events.jsonl"), ComparedBatches, over) : Task.FromResult<BrokerBytes?>(null), cancellationToken);
-        double[][] curves = [.. workers.Skip(1).Select(site => CanoeStory.Read(Path.Combine(place, site)).Curve(site).Accuracies.ToArray()).Where(curve => curve.Length > 0)];
+        var bytes = await CountAsync(
+            job,
+            place,
+            workers,
+            (relay, over) =>
+                isCompared
+                    ? WireWindow.OfBatchesAsync(relay, Path.Combine(place, "site_0", "events.jsonl"), ComparedBatches, over)
+                    : Task.FromResult<BrokerBytes?>(null),
+            cancellationToken
+        );
+        double[][] curves =
+        [
+            .. workers
+                .Skip(1)
+                .Select(site => CanoeStory.Read(Path.Combine(place, site)).Curve(site).Accuracies.ToArray())
+                .Where(curve => curve.Length > 0),
+        ];
         var accuracies = curves.Length == 1 ? curves[0] : curves.SelectMany((curve, hop) => curve.Skip(HopBatches * hop).Take(HopBatches));
-        return new BrokerFigures(dataset, name, expected.Seed, bytes, accuracies.SequenceEqual(expected.Method.Take(batches)), batches, sites);
+        return new BrokerFigures(
+            dataset,
+            name,
+            expected.Seed,
+            bytes,
+            accuracies.SequenceEqual(expected.Method.Take(batches)),
+            batches,
+            sites
+        );
     }
 
     // The change comes with the first batch.
@@ -81,7 +117,9 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
         var place = Path.Combine(folder, $"fedavg-{string.Join('-', layers)}{(codec is null ? "" : "-compressed")}");
         Directory.CreateDirectory(place);
         File.WriteAllLines(Path.Combine(place, "rows.csv"), Rows(layers[0], layers[^1]));
-        var job = Write(place, $$"""
+        var job = Write(
+            place,
+            $$"""
             job: fedavg-bench
             seed: 1
             topology:
@@ -97,14 +135,29 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
                 path: rows.csv
                 label: label
                 partition: { kind: modulo, parts: {{Trainers}} }
-            model: { kind: mlp, hidden: [{{string.Join(", ", layers.Skip(1).SkipLast(1))}}], input: [{{layers[0]}}], classes: {{layers[^1]}} }
+            model: { kind: mlp, hidden: [{{string.Join(", ", layers.Skip(1).SkipLast(1))}}], input: [{{layers[0]}}], classes: {{layers[
+                ^1
+            ]}} }
             training: { learningRate: 0.01, epochs: 1, batchSize: {{RowsPerTrainer}} }
             rounds: { count: {{FederatedRounds}}, quorum: all }
-            """);
-        return await CountAsync(job, place, ["aggregator_0", .. Enumerable.Range(0, Trainers).Select(trainer => $"trainer_{trainer}")], WireWindow.OfModelsAsync, cancellationToken);
+            """
+        );
+        return await CountAsync(
+            job,
+            place,
+            ["aggregator_0", .. Enumerable.Range(0, Trainers).Select(trainer => $"trainer_{trainer}")],
+            WireWindow.OfModelsAsync,
+            cancellationToken
+        );
     }
 
-    private async Task<BrokerCount> CountAsync(string job, string place, IReadOnlyList<string> workers, Func<BrokerRelay, CancellationToken, Task<BrokerBytes?>> compare, CancellationToken cancellationToken)
+    private async Task<BrokerCount> CountAsync(
+        string job,
+        string place,
+        IReadOnlyList<string> workers,
+        Func<BrokerRelay, CancellationToken, Task<BrokerBytes?>> compare,
+        CancellationToken cancellationToken
+    )
     {
         await using var own = broker is null ? await EmbeddedBroker.StartAsync(new()) : null;
         await using var relay = BrokerRelay.Start(broker ?? own!.Uri);
@@ -143,18 +196,25 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
         yield return string.Join(',', [.. Enumerable.Range(0, features).Select(feature => $"x{feature}"), "label"]);
         for (var row = 0; row < Trainers * RowsPerTrainer; row++)
         {
-            yield return string.Join(',', [.. Enumerable.Range(0, features).Select(_ => random.Normal().ToString("0.000", CultureInfo.InvariantCulture)), $"{row / Trainers % classes}"]);
+            yield return string.Join(
+                ',',
+                [
+                    .. Enumerable.Range(0, features).Select(_ => random.Normal().ToString("0.000", CultureInfo.InvariantCulture)),
+                    $"{row / Trainers % classes}",
+                ]
+            );
         }
     }
 
-    private static string PresetOf(string dataset) => dataset switch
-    {
-        "mnist" => "images",
-        "wisdm-har" => "sensors",
-        "beijing-air-bands" => "few-inputs",
-        "beijing-air" => "broad-drift",
-        _ => "common",
-    };
+    private static string PresetOf(string dataset) =>
+        dataset switch
+        {
+            "mnist" => "images",
+            "wisdm-har" => "sensors",
+            "beijing-air-bands" => "few-inputs",
+            "beijing-air" => "broad-drift",
+            _ => "common",
+        };
 
     private static string Quoted(string path) => $"'{path.Replace("'", "''", StringComparison.Ordinal)}'";
 }
@@ -167,7 +227,15 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
 /// <param name="IsAsInMemory">True where every accuracy is that of the run in memory, to the last bit.</param>
 /// <param name="Batches">Batches of the workload.</param>
 /// <param name="Sites">Sites that took part.</param>
-internal sealed record BrokerFigures(string Dataset, string Workload, int Seed, BrokerCount Bytes, bool IsAsInMemory, int Batches, int Sites);
+internal sealed record BrokerFigures(
+    string Dataset,
+    string Workload,
+    int Seed,
+    BrokerCount Bytes,
+    bool IsAsInMemory,
+    int Batches,
+    int Sites
+);
 
 /// <summary>Bytes at a broker's port.</summary>
 /// <param name="All">From the first connect to the last disconnect.</param>

@@ -11,7 +11,16 @@ namespace FlameEdge.Cli.Canoe.Broker;
 /// <param name="Session">Connecting, subscribing, acknowledging.</param>
 /// <param name="KeepAlive">Pings.</param>
 /// <param name="Model">Models and updates of a federated job.</param>
-internal sealed record BrokerBytes(long Metadata, long Request, long Packet, long Events, long Presence, long Session, long KeepAlive, long Model)
+internal sealed record BrokerBytes(
+    long Metadata,
+    long Request,
+    long Packet,
+    long Events,
+    long Presence,
+    long Session,
+    long KeepAlive,
+    long Model
+)
 {
     /// <summary>Everything.</summary>
     public long Total => Metadata + Request + Packet + Events + Presence + Session + KeepAlive + Model;
@@ -30,7 +39,8 @@ internal sealed record BrokerBytes(long Metadata, long Request, long Packet, lon
             Sum(kind => kind.Name == "here" && kind.Channel != "metadata"),
             Sum(kind => kind == WireKind.Session || kind == WireKind.Other),
             Sum(kind => kind == WireKind.KeepAlive),
-            Sum(kind => kind is { Name: "data", Channel: not ("metadata" or "request" or "packet") }));
+            Sum(kind => kind is { Name: "data", Channel: not ("metadata" or "request" or "packet") })
+        );
 
         long Sum(Func<WireKind, bool> belongs) => counted.Where(pair => belongs(pair.Key)).Sum(pair => pair.Value);
     }

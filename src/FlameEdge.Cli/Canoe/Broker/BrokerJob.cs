@@ -12,13 +12,25 @@ internal static class BrokerJob
 
     /// <summary>Runs every worker to its end; each leaves its results in FOLDER/WORKER.</summary>
     /// <exception cref="JobFailedException">A worker ended with an error, or they took longer than ten minutes.</exception>
-    public static async Task RunAsync(string job, Uri broker, string folder, IReadOnlyList<string> workers, CancellationToken cancellationToken)
+    public static async Task RunAsync(
+        string job,
+        Uri broker,
+        string folder,
+        IReadOnlyList<string> workers,
+        CancellationToken cancellationToken
+    )
     {
         using var bound = new Deadline(s_longest, TimeProvider.System, cancellationToken);
-        var processes = workers.Select(worker => Start(["run", job, "--broker", broker.ToString().TrimEnd('/'), "--worker", worker, "--out", Path.Combine(folder, worker)])).ToList();
+        var processes = workers
+            .Select(worker =>
+                Start(["run", job, "--broker", broker.ToString().TrimEnd('/'), "--worker", worker, "--out", Path.Combine(folder, worker)])
+            )
+            .ToList();
         try
         {
-            var outputs = processes.ConvertAll(process => (Out: process.StandardOutput.ReadToEndAsync(bound.Token), Error: process.StandardError.ReadToEndAsync(bound.Token)));
+            var outputs = processes.ConvertAll(process =>
+                (Out: process.StandardOutput.ReadToEndAsync(bound.Token), Error: process.StandardError.ReadToEndAsync(bound.Token))
+            );
             foreach (var (i, process) in processes.Index())
             {
                 await process.WaitForExitAsync(bound.Token);
@@ -26,13 +38,23 @@ internal static class BrokerJob
                 var error = await outputs[i].Error;
                 if (process.ExitCode != 0)
                 {
-                    throw new JobFailedException($"{workers[i]} of {job} ended with exit code {process.ExitCode}: {error.Trim().Split('\n')[^1]}");
+                    throw new JobFailedException(
+                        $"{workers[i]} of {job} ended with exit code {process.ExitCode}: {error.Trim().Split('\n')[^1]}"
+                    );
                 }
             }
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new JobFailedException(string.Create(CultureInfo.InvariantCulture, $"{job} was not over after {s_longest.TotalMinutes:0} minutes; look at {folder}")) { IsTimeout = true };
+            throw new JobFailedException(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{job} was not over after {s_longest.TotalMinutes:0} minutes; look at {folder}"
+                )
+            )
+            {
+                IsTimeout = true,
+            };
         }
         finally
         {
@@ -52,10 +74,12 @@ internal static class BrokerJob
     private static Process Start(string[] arguments)
     {
         var built = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
-        var start = File.Exists(built) ? new ProcessStartInfo("dotnet", [built, .. arguments]) : new ProcessStartInfo(Environment.ProcessPath!, arguments); // A program that runs has a path.
+        var start = File.Exists(built)
+            ? new ProcessStartInfo("dotnet", [built, .. arguments])
+            : new ProcessStartInfo(Environment.ProcessPath!, arguments); // A program that runs has a path.
         start.UseShellExecute = false;
-start.RedirectStandardOutput = true;
-start.RedirectStandardError = true;
+        start.RedirectStandardOutput = true;
+        start.RedirectStandardError = true;
         return Process.Start(start)!; // Null only with the shell.
     }
 }

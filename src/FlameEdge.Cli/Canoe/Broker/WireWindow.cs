@@ -15,10 +15,15 @@ internal static class WireWindow
     /// <param name="events">The site's record, which grows.</param>
     /// <param name="batches">How many.</param>
     /// <param name="cancellationToken">The job is over.</param>
-    public static async Task<BrokerBytes?> OfBatchesAsync(BrokerRelay relay, string events, int batches, CancellationToken cancellationToken)
+    public static async Task<BrokerBytes?> OfBatchesAsync(
+        BrokerRelay relay,
+        string events,
+        int batches,
+        CancellationToken cancellationToken
+    )
     {
         var start = relay.Bytes;
-var isWarm = false;
+        var isWarm = false;
         while (!cancellationToken.IsCancellationRequested)
         {
             var before = relay.Bytes;
@@ -31,9 +36,9 @@ var isWarm = false;
             // On a busy machine a glance may come late: the one before it counts, so that nothing of the first batch is left out.
             isWarm |= told.Any(happened => happened.Event == "warm");
             if (!isWarm)
-{
-start = before;
-}
+            {
+                start = before;
+            }
 
             await PauseAsync(cancellationToken);
         }
@@ -45,22 +50,21 @@ start = before;
     public static async Task<BrokerBytes?> OfModelsAsync(BrokerRelay relay, CancellationToken cancellationToken)
     {
         var start = relay.Bytes;
-var end = relay.Bytes;
+        var end = relay.Bytes;
         do
         {
             await PauseAsync(cancellationToken);
             var seen = relay.Bytes;
             if (BrokerBytes.Of(seen).Model == 0)
-{
-start = seen;
-}
+            {
+                start = seen;
+            }
 
             if (BrokerBytes.Of(seen).Model > BrokerBytes.Of(end).Model)
-{
-end = seen;
-}
-        }
-        while (!cancellationToken.IsCancellationRequested);
+            {
+                end = seen;
+            }
+        } while (!cancellationToken.IsCancellationRequested);
 
         return BrokerBytes.Of(end).Model == 0 ? null : BrokerBytes.Of(Between(start, end));
     }
@@ -80,6 +84,9 @@ end = seen;
         }
 
         using var file = new StreamReader(new FileStream(events, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
-        return [.. file.ReadToEnd().Split('\n').Select(line => CanoeEvent.Read(System.Text.Encoding.UTF8.GetBytes(line))).OfType<CanoeEvent>()];
+        return
+        [
+            .. file.ReadToEnd().Split('\n').Select(line => CanoeEvent.Read(System.Text.Encoding.UTF8.GetBytes(line))).OfType<CanoeEvent>(),
+        ];
     }
 }

@@ -37,7 +37,8 @@ internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvi
                 cancellationToken,
                 token => watcher.RunAsync(plant.Machines[1], token),
                 plant.RunAsync,
-                token => PlayAsync(story, mqtt, token));
+                token => PlayAsync(story, mqtt, token)
+            );
             cancellationToken.ThrowIfCancellationRequested();
         }
         catch (OperationCanceledException) when (_hasComeTrue)
@@ -55,7 +56,8 @@ internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvi
         if (!await Deadline.TryAsync(Patience, time, story.PlayAsync, cancellationToken))
         {
             throw new JobFailedException(
-                $"the demo has waited in vain for {story.Awaited}, and ends after {Patience.TotalSeconds:0} s; is this computer very busy?")
+                $"the demo has waited in vain for {story.Awaited}, and ends after {Patience.TotalSeconds:0} s; is this computer very busy?"
+            )
             {
                 IsTimeout = true,
             };

@@ -24,31 +24,39 @@ internal sealed class DemoMachine(int number, double size)
     public string Topic => $"factory/{Name}/data";
 
     /// <summary>True while its bearing is worn.</summary>
-    public bool IsWorn { get => _isWorn; set => _isWorn = value; }
+    public bool IsWorn
+    {
+        get => _isWorn;
+        set => _isWorn = value;
+    }
 
     /// <summary>The gateway's settings: those that <c>watch</c> writes, with shorter windows.</summary>
     public IEnumerable<(string List, JsonObject Item)> Settings =>
-    [
-        ("telemetry", new()
-        {
-            ["name"] = Dataset,
-            ["filter"] = Topic,
-            ["deviceLevel"] = 1,
-            ["fields"] = new JsonArray("vibration", "amps", "coolant_bar"),
-            ["window"] = new JsonObject { ["samples"] = WindowSamples },
-            ["features"] = new JsonArray("mean", "std"),
-            ["classes"] = new JsonArray("ok"),
-        }),
-        ("monitors", new() { ["dataset"] = Dataset, ["model"] = Dataset }),
-    ];
+        [
+            (
+                "telemetry",
+                new()
+                {
+                    ["name"] = Dataset,
+                    ["filter"] = Topic,
+                    ["deviceLevel"] = 1,
+                    ["fields"] = new JsonArray("vibration", "amps", "coolant_bar"),
+                    ["window"] = new JsonObject { ["samples"] = WindowSamples },
+                    ["features"] = new JsonArray("mean", "std"),
+                    ["classes"] = new JsonArray("ok"),
+                }
+            ),
+            ("monitors", new() { ["dataset"] = Dataset, ["model"] = Dataset }),
+        ];
 
     /// <summary>The next message of its sensors.</summary>
-    public string Read() => new JsonObject
-    {
-        ["vibration"] = Value(IsWorn ? 4.0 : 1.8, noise: 0.3),
-        ["amps"] = Value(IsWorn ? 33 : 30, noise: 1),
-        ["coolant_bar"] = Value(4, noise: 0.2),
-    }.ToJsonString();
+    public string Read() =>
+        new JsonObject
+        {
+            ["vibration"] = Value(IsWorn ? 4.0 : 1.8, noise: 0.3),
+            ["amps"] = Value(IsWorn ? 33 : 30, noise: 1),
+            ["coolant_bar"] = Value(4, noise: 0.2),
+        }.ToJsonString();
 
     private double Value(double mean, double noise) => Math.Round(size * (mean + (noise * ((2 * _random.NextDouble()) - 1))), 3);
 }

@@ -21,17 +21,19 @@ internal sealed class DemoPlant(HostParts parts, string root, MqttOptions mqtt, 
         var quiet = new WatchScreen(new() { Output = TextWriter.Null, Error = screen.Error }, time);
         return TaskGroup.RunAsync(
             cancellationToken,
-            [SendAsync, new ControllerKeeper(new(root), mqtt, quiet, time).ControlAsync, .. Machines.Select(AgentOf)]);
+            [SendAsync, new ControllerKeeper(new(root), mqtt, quiet, time).ControlAsync, .. Machines.Select(AgentOf)]
+        );
     }
 
-    private Func<CancellationToken, Task> AgentOf(DemoMachine machine) => async cancellationToken =>
-    {
-        var file = new GatewayFile(new(Path.Combine(root, machine.Gateway)), mqtt, parts.Roles.Kinds);
-        file.Create(machine.Gateway);
-        file.Add(machine.Settings);
-        using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time);
-        await agent.RunAsync(cancellationToken);
-    };
+    private Func<CancellationToken, Task> AgentOf(DemoMachine machine) =>
+        async cancellationToken =>
+        {
+            var file = new GatewayFile(new(Path.Combine(root, machine.Gateway)), mqtt, parts.Roles.Kinds);
+            file.Create(machine.Gateway);
+            file.Add(machine.Settings);
+            using var agent = new GatewayAgent(parts, file.Read(), screen.Error, time);
+            await agent.RunAsync(cancellationToken);
+        };
 
     private async Task SendAsync(CancellationToken cancellationToken)
     {

@@ -16,7 +16,12 @@ namespace FlameEdge.Cli.Watching.Demo;
 /// <param name="screen">Gets the lines.</param>
 /// <param name="time">The clock.</param>
 internal sealed class DemoStory(
-    IReadOnlyList<DemoMachine> machines, OperatorSession session, DemoWatcher watcher, WatchScreen screen, TimeProvider time)
+    IReadOnlyList<DemoMachine> machines,
+    OperatorSession session,
+    DemoWatcher watcher,
+    WatchScreen screen,
+    TimeProvider time
+)
 {
     private const string Fault = "bearing";
 
@@ -36,8 +41,8 @@ internal sealed class DemoStory(
     public async Task PlayAsync(CancellationToken cancellationToken)
     {
         var first = machines[0];
-var second = machines[1];
-var third = machines[2];
+        var second = machines[1];
+        var third = machines[2];
         await StartAsync(cancellationToken);
         await LabelFaultAsync(first, cancellationToken);
         await UntilAsync($"a packet for {second.Gateway}", () => watcher.UsesPacket(second), cancellationToken);
@@ -51,8 +56,10 @@ var third = machines[2];
         }
 
         screen.Line();
-        screen.Line($"{second.Gateway} has named a fault that only {first.Gateway} had met. "
-            + $"It borrowed {watcher.PacketOf(second)?.Bytes} bytes, and no rows.");
+        screen.Line(
+            $"{second.Gateway} has named a fault that only {first.Gateway} had met. "
+                + $"It borrowed {watcher.PacketOf(second)?.Bytes} bytes, and no rows."
+        );
         screen.Line($"{third.Name} had no alarm, although it is larger and shakes more than {first.Name} with its worn bearing.");
     }
 
@@ -75,7 +82,7 @@ var third = machines[2];
         foreach (var channel in job.Graph.Channels)
         {
             var topic = $"{session.Session.Options.Prefix}/data/{job.Name}/{channel.Name}/#";
-            screen.Line($"  {channel.Name.Value,-10} {channel.Pair.First} to {channel.Pair.Second}   {topic}");
+            screen.Line($"  {channel.Name.Value, -10} {channel.Pair.First} to {channel.Pair.Second}   {topic}");
         }
 
         screen.Line();
@@ -87,7 +94,12 @@ var third = machines[2];
         machine.IsWorn = true;
         var from = time.GetUtcNow() + s_margin;
         await Task.Delay(s_worn, time, cancellationToken);
-        var answer = new JsonObject { ["from"] = from, ["class"] = Fault, ["add"] = true };
+        var answer = new JsonObject
+        {
+            ["from"] = from,
+            ["class"] = Fault,
+            ["add"] = true,
+        };
         var topic = watcher.DeviceOf(machine)!.Id.Topic(LiveKind.Answer); // Not null: the story has waited for it.
         await session.Session.Live.PostAsync(topic, Encoding.UTF8.GetBytes(answer.ToJsonString()), cancellationToken);
         await UntilAsync("the labelled rows", () => watcher.DeviceOf(machine)?.State?.Value.Answer is not null, cancellationToken);

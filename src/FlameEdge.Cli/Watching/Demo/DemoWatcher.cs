@@ -35,13 +35,14 @@ internal sealed class DemoWatcher(OperatorSession session, WatchScreen screen, T
     public Task RunAsync(DemoMachine borrower, CancellationToken cancellationToken) =>
         TaskGroup.RunAsync(cancellationToken, WatchDevicesAsync, token => WatchSitesAsync(borrower, token));
 
-    private static string? LineOf(CanoeEvent step) => step switch
-    {
-        { Event: "request", Classes: [_, ..] classes } => $"{step.Agent} asks its neighbours for {string.Join(", ", classes)}",
-        { Event: "received", Bytes: > 0 } => $"{step.PeerAgent} sends {step.Agent} a packet of {step.Bytes} bytes",
-        { Event: "verdict", Accepted: true, Classes: [var name] } => $"{step.Agent} uses what {step.PeerAgent} knows of {name}",
-        _ => null,
-    };
+    private static string? LineOf(CanoeEvent step) =>
+        step switch
+        {
+            { Event: "request", Classes: [_, ..] classes } => $"{step.Agent} asks its neighbours for {string.Join(", ", classes)}",
+            { Event: "received", Bytes: > 0 } => $"{step.PeerAgent} sends {step.Agent} a packet of {step.Bytes} bytes",
+            { Event: "verdict", Accepted: true, Classes: [var name] } => $"{step.Agent} uses what {step.PeerAgent} knows of {name}",
+            _ => null,
+        };
 
     private async Task WatchDevicesAsync(CancellationToken cancellationToken)
     {
@@ -65,8 +66,12 @@ internal sealed class DemoWatcher(OperatorSession session, WatchScreen screen, T
     {
         await foreach (var news in NewsReading.WatchAsync(session, new(DemoMachine.Dataset), time, cancellationToken))
         {
-            if (news.Site is { } step && step.Agent == borrower.Gateway && LineOf(step) is { } line
-                && !_steps.ContainsKey((step.Event, step.Agent)))
+            if (
+                news.Site is { } step
+                && step.Agent == borrower.Gateway
+                && LineOf(step) is { } line
+                && !_steps.ContainsKey((step.Event, step.Agent))
+            )
             {
                 screen.News(line);
                 _steps[(step.Event, step.Agent)] = step;

@@ -11,7 +11,7 @@ internal static class BracedEntries
     {
         List<string> entries = [];
         var depth = 0;
-var start = 0;
+        var start = 0;
         for (var at = 0; at < text.Length && depth >= 0; at++)
         {
             if (text[at] is '"' or '\'')

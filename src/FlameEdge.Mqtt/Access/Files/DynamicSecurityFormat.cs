@@ -13,8 +13,12 @@ internal sealed class DynamicSecurityFormat : IRightsFormat
     {
         try
         {
-            return [.. Commands(JsonNode.Parse(text)).OfType<JsonObject>()
-                .Select(static command => new UserPart(UserOf(command), command.ToJsonString(), command["password"] is not null))];
+            return
+            [
+                .. Commands(JsonNode.Parse(text))
+                    .OfType<JsonObject>()
+                    .Select(static command => new UserPart(UserOf(command), command.ToJsonString(), command["password"] is not null)),
+            ];
         }
         catch (Exception error) when (error is JsonException or ArgumentException or InvalidOperationException)
         {

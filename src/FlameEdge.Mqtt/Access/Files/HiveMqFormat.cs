@@ -19,10 +19,15 @@ internal sealed class HiveMqFormat : IRightsFormat
         {
             var file = XDocument.Parse(text);
             var roles = file.Descendants("role").ToLookup(static role => role.Element("id")?.Value);
-            return [.. file.Descendants("user").Select(user => new UserPart(
-                user.Element("name")?.Value,
-                new XElement("part", user, user.Descendants("id").SelectMany(id => roles[id.Value])).ToString(),
-                user.Element("password")?.Value is { Length: > 0 }))];
+            return
+            [
+                .. file.Descendants("user")
+                    .Select(user => new UserPart(
+                        user.Element("name")?.Value,
+                        new XElement("part", user, user.Descendants("id").SelectMany(id => roles[id.Value])).ToString(),
+                        user.Element("password")?.Value is { Length: > 0 }
+                    )),
+            ];
         }
         catch (XmlException error)
         {
@@ -32,7 +37,8 @@ internal sealed class HiveMqFormat : IRightsFormat
 
     public string Merge(string fresh, IReadOnlyList<UserPart> former, IReadOnlyList<UserPart> kept)
     {
-        var passwords = former.Where(static part => part.HasPassword)
+        var passwords = former
+            .Where(static part => part.HasPassword)
             .ToLookup(static part => part.User, static part => XElement.Parse(part.Text).Descendants("password").First().Value);
         if (passwords.Count + kept.Count == 0)
         {
@@ -41,7 +47,7 @@ internal sealed class HiveMqFormat : IRightsFormat
 
         var file = XDocument.Parse(fresh);
         var users = file.Root!.Element("users")!;
-var roles = file.Root.Element("roles")!; // Our writer has made it.
+        var roles = file.Root.Element("roles")!; // Our writer has made it.
         foreach (var part in kept.Select(static part => XElement.Parse(part.Text)))
         {
             var known = roles.Elements().Select(static role => role.Element("id")?.Value).ToHashSet(StringComparer.Ordinal);

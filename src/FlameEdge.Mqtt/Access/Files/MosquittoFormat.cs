@@ -15,7 +15,8 @@ internal sealed class MosquittoFormat : IRightsFormat
             {
                 throw new TopologyException(
                     $"{file} was not changed, because mosquitto would reject the line '{Excerpt.Of(line)}': {problem}. "
-                    + "Correct or delete the line");
+                        + "Correct or delete the line"
+                );
             }
         }
     }
@@ -28,9 +29,9 @@ internal sealed class MosquittoFormat : IRightsFormat
         {
             var words = Words(line, 2);
             if (words is ["user", var name])
-{
-user = name;
-}
+            {
+                user = name;
+            }
 
             if (words is ["pattern", ..])
             {
@@ -48,14 +49,15 @@ user = name;
     public string Merge(string fresh, IReadOnlyList<UserPart> former, IReadOnlyList<UserPart> kept) =>
         fresh + string.Concat(kept.Select(static part => Words(part.Text, 2) is ["user", _] ? $"\n{part.Text}\n" : $"{part.Text}\n"));
 
-    private static string? Problem(string line) => Words(line, 3) switch
-    {
-        _ when line is "" or ['#', ..] => null,
-        ["user", _, ..] => null,
-        ["topic" or "pattern", var filter] => Topology.TopicFilter.WildcardProblem(filter),
-        ["topic" or "pattern", "read" or "write" or "readwrite" or "deny", var filter] => Topology.TopicFilter.WildcardProblem(filter),
-        _ => "it must be 'user NAME', or 'topic' or 'pattern' with read, write, readwrite or deny and a filter",
-    };
+    private static string? Problem(string line) =>
+        Words(line, 3) switch
+        {
+            _ when line is "" or ['#', ..] => null,
+            ["user", _, ..] => null,
+            ["topic" or "pattern", var filter] => Topology.TopicFilter.WildcardProblem(filter),
+            ["topic" or "pattern", "read" or "write" or "readwrite" or "deny", var filter] => Topology.TopicFilter.WildcardProblem(filter),
+            _ => "it must be 'user NAME', or 'topic' or 'pattern' with read, write, readwrite or deny and a filter",
+        };
 
     private static string[] Words(string line, int most) =>
         line.Split(' ', most, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);

@@ -26,7 +26,7 @@ internal sealed record RightsRewrite(string Text, IReadOnlyList<string> Notes, I
     public static RightsRewrite Of(IAccessWriter writer, AccessList list, string former, string prefix, bool removesOthers)
     {
         var format = s_formats[writer.Product];
-var fresh = writer.Write(list);
+        var fresh = writer.Write(list);
         if (string.IsNullOrWhiteSpace(former))
         {
             return new(fresh, [], []);
@@ -49,7 +49,7 @@ var fresh = writer.Write(list);
         var kept = unlisted.Except(removed, StringComparer.Ordinal).ToList();
         var text = format.Merge(fresh, parts, [.. parts.Where(part => part.User is { } user && kept.Contains(user))]);
         var before = WithPassword(parts);
-var after = WithPassword(format.Read(text));
+        var after = WithPassword(format.Read(text));
         var rules = parts.Count(static part => part.User is null);
         return new(
             text,
@@ -61,7 +61,8 @@ var after = WithPassword(format.Read(text));
                 .. Line("users that you did not name", removed),
                 .. Line("the passwords of", before.Except(after.Concat(removed), StringComparer.Ordinal)),
                 .. rules == 0 ? [] : new[] { $"rules that name no user: {rules}" },
-            ]);
+            ]
+        );
     }
 
     private static IEnumerable<string> UsersOf(IEnumerable<UserPart> parts) => parts.Select(static part => part.User).OfType<string>();

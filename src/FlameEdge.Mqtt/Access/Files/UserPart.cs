@@ -8,6 +8,7 @@ internal sealed record UserPart(string? User, string Text, bool HasPassword = fa
 {
     /// <summary>True for an agent, a controller, an operator or a person of this fleet: each writes its own life sign.</summary>
     public bool IsMemberOf(string prefix) =>
-        Text.Replace(@"\.", "/", StringComparison.Ordinal).Replace('.', '/')
+        Text.Replace(@"\.", "/", StringComparison.Ordinal)
+            .Replace('.', '/')
             .Contains($"{prefix}/fleet/{User}/alive", StringComparison.Ordinal);
 }

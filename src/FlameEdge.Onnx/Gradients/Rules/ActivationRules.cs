@@ -10,7 +10,9 @@ internal static class ActivationRules
         new("Relu", node => node.Give(0, node.Output().Above(0).Choose(node.Gradient))),
         new("Tanh", node => node.Give(0, node.Gradient * (1 - (node.Output() * node.Output())))),
         new("Sigmoid", node => node.Give(0, node.Gradient * (node.Output() * (1 - node.Output())))),
-        new("LeakyRelu", node => node.Give(0, node.Input(0).Above(0).Choose(node.Gradient, node.Node.Float("alpha", 0.01f) * node.Gradient))),
+        new("LeakyRelu", node =>
+            node.Give(0, node.Input(0).Above(0).Choose(node.Gradient, node.Node.Float("alpha", 0.01f) * node.Gradient))
+        ),
         new("Elu", Elu),
         new("Selu", node => GiveAbove(node, 0, Gamma(node), node.Output() + (Gamma(node) * node.Node.Float("alpha", 1.67326319f)))),
         new("Celu", node => GiveAbove(node, 0, 1, ((1 / node.Node.Float("alpha", 1)) * node.Output()) + 1)),
@@ -28,9 +30,8 @@ internal static class ActivationRules
     ];
 
     // Below zero Y = alpha (exp(x) - 1), so its slope is Y + alpha.
-    private static void Elu(NodeGradient node) => node.Give(
-        0,
-        node.Input(0).Above(0).Choose(node.Gradient, node.Gradient * (node.Output() + node.Node.Float("alpha", 1))));
+    private static void Elu(NodeGradient node) =>
+        node.Give(0, node.Input(0).Above(0).Choose(node.Gradient, node.Gradient * (node.Output() + node.Node.Float("alpha", 1))));
 
     // One slope above the limit, another one below.
     private static void GiveAbove(NodeGradient node, float limit, float above, Value below) =>

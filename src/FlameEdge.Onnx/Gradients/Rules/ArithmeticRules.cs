@@ -73,7 +73,7 @@ internal static class ArithmeticRules
     private static void Pow(NodeGradient node)
     {
         var a = node.Input(0);
-var b = node.Input(1);
+        var b = node.Input(1);
         if (node.Wants(0))
         {
             var exponent = node.ElementsOf(b) == node.ElementsOf(a) ? b : b.ToFloat();
@@ -96,7 +96,7 @@ var b = node.Input(1);
     private static void Where(NodeGradient node)
     {
         var condition = node.Input(0);
-var zero = node.Graph.Scalar(0);
+        var zero = node.Graph.Scalar(0);
         foreach (var index in Wanted(node, 1, 2))
         {
             node.GiveBroadcast(index, index == 1 ? condition.Choose(node.Gradient, zero) : condition.Choose(zero, node.Gradient));

@@ -9,20 +9,16 @@ namespace FlameEdge.Onnx.Gradients.Rules;
 /// </remarks>
 internal static class ConvolutionRules
 {
-    public static IReadOnlyList<GradientRule> All { get; } =
-    [
-        new("Conv", Conv, 1, 2),
-        new("ConvTranspose", ConvTranspose, 1, 2),
-    ];
+    public static IReadOnlyList<GradientRule> All { get; } = [new("Conv", Conv, 1, 2), new("ConvTranspose", ConvTranspose, 1, 2)];
 
     private static void Conv(NodeGradient node)
     {
         var x = node.Input(0);
-var w = node.Input(1);
-var dY = node.Gradient;
+        var w = node.Input(1);
+        var dY = node.Gradient;
         var input = node.SizesOf(x, 1);
-var output = node.SizesOf(node.Output(), 1);
-var weight = node.SizesOf(w);
+        var output = node.SizesOf(node.Output(), 1);
+        var weight = node.SizesOf(w);
         var group = node.Node.Int("group", 1);
         var windows = Windows.Of(node.Node, Kernel(weight), input, output);
         if (node.Wants(0))
@@ -42,11 +38,11 @@ var weight = node.SizesOf(w);
     private static void ConvTranspose(NodeGradient node)
     {
         var x = node.Input(0);
-var w = node.Input(1);
-var dY = node.Gradient;
+        var w = node.Input(1);
+        var dY = node.Gradient;
         var input = node.SizesOf(x, 1);
-var output = node.SizesOf(node.Output(), 1);
-var weight = node.SizesOf(w);
+        var output = node.SizesOf(node.Output(), 1);
+        var weight = node.SizesOf(w);
         var group = node.Node.Int("group", 1);
         var windows = node.Node.Find("output_shape") is null
             ? Windows.Of(node.Node, Kernel(weight), output, input)
@@ -65,10 +61,12 @@ var weight = node.SizesOf(w);
     }
 
     /// <summary>The gradient of a convolution's input: values that no window reached, the remainder, come out as zeros.</summary>
-    public static Value InputGradient(Value dY, Value w, Windows windows, long group, long[] remainder) => dY.Graph.Op(
-        "ConvTranspose",
-        [dY, w],
-        [.. windows.ToAttributes(), Attributes.Of("output_padding", remainder), Attributes.Of("group", group)]);
+    public static Value InputGradient(Value dY, Value w, Windows windows, long group, long[] remainder) =>
+        dY.Graph.Op(
+            "ConvTranspose",
+            [dY, w],
+            [.. windows.ToAttributes(), Attributes.Of("output_padding", remainder), Attributes.Of("group", group)]
+        );
 
     private static Value WeightGradient(Value x, Value dY, Windows windows, long group, IReadOnlyList<int> input, IReadOnlyList<int> output)
     {
@@ -98,7 +96,13 @@ var weight = node.SizesOf(w);
         }
 
         var graph = product.Graph;
-        return graph.Op("Slice", product, graph.Integers(new long[windows.Rank]), graph.Integers(windows.Kernel), graph.Integers([.. Spatial(windows)]));
+        return graph.Op(
+            "Slice",
+            product,
+            graph.Integers(new long[windows.Rank]),
+            graph.Integers(windows.Kernel),
+            graph.Integers([.. Spatial(windows)])
+        );
     }
 
     private static void GiveBias(NodeGradient node, Windows windows)

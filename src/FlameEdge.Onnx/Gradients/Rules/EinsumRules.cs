@@ -24,7 +24,11 @@ internal static class EinsumRules
     {
         int[] others = [.. Enumerable.Range(0, factors.Length).Where(other => other != index)];
         string[] terms = [result, .. others.Select(other => factors[other])];
-        if (factors[index].FirstOrDefault(letter => !terms.Any(term => term.Contains(letter, StringComparison.Ordinal))) is var lonely and not '\0')
+        if (
+            factors[index].FirstOrDefault(letter => !terms.Any(term => term.Contains(letter, StringComparison.Ordinal)))
+            is var lonely
+                and not '\0'
+        )
         {
             throw node.Refusal($"the index '{lonely}' of factor {index} is summed alone; use ReduceSum for it");
         }
@@ -38,19 +42,28 @@ internal static class EinsumRules
         var sides = node.Node.Text("equation", "").Replace(" ", "", StringComparison.Ordinal).Split("->");
         var factors = sides[0].Split(',');
         var letters = string.Concat(factors);
-        if (factors.Length != node.Node.Input.Count || !letters.All(char.IsAsciiLetter) || factors.Any(factor => factor.Distinct().Count() < factor.Length))
+        if (
+            factors.Length != node.Node.Input.Count
+            || !letters.All(char.IsAsciiLetter)
+            || factors.Any(factor => factor.Distinct().Count() < factor.Length)
+        )
         {
             throw node.Refusal("only plain index letters, each once per factor, have a gradient");
         }
 
         // Without an arrow the result has the letters that occur once, in alphabetical order.
-        return (factors, sides.Length > 1 ? sides[1] : string.Concat(letters.Where(letter => letters.Count(other => other == letter) == 1).Order()));
+        return (
+            factors,
+            sides.Length > 1 ? sides[1] : string.Concat(letters.Where(letter => letters.Count(other => other == letter) == 1).Order())
+        );
     }
 
     // A size of 1 is repeated where another factor has more: such a gradient would have to be summed again.
     private static void CheckSizes(NodeGradient node, string[] factors)
     {
-        var sizes = factors.SelectMany((factor, index) => factor.Zip(node.SizesOf(node.Input(index), node.TypeOf(node.Input(index))?.Dimensions.Count ?? 0)));
+        var sizes = factors.SelectMany(
+            (factor, index) => factor.Zip(node.SizesOf(node.Input(index), node.TypeOf(node.Input(index))?.Dimensions.Count ?? 0))
+        );
         if (sizes.GroupBy(pair => pair.First).Any(letter => letter.Any(pair => pair.Second == 1) && letter.Any(pair => pair.Second != 1)))
         {
             throw node.Refusal("factors that are repeated along an index have no gradient");

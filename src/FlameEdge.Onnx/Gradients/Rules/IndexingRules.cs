@@ -29,11 +29,13 @@ internal static class IndexingRules
         node.GiveReshaped(0, Scatter(node, places, length));
     }
 
-    private static Value Scatter(NodeGradient node, Value places, Value length) => node.Graph.Op(
-        "ScatterElements",
-        [node.Graph.Zeros(length), places.Reshape(-1), node.Gradient.Reshape(-1)],
-        Attributes.Of("axis", 0),
-        Attributes.Of("reduction", "add"));
+    private static Value Scatter(NodeGradient node, Value places, Value length) =>
+        node.Graph.Op(
+            "ScatterElements",
+            [node.Graph.Zeros(length), places.Reshape(-1), node.Gradient.Reshape(-1)],
+            Attributes.Of("axis", 0),
+            Attributes.Of("reduction", "add")
+        );
 
     private static void Concat(NodeGradient node)
     {
@@ -44,7 +46,8 @@ internal static class IndexingRules
             "Split",
             sizes.Length,
             [node.Gradient, node.Graph.Op("Concat", sizes, Attributes.Of("axis", 0))],
-            Attributes.Of("axis", axis));
+            Attributes.Of("axis", axis)
+        );
         foreach (var index in indices.Where(node.Wants))
         {
             node.Give(index, parts[index]);
@@ -54,8 +57,12 @@ internal static class IndexingRules
     // A part that nobody reads has the gradient zero.
     private static void Split(NodeGradient node)
     {
-        Value[] parts = [.. Enumerable.Range(0, node.Node.Output.Count).Select(index =>
-            node.GradientOf(index) ?? node.Graph.Zeros(node.Output(index).Shape()))];
+        Value[] parts =
+        [
+            .. Enumerable
+                .Range(0, node.Node.Output.Count)
+                .Select(index => node.GradientOf(index) ?? node.Graph.Zeros(node.Output(index).Shape())),
+        ];
         node.Give(0, node.Graph.Op("Concat", parts, Attributes.Of("axis", node.Node.Int("axis", 0))));
     }
 
@@ -64,7 +71,11 @@ internal static class IndexingRules
     {
         var graph = node.Graph;
         var length = graph.Op("Size", node.Input(0));
-        var places = graph.Op("Pad", [Places(node), node.Input(1), length, node.Has(3) ? node.Input(3) : default], [.. node.Node.Attribute]);
+        var places = graph.Op(
+            "Pad",
+            [Places(node), node.Input(1), length, node.Has(3) ? node.Input(3) : default],
+            [.. node.Node.Attribute]
+        );
         var sum = Scatter(node, places, (length + graph.Integer(1)).Reshape(1));
         node.GiveReshaped(0, graph.Op("Slice", sum, graph.Integers(0), length.Reshape(1), graph.Integers(0)));
     }
@@ -72,7 +83,10 @@ internal static class IndexingRules
     // Nearest neighbours only copy; the runtime resizes int32, but not int64.
     private static void Resize(NodeGradient node)
     {
-        if (node.Node.Text("mode", "nearest") != "nearest" || node.Node.Text("coordinate_transformation_mode", "half_pixel") == "tf_crop_and_resize")
+        if (
+            node.Node.Text("mode", "nearest") != "nearest"
+            || node.Node.Text("coordinate_transformation_mode", "half_pixel") == "tf_crop_and_resize"
+        )
         {
             throw node.Refusal("only nearest neighbours have a gradient");
         }
@@ -86,15 +100,20 @@ internal static class IndexingRules
         node.Give(0, node.Graph.Op("Trilu", [node.Gradient, .. Others(node)], [.. node.Node.Attribute]));
 
     // What was overwritten has no gradient; what was added to keeps its own.
-    private static void ScatterElements(NodeGradient node) => Overwritten(
-        node,
-        updates => node.Graph.Op("ScatterElements", [node.Gradient, node.Input(1), updates], Attributes.Of("axis", node.Node.Int("axis", 0))),
-        () => node.Graph.Op("GatherElements", [node.Gradient, node.Input(1)], Attributes.Of("axis", node.Node.Int("axis", 0))));
+    private static void ScatterElements(NodeGradient node) =>
+        Overwritten(
+            node,
+            updates =>
+                node.Graph.Op("ScatterElements", [node.Gradient, node.Input(1), updates], Attributes.Of("axis", node.Node.Int("axis", 0))),
+            () => node.Graph.Op("GatherElements", [node.Gradient, node.Input(1)], Attributes.Of("axis", node.Node.Int("axis", 0)))
+        );
 
-    private static void ScatterND(NodeGradient node) => Overwritten(
-        node,
-        updates => node.Graph.Op("ScatterND", node.Gradient, node.Input(1), updates),
-        () => node.Graph.Op("GatherND", node.Gradient, node.Input(1)));
+    private static void ScatterND(NodeGradient node) =>
+        Overwritten(
+            node,
+            updates => node.Graph.Op("ScatterND", node.Gradient, node.Input(1), updates),
+            () => node.Graph.Op("GatherND", node.Gradient, node.Input(1))
+        );
 
     private static void Overwritten(NodeGradient node, Func<Value, Value> overwrite, Func<Value> gather)
     {
@@ -125,13 +144,15 @@ internal static class IndexingRules
     private static Value Places(NodeGradient node)
     {
         var graph = node.Graph;
-var x = node.Input(0);
+        var x = node.Input(0);
         return graph.Op("Range", graph.Integer(0), graph.Op("Size", x), graph.Integer(1)).Reshape(node.ShapeOf(x));
     }
 
     private static long AxisOf(NodeGradient node, Value value)
     {
         var axis = node.Node.Int("axis", 0);
-        return axis >= 0 ? axis : axis + (node.TypeOf(value)?.Dimensions.Count ?? throw node.Refusal("its rank must be known before it runs"));
+        return axis >= 0
+            ? axis
+            : axis + (node.TypeOf(value)?.Dimensions.Count ?? throw node.Refusal("its rank must be known before it runs"));
     }
 }

@@ -5,18 +5,14 @@ namespace FlameEdge.Onnx.Gradients.Rules;
 /// <summary>Products of matrices: dA = dY Bᵀ, dB = Aᵀ dY.</summary>
 internal static class LinearRules
 {
-    public static IReadOnlyList<GradientRule> All { get; } =
-    [
-        new("Gemm", Gemm, 0, 1, 2),
-        new("MatMul", MatMul, 0, 1),
-    ];
+    public static IReadOnlyList<GradientRule> All { get; } = [new("Gemm", Gemm, 0, 1, 2), new("MatMul", MatMul, 0, 1)];
 
     // Y = alpha * A' B' + beta * C, where A' is A or its transpose; [M, K] x [K, N].
     private static void Gemm(NodeGradient node)
     {
         var a = node.Input(0);
-var b = node.Input(1);
-var dY = node.Gradient;
+        var b = node.Input(1);
+        var dY = node.Gradient;
         var alpha = node.Node.Float("alpha", 1);
         var transA = node.Node.Int("transA", 0) != 0;
         var transB = node.Node.Int("transB", 0) != 0;
@@ -39,8 +35,8 @@ var dY = node.Gradient;
     private static void MatMul(NodeGradient node)
     {
         var a = node.Input(0);
-var b = node.Input(1);
-var dY = node.Gradient;
+        var b = node.Input(1);
+        var dY = node.Gradient;
         if (node.TypeOf(a) is not { } left || node.TypeOf(b) is not { } right)
         {
             throw node.Refusal("the ranks of both factors must be known before it runs");
@@ -54,9 +50,10 @@ var dY = node.Gradient;
 
         if (node.Wants(0))
         {
-            var product = right.Dimensions.Count == 2 && left.Dimensions.Count == 2
-                ? Product(dY, b, false, true)
-                : node.Graph.Op("MatMul", dY, Swapped(b, right.Dimensions.Count));
+            var product =
+                right.Dimensions.Count == 2 && left.Dimensions.Count == 2
+                    ? Product(dY, b, false, true)
+                    : node.Graph.Op("MatMul", dY, Swapped(b, right.Dimensions.Count));
             node.Give(0, Broadcasting.Undo(product, Stacked(left, node), a, left));
         }
 
@@ -69,7 +66,7 @@ var dY = node.Gradient;
         {
             // All matrices of the stack meet the same weights: one product over all rows sums them up.
             var rows = Rows(a, left, right.Dimensions[0]);
-var columns = Rows(dY, left, right.Dimensions[1]);
+            var columns = Rows(dY, left, right.Dimensions[1]);
             node.Give(1, Product(rows, columns, true, false));
             return;
         }
@@ -82,17 +79,17 @@ var columns = Rows(dY, left, right.Dimensions[1]);
     private static void WithVector(NodeGradient node, bool isRow, bool isColumn, int leftRank, int rightRank)
     {
         var a = node.Input(0);
-var b = node.Input(1);
-var dY = node.Gradient;
+        var b = node.Input(1);
+        var dY = node.Gradient;
         if (isColumn)
-{
-dY = dY.Unsqueeze(-1);
-}
+        {
+            dY = dY.Unsqueeze(-1);
+        }
 
         if (isRow)
-{
-dY = dY.Unsqueeze(isColumn ? 0 : -2);
-}
+        {
+            dY = dY.Unsqueeze(isColumn ? 0 : -2);
+        }
 
         if (node.Wants(0))
         {
@@ -118,11 +115,14 @@ dY = dY.Unsqueeze(isColumn ? 0 : -2);
         return new TensorInfo(
             factor.Type,
             [.. output.Dimensions.SkipLast(2), .. factor.Dimensions.TakeLast(2)],
-            [.. output.Symbols.SkipLast(2), .. factor.Symbols.TakeLast(2)]);
+            [.. output.Symbols.SkipLast(2), .. factor.Symbols.TakeLast(2)]
+        );
     }
 
     private static Value Rows(Value value, TensorInfo stack, int width) =>
-        stack.Dimensions.Count == 2 ? value : value.Reshape(value.Graph.Op("Concat", [value.Graph.Integers(-1), Width(value, stack, width)], Attributes.Of("axis", 0)));
+        stack.Dimensions.Count == 2
+            ? value
+            : value.Reshape(value.Graph.Op("Concat", [value.Graph.Integers(-1), Width(value, stack, width)], Attributes.Of("axis", 0)));
 
     private static Value Width(Value value, TensorInfo stack, int width) =>
         width >= 0 ? value.Graph.Integers(width) : value.Size(stack.Dimensions.Count - 1);
@@ -130,10 +130,12 @@ dY = dY.Unsqueeze(isColumn ? 0 : -2);
     private static Value Swapped(Value value, int rank) =>
         value.Transpose([.. Enumerable.Range(0, rank - 2).Select(axis => (long)axis), rank - 1, rank - 2]);
 
-    private static Value Product(Value a, Value b, bool transA, bool transB, float alpha = 1) => a.Graph.Op(
-        "Gemm",
-        [a, b],
-        Attributes.Of("alpha", alpha),
-        Attributes.Of("transA", transA ? 1L : 0L),
-        Attributes.Of("transB", transB ? 1L : 0L));
+    private static Value Product(Value a, Value b, bool transA, bool transB, float alpha = 1) =>
+        a.Graph.Op(
+            "Gemm",
+            [a, b],
+            Attributes.Of("alpha", alpha),
+            Attributes.Of("transA", transA ? 1L : 0L),
+            Attributes.Of("transB", transB ? 1L : 0L)
+        );
 }

@@ -17,17 +17,21 @@ internal static class PoolingRules
     private static void MaxPool(NodeGradient node)
     {
         var x = node.Input(0);
-var dY = node.Gradient;
+        var dY = node.Gradient;
         var windows = WindowsOf(node);
         var places = PlacesOf(node);
         var isWhole = windows.ArePlain && windows.Remainder(node.SizesOf(x, 2), node.SizesOf(node.Output(), 2)).All(left => left >= 0);
         if (windows.AreDisjoint && isWhole)
         {
-            node.Give(0, node.Graph.Op(
-                "MaxUnpool",
-                [dY, places, node.ShapeOf(x)],
-                Attributes.Of("kernel_shape", windows.Kernel),
-                Attributes.Of("strides", windows.Strides)));
+            node.Give(
+                0,
+                node.Graph.Op(
+                    "MaxUnpool",
+                    [dY, places, node.ShapeOf(x)],
+                    Attributes.Of("kernel_shape", windows.Kernel),
+                    Attributes.Of("strides", windows.Strides)
+                )
+            );
             return;
         }
 
@@ -53,13 +57,18 @@ var dY = node.Gradient;
     private static void AveragePool(NodeGradient node)
     {
         var x = node.Input(0);
-var dY = node.Gradient;
+        var dY = node.Gradient;
         var input = node.SizesOf(x, 1);
-var output = node.SizesOf(node.Output(), 1);
+        var output = node.SizesOf(node.Output(), 1);
         var windows = WindowsOf(node);
         var remainder = windows.Remainder(input, output);
         var taps = windows.Kernel.Aggregate((product, size) => product * size);
-        if (windows.ArePlain && remainder.All(left => left == 0) && windows.Kernel.AsSpan().SequenceEqual(windows.Strides) && windows.AreDisjoint)
+        if (
+            windows.ArePlain
+            && remainder.All(left => left == 0)
+            && windows.Kernel.AsSpan().SequenceEqual(windows.Strides)
+            && windows.AreDisjoint
+        )
         {
             node.Give(0, Repeat((1f / taps) * dY, windows.Kernel));
             return;
@@ -98,7 +107,8 @@ var output = node.SizesOf(node.Output(), 1);
     {
         var start = (window * windows.Strides[axis]) - windows.Begin[axis];
         var (low, high) = padded ? (-windows.Begin[axis], size + windows.End[axis]) : (0, size);
-        return Enumerable.Range(0, (int)windows.Kernel[axis])
+        return Enumerable
+            .Range(0, (int)windows.Kernel[axis])
             .Select(tap => start + (tap * windows.Dilations[axis]))
             .Count(place => place >= low && place < high);
     }
@@ -112,7 +122,8 @@ var output = node.SizesOf(node.Output(), 1);
             [value, default, value.Graph.Tensor([scales.Length], scales)],
             Attributes.Of("mode", "nearest"),
             Attributes.Of("coordinate_transformation_mode", "asymmetric"),
-            Attributes.Of("nearest_mode", "floor"));
+            Attributes.Of("nearest_mode", "floor")
+        );
     }
 
     private static void GlobalAveragePool(NodeGradient node)
@@ -130,7 +141,8 @@ var output = node.SizesOf(node.Output(), 1);
         var scattered = node.Graph.Op(
             "ScatterElements",
             [node.Graph.Zeros(rows.Shape()), places, node.Gradient.Reshape(0, 0, -1)],
-            Attributes.Of("axis", 2));
+            Attributes.Of("axis", 2)
+        );
         node.GiveReshaped(0, scattered);
     }
 

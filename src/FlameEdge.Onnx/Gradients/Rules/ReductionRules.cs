@@ -22,7 +22,7 @@ internal static class ReductionRules
     private static void Mean(NodeGradient node)
     {
         var whole = node.Graph.Op("Size", node.Input(0));
-var kept = node.Graph.Op("Size", node.Output());
+        var kept = node.Graph.Op("Size", node.Output());
         node.Give(0, Spread(node, node.Gradient / (whole / kept).ToFloat()));
     }
 
@@ -42,11 +42,16 @@ var kept = node.Graph.Op("Size", node.Output());
     }
 
     // What a value was added to comes after it, so its gradient is summed from the other end.
-    private static void CumSum(NodeGradient node) => node.Give(0, node.Graph.Op(
-        "CumSum",
-        [node.Gradient, node.Input(1)],
-        Attributes.Of("exclusive", node.Node.Int("exclusive", 0)),
-        Attributes.Of("reverse", 1 - node.Node.Int("reverse", 0))));
+    private static void CumSum(NodeGradient node) =>
+        node.Give(
+            0,
+            node.Graph.Op(
+                "CumSum",
+                [node.Gradient, node.Input(1)],
+                Attributes.Of("exclusive", node.Node.Int("exclusive", 0)),
+                Attributes.Of("reverse", 1 - node.Node.Int("reverse", 0))
+            )
+        );
 
     // Repeats a reduced value over the shape of the input.
     private static Value Spread(NodeGradient node, Value reduced)

@@ -63,12 +63,13 @@ internal static class ShapeRules
     private static void Cast(NodeGradient node)
     {
         var from = node.ElementsOf(node.Input(0));
-var to = node.ElementsOf(node.Output());
+        var to = node.ElementsOf(node.Output());
         if (IsFloating(from) && IsFloating(to))
         {
             node.Give(0, node.Graph.Op("Cast", [node.Gradient], Attributes.Of("to", (long)from)));
         }
     }
 
-    private static bool IsFloating(TensorElementType type) => type is TensorElementType.Float or TensorElementType.Double or TensorElementType.Float16;
+    private static bool IsFloating(TensorElementType type) =>
+        type is TensorElementType.Float or TensorElementType.Double or TensorElementType.Float16;
 }

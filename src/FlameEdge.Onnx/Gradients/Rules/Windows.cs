@@ -47,10 +47,18 @@ internal sealed record Windows(long[] Kernel, long[] Strides, long[] Dilations, 
     {
         var rank = kernel.Length;
         var extra = node.Ints("output_padding") ?? new long[rank];
-        var windows = new Windows(kernel, node.Ints("strides") ?? Ones(rank), node.Ints("dilations") ?? Ones(rank), new long[rank], new long[rank]);
+        var windows = new Windows(
+            kernel,
+            node.Ints("strides") ?? Ones(rank),
+            node.Ints("dilations") ?? Ones(rank),
+            new long[rank],
+            new long[rank]
+        );
         long[] total =
         [
-            .. windows.Axes.Select(axis => Math.Max(0, (windows.Strides[axis] * (input[axis + 2] - 1)) + extra[axis] + windows.Span(axis) - output[axis + 2])),
+            .. windows.Axes.Select(axis =>
+                Math.Max(0, (windows.Strides[axis] * (input[axis + 2] - 1)) + extra[axis] + windows.Span(axis) - output[axis + 2])
+            ),
         ];
         return windows.Halved(total, upper: node.Text("auto_pad", "NOTSET") == "SAME_UPPER");
     }
@@ -60,17 +68,11 @@ internal sealed record Windows(long[] Kernel, long[] Strides, long[] Dilations, 
 
     /// <summary>Values of the padded input that the last window leaves over, per axis; negative where the last window hangs over its end.</summary>
     public long[] Remainder(IReadOnlyList<int> input, IReadOnlyList<int> output) =>
-    [
-        .. Axes.Select(axis => input[axis + 2] + Begin[axis] + End[axis] - ((output[axis + 2] - 1) * Strides[axis]) - Span(axis)),
-    ];
+        [.. Axes.Select(axis => input[axis + 2] + Begin[axis] + End[axis] - ((output[axis + 2] - 1) * Strides[axis]) - Span(axis))];
 
     /// <summary>The attributes for a node with the same windows.</summary>
     public AttributeProto[] ToAttributes() =>
-    [
-        Attributes.Of("strides", Strides),
-        Attributes.Of("dilations", Dilations),
-        Attributes.Of("pads", [.. Begin, .. End]),
-    ];
+        [Attributes.Of("strides", Strides), Attributes.Of("dilations", Dilations), Attributes.Of("pads", [.. Begin, .. End])];
 
     private static long[] Ones(int count) => [.. Enumerable.Repeat(1L, count)];
 

@@ -15,7 +15,7 @@ internal sealed class AgentConfiguration
     public AgentConfiguration(IReadOnlyList<ConfigLayer> layers, KindCatalog kinds, HostTerms? host = null)
     {
         _layers = layers;
-_host = host;
+        _host = host;
         Settings = new() { Kinds = kinds };
         var problems = layers.SelectMany(layer => layer.Problems).ToList();
         Values = LayeredValues.Of(layers, kinds, problems);
@@ -31,8 +31,15 @@ _host = host;
 
         if (host is not null)
         {
-            problems.AddRange(Values.Keys.Where(path => HostTerms.RefusalOf(path) is not null).Select(path => new ConfigProblem(path, $"{Values[path].Place}: {HostTerms.RefusalOf(path)}")));
-            Settings.Datasets = Settings.Datasets.Concat(DatasetDeclarations.Read(host.Datasets, Settings.DataFolder, new(), kinds)).DistinctBy(dataset => dataset.Key).ToDictionary();
+            problems.AddRange(
+                Values
+                    .Keys.Where(path => HostTerms.RefusalOf(path) is not null)
+                    .Select(path => new ConfigProblem(path, $"{Values[path].Place}: {HostTerms.RefusalOf(path)}"))
+            );
+            Settings.Datasets = Settings
+                .Datasets.Concat(DatasetDeclarations.Read(host.Datasets, Settings.DataFolder, new(), kinds))
+                .DistinctBy(dataset => dataset.Key)
+                .ToDictionary();
         }
 
         if (Settings.Name.Length == 0)

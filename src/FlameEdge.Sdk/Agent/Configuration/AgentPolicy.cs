@@ -26,7 +26,11 @@ internal sealed record AgentPolicy
     public bool RequireSigned { get; init; }
 
     /// <summary>The most that the agent may use, whatever its configuration allows.</summary>
-    public AgentLimits Most { get; init => field = value ?? new(); } = new(); // The generated reader gives null where a file lacks the key.
+    public AgentLimits Most
+    {
+        get;
+        init => field = value ?? new();
+    } = new(); // The generated reader gives null where a file lacks the key.
 
     /// <summary>Keys of the configuration that operators may set through the broker, such as <c>labels.*</c>.</summary>
     public IReadOnlyList<string>? ConfigKeys { get; init; }
@@ -36,7 +40,13 @@ internal sealed record AgentPolicy
 
     /// <summary>Who may be what.</summary>
     [JsonIgnore]
-    public SenderRules Senders => new() { Controllers = Controllers, Operators = Operators, RequireSigned = RequireSigned };
+    public SenderRules Senders =>
+        new()
+        {
+            Controllers = Controllers,
+            Operators = Operators,
+            RequireSigned = RequireSigned,
+        };
 
     /// <summary>Reads the policy of a whole fleet: it lists controllers and operators by their full names.</summary>
     /// <exception cref="TopologyException">The file is missing or no such policy.</exception>
@@ -49,7 +59,9 @@ internal sealed record AgentPolicy
         }
 
         return policy.Controllers.Concat(policy.Operators ?? []).FirstOrDefault(name => !SafeName.IsSafe(name)) is { } odd
-            ? throw new TopologyException($"{path}: '{odd}' is not the name of a controller or operator; write each name in full. Only the policy of a single device can have patterns.")
+            ? throw new TopologyException(
+                $"{path}: '{odd}' is not the name of a controller or operator; write each name in full. Only the policy of a single device can have patterns."
+            )
             : policy;
     }
 
@@ -63,12 +75,17 @@ internal sealed record AgentPolicy
             JsonKeys.RequireKnown(text, PolicyJson.Default.AgentPolicy);
             var policy = JsonKeys.Read(text, PolicyJson.Default.AgentPolicy) ?? throw new JsonException("the file holds only null.");
             return policy is { RequireSigned: true, Controllers: null } or { RequireSigned: true, Operators: null }
-                ? throw new JsonException("'requireSigned' needs the names whose signatures are accepted: list 'controllers' and 'operators'.")
+                ? throw new JsonException(
+                    "'requireSigned' needs the names whose signatures are accepted: list 'controllers' and 'operators'."
+                )
                 : policy;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
-            throw new TopologyException($"{path} is not a valid policy: {error.Message.ReplaceLineEndings(" ")} docs/reference/configuration.md lists its keys.", error);
+            throw new TopologyException(
+                $"{path} is not a valid policy: {error.Message.ReplaceLineEndings(" ")} docs/reference/configuration.md lists its keys.",
+                error
+            );
         }
     }
 
@@ -78,15 +95,24 @@ internal sealed record AgentPolicy
     {
         if (RequireSigned && caFile is null)
         {
-            throw new TopologyException("to check signatures, 'requireSigned' in the policy needs the file of the fleet's authority: set broker.caFile, or --ca-file for a controller");
+            throw new TopologyException(
+                "to check signatures, 'requireSigned' in the policy needs the file of the fleet's authority: set broker.caFile, or --ca-file for a controller"
+            );
         }
     }
 
     /// <summary>Whether a name is allowed.</summary>
-    public static bool Allows(IReadOnlyList<string>? patterns, string name) => patterns is null || patterns.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false));
+    public static bool Allows(IReadOnlyList<string>? patterns, string name) =>
+        patterns is null || patterns.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false));
 }
 
 /// <summary>JSON of policies, generated ahead of time. A key nobody knows is a mistake here: it would be a bound that is not kept.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true, UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow, NumberHandling = JsonNumberHandling.AllowReadingFromString)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+    NumberHandling = JsonNumberHandling.AllowReadingFromString
+)]
 [JsonSerializable(typeof(AgentPolicy))]
 internal sealed partial class PolicyJson : JsonSerializerContext;

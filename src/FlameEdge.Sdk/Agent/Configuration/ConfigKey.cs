@@ -19,7 +19,8 @@ internal sealed record ConfigKey(string Path, string Default, string Meaning, Fu
     public bool IsTree { get; init; }
 
     /// <summary>Whether this is the key of <paramref name="path"/>.</summary>
-    public bool Is(string path) => Path.EndsWith(".*", StringComparison.Ordinal)
-        ? path.StartsWith(Path[..^1], StringComparison.Ordinal) && path.Length > Path.Length - 1
-        : string.Equals(path, Path, StringComparison.Ordinal);
+    public bool Is(string path) =>
+        Path.EndsWith(".*", StringComparison.Ordinal)
+            ? path.StartsWith(Path[..^1], StringComparison.Ordinal) && path.Length > Path.Length - 1
+            : string.Equals(path, Path, StringComparison.Ordinal);
 }

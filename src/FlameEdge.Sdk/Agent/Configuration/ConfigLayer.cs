@@ -65,7 +65,11 @@ internal sealed class ConfigLayer
     public static ConfigLayer OfEnvironment(IEnumerable<KeyValuePair<string, string>> variables)
     {
         var layer = new ConfigLayer("environment");
-        foreach (var (name, text) in variables.Where(variable => variable.Key.StartsWith(VariablePrefix, StringComparison.Ordinal)).OrderBy(variable => variable.Key, StringComparer.Ordinal))
+        foreach (
+            var (name, text) in variables
+                .Where(variable => variable.Key.StartsWith(VariablePrefix, StringComparison.Ordinal))
+                .OrderBy(variable => variable.Key, StringComparer.Ordinal)
+        )
         {
             var path = name[VariablePrefix.Length..].Replace("__", ".", StringComparison.Ordinal);
             var known = ConfigKeys.All.FirstOrDefault(key => string.Equals(key.Path, path, StringComparison.OrdinalIgnoreCase));
@@ -76,7 +80,8 @@ internal sealed class ConfigLayer
     }
 
     /// <summary>Options and <c>--set key=value</c>, the later above the earlier.</summary>
-    public static ConfigLayer OfCommandLine(IEnumerable<(string Key, string Text, string Place)> options) => OfHost("command line", options);
+    public static ConfigLayer OfCommandLine(IEnumerable<(string Key, string Text, string Place)> options) =>
+        OfHost("command line", options);
 
     /// <summary>A section of the configuration of a program that contains the agent.</summary>
     public static ConfigLayer OfConfiguration(IConfigurationSection section)
@@ -128,7 +133,16 @@ internal sealed class ConfigLayer
 
     /// <summary>The values as JSON that <see cref="OfJson"/> reads: one member a key, with dots in its name.</summary>
     public byte[] ToJson() =>
-        Encoding.UTF8.GetBytes(ConfigText.Json(new SpecMapping(default, _values.OrderBy(value => value.Key, StringComparer.Ordinal).Select(value => new SpecEntry(new SpecScalar(default, value.Key), value.Value.Node)))));
+        Encoding.UTF8.GetBytes(
+            ConfigText.Json(
+                new SpecMapping(
+                    default,
+                    _values
+                        .OrderBy(value => value.Key, StringComparer.Ordinal)
+                        .Select(value => new SpecEntry(new SpecScalar(default, value.Key), value.Value.Node))
+                )
+            )
+        );
 
     private void Take(SpecMapping mapping, string above)
     {
@@ -139,7 +153,10 @@ internal sealed class ConfigLayer
             {
                 _values[path] = new(entry.Value, Name, entry.Value.Position.ToString());
             }
-            else if (entry.Value is SpecMapping inner && ConfigKeys.All.Any(key => key.Path.StartsWith(path + ".", StringComparison.Ordinal)))
+            else if (
+                entry.Value is SpecMapping inner
+                && ConfigKeys.All.Any(key => key.Path.StartsWith(path + ".", StringComparison.Ordinal))
+            )
             {
                 Take(inner, path);
             }
@@ -160,7 +177,8 @@ internal sealed class ConfigLayer
         }
 
         var found = new SpecProblems();
-        var node = key is null ? ItemKey.ValueOf(text, place, found)
+        var node =
+            key is null ? ItemKey.ValueOf(text, place, found)
             : key.IsTree ? JsonSpecReader.Read(Encoding.UTF8.GetBytes(text), place, found)
             : new SpecScalar(new SpecPosition(place), text, isQuoted: true);
         _problems.AddRange(found.All.Select(problem => new ConfigProblem(path, problem.ToString())));
@@ -172,8 +190,21 @@ internal sealed class ConfigLayer
 
     private void Unknown(string path, string place)
     {
-        string[] inner = [.. ConfigKeys.All.Select(key => key.Path).Where(key => key.StartsWith(path + ".", StringComparison.Ordinal)).Select(key => key[(path.Length + 1)..])];
-        _problems.Add(new(path, inner.Length > 0 ? $"{place}: '{path}' must be a mapping with {string.Join(", ", inner)}, such as {{ \"{path}\": {{ \"{inner[0]}\": … }} }}" : $"{place}: there is no key '{path}'{ConfigKeys.Hint(path)}"));
+        string[] inner =
+        [
+            .. ConfigKeys
+                .All.Select(key => key.Path)
+                .Where(key => key.StartsWith(path + ".", StringComparison.Ordinal))
+                .Select(key => key[(path.Length + 1)..]),
+        ];
+        _problems.Add(
+            new(
+                path,
+                inner.Length > 0
+                    ? $"{place}: '{path}' must be a mapping with {string.Join(", ", inner)}, such as {{ \"{path}\": {{ \"{inner[0]}\": … }} }}"
+                    : $"{place}: there is no key '{path}'{ConfigKeys.Hint(path)}"
+            )
+        );
     }
 }
 

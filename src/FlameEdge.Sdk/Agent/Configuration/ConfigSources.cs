@@ -25,7 +25,10 @@ internal sealed record ConfigSources
     public AgentConfiguration Read()
     {
         var file = Path.GetFullPath(File ?? DefaultFile);
-        return new AgentConfiguration([.. LayersOf(file, mayBeMissing: File is null), ConfigLayer.OfEnvironment(Environment), ConfigLayer.OfCommandLine(CommandLine)], Kinds);
+        return new AgentConfiguration(
+            [.. LayersOf(file, mayBeMissing: File is null), ConfigLayer.OfEnvironment(Environment), ConfigLayer.OfCommandLine(CommandLine)],
+            Kinds
+        );
     }
 
     /// <summary>The layers of a file and of the files in its drop-in folder.</summary>
@@ -54,7 +57,9 @@ internal sealed record ConfigSources
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
-                layers.Add(ConfigLayer.Unreadable(layer, $"{path} cannot be read: {exception.Message.TrimEnd('.')}; check the path and its rights"));
+                layers.Add(
+                    ConfigLayer.Unreadable(layer, $"{path} cannot be read: {exception.Message.TrimEnd('.')}; check the path and its rights")
+                );
             }
         }
     }

@@ -11,5 +11,6 @@ internal sealed record HostTerms
     public required SpecSequence Datasets { get; init; }
 
     /// <summary>Why a key cannot be set; null for one that can.</summary>
-    public static string? RefusalOf(string path) => s_kept.Contains(path) ? "the program that contains the agent sets this, under Logging:LogLevel:FlameEdge" : null;
+    public static string? RefusalOf(string path) =>
+        s_kept.Contains(path) ? "the program that contains the agent sets this, under Logging:LogLevel:FlameEdge" : null;
 }

@@ -25,17 +25,37 @@ internal static class HostedNode
         }
 
         return inner.Count > 0 && ConfigKeys.Find(path) is { IsTree: true } or null && path.Length > 0 && inner.TrueForAll(IsNumbered)
-            ? new SpecSequence(position, [.. inner.OrderBy(static item => int.Parse(item.Key, CultureInfo.InvariantCulture)).Select(item => Of(item, $"{path}.{item.Key}"))])
-            : new SpecMapping(position, inner.Select(item => (Item: item, Path: PathOf(path, item.Key))).Select(item => new SpecEntry(new SpecScalar(new(item.Item.Path), item.Path[(path.Length > 0 ? path.Length + 1 : 0)..]), Of(item.Item, item.Path))));
+            ? new SpecSequence(
+                position,
+                [
+                    .. inner
+                        .OrderBy(static item => int.Parse(item.Key, CultureInfo.InvariantCulture))
+                        .Select(item => Of(item, $"{path}.{item.Key}")),
+                ]
+            )
+            : new SpecMapping(
+                position,
+                inner
+                    .Select(item => (Item: item, Path: PathOf(path, item.Key)))
+                    .Select(item => new SpecEntry(
+                        new SpecScalar(new(item.Item.Path), item.Path[(path.Length > 0 ? path.Length + 1 : 0)..]),
+                        Of(item.Item, item.Path)
+                    ))
+            );
     }
 
-    private static bool IsNumbered(IConfigurationSection item) => int.TryParse(item.Key, NumberStyles.None, CultureInfo.InvariantCulture, out _);
+    private static bool IsNumbered(IConfigurationSection item) =>
+        int.TryParse(item.Key, NumberStyles.None, CultureInfo.InvariantCulture, out _);
 
     // A known key's own spelling; any other name stays as it was written.
     private static string PathOf(string above, string name)
     {
         var path = above.Length == 0 ? name : $"{above}.{name}";
-        var known = ConfigKeys.All.Select(static key => key.Path).FirstOrDefault(key => key.Equals(path, StringComparison.OrdinalIgnoreCase) || key.StartsWith(path + ".", StringComparison.OrdinalIgnoreCase));
+        var known = ConfigKeys
+            .All.Select(static key => key.Path)
+            .FirstOrDefault(key =>
+                key.Equals(path, StringComparison.OrdinalIgnoreCase) || key.StartsWith(path + ".", StringComparison.OrdinalIgnoreCase)
+            );
         return known is null ? path : known[..path.Length];
     }
 }

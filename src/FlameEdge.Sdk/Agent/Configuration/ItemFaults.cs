@@ -12,7 +12,8 @@ internal static class ItemFaults
         // A monitor of a dataset that has a mistake is not wrong itself.
         var written = (values.GetValueOrDefault("telemetry")?.Node as SpecSequence)?.Items ?? [];
         string[] datasets = [.. written.Select(static item => ((item as SpecMapping)?["name"] as SpecScalar)?.Text).OfType<string>()];
-        return settings.Telemetry.Refused.Select(static item => (item.Key, item.Why))
+        return settings
+            .Telemetry.Refused.Select(static item => (item.Key, item.Why))
             .Concat(settings.Monitors.For(datasets).Refused.Select(static item => (item.Key, item.Why)))
             .Select(item => PlaceOf(item.Key, values) is { } place ? $"{place}: {item.Key}: {item.Why}" : $"{item.Key}: {item.Why}");
     }
@@ -27,7 +28,7 @@ internal static class ItemFaults
         }
 
         var node = list.Node;
-var place = list.Place;
+        var place = list.Place;
         foreach (var step in steps.Skip(1))
         {
             if (Below(node, step) is not { } below)
@@ -37,18 +38,19 @@ var place = list.Place;
 
             node = below;
             if (below.Position.Line > 0)
-{
-place = below.Position.ToString();
-}
+            {
+                place = below.Position.ToString();
+            }
         }
 
         return place;
     }
 
-    private static SpecNode? Below(SpecNode node, string step) => node switch
-    {
-        SpecMapping mapping => mapping[step],
-        SpecSequence list when int.TryParse(step, CultureInfo.InvariantCulture, out var index) => list.Items.ElementAtOrDefault(index),
-        _ => null,
-    };
+    private static SpecNode? Below(SpecNode node, string step) =>
+        node switch
+        {
+            SpecMapping mapping => mapping[step],
+            SpecSequence list when int.TryParse(step, CultureInfo.InvariantCulture, out var index) => list.Items.ElementAtOrDefault(index),
+            _ => null,
+        };
 }

@@ -21,7 +21,9 @@ internal sealed record ItemKey(string List, string Name, IReadOnlyList<string> I
     /// <summary>Reads a path. Returns null if it is not in one of these lists.</summary>
     public static ItemKey? Of(string path) =>
         path.Split('.') is [var list, var name, .. var inner] steps
-        && steps.Length <= MostSteps && Lists.Contains(list) && !steps.Contains("")
+        && steps.Length <= MostSteps
+        && Lists.Contains(list)
+        && !steps.Contains("")
             ? new(list, name, inner)
             : null;
 

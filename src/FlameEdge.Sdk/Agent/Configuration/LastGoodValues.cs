@@ -17,8 +17,12 @@ internal static class LastGoodValues
     {
         var keys = refused.Select(key => key.Key).ToHashSet(StringComparer.Ordinal);
         var kept = last.Values.Where(value => keys.Contains(value.Key)).ToList();
-        if (!keys.Contains(Telemetry) && layer.Values.GetValueOrDefault(Telemetry) is { Node: SpecSequence now } value
-            && last.Values.GetValueOrDefault(Telemetry)?.Node is SpecSequence before && Sensors(now, keys, before) is { } sensors)
+        if (
+            !keys.Contains(Telemetry)
+            && layer.Values.GetValueOrDefault(Telemetry) is { Node: SpecSequence now } value
+            && last.Values.GetValueOrDefault(Telemetry)?.Node is SpecSequence before
+            && Sensors(now, keys, before) is { } sensors
+        )
         {
             kept.Add(new(Telemetry, value with { Node = sensors }));
         }
@@ -30,13 +34,22 @@ internal static class LastGoodValues
     private static SpecSequence? Sensors(SpecSequence now, HashSet<string> refused, SpecSequence before)
     {
         var names = now.Items.Select(NameOf).ToHashSet(StringComparer.Ordinal);
-        var good = TelemetryReading.Read(System.Text.Encoding.UTF8.GetBytes(ConfigText.Json(before))).Sources.Select(source => source.Name).ToHashSet(StringComparer.Ordinal);
+        var good = TelemetryReading
+            .Read(System.Text.Encoding.UTF8.GetBytes(ConfigText.Json(before)))
+            .Sources.Select(source => source.Name)
+            .ToHashSet(StringComparer.Ordinal);
         var items = now.Items.ToList();
         var taken = items.Where((_, index) => !IsRefused(index)).Select(NameOf).ToHashSet(StringComparer.Ordinal);
         for (var index = 0; index < items.Count; index++)
         {
-            if (IsRefused(index) && (before.Items.FirstOrDefault(item => NameOf(item) is { } name && name == NameOf(items[index])) ?? AtSamePlace(index)) is { } kept
-                && NameOf(kept) is { } keptName && good.Contains(keptName) && taken.Add(keptName))
+            if (
+                IsRefused(index)
+                && (before.Items.FirstOrDefault(item => NameOf(item) is { } name && name == NameOf(items[index])) ?? AtSamePlace(index))
+                    is { } kept
+                && NameOf(kept) is { } keptName
+                && good.Contains(keptName)
+                && taken.Add(keptName)
+            )
             {
                 items[index] = kept;
             }
@@ -46,7 +59,8 @@ internal static class LastGoodValues
 
         bool IsRefused(int index) => refused.Any(key => key.StartsWith($"{Telemetry}[{index}]", StringComparison.Ordinal));
 
-        SpecNode? AtSamePlace(int index) => index < before.Items.Count && !names.Contains(NameOf(before.Items[index])) ? before.Items[index] : null;
+        SpecNode? AtSamePlace(int index) =>
+            index < before.Items.Count && !names.Contains(NameOf(before.Items[index])) ? before.Items[index] : null;
     }
 
     private static string? NameOf(SpecNode item) => (item as SpecMapping)?["name"] is SpecScalar name ? name.Text : null;

@@ -52,8 +52,15 @@ internal static class LayeredValues
         if (fault is null)
         {
             values[key.List] = below is null
-                ? first with { Node = items.Node }
-                : below with { Node = items.Node, Place = $"{below.Place}; '{key.Name}' changed by {first.Layer} {first.Place}" };
+                ? first with
+                {
+                    Node = items.Node,
+                }
+                : below with
+                {
+                    Node = items.Node,
+                    Place = $"{below.Place}; '{key.Name}' changed by {first.Layer} {first.Place}",
+                };
         }
 
         return fault;

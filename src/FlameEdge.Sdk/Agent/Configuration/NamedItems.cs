@@ -34,9 +34,9 @@ internal sealed class NamedItems
         var nameKey = ItemKey.NameKeyOf(_list);
         var at = _items.FindIndex(item => NameOf(item) == key.Name);
         if (value is SpecScalar { IsNull: true })
-{
-value = null;
-}
+        {
+            value = null;
+        }
 
         if (key.Inner.Count == 0 && value is not null)
         {
@@ -74,7 +74,8 @@ value = null;
 
         var settings = new AgentSettings { Kinds = kinds };
         var fault = ConfigKeys.Find(_list)!.Apply(_list, new SpecSequence(default, [item]), settings); // not null: each list is a key
-        var refused = settings.Telemetry.Refused.Select(one => $"{one.Key}: {one.Why}")
+        var refused = settings
+            .Telemetry.Refused.Select(one => $"{one.Key}: {one.Why}")
             .Concat(settings.Monitors.Refused.Select(one => $"{one.Key}: {one.Why}"));
         return fault ?? refused.FirstOrDefault()?.Replace($"{_list}[0]", $"{_list}.{name}", StringComparison.Ordinal);
     }

@@ -39,8 +39,11 @@ internal static class NotifyKey
     private static string? Read(SpecNode item, List<WebhookSettings> webhooks)
     {
         var entries = (item as SpecMapping)?.Entries.Where(static entry => !SpecMapping.IsComment(entry.Key.Text)).ToList() ?? [];
-        if (Find(UrlFile) is not SpecScalar { IsNull: false, Text: { Length: > 0 } path } file
-            || WebhookSettings.IsAddress(path) || path.Contains('\0', StringComparison.Ordinal))
+        if (
+            Find(UrlFile) is not SpecScalar { IsNull: false, Text: { Length: > 0 } path } file
+            || WebhookSettings.IsAddress(path)
+            || path.Contains('\0', StringComparison.Ordinal)
+        )
         {
             return $"needs '{UrlFile}' with the path of a file; the address is a secret and belongs in that file";
         }
@@ -66,9 +69,11 @@ internal static class NotifyKey
         return null;
 
         // In .NET's configuration, keys may have any case.
-        SpecNode? Find(string key) => entries.Where(entry => entry.Key.Text.Equals(key, StringComparison.OrdinalIgnoreCase))
-            .Select(static entry => entry.Value)
-            .FirstOrDefault();
+        SpecNode? Find(string key) =>
+            entries
+                .Where(entry => entry.Key.Text.Equals(key, StringComparison.OrdinalIgnoreCase))
+                .Select(static entry => entry.Value)
+                .FirstOrDefault();
     }
 
     // A relative path starts at the file that has it, so that the two can be copied together.

@@ -24,7 +24,7 @@ internal sealed partial class PolicyWatch
     {
         (_path, _time, _logger, _present) = (path, time, logger, policy.Senders);
         _looked = time.GetTimestamp();
-_changed = path is null ? default : File.GetLastWriteTimeUtc(path);
+        _changed = path is null ? default : File.GetLastWriteTimeUtc(path);
     }
 
     /// <summary>The rules, at most five seconds old.</summary>

@@ -29,7 +29,13 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
     /// <param name="policy">What the device's owner allows.</param>
     /// <param name="json">The topic's text; empty for none.</param>
     /// <param name="before">The <see cref="Text"/> that held until now; empty for none.</param>
-    public static TopicConfiguration Of(AgentConfiguration local, AgentConfiguration started, AgentPolicy policy, ReadOnlyMemory<byte> json, ReadOnlyMemory<byte> before = default)
+    public static TopicConfiguration Of(
+        AgentConfiguration local,
+        AgentConfiguration started,
+        AgentPolicy policy,
+        ReadOnlyMemory<byte> json,
+        ReadOnlyMemory<byte> before = default
+    )
     {
         if (json.IsEmpty)
         {
@@ -40,7 +46,15 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
         if (layer.Problems.FirstOrDefault(problem => problem.Key.Length == 0) is { } broken)
         {
             var last = Of(local, started, policy, before);
-            return last with { Text = before, Report = last.Report with { Hash = HashOf(json), Refused = [new(Whole, broken.Message), .. last.Report.Refused.Where(key => key.Key != Whole)] } };
+            return last with
+            {
+                Text = before,
+                Report = last.Report with
+                {
+                    Hash = HashOf(json),
+                    Refused = [new(Whole, broken.Message), .. last.Report.Refused.Where(key => key.Key != Whole)],
+                },
+            };
         }
 
         var refused = layer.Problems.Select(problem => new RefusedKey(problem.Key, problem.Message)).ToList();
@@ -59,11 +73,16 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
         refused.AddRange(FilesOutside(layer, whole, folder));
         layer = layer.Without(refused.Select(key => key.Key));
         refused.AddRange(local.With(layer).Settings.Telemetry.Refused.Select(item => new RefusedKey(item.Key, item.Why)));
-        var accepted = refused.Count == 0 || before.IsEmpty ? layer : LastGoodValues.Fill(layer, refused, Of(local, started, policy, before).Accepted);
+        var accepted =
+            refused.Count == 0 || before.IsEmpty ? layer : LastGoodValues.Fill(layer, refused, Of(local, started, policy, before).Accepted);
         whole = local.With(accepted);
         refused.AddRange(whole.Settings.Watched.Refused.Select(item => new RefusedKey(item.Key, item.Why)));
         Confine(accepted, whole, folder);
-        return new(whole, new ConfigReport(HashOf(json), refused, Changed(whole, started))) { Accepted = accepted, Text = accepted == layer ? json : accepted.ToJson() };
+        return new(whole, new ConfigReport(HashOf(json), refused, Changed(whole, started)))
+        {
+            Accepted = accepted,
+            Text = accepted == layer ? json : accepted.ToJson(),
+        };
     }
 
     private static string HashOf(ReadOnlyMemory<byte> json) => Convert.ToHexStringLower(SHA256.HashData(json.Span))[..HashDigits];
@@ -75,11 +94,12 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
 
     private static IEnumerable<RefusedKey> FilesOutside(ConfigLayer layer, AgentConfiguration whole, DataFolder folder)
     {
-        var faults = from dataset in DatasetsFromAfar(layer, whole)
-                     from file in dataset.Files
-                     let why = folder.Refusal(file)
-                     where why is not null
-                     select $"dataset '{dataset.Id}' names {file}: {why}";
+        var faults =
+            from dataset in DatasetsFromAfar(layer, whole)
+            from file in dataset.Files
+            let why = folder.Refusal(file)
+            where why is not null
+            select $"dataset '{dataset.Id}' names {file}: {why}";
         return faults.Take(1).SelectMany(why => DatasetKeys(layer).Select(path => new RefusedKey(path, why)));
     }
 
@@ -87,8 +107,10 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
     private static void Confine(ConfigLayer layer, AgentConfiguration whole, DataFolder folder)
     {
         var confined = DatasetsFromAfar(layer, whole).ToDictionary(dataset => dataset.Id, dataset => dataset.In(folder));
-        whole.Settings.Datasets = whole.Settings.Datasets
-            .ToDictionary(one => one.Key, one => confined.GetValueOrDefault(one.Key, one.Value));
+        whole.Settings.Datasets = whole.Settings.Datasets.ToDictionary(
+            one => one.Key,
+            one => confined.GetValueOrDefault(one.Key, one.Value)
+        );
     }
 
     private static IEnumerable<string> DatasetKeys(ConfigLayer layer) =>
@@ -98,13 +120,20 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
     private static IEnumerable<DatasetSpec> DatasetsFromAfar(ConfigLayer layer, AgentConfiguration whole)
     {
         var changed = DatasetKeys(layer).Select(path => ItemKey.Of(path)?.Name).ToHashSet(StringComparer.Ordinal);
-        var own = new NamedItems(Datasets, layer.Values.ContainsKey(Datasets) ? null : whole.Values.GetValueOrDefault(Datasets)?.Node).Names
-            .Where(name => !changed.Contains(name)).ToHashSet(StringComparer.Ordinal);
+        var own = new NamedItems(Datasets, layer.Values.ContainsKey(Datasets) ? null : whole.Values.GetValueOrDefault(Datasets)?.Node)
+            .Names.Where(name => !changed.Contains(name))
+            .ToHashSet(StringComparer.Ordinal);
         return whole.Settings.Datasets.Values.Where(dataset => changed.Count > 0 && !own.Contains(dataset.Id.Value));
     }
 
     private static IReadOnlyList<string> Changed(AgentConfiguration now, AgentConfiguration started) =>
-        [.. ConfigKeys.All.Where(key => key.NeedsRestart).Select(key => key.Path).Where(path => ValueOf(now, path) != ValueOf(started, path))];
+        [
+            .. ConfigKeys
+                .All.Where(key => key.NeedsRestart)
+                .Select(key => key.Path)
+                .Where(path => ValueOf(now, path) != ValueOf(started, path)),
+        ];
 
-    private static string? ValueOf(AgentConfiguration configuration, string path) => configuration.Values.GetValueOrDefault(path) is { } value ? ConfigText.Json(value.Node) : null;
+    private static string? ValueOf(AgentConfiguration configuration, string path) =>
+        configuration.Values.GetValueOrDefault(path) is { } value ? ConfigText.Json(value.Node) : null;
 }

@@ -48,8 +48,10 @@ internal static partial class FileOwner
         try
         {
             return OperatingSystem.IsLinux() && Status(CurrentFolder, path, flags: 0, TypeAndOwner, ref buffer[0]) == 0
-                ? ((ReadUser(buffer), BitConverter.ToUInt32(buffer, GroupAt)),
-                    (BitConverter.ToUInt16(buffer, ModeAt) & TypeBits) == RegularFile)
+                ? (
+                    (ReadUser(buffer), BitConverter.ToUInt32(buffer, GroupAt)),
+                    (BitConverter.ToUInt16(buffer, ModeAt) & TypeBits) == RegularFile
+                )
                 : null;
         }
         catch (EntryPointNotFoundException)
@@ -63,8 +65,11 @@ internal static partial class FileOwner
 
     /// <summary>The numbers of a local user and its group; null where there is none of this name.</summary>
     public static (uint User, uint Group)? Find(string name) =>
-        File.Exists(Accounts) && File.ReadLines(Accounts).Select(line => line.Split(':')).FirstOrDefault(fields => fields.Length > 3 && fields[0] == name) is { } account
-            && uint.TryParse(account[2], NumberStyles.None, CultureInfo.InvariantCulture, out var user) && uint.TryParse(account[3], NumberStyles.None, CultureInfo.InvariantCulture, out var group)
+        File.Exists(Accounts)
+        && File.ReadLines(Accounts).Select(line => line.Split(':')).FirstOrDefault(fields => fields.Length > 3 && fields[0] == name)
+            is { } account
+        && uint.TryParse(account[2], NumberStyles.None, CultureInfo.InvariantCulture, out var user)
+        && uint.TryParse(account[3], NumberStyles.None, CultureInfo.InvariantCulture, out var group)
             ? (user, group)
             : null;
 
@@ -79,7 +84,9 @@ internal static partial class FileOwner
     }
 
     private static uint ReadUser(byte[] buffer) =>
-        BitConverter.IsLittleEndian ? BinaryPrimitives.ReadUInt32LittleEndian(buffer.AsSpan(UserAt)) : BinaryPrimitives.ReadUInt32BigEndian(buffer.AsSpan(UserAt));
+        BitConverter.IsLittleEndian
+            ? BinaryPrimitives.ReadUInt32LittleEndian(buffer.AsSpan(UserAt))
+            : BinaryPrimitives.ReadUInt32BigEndian(buffer.AsSpan(UserAt));
 
     [LibraryImport("libc", EntryPoint = "statx", StringMarshalling = StringMarshalling.Utf8)]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]

@@ -6,14 +6,32 @@ namespace FlameEdge.Agent.Files;
 internal static partial class PrivateFiles
 {
     private const UnixFileMode Others =
-        UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.GroupExecute | UnixFileMode.OtherRead | UnixFileMode.OtherWrite | UnixFileMode.OtherExecute;
+        UnixFileMode.GroupRead
+        | UnixFileMode.GroupWrite
+        | UnixFileMode.GroupExecute
+        | UnixFileMode.OtherRead
+        | UnixFileMode.OtherWrite
+        | UnixFileMode.OtherExecute;
 
     // To reach a folder below one must pass, not look around.
     private const UnixFileMode Passing = UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
     // What agents and controllers write into their state folders, up to the first dot. A person may have named a folder that holds other things too.
     private static readonly HashSet<string> s_own =
-        ["certificates", "agent", "jobs", "results", "incoming", "config", "blobs", "manifests", "lock", "state", "state-log", "former"];
+    [
+        "certificates",
+        "agent",
+        "jobs",
+        "results",
+        "incoming",
+        "config",
+        "blobs",
+        "manifests",
+        "lock",
+        "state",
+        "state-log",
+        "former",
+    ];
 
     /// <summary>From here on this process creates files that only their owner can read, whatever umask it was started with; and a state folder that is there already is tightened.</summary>
     /// <param name="state">The service's state folder.</param>
@@ -43,7 +61,10 @@ internal static partial class PrivateFiles
         }
         else
         {
-            TightenState(new DirectoryInfo(Path.GetFullPath(state)), data is null ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(data)));
+            TightenState(
+                new DirectoryInfo(Path.GetFullPath(state)),
+                data is null ? null : Path.TrimEndingDirectorySeparator(Path.GetFullPath(data))
+            );
         }
     }
 
@@ -99,7 +120,8 @@ internal static partial class PrivateFiles
 
     private static bool TightenData(DirectoryInfo folder)
     {
-        var isShared = (folder.UnixFileMode & (UnixFileMode.GroupWrite | UnixFileMode.OtherWrite)) != UnixFileMode.None
+        var isShared =
+            (folder.UnixFileMode & (UnixFileMode.GroupWrite | UnixFileMode.OtherWrite)) != UnixFileMode.None
             || FileOwner.IsAnother(folder.FullName)
             || EntriesOf(folder).Any(entry => FileOwner.IsAnother(entry.FullName));
         if (!isShared)
@@ -115,7 +137,13 @@ internal static partial class PrivateFiles
     {
         try
         {
-            return [.. folder.EnumerateFileSystemInfos("*", new EnumerationOptions { AttributesToSkip = FileAttributes.ReparsePoint, IgnoreInaccessible = true })];
+            return
+            [
+                .. folder.EnumerateFileSystemInfos(
+                    "*",
+                    new EnumerationOptions { AttributesToSkip = FileAttributes.ReparsePoint, IgnoreInaccessible = true }
+                ),
+            ];
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -21,9 +21,7 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
     /// <summary>The same for a program without kinds of its own.</summary>
     /// <param name="yaml">Reads YAML (text, file, problems); null on a device, which reads JSON only.</param>
     public JobSource(Func<string, string, SpecProblems, SpecNode?>? yaml)
-        : this(yaml, new())
-    {
-    }
+        : this(yaml, new()) { }
 
     /// <summary>False on a device, which reads JSON only.</summary>
     internal bool ReadsYaml => yaml is not null;
@@ -33,7 +31,12 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
     /// <param name="sets">Overrides, each <c>name=value</c>.</param>
     /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
     /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
-    public JobReading Read(string path, IReadOnlyList<string> sets, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null)
+    public JobReading Read(
+        string path,
+        IReadOnlyList<string> sets,
+        IReadOnlySet<string>? programs,
+        IReadOnlySet<RoleName>? rolesHere = null
+    )
     {
         var found = new SpecProblems();
         var overrides = Overrides(sets, found);
@@ -52,17 +55,28 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
         return new(job is null ? null : Expansion.Expand(job), found, job is null ? null : root);
     }
 
-    private (JobSpec? Job, SpecNode? Text) ReadSpec(string path, IReadOnlyList<SpecOverride> overrides, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere, SpecProblems found)
+    private (JobSpec? Job, SpecNode? Text) ReadSpec(
+        string path,
+        IReadOnlyList<SpecOverride> overrides,
+        IReadOnlySet<string>? programs,
+        IReadOnlySet<RoleName>? rolesHere,
+        SpecProblems found
+    )
     {
         if (path.Length == 0 || path.Contains('\0', StringComparison.Ordinal) || !Path.Exists(path))
         {
-            found.Add(new SpecPosition(path.Length == 0 ? "(empty path)" : path), "this path does not exist; give a job file, or a folder that contains one");
+            found.Add(
+                new SpecPosition(path.Length == 0 ? "(empty path)" : path),
+                "this path does not exist; give a job file, or a folder that contains one"
+            );
             return default;
         }
 
         if (!Directory.Exists(path))
         {
-            return IsPartOfFlame(path) ? (FlameFolder.Read(Path.GetDirectoryName(path)!, overrides, programs, found, rolesHere), null) : ReadFile(path, overrides, programs, rolesHere, found);
+            return IsPartOfFlame(path)
+                ? (FlameFolder.Read(Path.GetDirectoryName(path)!, overrides, programs, found, rolesHere), null)
+                : ReadFile(path, overrides, programs, rolesHere, found);
         }
 
         if (FlameFolder.IsOne(path))
@@ -81,14 +95,23 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
             return ReadFile(unread, overrides, programs, rolesHere, found);
         }
 
-        found.Add(new SpecPosition(path), $"this folder contains no job; put {_names[0]} there, or Flame's {FlameFolder.SchemaFile} with job.json");
+        found.Add(
+            new SpecPosition(path),
+            $"this folder contains no job; put {_names[0]} there, or Flame's {FlameFolder.SchemaFile} with job.json"
+        );
         return default;
     }
 
     private static bool IsPartOfFlame(string path) =>
         Path.GetFileName(path) is FlameFolder.SchemaFile or "job.json" && FlameFolder.IsOne(Path.GetDirectoryName(path) ?? "");
 
-    private (JobSpec? Job, SpecNode? Text) ReadFile(string path, IReadOnlyList<SpecOverride> overrides, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere, SpecProblems found)
+    private (JobSpec? Job, SpecNode? Text) ReadFile(
+        string path,
+        IReadOnlyList<SpecOverride> overrides,
+        IReadOnlySet<string>? programs,
+        IReadOnlySet<RoleName>? rolesHere,
+        SpecProblems found
+    )
     {
         if (SpecFile.ReadBytes(path, found) is not { } bytes || Tree(bytes, path, found) is not { } root)
         {
@@ -114,19 +137,23 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
 
         if (yaml is null)
         {
-            found.Add(new SpecPosition(path), "this is not JSON, and a device reads only JSON; write the job with `flame-edge job json JOB` and give that file");
+            found.Add(
+                new SpecPosition(path),
+                "this is not JSON, and a device reads only JSON; write the job with `flame-edge job json JOB` and give that file"
+            );
             return null;
         }
 
         return yaml(Encoding.UTF8.GetString(bytes), path, found);
     }
 
-    private static bool IsJson(ReadOnlySpan<byte> bytes, string path) => Path.GetExtension(path).ToLowerInvariant() switch
-    {
-        ".json" => true,
-        ".yaml" or ".yml" => false,
-        _ => bytes.TrimStart(" \t\r\n"u8).StartsWith("{"u8),
-    };
+    private static bool IsJson(ReadOnlySpan<byte> bytes, string path) =>
+        Path.GetExtension(path).ToLowerInvariant() switch
+        {
+            ".json" => true,
+            ".yaml" or ".yml" => false,
+            _ => bytes.TrimStart(" \t\r\n"u8).StartsWith("{"u8),
+        };
 
     /// <summary>Reads overrides, each <c>name=value</c>.</summary>
     internal List<SpecOverride> Overrides(IReadOnlyList<string> sets, SpecProblems found)

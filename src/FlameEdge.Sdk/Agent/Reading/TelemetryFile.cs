@@ -16,7 +16,9 @@ internal static class TelemetryFile
         var reading = TelemetryReading.Read(ListOf(path));
         return reading.Refused.Count == 0
             ? reading.Sources
-            : throw new TopologyException($"{path}: {string.Join("; ", reading.Refused.Select(refusal => $"{refusal.Key}: {refusal.Why}"))}. docs/reference/configuration.md lists the keys.");
+            : throw new TopologyException(
+                $"{path}: {string.Join("; ", reading.Refused.Select(refusal => $"{refusal.Key}: {refusal.Why}"))}. docs/reference/configuration.md lists the keys."
+            );
     }
 
     private static byte[] ListOf(string path)
@@ -36,7 +38,10 @@ internal static class TelemetryFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
-            throw new TopologyException($"{path} holds no telemetry: {error.Message.ReplaceLineEndings(" ")} Give a JSON file with a list of datasets (docs/telemetry.md).", error);
+            throw new TopologyException(
+                $"{path} holds no telemetry: {error.Message.ReplaceLineEndings(" ")} Give a JSON file with a list of datasets (docs/telemetry.md).",
+                error
+            );
         }
     }
 }

@@ -52,7 +52,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
         Action<string> tell,
         DateTimeOffset? lastActive = null,
         bool sendsHistory = true,
-        Notifier? notifier = null)
+        Notifier? notifier = null
+    )
     {
         _time = time;
         _notifier = notifier;
@@ -60,26 +61,29 @@ internal sealed class AgentDatasets : IAsyncDisposable
         _reporter = new(time);
         _collector = new TelemetryCollector(session.Feed, state, time, tell);
         var events = BulletinTopic.OfFleet(session.Agent, BulletinKind.Event);
-        _monitors = new LiveMonitors(_collector, new()
-        {
-            Agent = session.Agent,
-            Board = session.Live,
-            State = state,
-            DataFolder = dataFolder,
-            Models = Models,
-            Open = LiveClassifier.Open,
-            IsListening = () => session.IsListening,
-            BrokerQuiet = () => session.Bulk.Quiet,
-            Ping = session.Bulk.Ping,
-            Refuse = new RefusalEvents((json, token) => session.Bulletin.PostAsync(events, json, token), time).ReportAsync,
-            FindRetained = (prefixes, token) => RetainedLive.FindAsync(session, prefixes, token),
-            LastActive = lastActive,
-            SendsHistory = sendsHistory,
-            IsCluster = session.Options.IsCluster,
-            Notifier = notifier,
-            Tell = new OnceEach(tell).Say,
-            Time = time,
-        });
+        _monitors = new LiveMonitors(
+            _collector,
+            new()
+            {
+                Agent = session.Agent,
+                Board = session.Live,
+                State = state,
+                DataFolder = dataFolder,
+                Models = Models,
+                Open = LiveClassifier.Open,
+                IsListening = () => session.IsListening,
+                BrokerQuiet = () => session.Bulk.Quiet,
+                Ping = session.Bulk.Ping,
+                Refuse = new RefusalEvents((json, token) => session.Bulletin.PostAsync(events, json, token), time).ReportAsync,
+                FindRetained = (prefixes, token) => RetainedLive.FindAsync(session, prefixes, token),
+                LastActive = lastActive,
+                SendsHistory = sendsHistory,
+                IsCluster = session.Options.IsCluster,
+                Notifier = notifier,
+                Tell = new OnceEach(tell).Say,
+                Time = time,
+            }
+        );
         Datasets = new TelemetryDatasets(_collector, s_patience, new FileDatasets(_loader));
     }
 
@@ -93,7 +97,10 @@ internal sealed class AgentDatasets : IAsyncDisposable
     public IReadOnlyDictionary<string, TelemetryFigures> Figures => _reporter.Announced;
 
     /// <summary>The rows of each dataset in <see cref="Figures"/> that jobs can learn from.</summary>
-    public IReadOnlyDictionary<DatasetId, int> Collected => Figures.Where(static dataset => dataset.Value.Windows is null).ToDictionary(dataset => new DatasetId(dataset.Key), dataset => dataset.Value.Rows.Values.Sum());
+    public IReadOnlyDictionary<DatasetId, int> Collected =>
+        Figures
+            .Where(static dataset => dataset.Value.Windows is null)
+            .ToDictionary(dataset => new DatasetId(dataset.Key), dataset => dataset.Value.Rows.Values.Sum());
 
     /// <summary>The figures for the agent's metrics; null where none are due.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? TakeDue() => _reporter.TakeDue();
@@ -136,9 +143,10 @@ internal sealed class AgentDatasets : IAsyncDisposable
     }
 
     /// <summary>A dataset's rows, from a file or as collected so far.</summary>
-    public Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken) => dataset.Source is null
-        ? _collector.LoadAsync(dataset, s_patience, cancellationToken)
-        : _loader.ReadAsync(dataset, ready => ready.Load(dataset), cancellationToken);
+    public Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+        dataset.Source is null
+            ? _collector.LoadAsync(dataset, s_patience, cancellationToken)
+            : _loader.ReadAsync(dataset, ready => ready.Load(dataset), cancellationToken);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -151,24 +159,28 @@ internal sealed class AgentDatasets : IAsyncDisposable
     {
         var blind = _monitors.Figures?.Blind;
         var statuses = await _collector.StatusAsync(cancellationToken);
-        _alert = statuses.Where(static one => one.Overflow is not null)
-            .Select(static one => $"telemetry '{one.Name}': {one.Overflow}").FirstOrDefault();
+        _alert = statuses
+            .Where(static one => one.Overflow is not null)
+            .Select(static one => $"telemetry '{one.Name}': {one.Overflow}")
+            .FirstOrDefault();
         return statuses.ToDictionary(
             status => status.Name,
             status => FiguresOf(status) with { Blind = blind?.GetValueOrDefault(status.Name) },
-            StringComparer.Ordinal);
+            StringComparer.Ordinal
+        );
     }
 
-    private static TelemetryFigures FiguresOf(TelemetryStatus status) => new()
-    {
-        Messages = status.Messages,
-        Windows = status.IsLearnable ? null : status.Windows,
-        Rows = Most(status.RowsByClass),
-        Dropped = Most(status.DroppedByField),
-        Fault = status.Fault,
-        DroppedPercent = status.DroppedPercent,
-        Waiting = status.Waiting,
-    };
+    private static TelemetryFigures FiguresOf(TelemetryStatus status) =>
+        new()
+        {
+            Messages = status.Messages,
+            Windows = status.IsLearnable ? null : status.Windows,
+            Rows = Most(status.RowsByClass),
+            Dropped = Most(status.DroppedByField),
+            Fault = status.Fault,
+            DroppedPercent = status.DroppedPercent,
+            Waiting = status.Waiting,
+        };
 
     // A thousand classes would fill the message.
     private static IReadOnlyDictionary<string, T> Most<T>(IReadOnlyDictionary<string, T> counts)
@@ -181,7 +193,8 @@ internal sealed class AgentDatasets : IAsyncDisposable
 
         var ordered = counts.OrderByDescending(count => count.Value).ToList();
         var most = ordered.Take(MostNames - 1).ToDictionary(StringComparer.Ordinal);
-        most["others"] = most.GetValueOrDefault("others", T.Zero) + ordered.Skip(MostNames - 1).Aggregate(T.Zero, (sum, count) => sum + count.Value);
+        most["others"] =
+            most.GetValueOrDefault("others", T.Zero) + ordered.Skip(MostNames - 1).Aggregate(T.Zero, (sum, count) => sum + count.Value);
         return most;
     }
 }

@@ -19,7 +19,11 @@ namespace FlameEdge.Agent.Serving;
 /// <param name="hardware">The device as measured.</param>
 internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwareProfile? profile, HardwareFacts hardware)
 {
-    private readonly Dictionary<string, string> _runtimes = host.Engines.ToDictionary(engine => engine.Name, engine => engine.PackageVersion, StringComparer.Ordinal);
+    private readonly Dictionary<string, string> _runtimes = host.Engines.ToDictionary(
+        engine => engine.Name,
+        engine => engine.PackageVersion,
+        StringComparer.Ordinal
+    );
 
     /// <summary>What a damaged database has lost; null for nothing.</summary>
     public string? LostState { get; init; }
@@ -37,38 +41,45 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
     /// <param name="settings">What it keeps to.</param>
     /// <param name="report">What became of the configuration from afar.</param>
     /// <param name="collected">Datasets made of telemetry, with their rows.</param>
-    public AgentFacts FactsOf(AgentSettings settings, ConfigReport? report, IReadOnlyDictionary<DatasetId, int> collected) => new()
-    {
-        Birth = new AgentBirth
+    public AgentFacts FactsOf(AgentSettings settings, ConfigReport? report, IReadOnlyDictionary<DatasetId, int> collected) =>
+        new()
         {
-            Agent = settings.Name,
-            Incarnation = 0,
-            Version = Version(),
-            Profile = profile?.Name,
-            IsCluster = settings.Broker.IsCluster ? true : null,
-            Hardware = hardware,
-            Limits = LimitsOf(settings),
-            Runtimes = _runtimes,
-            Kinds = host.Roles.Kinds.All is { Count: > 0 } kinds ? kinds : null,
-            Programs = [.. host.Roles.Names.Where(program => AgentPolicy.Allows(policy.Programs, program))],
-            Datasets =
-            [
-                .. settings.Datasets.Values.Select(dataset => new DatasetOnBoard(dataset.Id.Value, Rows: null, dataset.Labels.Count > 0 ? dataset.Labels : null)),
-                .. collected.Where(dataset => !settings.Datasets.ContainsKey(dataset.Key)).Select(dataset => new DatasetOnBoard(dataset.Key.Value, dataset.Value)),
-            ],
-            DatasetCount = settings.Datasets.Count + collected.Keys.Count(id => !settings.Datasets.ContainsKey(id)),
-            Labels = settings.Labels,
-            LostState = LostState,
-            StateFault = StateFault(),
-            Notify = Webhooks(),
+            Birth = new AgentBirth
+            {
+                Agent = settings.Name,
+                Incarnation = 0,
+                Version = Version(),
+                Profile = profile?.Name,
+                IsCluster = settings.Broker.IsCluster ? true : null,
+                Hardware = hardware,
+                Limits = LimitsOf(settings),
+                Runtimes = _runtimes,
+                Kinds = host.Roles.Kinds.All is { Count: > 0 } kinds ? kinds : null,
+                Programs = [.. host.Roles.Names.Where(program => AgentPolicy.Allows(policy.Programs, program))],
+                Datasets =
+                [
+                    .. settings.Datasets.Values.Select(dataset => new DatasetOnBoard(
+                        dataset.Id.Value,
+                        Rows: null,
+                        dataset.Labels.Count > 0 ? dataset.Labels : null
+                    )),
+                    .. collected
+                        .Where(dataset => !settings.Datasets.ContainsKey(dataset.Key))
+                        .Select(dataset => new DatasetOnBoard(dataset.Key.Value, dataset.Value)),
+                ],
+                DatasetCount = settings.Datasets.Count + collected.Keys.Count(id => !settings.Datasets.ContainsKey(id)),
+                Labels = settings.Labels,
+                LostState = LostState,
+                StateFault = StateFault(),
+                Notify = Webhooks(),
 
-            // A line can quote a sensor's value, which an owner without 'history' keeps on the device.
-            Log = LimitsOf(settings).IsMetered is true || policy.History == false ? null : Log?.Lines,
-        },
-        Datasets = settings.Datasets,
-        Collected = collected.Keys.ToHashSet(),
-        Config = report,
-    };
+                // A line can quote a sensor's value, which an owner without 'history' keeps on the device.
+                Log = LimitsOf(settings).IsMetered is true || policy.History == false ? null : Log?.Lines,
+            },
+            Datasets = settings.Datasets,
+            Collected = collected.Keys.ToHashSet(),
+            Config = report,
+        };
 
     /// <summary>The least of hardware, profile, configuration and policy.</summary>
     public AgentLimits LimitsOf(AgentSettings settings)
@@ -81,13 +92,17 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
     public MqttOptions MqttOf(AgentSettings settings)
     {
         var broker = settings.Broker;
-var limits = LimitsOf(settings);
-var transfer = new TransferOptions { AssemblyFolder = Path.Combine(settings.State, "incoming") };
+        var limits = LimitsOf(settings);
+        var transfer = new TransferOptions { AssemblyFolder = Path.Combine(settings.State, "incoming") };
         transfer.WindowBytes = Math.Min(settings.Transfer.WindowBytes ?? transfer.WindowBytes, limits.WindowBytes ?? int.MaxValue);
-        transfer.ChunkBytes = Math.Min(settings.Transfer.ChunkBytes ?? transfer.ChunkBytes, Math.Min(transfer.WindowBytes, (limits.LargestPacketBytes ?? int.MaxValue) / 2));
-        var keepAlive = broker.IsCluster && limits.IsMetered is not true
-            ? MqttOptions.ClusterKeepAliveSeconds
-            : profile?.KeepAliveSeconds ?? MqttOptions.UsualKeepAliveSeconds;
+        transfer.ChunkBytes = Math.Min(
+            settings.Transfer.ChunkBytes ?? transfer.ChunkBytes,
+            Math.Min(transfer.WindowBytes, (limits.LargestPacketBytes ?? int.MaxValue) / 2)
+        );
+        var keepAlive =
+            broker.IsCluster && limits.IsMetered is not true
+                ? MqttOptions.ClusterKeepAliveSeconds
+                : profile?.KeepAliveSeconds ?? MqttOptions.UsualKeepAliveSeconds;
         return new MqttOptions
         {
             Brokers = broker.Url,

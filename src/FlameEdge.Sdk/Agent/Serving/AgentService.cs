@@ -25,15 +25,23 @@ namespace FlameEdge.Agent.Serving;
 /// <param name="setLogLevel">Takes the configured level, which may change at any time; null where the host sets it.</param>
 /// <param name="notifier">Whoever watches the service, such as the service manager.</param>
 /// <param name="time">The clock.</param>
-internal sealed partial class AgentService(HostParts host, AgentConfiguration local, ILoggerFactory loggers, Action<LogLevel>? setLogLevel, IServiceSigns notifier, TimeProvider time) : BackgroundService
+internal sealed partial class AgentService(
+    HostParts host,
+    AgentConfiguration local,
+    ILoggerFactory loggers,
+    Action<LogLevel>? setLogLevel,
+    IServiceSigns notifier,
+    TimeProvider time
+) : BackgroundService
 {
     // Well below the service manager's patience.
     private static readonly TimeSpan s_betweenSigns = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_diskPause = TimeSpan.FromSeconds(30);
     private readonly ILogger _logger = loggers.CreateLogger<AgentService>();
     private readonly RecentLog _recent = new(time);
-    private readonly Channel<AgentConfiguration> _locals =
-        Channel.CreateBounded<AgentConfiguration>(new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest });
+    private readonly Channel<AgentConfiguration> _locals = Channel.CreateBounded<AgentConfiguration>(
+        new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
+    );
 
     /// <summary>Replaces the local configuration while the agent runs. Only keys that the broker could set too take effect.</summary>
     public void Change(AgentConfiguration configuration) => _locals.Writer.TryWrite(configuration);
@@ -59,7 +67,12 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
 
         // Before the broker is looked for: stored messages do not need it.
         await using var webhooks = await Notifier.StartAsync(
-            settings.Notify, state, loggers.CreateLogger<Notifier>(), time, CancellationToken.None);
+            settings.Notify,
+            state,
+            loggers.CreateLogger<Notifier>(),
+            time,
+            CancellationToken.None
+        );
         var parts = new AgentParts(host, policy, ProfileFile.Read(settings.Profile), Hardware.Measure(settings.State))
         {
             LostState = LiteDbStateStore.LossIn(folder),
@@ -76,11 +89,24 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             mqtt.RenewalFolder = Path.Combine(settings.State, RenewedFiles.FolderName);
             await using var session = await ConnectAsync(mqtt, new AgentId(settings.Name), stoppingToken);
             await using var datasets = new AgentDatasets(
-                session, state, settings.DataFolder, time, ReportTelemetry, lastActive, sendsHistory: policy.History != false, webhooks);
+                session,
+                state,
+                settings.DataFolder,
+                time,
+                ReportTelemetry,
+                lastActive,
+                sendsHistory: policy.History != false,
+                webhooks
+            );
             await datasets.ApplyAsync(present, parts.LimitsOf(present), stoppingToken);
             var budget = await ByteBudget.OpenAsync(state, time, () => session.Traffic.Bytes + session.DirectTraffic.Bytes, stoppingToken);
             FleetAgent? agent = null;
-            var gates = new AgentGates(policy, budget, new GateSources { StateFolder = settings.State, Running = () => agent?.Running ?? [] }, time);
+            var gates = new AgentGates(
+                policy,
+                budget,
+                new GateSources { StateFolder = settings.State, Running = () => agent?.Running ?? [] },
+                time
+            );
             gates.Keep(parts.LimitsOf(present));
             var patient = PatientOf(state, session, hasJoined: () => agent?.Incarnation > 0);
             agent = new FleetAgent(SetupOf(parts, rules, config, session, patient, datasets, gates, budget, stoppingToken));
@@ -95,10 +121,23 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         }
     }
 
-    private async Task RunAsync(FleetAgent agent, MqttSession session, RemoteConfiguration config, AgentParts parts, AgentDatasets datasets, AgentGates gates, CancellationToken stoppingToken)
+    private async Task RunAsync(
+        FleetAgent agent,
+        MqttSession session,
+        RemoteConfiguration config,
+        AgentParts parts,
+        AgentDatasets datasets,
+        AgentGates gates,
+        CancellationToken stoppingToken
+    )
     {
         var watch = new ProgressWatch(
-            notifier, () => agent.SinceTurn, () => session.IsConnected ? session.Silence : null, () => StatusOf(agent, session), time);
+            notifier,
+            () => agent.SinceTurn,
+            () => session.IsConnected ? session.Silence : null,
+            () => StatusOf(agent, session),
+            time
+        );
         await TaskGroup.RunAsync(
             stoppingToken,
             agent.RunAsync,
@@ -106,7 +145,8 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
             token => config.FollowAsync(_locals.Reader, present => ApplyAsync(agent, parts, present, datasets, gates, token), token),
             token => datasets.RunAsync(() => Tell(agent, parts, config.Present, datasets), token),
             token => ReportFaultsAsync(parts, () => Tell(agent, parts, config.Present, datasets), token),
-            token => WatchAsync(agent, session, watch, token));
+            token => WatchAsync(agent, session, watch, token)
+        );
     }
 
     private PatientStateStore PatientOf(WatchedStateStore state, MqttSession session, Func<bool> hasJoined)
@@ -136,11 +176,11 @@ internal sealed partial class AgentService(HostParts host, AgentConfiguration lo
         {
             await Task.Delay(s_betweenSigns, time, cancellationToken);
             var fault = parts.StateFault();
-var reports = parts.Webhooks();
+            var reports = parts.Webhooks();
             if (_recent.TryRenew() || fault != reported || !WebhookReports.AreSame(reports, webhooks))
             {
                 reported = fault;
-webhooks = reports;
+                webhooks = reports;
                 changed();
             }
         }
@@ -160,7 +200,14 @@ webhooks = reports;
         }
     }
 
-    private async Task ApplyAsync(FleetAgent agent, AgentParts parts, TopicConfiguration present, AgentDatasets datasets, AgentGates gates, CancellationToken cancellationToken)
+    private async Task ApplyAsync(
+        FleetAgent agent,
+        AgentParts parts,
+        TopicConfiguration present,
+        AgentDatasets datasets,
+        AgentGates gates,
+        CancellationToken cancellationToken
+    )
     {
         var settings = present.Configuration.Settings;
         setLogLevel?.Invoke(settings.LogLevel);
@@ -202,8 +249,8 @@ webhooks = reports;
         string[] unlabelled =
         [
             .. from source in present.Configuration.Settings.Telemetry.Sources
-               where source.Classes.Count > 0 && datasets.Figures.ContainsKey(source.Name) && !facts.Collected.Contains(new(source.Name))
-               select source.Name,
+            where source.Classes.Count > 0 && datasets.Figures.ContainsKey(source.Name) && !facts.Collected.Contains(new(source.Name))
+            select source.Name,
         ];
         var birth = facts.Birth with { Telemetry = datasets.Figures, Unlabelled = unlabelled.Length > 0 ? unlabelled : null };
         return datasets.Figures.Count == 0 ? facts : facts with { Birth = birth, Alert = datasets.Alert };
@@ -231,7 +278,11 @@ webhooks = reports;
                 }
 
                 notifier.Status($"waiting for the broker: {said}");
-                for (var left = pause.After(isRefused: exception.InnerException is MqttRefusedException); left > TimeSpan.Zero; left -= s_betweenSigns)
+                for (
+                    var left = pause.After(isRefused: exception.InnerException is MqttRefusedException);
+                    left > TimeSpan.Zero;
+                    left -= s_betweenSigns
+                )
                 {
                     notifier.Alive(); // This loop is the one that turns now.
                     await Task.Delay(s_betweenSigns, time, cancellationToken);
@@ -241,8 +292,16 @@ webhooks = reports;
     }
 
     private FleetAgentSetup SetupOf(
-        AgentParts parts, PolicyWatch rules, RemoteConfiguration config, MqttSession session,
-        PatientStateStore state, AgentDatasets datasets, AgentGates gates, ByteBudget budget, CancellationToken stoppingToken)
+        AgentParts parts,
+        PolicyWatch rules,
+        RemoteConfiguration config,
+        MqttSession session,
+        PatientStateStore state,
+        AgentDatasets datasets,
+        AgentGates gates,
+        ByteBudget budget,
+        CancellationToken stoppingToken
+    )
     {
         var settings = local.Settings;
         return new FleetAgentSetup

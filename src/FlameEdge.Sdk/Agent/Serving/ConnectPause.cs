@@ -14,7 +14,10 @@ internal sealed class ConnectPause
     public TimeSpan After(bool isRefused)
     {
         var pause = isRefused ? _next : s_shortest;
-        _next = isRefused && 2 * pause < s_longest ? 2 * pause : isRefused ? s_longest : s_shortest;
+        _next =
+            isRefused && 2 * pause < s_longest ? 2 * pause
+            : isRefused ? s_longest
+            : s_shortest;
         return pause;
     }
 }

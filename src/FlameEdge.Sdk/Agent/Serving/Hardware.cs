@@ -12,18 +12,20 @@ internal static class Hardware
 
     /// <summary>The device's figures.</summary>
     /// <param name="stateFolder">Where state is kept; it exists.</param>
-    public static HardwareFacts Measure(string stateFolder) => new()
-    {
-        Architecture = RuntimeInformation.ProcessArchitecture.ToString().ToLowerInvariant(),
-        Cores = Environment.ProcessorCount,
-        MemoryBytes = Math.Min(MainMemory(), ServiceLimit()),
-        FreeStorageBytes = FreeStorage(stateFolder),
-        Model = Text("/proc/device-tree/model") ?? Text("/sys/class/dmi/id/product_name"),
-        System = SystemName(),
-    };
+    public static HardwareFacts Measure(string stateFolder) =>
+        new()
+        {
+            Architecture = RuntimeInformation.ProcessArchitecture.ToString().ToLowerInvariant(),
+            Cores = Environment.ProcessorCount,
+            MemoryBytes = Math.Min(MainMemory(), ServiceLimit()),
+            FreeStorageBytes = FreeStorage(stateFolder),
+            Model = Text("/proc/device-tree/model") ?? Text("/sys/class/dmi/id/product_name"),
+            System = SystemName(),
+        };
 
     private static long MainMemory() =>
-        Lines("/proc/meminfo").FirstOrDefault(line => line.StartsWith("MemTotal:", StringComparison.Ordinal)) is { } line && long.TryParse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture, out var kilobytes)
+        Lines("/proc/meminfo").FirstOrDefault(line => line.StartsWith("MemTotal:", StringComparison.Ordinal)) is { } line
+        && long.TryParse(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)[1], CultureInfo.InvariantCulture, out var kilobytes)
             ? kilobytes * 1024
             : GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
@@ -56,9 +58,13 @@ internal static class Hardware
     }
 
     private static string? SystemName() =>
-        Lines("/etc/os-release").FirstOrDefault(line => line.StartsWith("PRETTY_NAME=", StringComparison.Ordinal))?["PRETTY_NAME=".Length..].Trim('"') ?? RuntimeInformation.OSDescription;
+        Lines("/etc/os-release")
+            .FirstOrDefault(line => line.StartsWith("PRETTY_NAME=", StringComparison.Ordinal))
+            ?["PRETTY_NAME=".Length..].Trim('"')
+        ?? RuntimeInformation.OSDescription;
 
-    private static string? Text(string path) => First(path)?.Trim('\0', ' ') is { Length: > 0 } text ? text[..Math.Min(text.Length, LongestText)] : null;
+    private static string? Text(string path) =>
+        First(path)?.Trim('\0', ' ') is { Length: > 0 } text ? text[..Math.Min(text.Length, LongestText)] : null;
 
     private static string? First(string path) => Lines(path) is [var first, ..] ? first : null;
 

@@ -13,13 +13,17 @@ internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
     // Files that a job names are looked for in the data folder, unless their path is a full one.
     private readonly string _root = Path.GetFullPath(path);
 
-    public IReadOnlyList<JobKey> List() => !Directory.Exists(_root) ? [] :
-    [
-        .. Directory.EnumerateDirectories(_root)
-            .Select(path => Path.GetFileName(path).Split('.'))
-            .Where(parts => parts.Length == 2)
-            .Select(parts => new JobKey(new JobId(parts[0]), parts[1])),
-    ];
+    public IReadOnlyList<JobKey> List() =>
+        !Directory.Exists(_root)
+            ? []
+            :
+            [
+                .. Directory
+                    .EnumerateDirectories(_root)
+                    .Select(path => Path.GetFileName(path).Split('.'))
+                    .Where(parts => parts.Length == 2)
+                    .Select(parts => new JobKey(new JobId(parts[0]), parts[1])),
+            ];
 
     public IStateStore Open(JobKey job) => LiteDbStateStore.Open(Path.Combine(FolderOf(job), "state"), logger);
 
@@ -32,7 +36,10 @@ internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new StateException($"the folder {folder} cannot be made: {exception.Message.TrimEnd('.')}. Free space, or give the agent write access.", exception);
+            throw new StateException(
+                $"the folder {folder} cannot be made: {exception.Message.TrimEnd('.')}. Free space, or give the agent write access.",
+                exception
+            );
         }
 
         return Path.Combine(folder, name);

@@ -12,16 +12,18 @@ internal sealed class LinuxVitals(TimeProvider time) : IDeviceVitals
     public DeviceVitals Measure() => new(Resident(), Processor(), Temperature());
 
     private static long? Resident() =>
-        Read("/proc/self/statm")?.Split(' ') is [_, var pages, ..] && long.TryParse(pages, CultureInfo.InvariantCulture, out var count) ? count * Environment.SystemPageSize : null;
+        Read("/proc/self/statm")?.Split(' ') is [_, var pages, ..] && long.TryParse(pages, CultureInfo.InvariantCulture, out var count)
+            ? count * Environment.SystemPageSize
+            : null;
 
     private double? Processor()
     {
         var now = time.GetTimestamp();
-var total = Environment.CpuUsage.TotalTime;
+        var total = Environment.CpuUsage.TotalTime;
         var passed = time.GetElapsedTime(_asked, now);
         var share = passed > TimeSpan.Zero ? Math.Clamp((total - _used) / passed / Environment.ProcessorCount, 0, 1) : (double?)null;
         _asked = now;
-_used = total;
+        _used = total;
         return share;
     }
 
@@ -29,9 +31,14 @@ _used = total;
     private static double? Temperature()
     {
         double? hottest = null;
-        foreach (var zone in Directory.Exists("/sys/class/thermal") ? Directory.EnumerateDirectories("/sys/class/thermal", "thermal_zone*") : [])
+        foreach (
+            var zone in Directory.Exists("/sys/class/thermal") ? Directory.EnumerateDirectories("/sys/class/thermal", "thermal_zone*") : []
+        )
         {
-            if (long.TryParse(Read(Path.Combine(zone, "temp"))?.Trim(), CultureInfo.InvariantCulture, out var thousandths) && thousandths is > 0 and < 200_000)
+            if (
+                long.TryParse(Read(Path.Combine(zone, "temp"))?.Trim(), CultureInfo.InvariantCulture, out var thousandths)
+                && thousandths is > 0 and < 200_000
+            )
             {
                 hottest = Math.Max(hottest ?? double.MinValue, thousandths / 1000.0);
             }

@@ -11,7 +11,8 @@ namespace FlameEdge.Agent.Serving;
 /// <param name="time">The clock.</param>
 /// <param name="logger">Gets a line when the waiting begins, and one when it ends.</param>
 /// <param name="isWaiting">Told before each further attempt, for a watchdog.</param>
-internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider time, ILogger logger, Action? isWaiting = null) : IStateStore
+internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider time, ILogger logger, Action? isWaiting = null)
+    : IStateStore
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
 
@@ -33,7 +34,8 @@ internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider 
                 await inner.CommitAsync(changes, cancellationToken);
                 return true;
             },
-            cancellationToken);
+            cancellationToken
+        );
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
@@ -82,7 +84,8 @@ internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider 
 
         public ValueTask<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken) => blobs.ReadAsync(hash, cancellationToken);
 
-        public ValueTask<BlobContent?> OpenAsync(string hash, CancellationToken cancellationToken) => blobs.OpenAsync(hash, cancellationToken);
+        public ValueTask<BlobContent?> OpenAsync(string hash, CancellationToken cancellationToken) =>
+            blobs.OpenAsync(hash, cancellationToken);
 
         public ValueTask DeleteAsync(string hash, CancellationToken cancellationToken) => blobs.DeleteAsync(hash, cancellationToken);
 

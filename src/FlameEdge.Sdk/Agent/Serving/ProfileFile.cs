@@ -7,7 +7,12 @@ namespace FlameEdge.Agent.Serving;
 /// <summary>Finds the firmware profile an agent keeps to.</summary>
 internal static class ProfileFile
 {
-    private static readonly string[] s_folders = [Path.Combine(AppContext.BaseDirectory, "firmware-profiles"), "/usr/share/flameedge/firmware-profiles", "/etc/flameedge/firmware-profiles"];
+    private static readonly string[] s_folders =
+    [
+        Path.Combine(AppContext.BaseDirectory, "firmware-profiles"),
+        "/usr/share/flameedge/firmware-profiles",
+        "/etc/flameedge/firmware-profiles",
+    ];
 
     /// <summary>The profile; null where none is named.</summary>
     /// <param name="name">A file, or the name of a class.</param>
@@ -25,8 +30,13 @@ internal static class ProfileFile
         }
 
         // A class has a folder of its own; a publish for one class puts its profile right beside the program.
-        var places = s_folders.Select(folder => Path.Combine(folder, name, "profile.json")).Prepend(Path.Combine(AppContext.BaseDirectory, "profile.json")).Where(File.Exists);
+        var places = s_folders
+            .Select(folder => Path.Combine(folder, name, "profile.json"))
+            .Prepend(Path.Combine(AppContext.BaseDirectory, "profile.json"))
+            .Where(File.Exists);
         return places.Select(FirmwareProfile.Read).FirstOrDefault(profile => profile.Name == name)
-            ?? throw new TopologyException($"there is no firmware profile '{name}' in {string.Join(", ", s_folders)}; give the path of its profile.json");
+            ?? throw new TopologyException(
+                $"there is no firmware profile '{name}' in {string.Join(", ", s_folders)}; give the path of its profile.json"
+            );
     }
 }

@@ -39,7 +39,7 @@ internal sealed class RecentLog(TimeProvider time)
             }
 
             Lines = _newest;
-_renewed = time.GetTimestamp();
+            _renewed = time.GetTimestamp();
             return true;
         }
     }

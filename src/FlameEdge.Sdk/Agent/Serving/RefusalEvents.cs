@@ -29,7 +29,12 @@ internal sealed class RefusalEvents(Func<byte[], CancellationToken, Task> post, 
             return;
         }
 
-        var happened = new JsonObject { ["event"] = "refused", ["topic"] = topic, ["why"] = why };
+        var happened = new JsonObject
+        {
+            ["event"] = "refused",
+            ["topic"] = topic,
+            ["why"] = why,
+        };
         if (_leftOut > 0)
         {
             happened["count"] = _leftOut;

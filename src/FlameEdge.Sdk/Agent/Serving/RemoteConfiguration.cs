@@ -58,7 +58,12 @@ internal sealed class RemoteConfiguration
     /// <param name="cancellationToken">Ends it.</param>
     public async Task RunAsync(IBulletin bulletin, Func<TopicConfiguration, Task> changed, CancellationToken cancellationToken)
     {
-        await foreach (var notice in bulletin.WatchAsync(BulletinTopic.OfFleet(new AgentId(_local.Settings.Name), BulletinKind.Config), cancellationToken))
+        await foreach (
+            var notice in bulletin.WatchAsync(
+                BulletinTopic.OfFleet(new AgentId(_local.Settings.Name), BulletinKind.Config),
+                cancellationToken
+            )
+        )
         {
             using var held = await _changing.EnterAsync(cancellationToken);
             await changed(Take(notice));
@@ -70,7 +75,10 @@ internal sealed class RemoteConfiguration
     /// <param name="changed">Gets what holds from then on.</param>
     /// <param name="cancellationToken">Ends it.</param>
     public async Task FollowAsync(
-        ChannelReader<AgentConfiguration> locals, Func<TopicConfiguration, Task> changed, CancellationToken cancellationToken)
+        ChannelReader<AgentConfiguration> locals,
+        Func<TopicConfiguration, Task> changed,
+        CancellationToken cancellationToken
+    )
     {
         await foreach (var next in locals.ReadAllAsync(cancellationToken))
         {
@@ -124,7 +132,11 @@ internal sealed class RemoteConfiguration
             : null;
     }
 
-    private long KeptNumber() => File.Exists(_numberFile) && long.TryParse(File.ReadAllText(_numberFile), NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
+    private long KeptNumber() =>
+        File.Exists(_numberFile)
+        && long.TryParse(File.ReadAllText(_numberFile), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
+            ? number
+            : 0;
 
     private AcceptedSignature? KeptSignature() =>
         File.Exists(_signatureFile) && File.ReadAllText(_signatureFile).Split(' ', 2) is [var hash, var signer] ? new(signer, hash) : null;
@@ -141,7 +153,10 @@ internal sealed class RemoteConfiguration
     {
         if (signature is { Signer: { } signer, Number: var number } && _rules.Present.MayOperate(signer) && number > KeptNumber())
         {
-            DurableFile.Write(_numberFile, new ReadOnlySequence<byte>(Encoding.ASCII.GetBytes(number.ToString(CultureInfo.InvariantCulture))));
+            DurableFile.Write(
+                _numberFile,
+                new ReadOnlySequence<byte>(Encoding.ASCII.GetBytes(number.ToString(CultureInfo.InvariantCulture)))
+            );
         }
     }
 
@@ -156,7 +171,20 @@ internal sealed class RemoteConfiguration
         }
         catch (StateException exception)
         {
-            Present = Present with { Report = Present.Report with { Refused = [.. Present.Report.Refused, new(TopicConfiguration.Whole, $"it is in force, but could not be stored for a start without the broker: {exception.Message}")] } };
+            Present = Present with
+            {
+                Report = Present.Report with
+                {
+                    Refused =
+                    [
+                        .. Present.Report.Refused,
+                        new(
+                            TopicConfiguration.Whole,
+                            $"it is in force, but could not be stored for a start without the broker: {exception.Message}"
+                        ),
+                    ],
+                },
+            };
         }
     }
 

@@ -22,13 +22,23 @@ internal sealed class StartAlert(MqttSession session, TimeProvider time)
             return;
         }
 
-        var state = new AgentState { Agent = session.Agent.Value, Incarnation = 0, State = AgentCondition.Alert, Reason = why };
+        var state = new AgentState
+        {
+            Agent = session.Agent.Value,
+            Incarnation = 0,
+            State = AgentCondition.Alert,
+            Reason = why,
+        };
         var topic = BulletinTopic.OfFleet(session.Agent, BulletinKind.State);
         _postedAfter = session.LastLoss;
         try
         {
             _isPosted = await Deadline.TryAsync(
-                s_postLimit, time, token => session.Bulletin.PostAsync(topic, NoticeSize.Fit(state), token), cancellationToken);
+                s_postLimit,
+                time,
+                token => session.Bulletin.PostAsync(topic, NoticeSize.Fit(state), token),
+                cancellationToken
+            );
         }
         catch (Diagnostics.ChannelException)
         {

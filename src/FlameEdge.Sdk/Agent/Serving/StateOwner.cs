@@ -8,7 +8,12 @@ internal static class StateOwner
     private const string OwnerFile = "agent.owner";
     private const string FormerFolder = "former";
 
-    private static readonly string[] s_identities = ["/etc/machine-id", "/proc/device-tree/serial-number", "/sys/class/dmi/id/product_uuid"];
+    private static readonly string[] s_identities =
+    [
+        "/etc/machine-id",
+        "/proc/device-tree/serial-number",
+        "/sys/class/dmi/id/product_uuid",
+    ];
 
     // All that an agent stores. Its data folder stays: it came with the disk on purpose, or is empty.
     private static readonly string[] s_stored = ["agent", "jobs", "results", "incoming", "config.json", "config.number", "config.signed"];
@@ -36,7 +41,9 @@ internal static class StateOwner
                 File.WriteAllText(file, $"{name}\n{machine}");
             }
 
-            return aside is null ? null : $"the state folder is a copy of that of '{owner[0]}' on another machine: its content was moved to {aside}";
+            return aside is null
+                ? null
+                : $"the state folder is a copy of that of '{owner[0]}' on another machine: its content was moved to {aside}";
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {

@@ -43,7 +43,8 @@ internal sealed class TelemetryReporter(TimeProvider time)
         lock (_gate)
         {
             // The first messages are reported at the next update: half a burst would be shown for a minute.
-            _hasBegun = _latest.Values.Any(static dataset => dataset.Messages > 0 || dataset.Fault is not null)
+            _hasBegun =
+                _latest.Values.Any(static dataset => dataset.Messages > 0 || dataset.Fault is not null)
                 || _announced.Values.Any(static dataset => dataset.Blind is not null);
             _latest = figures;
 
@@ -60,7 +61,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
             }
 
             _announced = figures;
-_announcedAt = time.GetTimestamp();
+            _announcedAt = time.GetTimestamp();
             return true;
         }
     }
@@ -70,7 +71,10 @@ _announcedAt = time.GetTimestamp();
     {
         lock (_gate)
         {
-            if (_latest.Count == 0 || (_sentAt is { } last ? time.GetElapsedTime(last) < s_interval : !_hasBegun && time.GetElapsedTime(_started) < s_interval))
+            if (
+                _latest.Count == 0
+                || (_sentAt is { } last ? time.GetElapsedTime(last) < s_interval : !_hasBegun && time.GetElapsedTime(_started) < s_interval)
+            )
             {
                 return null;
             }

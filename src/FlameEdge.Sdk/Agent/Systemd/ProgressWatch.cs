@@ -8,7 +8,13 @@ namespace FlameEdge.Agent.Systemd;
 /// <param name="silence">Time since the broker's last word; null while not connected, which is no fault of ours.</param>
 /// <param name="status">One line for people.</param>
 /// <param name="time">The clock.</param>
-internal sealed class ProgressWatch(IServiceSigns notifier, Func<TimeSpan> sinceTurn, Func<TimeSpan?> silence, Func<string> status, TimeProvider time)
+internal sealed class ProgressWatch(
+    IServiceSigns notifier,
+    Func<TimeSpan> sinceTurn,
+    Func<TimeSpan?> silence,
+    Func<string> status,
+    TimeProvider time
+)
 {
     private static readonly TimeSpan s_unwatched = TimeSpan.FromSeconds(10);
 

@@ -24,14 +24,18 @@ internal sealed class SystemdNotifier : IServiceSigns, IDisposable
 
         _manager = new UnixDomainSocketEndPoint(address[0] == '@' ? "\0" + address[1..] : address);
         _socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified);
-        Watchdog = long.TryParse(watchdogMicroseconds, NumberStyles.None, CultureInfo.InvariantCulture, out var bound) && bound > 0 ? TimeSpan.FromMicroseconds(bound) : null;
+        Watchdog =
+            long.TryParse(watchdogMicroseconds, NumberStyles.None, CultureInfo.InvariantCulture, out var bound) && bound > 0
+                ? TimeSpan.FromMicroseconds(bound)
+                : null;
     }
 
     /// <summary>Without a sign of life for so long the manager ends this process; null where it does not watch.</summary>
     public TimeSpan? Watchdog { get; }
 
     /// <summary>The notifier this process was started with.</summary>
-    public static SystemdNotifier OfEnvironment() => new(Environment.GetEnvironmentVariable("NOTIFY_SOCKET"), Environment.GetEnvironmentVariable("WATCHDOG_USEC"));
+    public static SystemdNotifier OfEnvironment() =>
+        new(Environment.GetEnvironmentVariable("NOTIFY_SOCKET"), Environment.GetEnvironmentVariable("WATCHDOG_USEC"));
 
     /// <summary>It runs.</summary>
     public void Ready() => Send("READY=1");

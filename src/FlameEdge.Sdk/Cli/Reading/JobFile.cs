@@ -13,6 +13,10 @@ public static class JobFile
     /// <param name="sets">Overrides, each <c>name=value</c>.</param>
     /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
     /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
-    public static JobReading Read(string path, IReadOnlyList<string> sets, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null) =>
-        s_source.Read(path, sets, programs, rolesHere);
+    public static JobReading Read(
+        string path,
+        IReadOnlyList<string> sets,
+        IReadOnlySet<string>? programs,
+        IReadOnlySet<RoleName>? rolesHere = null
+    ) => s_source.Read(path, sets, programs, rolesHere);
 }

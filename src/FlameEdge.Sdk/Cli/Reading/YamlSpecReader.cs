@@ -32,12 +32,25 @@ public static class YamlSpecReader
         }
         catch (YamlException exception)
         {
-            problems.Add(At(file, exception.Start), $"malformed YAML: {exception.Message.ReplaceLineEndings(" ").TrimEnd('.')}; correct the text here or just before");
+            problems.Add(
+                At(file, exception.Start),
+                $"malformed YAML: {exception.Message.ReplaceLineEndings(" ").TrimEnd('.')}; correct the text here or just before"
+            );
         }
-        catch (Exception exception) when (exception is ArgumentException or InvalidOperationException or FormatException or OverflowException or IndexOutOfRangeException)
+        catch (Exception exception)
+            when (exception
+                    is ArgumentException
+                        or InvalidOperationException
+                        or FormatException
+                        or OverflowException
+                        or IndexOutOfRangeException
+            )
         {
             // The scanner lets a few broken texts (half escapes, odd directives) escape as other exceptions, without a position.
-            problems.Add(new SpecPosition(file), $"malformed YAML: {exception.Message.ReplaceLineEndings(" ").TrimEnd('.')}; correct the text");
+            problems.Add(
+                new SpecPosition(file),
+                $"malformed YAML: {exception.Message.ReplaceLineEndings(" ").TrimEnd('.')}; correct the text"
+            );
         }
 
         return null;
@@ -47,13 +60,21 @@ public static class YamlSpecReader
     private static int LineWithOddBlank(string text, YamlException exception)
     {
         var number = 0;
-var isTab = exception.Message.Contains("tab", StringComparison.Ordinal);
+        var isTab = exception.Message.Contains("tab", StringComparison.Ordinal);
         foreach (var line in text.AsSpan().EnumerateLines())
         {
             number++;
             var content = line.TrimStart(" \t\u00a0");
             var indent = line[..^content.Length];
-            if (content is not ([] or ['#', ..]) && (isTab ? indent.Contains('\t') : number <= exception.End.Line && (indent.Contains('\u00a0') || content.Contains(":\u00a0", StringComparison.Ordinal))))
+            if (
+                content is not ([] or ['#', ..])
+                && (
+                    isTab
+                        ? indent.Contains('\t')
+                        : number <= exception.End.Line
+                            && (indent.Contains('\u00a0') || content.Contains(":\u00a0", StringComparison.Ordinal))
+                )
+            )
             {
                 return number;
             }
@@ -62,7 +83,8 @@ var isTab = exception.Message.Contains("tab", StringComparison.Ordinal);
         return 0;
     }
 
-    private const string OddBlank = "this line has a tab or a no-break space (as web pages have) where YAML takes plain spaces only; write spaces in its place";
+    private const string OddBlank =
+        "this line has a tab or a no-break space (as web pages have) where YAML takes plain spaces only; write spaces in its place";
 
     private static SpecPosition At(string file, Mark mark) => new(file, (int)mark.Line, (int)mark.Column);
 

@@ -11,7 +11,9 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
     private readonly PlacementDictionary _placement;
     private readonly Mailbox _mailbox;
     private readonly Lock _gate = new();
-    private readonly SortedDictionary<WorkerId, Presence> _peers = new(Comparer<WorkerId>.Create(static (left, right) => string.CompareOrdinal(left.Value, right.Value)));
+    private readonly SortedDictionary<WorkerId, Presence> _peers = new(
+        Comparer<WorkerId>.Create(static (left, right) => string.CompareOrdinal(left.Value, right.Value))
+    );
     private readonly Dictionary<MessageKind, CancellationTokenSource> _repairs = [];
     private readonly List<Task> _laggards = [];
     private CancellationTokenSource _joined = new();
@@ -243,7 +245,10 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
     {
         if (_isFenced)
         {
-            throw new ChannelException($"a newer run of worker {Endpoint.Self} has joined {Endpoint.Channel}; stop this one") { Fault = ChannelFault.Fenced };
+            throw new ChannelException($"a newer run of worker {Endpoint.Self} has joined {Endpoint.Channel}; stop this one")
+            {
+                Fault = ChannelFault.Fenced,
+            };
         }
     }
 
@@ -284,7 +289,10 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
     }
 
     private ChannelException Gone(WorkerId worker) =>
-        new($"worker {worker} is not on channel {Endpoint.Channel} of job {Endpoint.Job}; wait until it joins") { Fault = ChannelFault.PeerLeft };
+        new($"worker {worker} is not on channel {Endpoint.Channel} of job {Endpoint.Job}; wait until it joins")
+        {
+            Fault = ChannelFault.PeerLeft,
+        };
 
     private sealed record Presence(Peer Peer, MemoryChannel Channel, CancellationToken Present);
 

@@ -27,8 +27,9 @@ internal sealed class MemoryGroup
     }
 
     /// <summary>Those whom a worker may meet. One of many trainers does not look at the others.</summary>
-    public IEnumerable<MemoryChannel> Opposite(MemoryChannel member) => _byRole
-        .Where(side => side.Key != member.Endpoint.Role || side.Key == member.Endpoint.OtherRole)
-        .SelectMany(static side => side.Value.Values)
-        .Where(other => other != member);
+    public IEnumerable<MemoryChannel> Opposite(MemoryChannel member) =>
+        _byRole
+            .Where(side => side.Key != member.Endpoint.Role || side.Key == member.Endpoint.OtherRole)
+            .SelectMany(static side => side.Value.Values)
+            .Where(other => other != member);
 }

@@ -66,15 +66,22 @@ public sealed partial class PresenceJson : JsonSerializerContext
     private const long MostSamples = 1L << 43;
 
     /// <summary>The note in <paramref name="json"/>; null where it is none.</summary>
-    public static AliveNote? ReadAlive(ReadOnlySpan<byte> json) => Read(json, Default.AliveNote) is { Session: not null, State: not null, Connection: >= 0 } note ? note : null;
+    public static AliveNote? ReadAlive(ReadOnlySpan<byte> json) =>
+        Read(json, Default.AliveNote) is { Session: not null, State: not null, Connection: >= 0 } note ? note : null;
 
     /// <summary>The note in <paramref name="json"/>; null where it is none.</summary>
-    public static HereNote? ReadHere(ReadOnlySpan<byte> json) => Read(json, Default.HereNote) is { Session: not null, Incarnation: > 0, Samples: >= 0 and <= MostSamples } note
-        ? note with { Peer = note.Peer is { IsUsable: true } peer ? peer : null, Replica = note.Replica is { IsUsable: true } replica ? replica : null }
-        : null;
+    public static HereNote? ReadHere(ReadOnlySpan<byte> json) =>
+        Read(json, Default.HereNote) is { Session: not null, Incarnation: > 0, Samples: >= 0 and <= MostSamples } note
+            ? note with
+            {
+                Peer = note.Peer is { IsUsable: true } peer ? peer : null,
+                Replica = note.Replica is { IsUsable: true } replica ? replica : null,
+            }
+            : null;
 
     /// <summary>Whom an update was given to, as it was written down; null where it is none.</summary>
-    public static GivenUpdate? ReadGiven(ReadOnlySpan<byte> json) => Read(json, Default.GivenUpdate) is { To: not null, Run: not null } given ? given : null;
+    public static GivenUpdate? ReadGiven(ReadOnlySpan<byte> json) =>
+        Read(json, Default.GivenUpdate) is { To: not null, Run: not null } given ? given : null;
 
     /// <summary>Whom an update was given to, to be written down.</summary>
     public static byte[] Write(GivenUpdate given) => JsonSerializer.SerializeToUtf8Bytes(given, Default.GivenUpdate);

@@ -7,7 +7,12 @@ namespace FlameEdge.Channels.Presence;
 /// exchanged session is doubt, which ends with a departure unless the same or a newer run shows up in time. A newer run that shows up while the
 /// older counts as present is an arrival without a departure.</remarks>
 public sealed class PresenceTable(
-    ChannelEndpoint endpoint, PresenceOptions options, TimeProvider time, Action<Peer> arrived, Action<WorkerId> departed) : IDisposable
+    ChannelEndpoint endpoint,
+    PresenceOptions options,
+    TimeProvider time,
+    Action<Peer> arrived,
+    Action<WorkerId> departed
+) : IDisposable
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<AgentId, AliveNote> _alive = [];
@@ -112,7 +117,13 @@ public sealed class PresenceTable(
     {
         lock (_gate)
         {
-            return [.. _workers.Values.Where(entry => entry.Agent == agent && entry.Present is not null).Select(entry => entry.Note).OfType<HereNote>()];
+            return
+            [
+                .. _workers
+                    .Values.Where(entry => entry.Agent == agent && entry.Present is not null)
+                    .Select(entry => entry.Note)
+                    .OfType<HereNote>(),
+            ];
         }
     }
 
@@ -153,7 +164,10 @@ public sealed class PresenceTable(
     }
 
     private bool IsUp(Entry entry) =>
-        entry.Note is not null && _alive.TryGetValue(entry.Agent, out var agent) && agent.State == AliveNote.Online && agent.Session == entry.Note.Session;
+        entry.Note is not null
+        && _alive.TryGetValue(entry.Agent, out var agent)
+        && agent.State == AliveNote.Online
+        && agent.Session == entry.Note.Session;
 
     private void Review(WorkerId worker, Entry entry)
     {

@@ -22,17 +22,15 @@ internal abstract class AssemblyBuffer : IDisposable
     public virtual void Suspend() => Dispose();
 
     /// <summary>The next bytes in order, told once; a buffer whose content will be stored makes its hash of them.</summary>
-    public virtual void Follow(ReadOnlySpan<byte> bytes)
-    {
-    }
+    public virtual void Follow(ReadOnlySpan<byte> bytes) { }
 
     /// <summary>What was followed is void: the body comes once more.</summary>
-    public virtual void StartOver()
-    {
-    }
+    public virtual void StartOver() { }
 
     /// <summary>A buffer for an offered body: a file where there is a folder, and the body is large for such a receiver; else pooled memory.</summary>
     /// <exception cref="IOException">The folder cannot be written.</exception>
     public static AssemblyBuffer For(ChannelEndpoint end, WorkerId from, PacketHeader offer, ChunkMap here, TransferOptions options) =>
-        options.AssemblyFolder is { } folder && offer.BodyBytes > (end.IsLeaf ? options.LeafFileAboveBytes : options.FileAboveBytes) ? new FileAssembly(folder, end, from, offer, here) : new PooledAssembly(offer.BodyBytes);
+        options.AssemblyFolder is { } folder && offer.BodyBytes > (end.IsLeaf ? options.LeafFileAboveBytes : options.FileAboveBytes)
+            ? new FileAssembly(folder, end, from, offer, here)
+            : new PooledAssembly(offer.BodyBytes);
 }

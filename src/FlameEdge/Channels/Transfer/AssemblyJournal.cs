@@ -80,7 +80,11 @@ internal sealed class AssemblyJournal : IDisposable
         for (var at = HeadBytes; at < length; at += RecordBytes)
         {
             var index = BinaryPrimitives.ReadInt32LittleEndian(bytes.AsSpan(at));
-            if ((uint)index >= (uint)_offer.ChunkCount || BinaryPrimitives.ReadUInt32LittleEndian(bytes.AsSpan(at + 4)) != MarkOf(index) || !here.Add(index))
+            if (
+                (uint)index >= (uint)_offer.ChunkCount
+                || BinaryPrimitives.ReadUInt32LittleEndian(bytes.AsSpan(at + 4)) != MarkOf(index)
+                || !here.Add(index)
+            )
             {
                 return false;
             }

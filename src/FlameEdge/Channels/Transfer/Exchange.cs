@@ -17,7 +17,9 @@ public sealed partial class Exchange : IAsyncDisposable
     private static readonly TimeSpan s_quickPacket = TimeSpan.FromSeconds(4);
 
     private readonly Lock _gate = new();
-    private readonly SortedDictionary<WorkerId, Peer> _peers = new(Comparer<WorkerId>.Create(static (left, right) => string.CompareOrdinal(left.Value, right.Value)));
+    private readonly SortedDictionary<WorkerId, Peer> _peers = new(
+        Comparer<WorkerId>.Create(static (left, right) => string.CompareOrdinal(left.Value, right.Value))
+    );
     private readonly IPacketPort _port;
     private readonly TransferOptions _options;
     private readonly TimeProvider _time;
@@ -42,7 +44,14 @@ public sealed partial class Exchange : IAsyncDisposable
     /// <param name="nextMessageId">Counts messages; unique for a process, because all its channels share an incarnation.</param>
     /// <param name="time">The clock.</param>
     /// <param name="logger">Hears, once per cause, about packets that were not believed.</param>
-    public Exchange(ChannelEndpoint endpoint, IPacketPort port, TransferOptions options, Func<ulong> nextMessageId, TimeProvider time, ILogger logger)
+    public Exchange(
+        ChannelEndpoint endpoint,
+        IPacketPort port,
+        TransferOptions options,
+        Func<ulong> nextMessageId,
+        TimeProvider time,
+        ILogger logger
+    )
     {
         Endpoint = endpoint;
         _port = port;
@@ -52,9 +61,24 @@ public sealed partial class Exchange : IAsyncDisposable
         _logger = logger;
         _mailbox = new Mailbox(options.MailboxCapacity, OnTaken);
         _outbox = new Outbox(endpoint, options, time, Post, Wake);
-        _inbox = new Inbox(endpoint, port, options, time, _mailbox, worker => _peers.TryGetValue(worker, out var peer) ? peer.Incarnation : null, Answer);
+        _inbox = new Inbox(
+            endpoint,
+            port,
+            options,
+            time,
+            _mailbox,
+            worker => _peers.TryGetValue(worker, out var peer) ? peer.Incarnation : null,
+            Answer
+        );
         var onFailure = FailureLog.Of(logger, $"Sending a packet of {endpoint.Self} on {endpoint.Channel}");
-        _pump = new PacketPump(port, _gate, _outbox.TakeChunk, options.BulkConcurrency, bytes => Interlocked.Add(ref _sent, bytes), onFailure);
+        _pump = new PacketPump(
+            port,
+            _gate,
+            _outbox.TakeChunk,
+            options.BulkConcurrency,
+            bytes => Interlocked.Add(ref _sent, bytes),
+            onFailure
+        );
         _timer = time.CreateTimer(_ => Tick(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -118,7 +142,10 @@ public sealed partial class Exchange : IAsyncDisposable
             ObjectDisposedException.ThrowIf(_isDisposed, this);
             if (!_peers.TryGetValue(to, out var peer))
             {
-                throw new ChannelException($"worker {to} is not on channel {Endpoint.Channel} of job {Endpoint.Job}; wait until it joins") { Fault = ChannelFault.PeerLeft };
+                throw new ChannelException($"worker {to} is not on channel {Endpoint.Channel} of job {Endpoint.Job}; wait until it joins")
+                {
+                    Fault = ChannelFault.PeerLeft,
+                };
             }
 
             outgoing = Begin(message, hash, [peer], isBroadcast: false, quorum: 1);
@@ -279,13 +306,27 @@ public sealed partial class Exchange : IAsyncDisposable
         var chunkBytes = Math.Min(MostChunkBytes, Math.Max(_port.QuickPacketBytes, message.Head.Length));
         if (message.Head.Length > chunkBytes || PacketHeader.CountOf(message.Body.Length, chunkBytes) > PacketHeader.MaximumChunkCount)
         {
-            throw new ChannelException($"a message with a head of {message.Head.Length} and a body of {message.Body.Length} bytes needs too many chunks of {chunkBytes} bytes; raise ChunkBytes or the broker's packet limit");
+            throw new ChannelException(
+                $"a message with a head of {message.Head.Length} and a body of {message.Body.Length} bytes needs too many chunks of {chunkBytes} bytes; raise ChunkBytes or the broker's packet limit"
+            );
         }
 
         // A message of one packet is not told again while it may still be on its way.
         var whole = message.Head.Length + message.Body.Length;
-        var onItsWay = _port.Pace + (s_quickPacket * ((double)(whole <= chunkBytes ? whole : message.Head.Length) / _port.QuickPacketBytes));
-        var outgoing = new Outgoing(_nextMessageId(), message, hash, chunkBytes, targets, isBroadcast, quorum, _outbox.RepeatAfter + onItsWay, _options, _time);
+        var onItsWay =
+            _port.Pace + (s_quickPacket * ((double)(whole <= chunkBytes ? whole : message.Head.Length) / _port.QuickPacketBytes));
+        var outgoing = new Outgoing(
+            _nextMessageId(),
+            message,
+            hash,
+            chunkBytes,
+            targets,
+            isBroadcast,
+            quorum,
+            _outbox.RepeatAfter + onItsWay,
+            _options,
+            _time
+        );
         outgoing.Completion = former?.Completion ?? outgoing.Completion;
         _outbox.Begin(outgoing);
         KeepTicking();
@@ -312,11 +353,14 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    private int MostChunkBytes => Math.Clamp(_options.ChunkBytes, 1, Math.Min(PacketHeader.MaximumChunkBytes, _port.MaximumPacketBytes - PacketHeader.Size));
+    private int MostChunkBytes =>
+        Math.Clamp(_options.ChunkBytes, 1, Math.Min(PacketHeader.MaximumChunkBytes, _port.MaximumPacketBytes - PacketHeader.Size));
 
     // A message of one packet has no last chunk to hold back: it waits as a whole.
     private Task ReadyAsync(Message message, CancellationToken cancellationToken) =>
-        message.Until is { } until && message.Head.Length + message.Body.Length <= MostChunkBytes ? until.WaitAsync(cancellationToken) : Task.CompletedTask;
+        message.Until is { } until && message.Head.Length + message.Body.Length <= MostChunkBytes
+            ? until.WaitAsync(cancellationToken)
+            : Task.CompletedTask;
 
     private async Task FinishAsync(Outgoing outgoing, CancellationToken cancellationToken)
     {
@@ -464,6 +508,9 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Self} dropped a packet on {Channel} that names {From} as its sender: {Why}. Further packets of this kind are only counted.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Self} dropped a packet on {Channel} that names {From} as its sender: {Why}. Further packets of this kind are only counted."
+    )]
     private partial void LogDisbelief(WorkerId from, ChannelName channel, WorkerId self, string why);
 }

@@ -128,7 +128,10 @@ internal sealed class FileAssembly : AssemblyBuffer
     // The same content from the same worker to the same end is the same file, whatever run or message it comes in.
     private static string NameOf(ChannelEndpoint end, WorkerId from, PacketHeader offer)
     {
-        var what = string.Create(CultureInfo.InvariantCulture, $"{end.Job}/{end.Channel}/{end.Group}/{end.Self}/{from}/{offer.ContentHash:x32}/{offer.BodyBytes}/{offer.ChunkBytes}");
+        var what = string.Create(
+            CultureInfo.InvariantCulture,
+            $"{end.Job}/{end.Channel}/{end.Group}/{end.Self}/{from}/{offer.ContentHash:x32}/{offer.BodyBytes}/{offer.ChunkBytes}"
+        );
         return XxHash128.HashToUInt128(Encoding.UTF8.GetBytes(what)).ToString("x32", CultureInfo.InvariantCulture);
     }
 
@@ -136,7 +139,10 @@ internal sealed class FileAssembly : AssemblyBuffer
     private static void Sweep(string folder, string kept)
     {
         var now = TimeProvider.System.GetUtcNow().UtcDateTime;
-        var partials = new DirectoryInfo(folder).GetFiles().GroupBy(file => Path.ChangeExtension(file.FullName, null), file => file.LastWriteTimeUtc).ToDictionary(files => files.Key, files => files.Max());
+        var partials = new DirectoryInfo(folder)
+            .GetFiles()
+            .GroupBy(file => Path.ChangeExtension(file.FullName, null), file => file.LastWriteTimeUtc)
+            .ToDictionary(files => files.Key, files => files.Max());
         foreach (var (index, (partial, touched)) in partials.OrderByDescending(entry => entry.Value).Index())
         {
             if (partial != kept && (index >= MostKept || now - touched > s_keptFor))

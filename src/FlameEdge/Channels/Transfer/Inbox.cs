@@ -5,7 +5,15 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Channels.Transfer;
 
 /// <summary>The messages on their way to a worker: admitted a few at a time, put together, checked, delivered once. Its exchange's lock guards it.</summary>
-internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptions options, TimeProvider time, Mailbox mailbox, Func<WorkerId, long?> incarnationOf, Action<WorkerId, PacketHeader, byte[]> answer)
+internal sealed class Inbox(
+    ChannelEndpoint end,
+    IPacketPort port,
+    TransferOptions options,
+    TimeProvider time,
+    Mailbox mailbox,
+    Func<WorkerId, long?> incarnationOf,
+    Action<WorkerId, PacketHeader, byte[]> answer
+)
 {
     // A sender whose chunks have paused keeps its bytes but not its turn.
     private static readonly TimeSpan s_turnTimeout = TimeSpan.FromSeconds(5);
@@ -246,7 +254,8 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
         return (int)Math.Max(1, chunks / Math.Max(1, _assembling.Count));
     }
 
-    private int FirstWindowOf(WorkerId from, int chunkBytes) => Math.Min(_windows.GetValueOrDefault(from, Incoming.FirstWindow), WindowFor(chunkBytes));
+    private int FirstWindowOf(WorkerId from, int chunkBytes) =>
+        Math.Min(_windows.GetValueOrDefault(from, Incoming.FirstWindow), WindowFor(chunkBytes));
 
     private void Start(WorkerId from, PacketHeader offer, byte[] head, bool isRepair)
     {
@@ -281,7 +290,14 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
     }
 
     private void Request(Incoming incoming) =>
-        answer(incoming.From, AnswerTo(incoming.Offer, PacketKind.Request, incoming.IsRepair ? PacketHeader.RepairFlag : (byte)0) with { ChunkCount = incoming.Offer.ChunkCount }, incoming.ToRequest());
+        answer(
+            incoming.From,
+            AnswerTo(incoming.Offer, PacketKind.Request, incoming.IsRepair ? PacketHeader.RepairFlag : (byte)0) with
+            {
+                ChunkCount = incoming.Offer.ChunkCount,
+            },
+            incoming.ToRequest()
+        );
 
     private void Complete(Incoming incoming)
     {
@@ -303,7 +319,10 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
         _assembling.Remove((incoming.From, incoming.Offer.MessageId));
         _windows[incoming.From] = incoming.Window;
         LogOf(incoming.From, incoming.Offer).Add(incoming.Offer.MessageId);
-        mailbox.Deliver(new MessageArrived(incoming.From, incoming.Offer.Incarnation, incoming.Message, new BufferOwner(incoming.Dispose)), incoming.Offer.BodyBytes);
+        mailbox.Deliver(
+            new MessageArrived(incoming.From, incoming.Offer.Incarnation, incoming.Message, new BufferOwner(incoming.Dispose)),
+            incoming.Offer.BodyBytes
+        );
         Answer(incoming.From, incoming.Offer, PacketKind.Receipt);
         Admit();
     }
@@ -340,7 +359,10 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
         }
 
         bool IsOlder(WorkerId sender, PacketHeader offer) =>
-            sender == from && offer.MessageKind == header.MessageKind && (offer.Flags & PacketHeader.BroadcastFlag) != 0 && offer.MessageId < header.MessageId;
+            sender == from
+            && offer.MessageKind == header.MessageKind
+            && (offer.Flags & PacketHeader.BroadcastFlag) != 0
+            && offer.MessageId < header.MessageId;
 
         foreach (var older in _assembling.Values.Where(incoming => IsOlder(incoming.From, incoming.Offer)).ToArray())
         {
@@ -388,7 +410,7 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
 
     private void RemoveWaiting(Predicate<Waiting> matches)
     {
-        for (var node = _waiting.First; node is not null;)
+        for (var node = _waiting.First; node is not null; )
         {
             var next = node.Next;
             if (matches(node.Value))
@@ -402,16 +424,17 @@ internal sealed class Inbox(ChannelEndpoint end, IPacketPort port, TransferOptio
 
     private void Answer(WorkerId to, PacketHeader about, PacketKind kind, byte flags = 0) => answer(to, AnswerTo(about, kind, flags), []);
 
-    private static PacketHeader AnswerTo(PacketHeader about, PacketKind kind, byte flags) => new()
-    {
-        Kind = kind,
-        MessageKind = about.MessageKind,
-        Flags = flags,
-        Incarnation = 0,
-        ToIncarnation = about.Incarnation,
-        MessageId = about.MessageId,
-        Round = about.Round,
-    };
+    private static PacketHeader AnswerTo(PacketHeader about, PacketKind kind, byte flags) =>
+        new()
+        {
+            Kind = kind,
+            MessageKind = about.MessageKind,
+            Flags = flags,
+            Incarnation = 0,
+            ToIncarnation = about.Incarnation,
+            MessageId = about.MessageId,
+            Round = about.Round,
+        };
 
     private sealed record Waiting(WorkerId From, PacketHeader Offer, byte[] Head);
 }

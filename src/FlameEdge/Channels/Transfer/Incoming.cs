@@ -16,7 +16,6 @@ internal sealed class Incoming : IDisposable
     private const int LeastWindow = 2;
     private const int MaximumStallFactor = 10;
 
-
     // A line that loses packets pauses for several times as long as it usually needs for a chunk.
     private const int UsualPauses = 4;
 
@@ -30,6 +29,7 @@ internal sealed class Incoming : IDisposable
     private readonly ChunkMap _here;
     private readonly ChunkMap _awaited;
     private readonly ChunkMap _listed;
+
     // Of what is awaited alone, which a window bounds: an offer may speak of millions of chunks.
     private readonly Dictionary<int, int> _askedIn = [];
     private XxHash128 _hash = new();
@@ -46,7 +46,16 @@ internal sealed class Incoming : IDisposable
     private int _requests;
     private (int Request, int Index) _newest;
 
-    public Incoming(WorkerId from, PacketHeader offer, byte[] head, bool isRepair, int window, ChannelEndpoint end, TransferOptions options, TimeProvider time)
+    public Incoming(
+        WorkerId from,
+        PacketHeader offer,
+        byte[] head,
+        bool isRepair,
+        int window,
+        ChannelEndpoint end,
+        TransferOptions options,
+        TimeProvider time
+    )
     {
         From = from;
         Offer = offer;
@@ -94,23 +103,28 @@ internal sealed class Incoming : IDisposable
         var isInLine = (port.IsReceiving || port.Silence < _options.StallAfter) && !IsOvertaken;
         var usual = Max(_stallAfter, UsualPauses * port.Pace);
         var patience = isInLine ? usual * MaximumStallFactor : usual;
-        return _time.GetElapsedTime(Math.Max(ProgressAt, AskedAt)) >= (port.IsReceiving && isInLine ? Max(patience, s_longestPacket) : patience);
+        return _time.GetElapsedTime(Math.Max(ProgressAt, AskedAt))
+            >= (port.IsReceiving && isInLine ? Max(patience, s_longestPacket) : patience);
     }
 
     // A stream keeps its order: what is missing before what has come was dropped.
     private bool IsOvertaken => _awaited.Count > 0 && _awaited.NextFrom(0) < _furthest;
 
-    public Message Message => new()
-    {
-        Kind = Offer.MessageKind,
-        Round = Offer.Round,
-        Head = Head,
-        Body = _buffer.ToSequence(),
-    };
+    public Message Message =>
+        new()
+        {
+            Kind = Offer.MessageKind,
+            Round = Offer.Round,
+            Head = Head,
+            Body = _buffer.ToSequence(),
+        };
 
     /// <summary>Whether an offer is about this very content.</summary>
     public bool Matches(PacketHeader offer) =>
-        offer.ContentHash == Offer.ContentHash && offer.BodyBytes == Offer.BodyBytes && offer.ChunkBytes == Offer.ChunkBytes && offer.ChunkCount == Offer.ChunkCount;
+        offer.ContentHash == Offer.ContentHash
+        && offer.BodyBytes == Offer.BodyBytes
+        && offer.ChunkBytes == Offer.ChunkBytes
+        && offer.ChunkCount == Offer.ChunkCount;
 
     /// <summary>Takes a chunk in; false if it was here already.</summary>
     /// <exception cref="IOException">The assembly folder cannot be written.</exception>
@@ -126,9 +140,9 @@ internal sealed class Incoming : IDisposable
         _awaited.Remove(index);
         _askedIn.Remove(index, out var request);
         if ((request, index).CompareTo(_newest) > 0)
-{
-_newest = (request, index);
-}
+        {
+            _newest = (request, index);
+        }
 
         _furthest = Math.Max(_furthest, index);
         HashOn(index, bytes);
@@ -165,9 +179,10 @@ _newest = (request, index);
     public void Stall()
     {
         IsRepair = true;
-_isAllLost = true;
+        _isAllLost = true;
         _window = Math.Max(1, _window / 2);
-        _stallAfter = _stallAfter * 2 < _options.StallAfter * MaximumStallFactor ? _stallAfter * 2 : _options.StallAfter * MaximumStallFactor;
+        _stallAfter =
+            _stallAfter * 2 < _options.StallAfter * MaximumStallFactor ? _stallAfter * 2 : _options.StallAfter * MaximumStallFactor;
         Refill();
     }
 
@@ -201,9 +216,9 @@ _isAllLost = true;
         _awaited.Clear();
         _askedIn.Clear();
         _nextToAsk = 0;
-_furthest = -1;
-_hashedCount = 0;
-IsRepair = true;
+        _furthest = -1;
+        _hashedCount = 0;
+        IsRepair = true;
         _hash = new XxHash128();
         _hash.Append(Head);
         _buffer.StartOver();

@@ -26,7 +26,10 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     public ulong Floor => _outgoing.Count == 0 ? _nextFloor : _outgoing.Keys.Min();
 
     /// <summary>Silence after which a new message is told again: where answers have lately been slow, because a thousand others answer too, to repeat would only make them slower.</summary>
-    public TimeSpan RepeatAfter => _answerTime * 2 < options.RepeatAfter ? options.RepeatAfter : _answerTime * 2 < options.RepeatAtMost ? _answerTime * 2 : options.RepeatAtMost;
+    public TimeSpan RepeatAfter =>
+        _answerTime * 2 < options.RepeatAfter ? options.RepeatAfter
+        : _answerTime * 2 < options.RepeatAtMost ? _answerTime * 2
+        : options.RepeatAtMost;
 
     /// <summary>Somebody present still lacks something.</summary>
     public bool HasWork => _turns.Exists(message => message.IsOpen);
@@ -185,7 +188,9 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
             var message = _turns[_turn];
             if (message.TryTakeChunk(out var index, out var to))
             {
-                return new Outbound(to?.Worker, ChunkHeader(message, index, to), message.Chunk(index), IsBulk: true, () => message.Sent(index, to));
+                return new Outbound(to?.Worker, ChunkHeader(message, index, to), message.Chunk(index), IsBulk: true, () =>
+                    message.Sent(index, to)
+                );
             }
         }
 
@@ -197,7 +202,9 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     {
         foreach (var message in _turns)
         {
-            message.Completion.TrySetException(new ChannelException($"{reason}: message {message.Message.Kind} of {endpoint.Self} on {endpoint.Channel} was given up"));
+            message.Completion.TrySetException(
+                new ChannelException($"{reason}: message {message.Message.Kind} of {endpoint.Self} on {endpoint.Channel} was given up")
+            );
         }
 
         _outgoing.Clear();
@@ -218,7 +225,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         if (taken >= _answerTime || time.GetElapsedTime(_answeredAt) > s_slowFor)
         {
             _answerTime = taken;
-_answeredAt = time.GetTimestamp();
+            _answeredAt = time.GetTimestamp();
         }
     }
 
@@ -290,14 +297,15 @@ _answeredAt = time.GetTimestamp();
             ChunkIndex = index,
         };
 
-    private PacketHeader Header(PacketKind kind, ulong messageId, long to) => new()
-    {
-        Kind = kind,
-        Incarnation = endpoint.Incarnation,
-        ToIncarnation = to,
-        MessageId = messageId,
-        Floor = Floor,
-    };
+    private PacketHeader Header(PacketKind kind, ulong messageId, long to) =>
+        new()
+        {
+            Kind = kind,
+            Incarnation = endpoint.Incarnation,
+            ToIncarnation = to,
+            MessageId = messageId,
+            Floor = Floor,
+        };
 
     private void Review(Outgoing message)
     {
@@ -335,15 +343,25 @@ _answeredAt = time.GetTimestamp();
         }
         else if (!target.IsPresent)
         {
-            message.Completion.TrySetException(Failure(target, ChannelFault.PeerLeft, "has left, or was started again; send the message again when it joins"));
+            message.Completion.TrySetException(
+                Failure(target, ChannelFault.PeerLeft, "has left, or was started again; send the message again when it joins")
+            );
         }
         else if (target.Refused is { } reason)
         {
-            message.Completion.TrySetException(Failure(target, ChannelFault.Refused, $"refuses the message ({reason}, {message.Message.Body.Length} bytes); raise its limit or send less"));
+            message.Completion.TrySetException(
+                Failure(
+                    target,
+                    ChannelFault.Refused,
+                    $"refuses the message ({reason}, {message.Message.Body.Length} bytes); raise its limit or send less"
+                )
+            );
         }
         else if (IsSilent(target))
         {
-            message.Completion.TrySetException(Failure(target, ChannelFault.TimedOut, "did not accept the message in time; check its device and the broker's limits"));
+            message.Completion.TrySetException(
+                Failure(target, ChannelFault.TimedOut, "did not accept the message in time; check its device and the broker's limits")
+            );
         }
     }
 

@@ -22,7 +22,18 @@ internal sealed class Outgoing
     private bool _isPaceStale = true;
     private long _lossReportedAt;
 
-    public Outgoing(ulong id, Message message, UInt128 hash, int chunkBytes, IEnumerable<Peer> targets, bool isBroadcast, int quorum, TimeSpan repeatAfter, TransferOptions options, TimeProvider time)
+    public Outgoing(
+        ulong id,
+        Message message,
+        UInt128 hash,
+        int chunkBytes,
+        IEnumerable<Peer> targets,
+        bool isBroadcast,
+        int quorum,
+        TimeSpan repeatAfter,
+        TransferOptions options,
+        TimeProvider time
+    )
     {
         Id = id;
         Message = message;
@@ -105,9 +116,9 @@ internal sealed class Outgoing
             {
                 (target.Lost ??= new ChunkMap(ChunkCount)).Add(index);
                 if (_lossReportedAt == 0)
-{
-_lossReportedAt = _time.GetTimestamp();
-}
+                {
+                    _lossReportedAt = _time.GetTimestamp();
+                }
             }
         }
     }
@@ -141,12 +152,16 @@ _lossReportedAt = _time.GetTimestamp();
 
     /// <summary>Those who are due to be told again.</summary>
     public List<Target> Due(long now) =>
-        [.. Targets.Values.Where(target => target.IsOpen && _time.GetElapsedTime(Math.Max(target.HeardAt, target.ToldAt), now) >= target.Pause)];
+        [
+            .. Targets.Values.Where(target =>
+                target.IsOpen && _time.GetElapsedTime(Math.Max(target.HeardAt, target.ToldAt), now) >= target.Pause
+            ),
+        ];
 
     private bool TryTakeLost(out int index, out Target? to)
     {
         index = -1;
-to = null;
+        to = null;
         if (_lossReportedAt == 0 || (IsBroadcast && _time.GetElapsedTime(_lossReportedAt) < s_gatherFor))
         {
             return false;
@@ -168,9 +183,9 @@ to = null;
         }
 
         if (IsReleased)
-{
-_lossReportedAt = 0;
-}
+        {
+            _lossReportedAt = 0;
+        }
 
         return false;
     }
@@ -196,10 +211,15 @@ _lossReportedAt = 0;
 
         _isPaceStale = false;
         var silence = _options.RepeatAfter * PauseCountOfSilence;
-        List<int> credits = [.. Targets.Values
-            .Where(target => target.IsHeld || (target.IsOpen && (target.Credit > 0 || _time.GetElapsedTime(target.HeardAt) < silence)))
-            .Select(target => target.IsHeld ? int.MaxValue : target.Credit)
-            .OrderDescending()];
+        List<int> credits =
+        [
+            .. Targets
+                .Values.Where(target =>
+                    target.IsHeld || (target.IsOpen && (target.Credit > 0 || _time.GetElapsedTime(target.HeardAt) < silence))
+                )
+                .Select(target => target.IsHeld ? int.MaxValue : target.Credit)
+                .OrderDescending(),
+        ];
         return _pace = credits.Count == 0 ? 0 : credits[Math.Clamp(Quorum, 1, credits.Count) - 1];
     }
 }

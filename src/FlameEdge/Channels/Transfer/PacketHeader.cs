@@ -134,24 +134,25 @@ public readonly record struct PacketHeader
         return header;
     }
 
-    private static PacketHeader ReadFields(ReadOnlySpan<byte> packet) => new()
-    {
-        Kind = (PacketKind)packet[5],
-        MessageKind = (MessageKind)packet[6],
-        Flags = packet[7],
-        Incarnation = BinaryPrimitives.ReadInt64LittleEndian(packet[8..]),
-        ToIncarnation = BinaryPrimitives.ReadInt64LittleEndian(packet[16..]),
-        MessageId = BinaryPrimitives.ReadUInt64LittleEndian(packet[24..]),
-        Floor = BinaryPrimitives.ReadUInt64LittleEndian(packet[32..]),
-        Sequence = BinaryPrimitives.ReadUInt32LittleEndian(packet[40..]),
-        Round = BinaryPrimitives.ReadInt32LittleEndian(packet[44..]),
-        ChunkIndex = BinaryPrimitives.ReadInt32LittleEndian(packet[48..]),
-        ChunkCount = BinaryPrimitives.ReadInt32LittleEndian(packet[52..]),
-        ChunkBytes = BinaryPrimitives.ReadInt32LittleEndian(packet[56..]),
-        HeadBytes = BinaryPrimitives.ReadInt32LittleEndian(packet[60..]),
-        BodyBytes = BinaryPrimitives.ReadInt64LittleEndian(packet[64..]),
-        ContentHash = BinaryPrimitives.ReadUInt128LittleEndian(packet[72..]),
-    };
+    private static PacketHeader ReadFields(ReadOnlySpan<byte> packet) =>
+        new()
+        {
+            Kind = (PacketKind)packet[5],
+            MessageKind = (MessageKind)packet[6],
+            Flags = packet[7],
+            Incarnation = BinaryPrimitives.ReadInt64LittleEndian(packet[8..]),
+            ToIncarnation = BinaryPrimitives.ReadInt64LittleEndian(packet[16..]),
+            MessageId = BinaryPrimitives.ReadUInt64LittleEndian(packet[24..]),
+            Floor = BinaryPrimitives.ReadUInt64LittleEndian(packet[32..]),
+            Sequence = BinaryPrimitives.ReadUInt32LittleEndian(packet[40..]),
+            Round = BinaryPrimitives.ReadInt32LittleEndian(packet[44..]),
+            ChunkIndex = BinaryPrimitives.ReadInt32LittleEndian(packet[48..]),
+            ChunkCount = BinaryPrimitives.ReadInt32LittleEndian(packet[52..]),
+            ChunkBytes = BinaryPrimitives.ReadInt32LittleEndian(packet[56..]),
+            HeadBytes = BinaryPrimitives.ReadInt32LittleEndian(packet[60..]),
+            BodyBytes = BinaryPrimitives.ReadInt64LittleEndian(packet[64..]),
+            ContentHash = BinaryPrimitives.ReadUInt128LittleEndian(packet[72..]),
+        };
 
     private void WriteFields(Span<byte> bytes)
     {
@@ -176,21 +177,30 @@ public readonly record struct PacketHeader
 
     private void RequireSense(int payloadBytes)
     {
-        var isSane = HeadBytes is >= 0 and <= MessageLimits.HeadBytes && BodyBytes >= 0 && Incarnation >= 0 && ToIncarnation >= 0 && Kind switch
-        {
-            PacketKind.Whole => ChunkCount == 0 && ChunkIndex == 0 && payloadBytes == HeadBytes + BodyBytes,
-            PacketKind.Offer => HasGeometry && ChunkIndex == 0 && payloadBytes == HeadBytes,
-            PacketKind.Chunk => HasGeometry && (uint)ChunkIndex < (uint)ChunkCount && payloadBytes == LengthOf(ChunkIndex),
-            PacketKind.Request => ChunkCount is > 0 and <= MaximumChunkCount,
-            PacketKind.Receipt or PacketKind.Hold or PacketKind.Refusal or PacketKind.Gone => payloadBytes == 0,
-            _ => false,
-        };
+        var isSane =
+            HeadBytes is >= 0 and <= MessageLimits.HeadBytes
+            && BodyBytes >= 0
+            && Incarnation >= 0
+            && ToIncarnation >= 0
+            && Kind switch
+            {
+                PacketKind.Whole => ChunkCount == 0 && ChunkIndex == 0 && payloadBytes == HeadBytes + BodyBytes,
+                PacketKind.Offer => HasGeometry && ChunkIndex == 0 && payloadBytes == HeadBytes,
+                PacketKind.Chunk => HasGeometry && (uint)ChunkIndex < (uint)ChunkCount && payloadBytes == LengthOf(ChunkIndex),
+                PacketKind.Request => ChunkCount is > 0 and <= MaximumChunkCount,
+                PacketKind.Receipt or PacketKind.Hold or PacketKind.Refusal or PacketKind.Gone => payloadBytes == 0,
+                _ => false,
+            };
         if (!isSane)
         {
-            throw new PayloadException($"the fields of a packet of kind {(byte)Kind} do not fit together: {payloadBytes} bytes of payload, chunk {ChunkIndex} of {ChunkCount} × {ChunkBytes}, head {HeadBytes}, body {BodyBytes}");
+            throw new PayloadException(
+                $"the fields of a packet of kind {(byte)Kind} do not fit together: {payloadBytes} bytes of payload, chunk {ChunkIndex} of {ChunkCount} × {ChunkBytes}, head {HeadBytes}, body {BodyBytes}"
+            );
         }
     }
 
     private bool HasGeometry =>
-        ChunkBytes is > 0 and <= MaximumChunkBytes && ChunkCount is > 0 and <= MaximumChunkCount && ChunkCount == CountOf(BodyBytes, ChunkBytes);
+        ChunkBytes is > 0 and <= MaximumChunkBytes
+        && ChunkCount is > 0 and <= MaximumChunkCount
+        && ChunkCount == CountOf(BodyBytes, ChunkBytes);
 }

@@ -28,7 +28,13 @@ internal sealed class PacketPump : IAsyncDisposable
     /// <param name="count">Told the bytes of every packet that goes.</param>
     /// <param name="onFailure">Gets an unexpected error, but not the same kind twice in a row.</param>
     public PacketPump(
-        IPacketPort port, Lock gate, Func<Outbound?> takeBulk, int bulkConcurrency, Action<long> count, Action<Exception> onFailure)
+        IPacketPort port,
+        Lock gate,
+        Func<Outbound?> takeBulk,
+        int bulkConcurrency,
+        Action<long> count,
+        Action<Exception> onFailure
+    )
     {
         _port = port;
         _gate = gate;

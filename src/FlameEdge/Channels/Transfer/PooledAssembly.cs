@@ -15,7 +15,7 @@ internal sealed class PooledAssembly(long bodyBytes) : AssemblyBuffer
         while (!bytes.IsEmpty)
         {
             var page = (int)(offset / PageBytes);
-var within = (int)(offset % PageBytes);
+            var within = (int)(offset % PageBytes);
             var length = Math.Min(bytes.Length, PageBytes - within);
             bytes[..length].CopyTo((_pages[page] ??= RentFor(page)).AsSpan(within));
             bytes = bytes[length..];
@@ -28,7 +28,7 @@ var within = (int)(offset % PageBytes);
         while (!bytes.IsEmpty)
         {
             var page = (int)(offset / PageBytes);
-var within = (int)(offset % PageBytes);
+            var within = (int)(offset % PageBytes);
             var length = Math.Min(bytes.Length, PageBytes - within);
             _pages[page].AsSpan(within, length).CopyTo(bytes);
             bytes = bytes[length..];

@@ -25,13 +25,19 @@ public sealed class BandTable : IDisposable
         var workload = _results.RootElement.GetProperty(figures.Dataset).GetProperty(figures.Workload);
         if (figures.Workload is "W1" or "W1b")
         {
-            return workload.TryGetProperty(figures.Method, out var method) && method.TryGetProperty("band", out var band) ? Banded(figures, method, band) : [];
+            return workload.TryGetProperty(figures.Method, out var method) && method.TryGetProperty("band", out var band)
+                ? Banded(figures, method, band)
+                : [];
         }
 
         if (figures.Workload == "W7")
         {
             var share = workload.GetProperty(figures.Method);
-            return [Entry("area 1–30", share, "area_1_30", figures.Area.Method), Entry("worst seed", share, "worst_seed_vs_isolated", figures.WorstSeed)];
+            return
+            [
+                Entry("area 1–30", share, "area_1_30", figures.Area.Method),
+                Entry("worst seed", share, "worst_seed_vs_isolated", figures.WorstSeed),
+            ];
         }
 
         if (figures.Workload == "W4")
@@ -40,7 +46,11 @@ public sealed class BandTable : IDisposable
             return [.. hops.Select((hop, i) => new BandEntry($"hop {i + 1}", hop, hop - AccuracyTolerance, figures.Hops[i]))];
         }
 
-        return [Entry("mean accuracy", workload, "canoe_mean", figures.Mean.Method), Entry("worst seed", workload, "worst_seed_vs_isolated", figures.WorstSeed)];
+        return
+        [
+            Entry("mean accuracy", workload, "canoe_mean", figures.Mean.Method),
+            Entry("worst seed", workload, "worst_seed_vs_isolated", figures.WorstSeed),
+        ];
     }
 
     /// <inheritdoc/>
@@ -57,7 +67,8 @@ public sealed class BandTable : IDisposable
             Within("worst seed", "worst_seed_vs_isolated", figures.WorstSeed),
         ];
 
-        BandEntry Within(string name, string property, double ours) => new(name, method.GetProperty(property).GetDouble(), band.GetProperty(property)[0].GetDouble(), ours);
+        BandEntry Within(string name, string property, double ours) =>
+            new(name, method.GetProperty(property).GetDouble(), band.GetProperty(property)[0].GetDouble(), ours);
     }
 
     private static BandEntry Entry(string name, JsonElement element, string property, double ours)
@@ -78,5 +89,6 @@ public sealed record BandEntry(string Name, double Reference, double Least, doub
     public bool IsReached => Ours >= Least;
 
     /// <inheritdoc/>
-    public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Name}: {Ours:0.###} (reference {Reference:0.###}, at least {Least:0.###})");
+    public override string ToString() =>
+        string.Create(CultureInfo.InvariantCulture, $"{Name}: {Ours:0.###} (reference {Reference:0.###}, at least {Least:0.###})");
 }

@@ -19,7 +19,9 @@ internal static class CentralBaseline
             run.LearnTogether(stream: null, batch);
         }
 
-        var result = new RunResult([[]]);
+        var result = new RunResult([
+            [],
+        ]);
         for (var batch = 0; batch < workload.Batches; batch++)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -29,7 +31,7 @@ internal static class CentralBaseline
 
         var model = run.Networks[0];
         var rows = CountedBatches * data.Base.Batch;
-var models = CountedBatches / ModelEvery;
+        var models = CountedBatches / ModelEvery;
         result.PayloadBytes = 4L * data.Base.Sites.Count * ((rows * model.FeatureCount) + (models * model.Parameters.Length));
         return result;
     }

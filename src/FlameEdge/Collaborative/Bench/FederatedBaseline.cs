@@ -28,8 +28,8 @@ internal sealed class FederatedBaseline
     {
         _run = new StreamRun(data, new RunOptions(new CanoeSettings { LearningRate = learningRate, Collaborates = false }));
         _networks = _run.Networks;
-_every = every;
-_codec = codec;
+        _every = every;
+        _codec = codec;
         _layout = ParameterLayout.Of([("parameters", [_networks[0].Parameters.Length], ParameterKind.Trainable)]);
         _common = _networks[0].Parameters.ToArray();
         _residuals = [.. _networks.Select(_ => new float[_common.Length])];
@@ -43,8 +43,14 @@ _codec = codec;
     /// <param name="learningRate">Step length.</param>
     /// <param name="codec">Of the updates both ways, what it leaves out being kept for the next one; null for whole models.</param>
     /// <param name="cancellationToken">Ends it.</param>
-    public static RunResult Run(StreamData data, StreamWorkload workload, int every, float learningRate, UpdateCodec? codec = null, CancellationToken cancellationToken = default) =>
-        new FederatedBaseline(data, every, learningRate, codec).Run(workload, cancellationToken);
+    public static RunResult Run(
+        StreamData data,
+        StreamWorkload workload,
+        int every,
+        float learningRate,
+        UpdateCodec? codec = null,
+        CancellationToken cancellationToken = default
+    ) => new FederatedBaseline(data, every, learningRate, codec).Run(workload, cancellationToken);
 
     private RunResult Run(StreamWorkload workload, CancellationToken cancellationToken)
     {
@@ -56,8 +62,10 @@ _codec = codec;
         }
 
         _bytes = 0;
-_rounds = 0;
-        var result = new RunResult([[]]);
+        _rounds = 0;
+        var result = new RunResult([
+            [],
+        ]);
         for (var batch = 0; batch < workload.Batches; batch++)
         {
             cancellationToken.ThrowIfCancellationRequested();
@@ -82,7 +90,12 @@ _rounds = 0;
         var mean = new float[_common.Length];
         foreach (var (site, network) in _networks.Index())
         {
-            TensorPrimitives.MultiplyAdd(_codec is null ? network.Parameters : Sent(network, _residuals[site]), 1f / _networks.Count, mean, mean);
+            TensorPrimitives.MultiplyAdd(
+                _codec is null ? network.Parameters : Sent(network, _residuals[site]),
+                1f / _networks.Count,
+                mean,
+                mean
+            );
         }
 
         if (_codec is null)

@@ -30,7 +30,11 @@ internal sealed class FreshStreams(string data, IReadOnlyList<int> seeds) : IStr
         Open(card);
         if (!_makers.TryGetValue(seed, out var maker))
         {
-            _makers[seed] = maker = new StreamMaker(card, _files ?? StreamRows.Load(data, card.Name, card.Files, card.Classes, StreamMaker.DrawnFrom(seed)), seed);
+            _makers[seed] = maker = new StreamMaker(
+                card,
+                _files ?? StreamRows.Load(data, card.Name, card.Files, card.Classes, StreamMaker.DrawnFrom(seed)),
+                seed
+            );
         }
 
         return new SeedStream(seed, new StreamData(maker.Base(workload), maker.Rows), maker.Workload(workload));

@@ -11,23 +11,30 @@ public sealed class RegressionBench(string streams, string data)
 {
     private const int RequestBytes = 48;
     private const int Delay = 1;
-    private static readonly ValueRegions s_regions = new("ln(1 + PM2.5 µg/m³) − 4", [.. new[] { 35.0, 75, 150 }.Select(Scaled).Select(MathF.BitIncrement)]);
+    private static readonly ValueRegions s_regions = new(
+        "ln(1 + PM2.5 µg/m³) − 4",
+        [.. new[] { 35.0, 75, 150 }.Select(Scaled).Select(MathF.BitIncrement)]
+    );
 
     /// <summary>Errors after each batch of every seed of a workload: the isolated learner at <paramref name="isolatedRate"/>, and Canoe with these settings.</summary>
     public IReadOnlyList<RegressionResult> Run(string dataset, string workload, float isolatedRate, CanoeSettings settings) =>
-        [.. new StreamFolder(streams, data).Seeds(dataset, workload).Select(seed =>
-        {
-            var (isolated, _, _) = Run(seed, new CanoeSettings { LearningRate = isolatedRate, Collaborates = false });
-            var (canoe, bytes, accepted) = Run(seed, settings with { AloneRate = isolatedRate });
-            return new RegressionResult(seed.Seed, isolated, canoe, bytes, accepted);
-        })];
+        [
+            .. new StreamFolder(streams, data)
+                .Seeds(dataset, workload)
+                .Select(seed =>
+                {
+                    var (isolated, _, _) = Run(seed, new CanoeSettings { LearningRate = isolatedRate, Collaborates = false });
+                    var (canoe, bytes, accepted) = Run(seed, settings with { AloneRate = isolatedRate });
+                    return new RegressionResult(seed.Seed, isolated, canoe, bytes, accepted);
+                }),
+        ];
 
     private static (List<double> Errors, long Bytes, int Accepted) Run(SeedStream seed, CanoeSettings settings)
     {
         var files = seed.Data.Base;
-var target = seed.Workload.Streams[0];
-var bytes = 0L;
-var accepted = 0;
+        var target = seed.Workload.Streams[0];
+        var bytes = 0L;
+        var accepted = 0;
         RegionSite[] sites = [.. files.Sites.Select(site => NewSite(files, site.Site, settings))];
         var directory = new HelperDirectory("directory", new DirectorySettings(), TimeProvider.System);
         List<(int Batch, byte[] Packet, string Helper)> underway = [];
@@ -61,7 +68,10 @@ var accepted = 0;
                 }
 
                 bytes += RequestBytes;
-                if (directory.Ask(request) is [var best, ..] && sites[int.Parse(best.Site, System.Globalization.CultureInfo.InvariantCulture)].Help(request) is { } packet)
+                if (
+                    directory.Ask(request) is [var best, ..]
+                    && sites[int.Parse(best.Site, System.Globalization.CultureInfo.InvariantCulture)].Help(request) is { } packet
+                )
                 {
                     bytes += packet.Length;
                     underway.Add((batch + Delay, packet, best.Site));
@@ -86,7 +96,20 @@ var accepted = 0;
         };
         int[] widths = [.. files.Model.Layers.SkipLast(1), 1];
         var model = DenseNetwork.Drawn((ulong)files.Seed, widths, weightDecay: files.WeightDecay);
-        return new RegionSite(setup, s_regions, model, settings with { ReplayPerClass = files.ReplayPerClass, ReplayedRows = files.ReplayedPerStep }, TimeProvider.System) { IsAsking = false };
+        return new RegionSite(
+            setup,
+            s_regions,
+            model,
+            settings with
+            {
+                ReplayPerClass = files.ReplayPerClass,
+                ReplayedRows = files.ReplayedPerStep,
+            },
+            TimeProvider.System
+        )
+        {
+            IsAsking = false,
+        };
     }
 
     private static void BringUp(StreamData data, RegionSite site, int index, int batch)
@@ -97,7 +120,8 @@ var accepted = 0;
         }
     }
 
-    private static SiteStep Learn(StreamData data, RegionSite site, IReadOnlyList<int> rows) => site.Learn(data.Rows.Features(rows), Values(data, rows));
+    private static SiteStep Learn(StreamData data, RegionSite site, IReadOnlyList<int> rows) =>
+        site.Learn(data.Rows.Features(rows), Values(data, rows));
 
     private static float[] Values(StreamData data, IReadOnlyList<int> rows) => [.. rows.Select(row => Scaled(data.Rows.Value!(row)))]; // beijing-air has values.
 
@@ -106,7 +130,10 @@ var accepted = 0;
         var test = data.Base.Sites[0].Test ?? [];
         var predicted = site.Predict(data.Rows.Features(test));
         var values = Values(data, test);
-        var errors = Enumerable.Range(0, values.Length).GroupBy(row => data.Rows.Label(test[row])).Where(rows => present.Contains(rows.Key));
+        var errors = Enumerable
+            .Range(0, values.Length)
+            .GroupBy(row => data.Rows.Label(test[row]))
+            .Where(rows => present.Contains(rows.Key));
         return errors.Average(rows => rows.Average(row => Math.Abs((double)predicted[row] - values[row])));
     }
 
@@ -121,4 +148,10 @@ var accepted = 0;
 /// <param name="Canoe">Of the learner with help.</param>
 /// <param name="PayloadBytes">Packets, and 48 bytes per request.</param>
 /// <param name="Accepted">Packets taken.</param>
-public sealed record RegressionResult(int Seed, IReadOnlyList<double> Isolated, IReadOnlyList<double> Canoe, long PayloadBytes, int Accepted);
+public sealed record RegressionResult(
+    int Seed,
+    IReadOnlyList<double> Isolated,
+    IReadOnlyList<double> Canoe,
+    long PayloadBytes,
+    int Accepted
+);

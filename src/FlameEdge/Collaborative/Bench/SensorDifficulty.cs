@@ -13,13 +13,22 @@ public static class SensorDifficulty
     public static (double Accuracy, float Rate) Of(double noise, IReadOnlyList<int> seeds)
     {
         var card = DatasetCard.All.Single(card => card.Name == "sensors");
-        SeedStream[] streams = [.. seeds.Select(seed =>
-        {
-            var rows = SensorRows.Generate((ulong)StreamMaker.DrawnFrom(seed), noise);
-            var maker = new StreamMaker(card, rows, seed);
-            return new SeedStream(seed, new StreamData(maker.Base("W1"), rows), maker.Workload("W1"));
-        })];
-        var runs = streams[0].Data.Base.LearningRateGrid.Select(rate => (Rate: rate, Accuracies: streams.Select(seed => BenchMethods.Isolated(seed, rate, CancellationToken.None).Accuracies[0]).ToArray()));
+        SeedStream[] streams =
+        [
+            .. seeds.Select(seed =>
+            {
+                var rows = SensorRows.Generate((ulong)StreamMaker.DrawnFrom(seed), noise);
+                var maker = new StreamMaker(card, rows, seed);
+                return new SeedStream(seed, new StreamData(maker.Base("W1"), rows), maker.Workload("W1"));
+            }),
+        ];
+        var runs = streams[0]
+            .Data.Base.LearningRateGrid.Select(rate =>
+                (
+                    Rate: rate,
+                    Accuracies: streams.Select(seed => BenchMethods.Isolated(seed, rate, CancellationToken.None).Accuracies[0]).ToArray()
+                )
+            );
         var best = runs.MaxBy(run => run.Accuracies.Average(accuracies => accuracies.Average()));
         return (best.Accuracies.Average(Measures.Final), best.Rate);
     }

@@ -14,9 +14,7 @@ public sealed class StreamBench
 
     /// <summary>A folder of stored streams (DATASET/WORKLOAD-sN.json.gz with DATASET/base-sN.json.gz) over a folder of data files.</summary>
     public StreamBench(string streams, string data)
-        : this(new StreamFolder(streams, data))
-    {
-    }
+        : this(new StreamFolder(streams, data)) { }
 
     private StreamBench(IStreamSource source) => _source = source;
 
@@ -46,7 +44,8 @@ public sealed class StreamBench
 
     /// <summary>Widths of a workload's networks, and its number of sites.</summary>
     /// <exception cref="DatasetException">A stream or a data file is missing or broken.</exception>
-    public (IReadOnlyList<int> Layers, int Sites) Shape(string dataset, string workload) => (Seeds(dataset, workload)[0].Data.Base.Model.Layers, Seeds(dataset, workload)[0].Data.Base.Sites.Count);
+    public (IReadOnlyList<int> Layers, int Sites) Shape(string dataset, string workload) =>
+        (Seeds(dataset, workload)[0].Data.Base.Model.Layers, Seeds(dataset, workload)[0].Data.Base.Sites.Count);
 
     /// <summary>Writes the streams of a workload to FOLDER/DATASET, in the form of stored ones; the paths of the workload's files, in the order of the seeds.</summary>
     /// <param name="dataset">One of <see cref="Datasets"/>.</param>
@@ -69,21 +68,26 @@ public sealed class StreamBench
     }
 
     /// <summary>Settings recommended for a dataset: a preset of docs/reference/job-file.md.</summary>
-    public static CanoeSettings SettingsFor(string dataset) => dataset switch
-    {
-        "mnist" => CanoeSettings.ForImages,
-        "wisdm-har" => CanoeSettings.ForSensors,
-        "beijing-air-bands" => CanoeSettings.ForFewInputs,
-        "beijing-air" => CanoeSettings.ForBroadDrift,
-        _ => new CanoeSettings(),
-    };
+    public static CanoeSettings SettingsFor(string dataset) =>
+        dataset switch
+        {
+            "mnist" => CanoeSettings.ForImages,
+            "wisdm-har" => CanoeSettings.ForSensors,
+            "beijing-air-bands" => CanoeSettings.ForFewInputs,
+            "beijing-air" => CanoeSettings.ForBroadDrift,
+            _ => new CanoeSettings(),
+        };
 
     /// <summary>The rate of a stream's own grid with which the isolated learner's mean accuracy over W1 is highest.</summary>
     /// <exception cref="DatasetException">A stream or a data file is missing or broken.</exception>
     public float TunedRate(string dataset, CancellationToken cancellationToken = default)
     {
         var seeds = Seeds(dataset, "W1", cancellationToken);
-        return seeds[0].Data.Base.LearningRateGrid.MaxBy(rate => Each(seeds, "W1", $"isolated at {rate}", seed => BenchMethods.Isolated(seed, rate, cancellationToken), cancellationToken).Average(run => run.Accuracies[0].Average()));
+        return seeds[0]
+            .Data.Base.LearningRateGrid.MaxBy(rate =>
+                Each(seeds, "W1", $"isolated at {rate}", seed => BenchMethods.Isolated(seed, rate, cancellationToken), cancellationToken)
+                    .Average(run => run.Accuracies[0].Average())
+            );
     }
 
     /// <summary>Figures of one workload with some methods; <paramref name="isolatedRate"/> is that of the isolated learner, and of a node that nobody helps.</summary>
@@ -94,14 +98,38 @@ public sealed class StreamBench
     /// <param name="cancellationToken">Ends it within a batch.</param>
     /// <exception cref="DatasetException">A stream or a data file is missing or broken.</exception>
     /// <exception cref="ArgumentException">There is no such dataset, workload or method.</exception>
-    public IReadOnlyList<StreamFigures> Run(string dataset, string workload, IReadOnlyList<string> methods, float isolatedRate, CancellationToken cancellationToken = default)
+    public IReadOnlyList<StreamFigures> Run(
+        string dataset,
+        string workload,
+        IReadOnlyList<string> methods,
+        float isolatedRate,
+        CancellationToken cancellationToken = default
+    )
     {
         var seeds = Seeds(dataset, workload, cancellationToken);
         var settings = SettingsFor(dataset) with { AloneRate = isolatedRate };
         // Without a change only the same rate on both sides tells harm from luck.
         var alone = workload == "W6" ? settings.LearningRate : isolatedRate;
         var isolated = Each(seeds, workload, "isolated", seed => BenchMethods.Isolated(seed, alone, cancellationToken), cancellationToken);
-        return [.. methods.Select(method => StreamFigures.Of(dataset, workload, method, seeds, isolated, Each(seeds, workload, method, seed => BenchMethods.Run(seed, method, settings, isolatedRate, Engines, cancellationToken), cancellationToken)))];
+        return
+        [
+            .. methods.Select(method =>
+                StreamFigures.Of(
+                    dataset,
+                    workload,
+                    method,
+                    seeds,
+                    isolated,
+                    Each(
+                        seeds,
+                        workload,
+                        method,
+                        seed => BenchMethods.Run(seed, method, settings, isolatedRate, Engines, cancellationToken),
+                        cancellationToken
+                    )
+                )
+            ),
+        ];
     }
 
     private IReadOnlyList<SeedStream> Seeds(string dataset, string workload, CancellationToken cancellationToken = default)
@@ -115,7 +143,13 @@ public sealed class StreamBench
         return seeds;
     }
 
-    private RunResult[] Each(IReadOnlyList<SeedStream> seeds, string workload, string method, Func<SeedStream, RunResult> run, CancellationToken cancellationToken)
+    private RunResult[] Each(
+        IReadOnlyList<SeedStream> seeds,
+        string workload,
+        string method,
+        Func<SeedStream, RunResult> run,
+        CancellationToken cancellationToken
+    )
     {
         var results = new RunResult[seeds.Count];
         var options = new ParallelOptions { MaxDegreeOfParallelism = Jobs, CancellationToken = cancellationToken };

@@ -57,12 +57,19 @@ public sealed record StreamFigures
     /// <summary>Mean accuracy of each hop of a travelling class, in the thirty batches of its hop; one entry where nothing travels.</summary>
     public required IReadOnlyList<double> Hops { get; init; }
 
-    internal static StreamFigures Of(string dataset, string workload, string method, IReadOnlyList<SeedStream> seeds, IReadOnlyList<RunResult> isolated, IReadOnlyList<RunResult> runs)
+    internal static StreamFigures Of(
+        string dataset,
+        string workload,
+        string method,
+        IReadOnlyList<SeedStream> seeds,
+        IReadOnlyList<RunResult> isolated,
+        IReadOnlyList<RunResult> runs
+    )
     {
         (List<double> Isolated, List<double> Method)[] pairs = [.. isolated.Zip(runs, (other, mine) => (Joined(other), Joined(mine)))];
         var strict = BatchesTo(pairs, 0.95, Strict);
-var smooth95 = BatchesTo(pairs, 0.95, Measures.SmoothBatchesTo);
-var smooth90 = BatchesTo(pairs, 0.90, Measures.SmoothBatchesTo);
+        var smooth95 = BatchesTo(pairs, 0.95, Measures.SmoothBatchesTo);
+        var smooth90 = BatchesTo(pairs, 0.90, Measures.SmoothBatchesTo);
         return new StreamFigures
         {
             Dataset = dataset,
@@ -73,7 +80,13 @@ var smooth90 = BatchesTo(pairs, 0.90, Measures.SmoothBatchesTo);
             MedianRatio = MedianOf(strict),
             RatioOfMeans = RatioOf(strict),
             Intervals = (Bootstrap.Of(strict, MedianOf), Bootstrap.Of(strict, RatioOf)),
-            Seeds = [.. seeds.Select((seed, i) => new SeedFigures(seed.Seed, runs[i].Before, pairs[i].Isolated, pairs[i].Method, runs[i].PayloadBytes, runs[i].Story))],
+            Seeds =
+            [
+                .. seeds.Select(
+                    (seed, i) =>
+                        new SeedFigures(seed.Seed, runs[i].Before, pairs[i].Isolated, pairs[i].Method, runs[i].PayloadBytes, runs[i].Story)
+                ),
+            ],
             Smooth = (RatioOf(smooth95), RatioOf(smooth90)),
             Area = (pairs.Average(pair => Measures.Area(pair.Isolated)), pairs.Average(pair => Measures.Area(pair.Method))),
             Mean = (pairs.Average(pair => pair.Isolated.Average()), pairs.Average(pair => pair.Method.Average())),
@@ -82,23 +95,39 @@ var smooth90 = BatchesTo(pairs, 0.90, Measures.SmoothBatchesTo);
             PayloadBytes = runs.Average(run => (double)run.PayloadBytes),
             AlarmsPer100 = runs.Average(run => 100.0 * run.Alarms.Count / run.Accuracies.Sum(stream => stream.Count)),
             Refused = runs.Sum(run => run.Verdicts.Count(verdict => !verdict.IsAccepted)),
-            Hops = [.. Enumerable.Range(0, runs[0].Accuracies.Length).Select(hop => runs.Average(run => run.Accuracies[hop].Skip(30 * hop).Take(30).Average()))],
+            Hops =
+            [
+                .. Enumerable
+                    .Range(0, runs[0].Accuracies.Length)
+                    .Select(hop => runs.Average(run => run.Accuracies[hop].Skip(30 * hop).Take(30).Average())),
+            ],
         };
     }
 
     // The hops of a travelling class one behind the other: what its target of the day has.
-    private static List<double> Joined(RunResult run) => run.Accuracies.Length == 1
-        ? run.Accuracies[0]
-        : [.. run.Accuracies.SelectMany((accuracies, hop) => accuracies.Skip(30 * hop).Take(30))];
+    private static List<double> Joined(RunResult run) =>
+        run.Accuracies.Length == 1
+            ? run.Accuracies[0]
+            : [.. run.Accuracies.SelectMany((accuracies, hop) => accuracies.Skip(30 * hop).Take(30))];
 
     private static int Strict(double threshold, IReadOnlyList<double> accuracies) => Measures.BatchesTo(threshold, accuracies);
 
-    private static (int Isolated, int Method)[] BatchesTo((List<double> Isolated, List<double> Method)[] pairs, double share, Func<double, IReadOnlyList<double>, int> measure) =>
-        [.. pairs.Select(pair => (measure(share * Measures.Final(pair.Isolated), pair.Isolated), measure(share * Measures.Final(pair.Isolated), pair.Method)))];
+    private static (int Isolated, int Method)[] BatchesTo(
+        (List<double> Isolated, List<double> Method)[] pairs,
+        double share,
+        Func<double, IReadOnlyList<double>, int> measure
+    ) =>
+        [
+            .. pairs.Select(pair =>
+                (measure(share * Measures.Final(pair.Isolated), pair.Isolated), measure(share * Measures.Final(pair.Isolated), pair.Method))
+            ),
+        ];
 
-    private static double MedianOf(IReadOnlyList<(int Isolated, int Method)> batches) => Measures.Median(batches.Select(pair => (double)pair.Isolated / pair.Method));
+    private static double MedianOf(IReadOnlyList<(int Isolated, int Method)> batches) =>
+        Measures.Median(batches.Select(pair => (double)pair.Isolated / pair.Method));
 
-    private static double RatioOf(IReadOnlyList<(int Isolated, int Method)> batches) => batches.Average(pair => (double)pair.Isolated) / batches.Average(pair => pair.Method);
+    private static double RatioOf(IReadOnlyList<(int Isolated, int Method)> batches) =>
+        batches.Average(pair => (double)pair.Isolated) / batches.Average(pair => pair.Method);
 }
 
 /// <summary>One seed of a method.</summary>
@@ -108,4 +137,11 @@ var smooth90 = BatchesTo(pairs, 0.90, Measures.SmoothBatchesTo);
 /// <param name="Method">The method's.</param>
 /// <param name="PayloadBytes">What moved.</param>
 /// <param name="Story">What happened, in order.</param>
-public sealed record SeedFigures(int Seed, IReadOnlyList<double> Before, IReadOnlyList<double> Isolated, IReadOnlyList<double> Method, long PayloadBytes, IReadOnlyList<StoryLine> Story);
+public sealed record SeedFigures(
+    int Seed,
+    IReadOnlyList<double> Before,
+    IReadOnlyList<double> Isolated,
+    IReadOnlyList<double> Method,
+    long PayloadBytes,
+    IReadOnlyList<StoryLine> Story
+);

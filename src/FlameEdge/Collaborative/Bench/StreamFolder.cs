@@ -9,11 +9,18 @@ internal sealed class StreamFolder(string streams, string data) : IStreamSource
     private readonly Dictionary<(string Dataset, int Seed), StreamRows> _rows = [];
 
     /// <inheritdoc/>
-    public IReadOnlyList<string> Datasets => [.. System.IO.Directory.EnumerateDirectories(streams).Select(folder => Path.GetFileName(folder)).Order(StringComparer.Ordinal)];
+    public IReadOnlyList<string> Datasets =>
+        [.. System.IO.Directory.EnumerateDirectories(streams).Select(folder => Path.GetFileName(folder)).Order(StringComparer.Ordinal)];
 
     /// <inheritdoc/>
     public IReadOnlyList<string> Workloads(string dataset) =>
-        [.. Files(dataset, "*-s*.json.gz").Select(file => Path.GetFileName(file).Split('-')[0]).Where(name => name != "base").Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+        [
+            .. Files(dataset, "*-s*.json.gz")
+                .Select(file => Path.GetFileName(file).Split('-')[0])
+                .Where(name => name != "base")
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal),
+        ];
 
     /// <inheritdoc/>
     public IReadOnlyList<SeedStream> Seeds(string dataset, string workload, CancellationToken cancellationToken = default)
@@ -27,13 +34,17 @@ internal sealed class StreamFolder(string streams, string data) : IStreamSource
             seeds.Add(new SeedStream(stream.Seed, new StreamData(shared, Rows(shared)), stream));
         }
 
-        return seeds.Count > 0 ? seeds : throw new DatasetException($"{Path.Combine(streams, dataset)} holds no {workload}-s*.json.gz; check the folder of streams");
+        return seeds.Count > 0
+            ? seeds
+            : throw new DatasetException($"{Path.Combine(streams, dataset)} holds no {workload}-s*.json.gz; check the folder of streams");
     }
 
     private IEnumerable<string> Files(string dataset, string pattern)
     {
         var folder = Path.Combine(streams, dataset);
-        return System.IO.Directory.Exists(folder) ? System.IO.Directory.EnumerateFiles(folder, pattern) : throw new DatasetException($"there is no folder {folder}: --streams names a folder that holds one per dataset");
+        return System.IO.Directory.Exists(folder)
+            ? System.IO.Directory.EnumerateFiles(folder, pattern)
+            : throw new DatasetException($"there is no folder {folder}: --streams names a folder that holds one per dataset");
     }
 
     // Files are read once; what a seed generates belongs to it.

@@ -30,7 +30,7 @@ internal sealed class StreamRun
     public StreamRun(StreamData data, RunOptions options)
     {
         _data = data;
-_options = options;
+        _options = options;
         _directory = new HelperDirectory("directory", options.Directory, TimeProvider.System);
         _names = data.Base.ClassNames.ToDictionary(SiteSetup.LabelId);
         _sites = [.. data.Base.Sites.Select(site => NewSite(site.Site))];
@@ -88,7 +88,8 @@ _options = options;
     }
 
     /// <summary>Macro accuracy of a stream's site on the classes that are present in a batch.</summary>
-    public double TargetAccuracy(SiteStream stream, int batch) => Accuracy(stream.Site, StreamData.Present(_data.Base.Sites[stream.Site], stream, batch));
+    public double TargetAccuracy(SiteStream stream, int batch) =>
+        Accuracy(stream.Site, StreamData.Present(_data.Base.Sites[stream.Site], stream, batch));
 
     // A site asks from the batch on at which its data changes: before, there is nothing that it could be asked to compare.
     private void Advance(StreamWorkload workload, SiteStream stream, int batch, RunResult result)
@@ -112,7 +113,12 @@ _options = options;
         foreach (var verdict in step.Verdicts)
         {
             _directory.Take(verdict);
-            Tell(batch, "verdict", stream.Site, $"{NameOf(verdict.LabelId)} from {verdict.Helper}: {(verdict.IsAccepted ? "in use" : Reason(verdict))}");
+            Tell(
+                batch,
+                "verdict",
+                stream.Site,
+                $"{NameOf(verdict.LabelId)} from {verdict.Helper}: {(verdict.IsAccepted ? "in use" : Reason(verdict))}"
+            );
         }
 
         var hop = workload.Streams.Count(other => other.Phases.Count > 0 && other.Phases[0].Batch <= batch) - 1;
@@ -134,7 +140,7 @@ _options = options;
 
         BringUp(1, batch);
         var model = _sites[site].Ensemble.Model;
-var helper = _sites[1].Ensemble.Model;
+        var helper = _sites[1].Ensemble.Model;
         var parameters = model.Parameters.ToArray();
         _bytes += RequestBytes;
         switch (_options.Transfer)
@@ -169,21 +175,29 @@ var helper = _sites[1].Ensemble.Model;
     private void WriteDeltas(int site, float[] parameters)
     {
         var record = _sites[site].Record();
-        var packet = _sites[1].Help(new KnowledgeRequest
-        {
-            Target = Name(site),
-            Classes = [.. _data.Base.Roles.New.Select(label => new ClassDemand(SiteSetup.LabelId(_data.Base.ClassNames[label]), 1))],
-            Counts = new Dictionary<ulong, double>(),
-            InputContract = record.InputContract,
-            Lineage = record.Lineage,
-        });
+        var packet = _sites[1]
+            .Help(
+                new KnowledgeRequest
+                {
+                    Target = Name(site),
+                    Classes =
+                    [
+                        .. _data.Base.Roles.New.Select(label => new ClassDemand(SiteSetup.LabelId(_data.Base.ClassNames[label]), 1)),
+                    ],
+                    Counts = new Dictionary<ulong, double>(),
+                    InputContract = record.InputContract,
+                    Lineage = record.Lineage,
+                }
+            );
         if (packet is null || PacketReader.Read(packet).Knowledge is not { } knowledge)
         {
             return;
         }
 
         // The deltas alone: a specialist travels with them here, and is not used.
-        _bytes += packet.Length - PacketWriter.Write(knowledge with { Classes = [.. knowledge.Classes.Select(known => known with { Aligned = null })] }).Length;
+        _bytes +=
+            packet.Length
+            - PacketWriter.Write(knowledge with { Classes = [.. knowledge.Classes.Select(known => known with { Aligned = null })] }).Length;
         foreach (var known in knowledge.Classes.Where(known => known.Aligned is not null))
         {
             var label = _data.Base.Roles.New.First(label => SiteSetup.LabelId(_data.Base.ClassNames[label]) == known.LabelId);
@@ -195,7 +209,10 @@ var helper = _sites[1].Ensemble.Model;
     private Site NewSite(int site)
     {
         var isTarget = site == 0;
-        int[] widths = isTarget || _options.HelperHidden is null ? [.. _data.Base.Model.Layers] : [_data.Base.Model.Layers[0], .. _options.HelperHidden, _data.Base.Model.Layers[^1]];
+        int[] widths =
+            isTarget || _options.HelperHidden is null
+                ? [.. _data.Base.Model.Layers]
+                : [_data.Base.Model.Layers[0], .. _options.HelperHidden, _data.Base.Model.Layers[^1]];
         var start = (ulong)_data.Base.Seed + (_options.HasCommonStart ? 0 : (ulong)site * 1000);
         var setup = new SiteSetup
         {
@@ -207,12 +224,24 @@ var helper = _sites[1].Ensemble.Model;
         };
         var model = DenseNetwork.Drawn(start, widths, weightDecay: _data.Base.WeightDecay);
         if (isTarget)
-{
-_start = model.Parameters.ToArray();
-}
+        {
+            _start = model.Parameters.ToArray();
+        }
 
         var engine = isTarget ? _options.TargetEngine : _options.HelperEngine;
-        return new Site(setup, engine?.Invoke(model) ?? model, _options.Settings with { ReplayPerClass = _data.Base.ReplayPerClass, ReplayedRows = _data.Base.ReplayedPerStep }, TimeProvider.System) { IsAsking = false };
+        return new Site(
+            setup,
+            engine?.Invoke(model) ?? model,
+            _options.Settings with
+            {
+                ReplayPerClass = _data.Base.ReplayPerClass,
+                ReplayedRows = _data.Base.ReplayedPerStep,
+            },
+            TimeProvider.System
+        )
+        {
+            IsAsking = false,
+        };
     }
 
     private void Pretrain(int site, int batches, List<double> accuracies)
@@ -288,7 +317,9 @@ _start = model.Parameters.ToArray();
             return;
         }
 
-        foreach (var group in request.Classes.GroupBy(demand => ranked.FirstOrDefault(helper => helper.Classes.Contains(demand.LabelId))?.Site))
+        foreach (
+            var group in request.Classes.GroupBy(demand => ranked.FirstOrDefault(helper => helper.Classes.Contains(demand.LabelId))?.Site)
+        )
         {
             ServeFrom(group.Key, request with { Classes = [.. group] }, target, batch);
         }
@@ -317,12 +348,21 @@ _start = model.Parameters.ToArray();
         var taken = _offered.GetValueOrDefault(label);
         _offered[label] = taken + 1;
         var packet = taken < offers.Count ? Help(1, request, batch) : null;
-        Send(target, Name(1), packet is null ? null : Faults.Apply(offers[taken], packet, () => OtherClass(1, request, batch), (ulong)((_data.Base.Seed * 1000) + taken)), label, batch);
+        Send(
+            target,
+            Name(1),
+            packet is null
+                ? null
+                : Faults.Apply(offers[taken], packet, () => OtherClass(1, request, batch), (ulong)((_data.Base.Seed * 1000) + taken)),
+            label,
+            batch
+        );
     }
 
-    private int[] Candidates(StreamWorkload workload, int hop, int target) => workload.Streams.Count > 1
-        ? [hop == 0 ? 1 : workload.Streams[hop - 1].Site]
-        : [.. Enumerable.Range(0, _sites.Length).Where(site => site != target)];
+    private int[] Candidates(StreamWorkload workload, int hop, int target) =>
+        workload.Streams.Count > 1
+            ? [hop == 0 ? 1 : workload.Streams[hop - 1].Site]
+            : [.. Enumerable.Range(0, _sites.Length).Where(site => site != target)];
 
     // Sites without a stream of their own are brought to the present only when they are asked.
     private void BringUp(int site, int batch)
@@ -342,7 +382,11 @@ _start = model.Parameters.ToArray();
 
     private byte[]? OtherClass(int site, KnowledgeRequest request, int batch)
     {
-        var other = _data.Base.Sites[site].Classes.Where(known => !_data.Base.Roles.New.Contains(known)).Select(known => SiteSetup.LabelId(_data.Base.ClassNames[known])).First();
+        var other = _data
+            .Base.Sites[site]
+            .Classes.Where(known => !_data.Base.Roles.New.Contains(known))
+            .Select(known => SiteSetup.LabelId(_data.Base.ClassNames[known]))
+            .First();
         return Help(site, request with { Classes = [new ClassDemand(other, 1)] }, batch);
     }
 
@@ -363,7 +407,14 @@ _start = model.Parameters.ToArray();
 
     private string NameOf(ulong label) => _names.GetValueOrDefault(label, "?");
 
-    private static string Reason(Verdict verdict) => string.Concat(verdict.Refusal.ToString()!.Select((letter, i) => char.IsUpper(letter) && i > 0 ? $" {char.ToLowerInvariant(letter)}" : $"{char.ToLowerInvariant(letter)}"));
+    private static string Reason(Verdict verdict) =>
+        string.Concat(
+            verdict
+                .Refusal.ToString()!
+                .Select(
+                    (letter, i) => char.IsUpper(letter) && i > 0 ? $" {char.ToLowerInvariant(letter)}" : $"{char.ToLowerInvariant(letter)}"
+                )
+        );
 
     private static string Name(int site) => $"site-{site}";
 

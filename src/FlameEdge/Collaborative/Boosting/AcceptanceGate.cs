@@ -20,7 +20,10 @@ public static class AcceptanceGate
     /// <param name="negatives">Rows of the classes that the target knew before: two new ones that look alike must not refuse each other's help.</param>
     public static Refusal? Judge(Stage stage, ISiteModel own, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives)
     {
-        if (!TensorPrimitives.IsFiniteAll(stage.Network.Parameters) || (stage.Front is { } front && !TensorPrimitives.IsFiniteAll(front.Parameters)))
+        if (
+            !TensorPrimitives.IsFiniteAll(stage.Network.Parameters)
+            || (stage.Front is { } front && !TensorPrimitives.IsFiniteAll(front.Parameters))
+        )
         {
             return Refusal.NotFinite;
         }
@@ -42,14 +45,18 @@ public static class AcceptanceGate
         }
 
         var auc = Auc(stage, positives, scores);
-        return auc >= LeastAuc ? null : positives.Count < FewPositives && auc > 1 - LeastAuc ? Refusal.Untested : Refusal.DoesNotSeparate;
+        return auc >= LeastAuc ? null
+            : positives.Count < FewPositives && auc > 1 - LeastAuc ? Refusal.Untested
+            : Refusal.DoesNotSeparate;
     }
 
     /// <summary>True where a stage, as it arrived, separates the class on the rows known by now: one or two positives prove little, and a random packet passes them often.</summary>
     public static bool StillSeparates(Stage stage, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives)
     {
         var arrived = new Stage(stage.Label, stage.Arrived, stage.Averaging, stage.Origin, stage.Front);
-        return positives.Count == 0 || negatives.Count == 0 || Auc(arrived, positives, arrived.Score(BinaryTraining.Stack(negatives)).ToArray()) >= LeastAucLater;
+        return positives.Count == 0
+            || negatives.Count == 0
+            || Auc(arrived, positives, arrived.Score(BinaryTraining.Stack(negatives)).ToArray()) >= LeastAucLater;
     }
 
     private static double Auc(Stage stage, IReadOnlyList<float[]> positives, float[] negativeScores) =>

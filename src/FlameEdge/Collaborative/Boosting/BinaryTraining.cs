@@ -6,7 +6,13 @@ namespace FlameEdge.Collaborative.Boosting;
 public static class BinaryTraining
 {
     /// <summary>One step on <paramref name="rows"/> [rows, inputs] with the weight of each row's loss; labels by sign of <paramref name="weights"/>: above 0 positive, below 0 negative.</summary>
-    public static void Step(DenseNetwork network, ReadOnlyMemory<float> rows, ReadOnlySpan<float> weights, float pull = 0, ReadOnlySpan<float> anchor = default)
+    public static void Step(
+        DenseNetwork network,
+        ReadOnlyMemory<float> rows,
+        ReadOnlySpan<float> weights,
+        float pull = 0,
+        ReadOnlySpan<float> anchor = default
+    )
     {
         var slopes = new float[weights.Length];
         network.Forward(rows, slopes);
@@ -58,7 +64,7 @@ public static class BinaryTraining
     private static int LowerBound(float[] sorted, float value)
     {
         var low = 0;
-var high = sorted.Length;
+        var high = sorted.Length;
         while (low < high)
         {
             var middle = (low + high) / 2;

@@ -88,7 +88,13 @@ public sealed class Ensemble
     /// <param name="combined">Combined logits, [rows, classes].</param>
     /// <param name="labels">[rows].</param>
     /// <param name="weights">What a row of the stage's class counts, and one of another.</param>
-    public double Gain(Stage stage, ReadOnlySpan<float> own, ReadOnlySpan<float> combined, ReadOnlySpan<int> labels, (double OfClass, double OfOthers) weights)
+    public double Gain(
+        Stage stage,
+        ReadOnlySpan<float> own,
+        ReadOnlySpan<float> combined,
+        ReadOnlySpan<int> labels,
+        (double OfClass, double OfOthers) weights
+    )
     {
         var classes = Model.ClassCount;
         var without = new float[classes];
@@ -97,7 +103,9 @@ public sealed class Ensemble
         {
             CombineRow(row, own.Slice(row * classes, classes), without, stage);
             var weight = labels[row] == stage.Label ? weights.OfClass : weights.OfOthers;
-            gain += weight * (Logits.LogLikelihood(combined.Slice(row * classes, classes), labels[row]) - Logits.LogLikelihood(without, labels[row]));
+            gain +=
+                weight
+                * (Logits.LogLikelihood(combined.Slice(row * classes, classes), labels[row]) - Logits.LogLikelihood(without, labels[row]));
         }
 
         return gain;
@@ -110,9 +118,9 @@ public sealed class Ensemble
     public void Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, IReadOnlySet<int> frozen)
     {
         var rows = labels.Length;
-var classes = Model.ClassCount;
+        var classes = Model.ClassCount;
         var own = new float[rows * classes];
-var gradient = new float[rows * classes];
+        var gradient = new float[rows * classes];
         Model.Forward(samples, own);
         ScoreStages(samples);
         var slopes = _stages.ConvertAll(_ => new float[rows]);

@@ -10,7 +10,14 @@ public static class Hardening
     private const float Pull = 0.02f;
 
     /// <summary>Makes <paramref name="steps"/> steps of balanced logistic loss, pulled towards the packet's values; few positives count less.</summary>
-    public static void Apply(Stage stage, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives, int steps, float learningRate, PortableRandom random)
+    public static void Apply(
+        Stage stage,
+        IReadOnlyList<float[]> positives,
+        IReadOnlyList<float[]> negatives,
+        int steps,
+        float learningRate,
+        PortableRandom random
+    )
     {
         if (positives.Count == 0 || negatives.Count == 0)
         {

@@ -45,7 +45,7 @@ public static class LineSearch
                 if (lower <= loss)
                 {
                     fitted = tried;
-loss = lower;
+                    loss = lower;
                     break;
                 }
             }
@@ -57,7 +57,7 @@ loss = lower;
     private static double[] Move(double[] fitted, double[] prior, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives)
     {
         var gradient = new double[fitted.Length];
-var curvature = new double[fitted.Length, fitted.Length];
+        var curvature = new double[fitted.Length, fitted.Length];
         for (var i = 0; i < fitted.Length; i++)
         {
             gradient[i] = Strength(i, fitted) * (fitted[i] - prior[i]);
@@ -83,7 +83,8 @@ var curvature = new double[fitted.Length, fitted.Length];
     private static double Strength(int i, double[] fitted) => i < fitted.Length - 1 ? SlopeStrength : OffsetStrength;
 
     // Both sides weigh as much as there are positives: one example must not outvote the packet's calibration.
-    private static double NegativeWeight(IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives) => (double)positives[0].Length / negatives[0].Length;
+    private static double NegativeWeight(IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives) =>
+        (double)positives[0].Length / negatives[0].Length;
 
     private static double Misfit(double[] fitted, IReadOnlyList<float[]> scores, int sign)
     {
@@ -108,7 +109,14 @@ var curvature = new double[fitted.Length, fitted.Length];
         return score;
     }
 
-    private static void Gather(double[] fitted, IReadOnlyList<float[]> scores, double target, double weight, double[] gradient, double[,] curvature)
+    private static void Gather(
+        double[] fitted,
+        IReadOnlyList<float[]> scores,
+        double target,
+        double weight,
+        double[] gradient,
+        double[,] curvature
+    )
     {
         var inputs = new double[fitted.Length];
         inputs[^1] = 1;

@@ -5,7 +5,8 @@ using FlameEdge.Collaborative.Snapshots;
 namespace FlameEdge.Collaborative.Boosting;
 
 /// <summary>A specialist at work in a site: its network, which goes on learning, and its place in the additive model.</summary>
-public sealed class Stage(int label, DenseNetwork network, InputAveraging averaging, PacketOrigin origin, ConvolutionFront? front = null) : IRemembered
+public sealed class Stage(int label, DenseNetwork network, InputAveraging averaging, PacketOrigin origin, ConvolutionFront? front = null)
+    : IRemembered
 {
     /// <summary>Scores count up to this log-odds.</summary>
     public const float Clip = 8;
@@ -63,18 +64,19 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     public DenseNetwork Arrived { get; init; } = Copy(network);
 
     /// <summary>The stage with a refresh added to what arrived and to what has become of it here.</summary>
-    public Stage Refreshed(SparseValues change, PacketOrigin from) => new(label, Copy(network, change), averaging, from, front)
-    {
-        Arrived = Copy(Arrived, change),
-        Packet = Packet,
-        Slope = Slope,
-        Offset = Offset,
-        Fade = Fade,
-        Batches = Batches,
-        _testsMade = _testsMade,
-        _rowsOfClass = _rowsOfClass,
-        _rowsOfOthers = _rowsOfOthers,
-    };
+    public Stage Refreshed(SparseValues change, PacketOrigin from) =>
+        new(label, Copy(network, change), averaging, from, front)
+        {
+            Arrived = Copy(Arrived, change),
+            Packet = Packet,
+            Slope = Slope,
+            Offset = Offset,
+            Fade = Fade,
+            Batches = Batches,
+            _testsMade = _testsMade,
+            _rowsOfClass = _rowsOfClass,
+            _rowsOfOthers = _rowsOfOthers,
+        };
 
     /// <summary>True once each when the class has 8 and 16 rows here: a packet that passed the gate on one or two is tested again.</summary>
     public bool IsDueForTest(long positives)
@@ -102,10 +104,13 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     {
         var here = labels.Count(label);
         _rowsOfClass = (0.9 * _rowsOfClass) + here;
-_rowsOfOthers = (0.9 * _rowsOfOthers) + labels.Length - here;
+        _rowsOfOthers = (0.9 * _rowsOfOthers) + labels.Length - here;
         var rows = _rowsOfClass + _rowsOfOthers;
-var share = 1.0 / Math.Max(1, classCount);
-        return (Math.Clamp(share * rows / Math.Max(1, _rowsOfClass), 1, MostWeight), Math.Min(1, (1 - share) * rows / Math.Max(1, _rowsOfOthers)));
+        var share = 1.0 / Math.Max(1, classCount);
+        return (
+            Math.Clamp(share * rows / Math.Max(1, _rowsOfClass), 1, MostWeight),
+            Math.Min(1, (1 - share) * rows / Math.Max(1, _rowsOfOthers))
+        );
     }
 
     /// <summary>Log-odds of samples [rows, features] by the network alone, unclipped: [rows], valid until the next call.</summary>
@@ -122,7 +127,8 @@ var share = 1.0 / Math.Max(1, classCount);
     }
 
     /// <summary>What the network sees of samples [rows, features].</summary>
-    public ReadOnlyMemory<float> Inputs(ReadOnlyMemory<float> samples) => front is null ? averaging.Apply(samples) : front.Apply(averaging.Apply(samples));
+    public ReadOnlyMemory<float> Inputs(ReadOnlyMemory<float> samples) =>
+        front is null ? averaging.Apply(samples) : front.Apply(averaging.Apply(samples));
 
     /// <summary>What a raw score adds to the class's logit: φ (κ clip(s) + δ), §5.1.</summary>
     public float Contribution(float raw) => Fade * ((Slope * Math.Clamp(raw, -Clip, Clip)) + Offset);
@@ -148,15 +154,15 @@ var share = 1.0 / Math.Max(1, classCount);
         var numbers = reader.Floats();
         SnapshotReader.Require(numbers.Length == 4, "a specialist has other figures");
         Slope = numbers[0];
-Offset = numbers[1];
-OffsetVelocity = numbers[2];
-Fade = numbers[3];
+        Offset = numbers[1];
+        OffsetVelocity = numbers[2];
+        Fade = numbers[3];
         (Gain, _rowsOfClass, _rowsOfOthers) = (reader.Number(), reader.Number(), reader.Number());
         var counts = reader.Wholes();
         SnapshotReader.Require(counts.Length == 3, "a specialist has other counts");
         Batches = counts[0];
-RedundantBatches = counts[1];
-_testsMade = counts[2];
+        RedundantBatches = counts[1];
+        _testsMade = counts[2];
     }
 
     private static DenseNetwork Copy(DenseNetwork network, SparseValues? change = null)

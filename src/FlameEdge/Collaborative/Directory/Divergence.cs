@@ -8,7 +8,7 @@ public static class Divergence
     public static double JensenShannon(ReadOnlySpan<double> first, ReadOnlySpan<double> second)
     {
         var firstTotal = Total(first);
-var secondTotal = Total(second);
+        var secondTotal = Total(second);
         if (firstTotal <= 0 || secondTotal <= 0)
         {
             return firstTotal <= 0 && secondTotal <= 0 ? 0 : Math.Log(2);
@@ -18,7 +18,7 @@ var secondTotal = Total(second);
         for (var i = 0; i < first.Length; i++)
         {
             var p = first[i] / firstTotal;
-var q = second[i] / secondTotal;
+            var q = second[i] / secondTotal;
             var middle = (p + q) / 2;
             sum += (p > 0 ? p * Math.Log(p / middle) / 2 : 0) + (q > 0 ? q * Math.Log(q / middle) / 2 : 0);
         }

@@ -47,7 +47,13 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     /// <summary>Helpers for a request, best first; the classes that none of them can help with stand until somebody can.</summary>
     public IReadOnlyList<RankedHelper> Ask(KnowledgeRequest request)
     {
-        var ranked = HelperRanking.Rank(request, _records.Values.Where(record => isPresent?.Invoke(record.Site) ?? true), _trust.Of, clock.GetUtcNow(), settings);
+        var ranked = HelperRanking.Rank(
+            request,
+            _records.Values.Where(record => isPresent?.Invoke(record.Site) ?? true),
+            _trust.Of,
+            clock.GetUtcNow(),
+            settings
+        );
         Stand(request, ranked);
         return ranked;
     }
@@ -80,13 +86,24 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     // Who knows one of two new classes may be there first: the other is waited for all the same.
     private void Stand(KnowledgeRequest request, IReadOnlyList<RankedHelper> helpers)
     {
-        foreach (var (i, older) in _standing.Index().Where(entry => entry.Item.Target == request.Target && entry.Item.WantsModel == request.WantsModel).ToArray())
+        foreach (
+            var (i, older) in _standing
+                .Index()
+                .Where(entry => entry.Item.Target == request.Target && entry.Item.WantsModel == request.WantsModel)
+                .ToArray()
+        )
         {
-            _standing[i] = older with { Classes = [.. older.Classes.Where(demand => request.Classes.All(asked => asked.LabelId != demand.LabelId))] };
+            _standing[i] = older with
+            {
+                Classes = [.. older.Classes.Where(demand => request.Classes.All(asked => asked.LabelId != demand.LabelId))],
+            };
         }
 
         _standing.RemoveAll(older => older.Classes.Count == 0);
-        ClassDemand[] rest = request.WantsModel && helpers.Count > 0 ? [] : [.. request.Classes.Where(demand => !helpers.Any(helper => helper.Classes.Contains(demand.LabelId)))];
+        ClassDemand[] rest =
+            request.WantsModel && helpers.Count > 0
+                ? []
+                : [.. request.Classes.Where(demand => !helpers.Any(helper => helper.Classes.Contains(demand.LabelId)))];
         if (rest.Length > 0)
         {
             _standing.Add(request with { Classes = rest });

@@ -4,18 +4,32 @@ namespace FlameEdge.Collaborative.Directory;
 public static class HelperRanking
 {
     /// <summary>The helpers for a request, best first: coverage ½, likeness 0.2, trust 0.15, link 0.1, freshness 0.05.</summary>
-    public static IReadOnlyList<RankedHelper> Rank(KnowledgeRequest request, IEnumerable<SiteRecord> records, Func<string, double> trust, DateTimeOffset now, DirectorySettings settings) =>
-        [.. records
-            .Where(record => MayHelp(request, record, now, settings))
-            .Select(record => (
-                IsFirst: IsRelative(request, record),
-                Helper: new RankedHelper(record.Site, Covered(request, record, settings),
-                    Score(request, record, trust(record.Site), now, settings))))
-            .Where(ranked => ranked.Helper.Classes.Count > 0)
-            .OrderByDescending(ranked => ranked.IsFirst)
-            .ThenByDescending(ranked => ranked.Helper.Score)
-            .ThenBy(ranked => ranked.Helper.Site, StringComparer.Ordinal)
-            .Select(ranked => ranked.Helper)];
+    public static IReadOnlyList<RankedHelper> Rank(
+        KnowledgeRequest request,
+        IEnumerable<SiteRecord> records,
+        Func<string, double> trust,
+        DateTimeOffset now,
+        DirectorySettings settings
+    ) =>
+        [
+            .. records
+                .Where(record => MayHelp(request, record, now, settings))
+                .Select(record =>
+                    (
+                        IsFirst: IsRelative(request, record),
+                        Helper: new RankedHelper(
+                            record.Site,
+                            Covered(request, record, settings),
+                            Score(request, record, trust(record.Site), now, settings)
+                        )
+                    )
+                )
+                .Where(ranked => ranked.Helper.Classes.Count > 0)
+                .OrderByDescending(ranked => ranked.IsFirst)
+                .ThenByDescending(ranked => ranked.Helper.Score)
+                .ThenBy(ranked => ranked.Helper.Site, StringComparer.Ordinal)
+                .Select(ranked => ranked.Helper),
+        ];
 
     /// <summary>The best helper, and a second one that is good and unlike the first (0.7 · score − 0.3 · likeness), for a fall-back with other knowledge.</summary>
     public static IReadOnlyList<RankedHelper> Pair(IReadOnlyList<RankedHelper> ranked, IEnumerable<SiteRecord> records)
@@ -26,24 +40,37 @@ public static class HelperRanking
         }
 
         var known = records.ToDictionary(record => record.Site, StringComparer.Ordinal);
-        var second = ranked.Skip(1).MaxBy(helper => (0.7 * helper.Score) - (0.3 * Likeness(Counts(known[helper.Site]), Counts(known[ranked[0].Site]))))!; // There is at least one.
+        var second = ranked
+            .Skip(1)
+            .MaxBy(helper => (0.7 * helper.Score) - (0.3 * Likeness(Counts(known[helper.Site]), Counts(known[ranked[0].Site]))))!; // There is at least one.
         return [ranked[0], second];
     }
 
     private static bool MayHelp(KnowledgeRequest request, SiteRecord record, DateTimeOffset now, DirectorySettings settings) =>
-        record.IsWilling && record.Site != request.Target && record.InputContract == request.InputContract && now - record.At <= settings.OldestRecord
-        && !settings.Denied.Contains(record.Site) && !request.Excluded.Contains(record.Site);
+        record.IsWilling
+        && record.Site != request.Target
+        && record.InputContract == request.InputContract
+        && now - record.At <= settings.OldestRecord
+        && !settings.Denied.Contains(record.Site)
+        && !request.Excluded.Contains(record.Site);
 
     private static IReadOnlyList<ulong> Covered(KnowledgeRequest request, SiteRecord record, DirectorySettings settings) =>
-        [.. from demand in request.Classes
+        [
+            .. from demand in request.Classes
             where record.Classes.Any(known => known.LabelId == demand.LabelId && Covers(request, demand, record, known, settings))
-            select demand.LabelId];
+            select demand.LabelId,
+        ];
 
     // The recall in a record is that of the site's network, and says nothing about a relative specialist.
     private static bool IsRelative(KnowledgeRequest request, SiteRecord record) => request.IsRelative && record.HasRelative;
 
     private static bool Covers(
-        KnowledgeRequest request, ClassDemand demand, SiteRecord record, ClassRecord known, DirectorySettings settings)
+        KnowledgeRequest request,
+        ClassDemand demand,
+        SiteRecord record,
+        ClassRecord known,
+        DirectorySettings settings
+    )
     {
         if (IsRelative(request, record))
         {
@@ -59,7 +86,11 @@ public static class HelperRanking
         var wanted = request.Classes.Select(demand => demand.LabelId).ToHashSet();
         var rest = request.Counts.Where(pair => !wanted.Contains(pair.Key)).ToDictionary(pair => pair.Key, pair => pair.Value);
         var freshness = 1 - Math.Clamp((now - record.At) / settings.OldestRecord, 0, 1);
-        return (0.5 * Coverage(request, record)) + (0.2 * Likeness(rest, Counts(record))) + (0.15 * trust) + (0.1 * record.Link) + (0.05 * freshness);
+        return (0.5 * Coverage(request, record))
+            + (0.2 * Likeness(rest, Counts(record)))
+            + (0.15 * trust)
+            + (0.1 * record.Link)
+            + (0.05 * freshness);
     }
 
     private static double Coverage(KnowledgeRequest request, SiteRecord record)
@@ -74,12 +105,19 @@ public static class HelperRanking
         return covered / request.Classes.Sum(demand => demand.Weight);
     }
 
-    private static Dictionary<ulong, double> Counts(SiteRecord record) => record.Classes.ToDictionary(known => known.LabelId, known => known.Count);
+    private static Dictionary<ulong, double> Counts(SiteRecord record) =>
+        record.Classes.ToDictionary(known => known.LabelId, known => known.Count);
 
     private static double Likeness(Dictionary<ulong, double> first, Dictionary<ulong, double> second)
     {
         ulong[] labels = [.. first.Keys.Union(second.Keys).Order()];
-        return 1 - (Divergence.JensenShannon([.. labels.Select(label => first.GetValueOrDefault(label))], [.. labels.Select(label => second.GetValueOrDefault(label))]) / Math.Log(2));
+        return 1
+            - (
+                Divergence.JensenShannon(
+                    [.. labels.Select(label => first.GetValueOrDefault(label))],
+                    [.. labels.Select(label => second.GetValueOrDefault(label))]
+                ) / Math.Log(2)
+            );
     }
 }
 

@@ -30,18 +30,26 @@ public sealed class RecordPublisher(TimeProvider clock)
         }
 
         _last = record;
-_at = now;
+        _at = now;
         return true;
     }
 
-    private bool HasGrown(SiteRecord last, SiteRecord record) => last.HasRelative != record.HasRelative || record.Classes.Any(known =>
-        (last.Classes.FirstOrDefault(former => former.LabelId == known.LabelId)?.Count ?? 0) is var before
-        && before < CountedUpTo
-        && known.Count > before);
+    private bool HasGrown(SiteRecord last, SiteRecord record) =>
+        last.HasRelative != record.HasRelative
+        || record.Classes.Any(known =>
+            (last.Classes.FirstOrDefault(former => former.LabelId == known.LabelId)?.Count ?? 0) is var before
+            && before < CountedUpTo
+            && known.Count > before
+        );
 
     private static bool Differs(SiteRecord last, SiteRecord record)
     {
-        if (last.IsWilling != record.IsWilling || last.Lineage != record.Lineage || last.Incarnation != record.Incarnation || last.InputContract != record.InputContract)
+        if (
+            last.IsWilling != record.IsWilling
+            || last.Lineage != record.Lineage
+            || last.Incarnation != record.Incarnation
+            || last.InputContract != record.InputContract
+        )
         {
             return true;
         }
@@ -49,7 +57,13 @@ _at = now;
         var before = last.Classes.ToDictionary(known => known.LabelId);
         var after = record.Classes.ToDictionary(known => known.LabelId);
         ulong[] labels = [.. before.Keys.Union(after.Keys).Order()];
-        return Divergence.JensenShannon([.. labels.Select(label => before.GetValueOrDefault(label)?.Count ?? 0)], [.. labels.Select(label => after.GetValueOrDefault(label)?.Count ?? 0)]) / Math.Log(2) > LeastDivergence
-            || labels.Any(label => Math.Abs((before.GetValueOrDefault(label)?.Recall ?? 0) - (after.GetValueOrDefault(label)?.Recall ?? 0)) > LeastRecallChange);
+        return Divergence.JensenShannon(
+                [.. labels.Select(label => before.GetValueOrDefault(label)?.Count ?? 0)],
+                [.. labels.Select(label => after.GetValueOrDefault(label)?.Count ?? 0)]
+            ) / Math.Log(2)
+                > LeastDivergence
+            || labels.Any(label =>
+                Math.Abs((before.GetValueOrDefault(label)?.Recall ?? 0) - (after.GetValueOrDefault(label)?.Recall ?? 0)) > LeastRecallChange
+            );
     }
 }

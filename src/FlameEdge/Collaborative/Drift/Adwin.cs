@@ -9,7 +9,10 @@ namespace FlameEdge.Collaborative.Drift;
 public sealed class Adwin(double confidence = 0.002, int minimumSubwindow = 5, int bucketsPerRow = 5, int checkEvery = 1) : IDriftDetector
 {
     // Rows of buckets, the oldest bucket of a row first; row i holds sums of 2^i values.
-    private readonly List<List<Bucket>> _rows = [[]];
+    private readonly List<List<Bucket>> _rows =
+    [
+        [],
+    ];
     private long _count;
     private double _sum;
     private double _squares;
@@ -55,7 +58,7 @@ public sealed class Adwin(double confidence = 0.002, int minimumSubwindow = 5, i
             }
 
             var first = _rows[row][0];
-var second = _rows[row][1];
+            var second = _rows[row][1];
             _rows[row].RemoveRange(0, 2);
             _rows[row + 1].Add(new Bucket(first.Sum + second.Sum, first.Squares + second.Squares));
         }
@@ -64,7 +67,7 @@ var second = _rows[row][1];
     private bool HasCut()
     {
         var count = 0L;
-var sum = 0.0;
+        var sum = 0.0;
         for (var row = _rows.Count - 1; row >= 0; row--)
         {
             foreach (var bucket in _rows[row])

@@ -27,7 +27,7 @@ public sealed class DriftDetectionMethod(double warningLevel = 2, double driftLe
         if (_rate + deviation < _leastRate + _leastDeviation)
         {
             _leastRate = _rate;
-_leastDeviation = deviation;
+            _leastDeviation = deviation;
         }
 
         if (_leastDeviation == 0)
@@ -38,9 +38,9 @@ _leastDeviation = deviation;
         if (_rate + deviation >= _leastRate + (driftLevel * _leastDeviation))
         {
             _count = 0;
-_rate = 0;
-_leastRate = double.PositiveInfinity;
-_leastDeviation = double.PositiveInfinity;
+            _rate = 0;
+            _leastRate = double.PositiveInfinity;
+            _leastDeviation = double.PositiveInfinity;
             return true;
         }
 

@@ -34,7 +34,7 @@ public sealed class ErrorTrigger(int batchSize) : IDriftDetector, IRemembered
 
         var error = _errors / _values;
         _errors = 0;
-_values = 0;
+        _values = 0;
         return Judge(error);
     }
 
@@ -47,7 +47,8 @@ _values = 0;
         writer.Whole(_raised);
     }
 
-    void IRemembered.Read(SnapshotReader reader) => (_errors, _values, _quiet, _mean, _raised) = (reader.Number(), reader.Whole(), reader.Long(), reader.Number(), reader.Whole());
+    void IRemembered.Read(SnapshotReader reader) =>
+        (_errors, _values, _quiet, _mean, _raised) = (reader.Number(), reader.Whole(), reader.Long(), reader.Number(), reader.Whole());
 
     private bool Judge(double error)
     {

@@ -25,9 +25,9 @@ public sealed class PageHinkley(double tolerance = 0.005, double threshold = 20,
         }
 
         _count = 0;
-_mean = 0;
-_sum = 0;
-_least = 0;
+        _mean = 0;
+        _sum = 0;
+        _least = 0;
         return true;
     }
 
@@ -39,5 +39,6 @@ _least = 0;
         writer.Number(_least);
     }
 
-    void IRemembered.Read(SnapshotReader reader) => (_count, _mean, _sum, _least) = (reader.Long(), reader.Number(), reader.Number(), reader.Number());
+    void IRemembered.Read(SnapshotReader reader) =>
+        (_count, _mean, _sum, _least) = (reader.Long(), reader.Number(), reader.Number(), reader.Number());
 }

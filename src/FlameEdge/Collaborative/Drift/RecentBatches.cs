@@ -14,7 +14,7 @@ public sealed class RecentBatches(int classCount, int capacity = 6) : IRemembere
     public void Add(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, ReadOnlySpan<int> predicted)
     {
         var seen = new int[classCount];
-var right = new int[classCount];
+        var right = new int[classCount];
         for (var row = 0; row < labels.Length; row++)
         {
             seen[labels[row]]++;
@@ -35,15 +35,16 @@ var right = new int[classCount];
     public double Recall(int label) => Seen(label) is var seen and > 0 ? (double)_batches.Sum(batch => batch.Right[label]) / seen : 1;
 
     /// <summary>Rows of all batches held: features [rows, …] and labels.</summary>
-    public (float[] Samples, int[] Labels) Rows() => ([.. _batches.SelectMany(batch => batch.Samples.ToArray())], [.. _batches.SelectMany(batch => batch.Labels)]);
+    public (float[] Samples, int[] Labels) Rows() =>
+        ([.. _batches.SelectMany(batch => batch.Samples.ToArray())], [.. _batches.SelectMany(batch => batch.Labels)]);
 
     void IRemembered.Write(SnapshotWriter writer) => writer.Items(_batches, batch =>
-    {
-        writer.Floats(batch.Samples.Span);
-        writer.Wholes(batch.Labels);
-        writer.Wholes(batch.Seen);
-        writer.Wholes(batch.Right);
-    });
+        {
+            writer.Floats(batch.Samples.Span);
+            writer.Wholes(batch.Labels);
+            writer.Wholes(batch.Seen);
+            writer.Wholes(batch.Right);
+        });
 
     void IRemembered.Read(SnapshotReader reader)
     {

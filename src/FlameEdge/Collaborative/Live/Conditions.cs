@@ -9,7 +9,8 @@ internal readonly record struct Conditions(IReadOnlyList<sbyte> Means)
     private const double Steps = 16;
 
     /// <summary>Rounds these means.</summary>
-    public static Conditions Of(IEnumerable<double> means) => new([.. means.Select(static mean => (sbyte)Math.Clamp(Math.Round(mean * Steps), -127, 127))]);
+    public static Conditions Of(IEnumerable<double> means) =>
+        new([.. means.Select(static mean => (sbyte)Math.Clamp(Math.Round(mean * Steps), -127, 127))]);
 
     /// <summary>The mean squared difference of two, in squared deviations. Two means of 250 rows each that differ by chance alone are 0.008 apart.</summary>
     public double DistanceTo(Conditions other)

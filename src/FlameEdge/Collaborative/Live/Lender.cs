@@ -37,9 +37,9 @@ internal sealed class Lender : IRemembered
         }
 
         _judgedFrom = now + 1;
-_bannedUntil = now + _ban;
+        _bannedUntil = now + _ban;
         _right = 0;
-_total = 0;
+        _total = 0;
         _ban *= 2;
         return true;
     }

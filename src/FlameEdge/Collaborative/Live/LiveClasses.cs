@@ -17,7 +17,11 @@ internal sealed class LiveClasses : IRemembered
     public LiveClasses(IReadOnlyList<string> first, bool hasSpare = true)
     {
         Common = _known = first.Count;
-        _names = [.. first, .. Enumerable.Range(first.Count, hasSpare ? Step - (first.Count % Step) : 0).Select(static index => $"spare {index}")];
+        _names =
+        [
+            .. first,
+            .. Enumerable.Range(first.Count, hasSpare ? Step - (first.Count % Step) : 0).Select(static index => $"spare {index}"),
+        ];
         LabelIds = [.. _names.Select(SiteSetup.LabelId)];
     }
 
@@ -110,7 +114,6 @@ internal sealed class LiveClasses : IRemembered
     }
 
     // A job has composed names, and a dataset has them as they were typed.
-    private int IndexOf(string name) => Array.IndexOf(_names, name, 0, _known) is >= 0 and var exact
-        ? exact
-        : Array.IndexOf(_names, ComposedText.Of(name), 0, _known);
+    private int IndexOf(string name) =>
+        Array.IndexOf(_names, name, 0, _known) is >= 0 and var exact ? exact : Array.IndexOf(_names, ComposedText.Of(name), 0, _known);
 }

@@ -41,7 +41,8 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     public IReadOnlyList<string> Classes => site.Classes.Known;
 
     /// <summary>Why windows cannot be used; null where all is well.</summary>
-    public string? Fault => rows.Fault
+    public string? Fault =>
+        rows.Fault
         ?? (site.Classes.Unplaced is { } name ? $"there is no room for the class '{name}' beside {string.Join(", ", Classes)}" : null);
 
     /// <summary>True if windows have come for a while, and no monitor has asked for their class.</summary>
@@ -78,7 +79,10 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     }
 
     /// <inheritdoc/>
-    public LearnerFigures? Figures => site.Judged is { Of: > 0 } judged ? new(judged.Of, judged.Right, judged.Alone, [.. site.Lenders.Select(NameOf)], BytesToday()) : null;
+    public LearnerFigures? Figures =>
+        site.Judged is { Of: > 0 } judged
+            ? new(judged.Of, judged.Right, judged.Alone, [.. site.Lenders.Select(NameOf)], BytesToday())
+            : null;
 
     /// <summary>Rows with a label that wait for their batch.</summary>
     public int Count
@@ -99,7 +103,9 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         {
             lock (_gate)
             {
-                return _waiting.Count >= RowsOfBatch || _hurried > 0 || (_waiting.TryPeek(out var oldest) && time.GetElapsedTime(oldest.Since) >= s_longestWait);
+                return _waiting.Count >= RowsOfBatch
+                    || _hurried > 0
+                    || (_waiting.TryPeek(out var oldest) && time.GetElapsedTime(oldest.Since) >= s_longestWait);
             }
         }
     }
@@ -179,8 +185,11 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         }
 
         // Bit by bit: a missing value is equal to nothing.
-        if (seen is { } known && known.Device == device
-            && MemoryMarshal.AsBytes(window).SequenceEqual(MemoryMarshal.AsBytes(known.Window.AsSpan())))
+        if (
+            seen is { } known
+            && known.Device == device
+            && MemoryMarshal.AsBytes(window).SequenceEqual(MemoryMarshal.AsBytes(known.Window.AsSpan()))
+        )
         {
             return Shown(known.Naming);
         }
@@ -216,10 +225,11 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             }
         }
 
-        var all = from answer in answers
-                  let label = site.Classes.Find(answer.Class) ?? -1
-                  from row in Measured(answer.Device, answer.Windows)
-                  select (Label: label, Row: row);
+        var all =
+            from answer in answers
+            let label = site.Classes.Find(answer.Class) ?? -1
+            from row in Measured(answer.Device, answer.Windows)
+            select (Label: label, Row: row);
         var byClass = all.ToLookup(static one => one.Label, static one => one.Row);
         site.WithRelative(relative => relative.SetAnswers(byClass));
     }
@@ -227,13 +237,18 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <inheritdoc/>
     public void SetUsual(string device, IReadOnlyList<UsualWindow>? windows)
     {
-        List<UsualWindow>? usual = windows is null ? null :
-        [
-            .. from window in windows
-               let row = Measured(device, window.Values)
-               where row is not null
-               select window with { Values = row.Values },
-        ];
+        List<UsualWindow>? usual = windows is null
+            ? null
+            :
+            [
+                .. from window in windows
+                let row = Measured(device, window.Values)
+                where row is not null
+                select window with
+                {
+                    Values = row.Values,
+                },
+            ];
         site.WithRelative(relative => relative.SetUsual(device, usual));
     }
 
@@ -270,8 +285,11 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         var hint = naming switch
         {
             { Relative.Hint: var (label, answer, from) } => (label, Logits.Sigmoid(answer), from),
-            { IsNew: true, BorrowedConfidence: >= SureOfHint, Helper: { } lender } =>
-                (naming.By.Borrowed, naming.BorrowedConfidence, lender),
+            { IsNew: true, BorrowedConfidence: >= SureOfHint, Helper: { } lender } => (
+                naming.By.Borrowed,
+                naming.BorrowedConfidence,
+                lender
+            ),
             _ => default((int Label, float Confidence, string Helper)?),
         };
         return hint is { } found && site.Classes.NameOf(found.Label) is { } name

@@ -61,7 +61,11 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
 
         var best = BestOf(all);
         var naming = new Naming(
-            best, all[best], (BestOf(own), theirs is null ? -1 : BestOf(theirs), former is null ? -1 : BestOf(former)), lent?.Helper)
+            best,
+            all[best],
+            (BestOf(own), theirs is null ? -1 : BestOf(theirs), former is null ? -1 : BestOf(former)),
+            lent?.Helper
+        )
         {
             IsNew = theirs is not null && !site.Knows(BestOf(theirs)),
             From = ofTheirs > ofOwn && ofTheirs > ofFormer ? lent?.Helper : null,
@@ -118,11 +122,14 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
         }
 
         var distance = _borrowed.Closest(now)?.Model.Conditions.DistanceTo(now) ?? double.MaxValue;
-        return _search.Next(Rows, distance, [.. helpers.Where(helper => !_borrowed.IsBanned(helper, Rows))]) is { } chosen ? (chosen, new(now, distance)) : null;
+        return _search.Next(Rows, distance, [.. helpers.Where(helper => !_borrowed.IsBanned(helper, Rows))]) is { } chosen
+            ? (chosen, new(now, distance))
+            : null;
     }
 
     /// <summary>What this site lends for a wish; null where it has nothing that is clearly closer.</summary>
-    public PastModel? Lend(ModelWish wish) => _past.Closest(wish.Conditions) is { } model && model.Conditions.DistanceTo(wish.Conditions) < wish.Distance * Closer ? model : null;
+    public PastModel? Lend(ModelWish wish) =>
+        _past.Closest(wish.Conditions) is { } model && model.Conditions.DistanceTo(wish.Conditions) < wish.Distance * Closer ? model : null;
 
     /// <summary>A neighbour has answered.</summary>
     /// <param name="helper">Who.</param>

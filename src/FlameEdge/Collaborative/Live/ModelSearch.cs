@@ -31,10 +31,11 @@ internal sealed class ModelSearch : IRemembered
     }
 
     /// <summary>A model has come.</summary>
-    public void Found() {
-_refusals = 0;
-_pause = Every;
-}
+    public void Found()
+    {
+        _refusals = 0;
+        _pause = Every;
+    }
 
     /// <summary>A neighbour has none from like conditions. After all of them the site waits longer each time.</summary>
     public void Refused(long row, int helpers)
@@ -58,5 +59,6 @@ _pause = Every;
     }
 
     /// <inheritdoc/>
-    public void Read(SnapshotReader reader) => (_turn, _refusals, _pause, _next) = (reader.Whole(), reader.Whole(), reader.Long(), reader.Long());
+    public void Read(SnapshotReader reader) =>
+        (_turn, _refusals, _pause, _next) = (reader.Whole(), reader.Whole(), reader.Long(), reader.Long());
 }

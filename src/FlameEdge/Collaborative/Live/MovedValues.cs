@@ -14,7 +14,8 @@ internal static class MovedValues
     /// <summary>The words for a relative row whose values have these names.</summary>
     public static string Of(IReadOnlyList<string> names, float[] row)
     {
-        var fields = names.Select((name, index) => (Name: name, Z: row[index]))
+        var fields = names
+            .Select((name, index) => (Name: name, Z: row[index]))
             .GroupBy(static value => FieldOf(value.Name), StringComparer.Ordinal)
             .Select(static field => field.MaxBy(Weight))
             .OrderByDescending(static value => Math.Abs(value.Z))

@@ -49,11 +49,12 @@ internal sealed class NamedRows
 
         public long Row { get; } = row;
 
-        public Naming Naming => new(_class, 0, (_own, _borrowed, _past), _helper)
-        {
-            ByNetwork = _network,
-            BySpecialists = _specialists,
-            Alone = _alone,
-        };
+        public Naming Naming =>
+            new(_class, 0, (_own, _borrowed, _past), _helper)
+            {
+                ByNetwork = _network,
+                BySpecialists = _specialists,
+                Alone = _alone,
+            };
     }
 }

@@ -31,7 +31,10 @@ internal sealed record PastModel(Conditions Conditions, ModelPacket Model)
     {
         var conditions = Conditions.Read(reader, setup.RowSize);
         var model = PacketReader.Read(reader.Blob()).Model;
-        SnapshotReader.Require(model?.Layers[0].Inputs == setup.RowSize && model.LabelIds.Count == setup.Classes.Count, "a past model has other features or classes");
+        SnapshotReader.Require(
+            model?.Layers[0].Inputs == setup.RowSize && model.LabelIds.Count == setup.Classes.Count,
+            "a past model has other features or classes"
+        );
         return new(conditions, model!); // not null: just checked
     }
 }

@@ -78,7 +78,7 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
     private int OlderOfTheMostAlike()
     {
         var older = 0;
-var least = double.PositiveInfinity;
+        var least = double.PositiveInfinity;
         for (var one = 0; one < _models.Count - 2; one++)
         {
             for (var other = one + 1; other < _models.Count - 1; other++)
@@ -86,7 +86,7 @@ var least = double.PositiveInfinity;
                 if (_models[one].Conditions.DistanceTo(_models[other].Conditions) is var distance && distance < least)
                 {
                     older = one;
-least = distance;
+                    least = distance;
                 }
             }
         }

@@ -23,7 +23,9 @@ internal static class RelativeAnswer
 
         bool IsOfNetwork(int label) => label == 0 || (!decides[label] && canName(label));
         var alone =
-            relative.AloneLabel >= 0 && decides[relative.AloneLabel] ? relative.AloneLabel : IsOfNetwork(naming.By.Own) ? naming.By.Own : 0;
+            relative.AloneLabel >= 0 && decides[relative.AloneLabel] ? relative.AloneLabel
+            : IsOfNetwork(naming.By.Own) ? naming.By.Own
+            : 0;
         naming = naming with { Alone = alone, IsGuess = false };
         if (relative.Label >= 0 && decides[relative.Label])
         {

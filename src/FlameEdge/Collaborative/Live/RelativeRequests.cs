@@ -15,12 +15,15 @@ internal sealed class RelativeRequests(SiteSetup setup, Site site, RelativeSpeci
     /// <summary>The requests for relative specialists that are due.</summary>
     /// <param name="classCount">The number of classes that have a name.</param>
     public IReadOnlyList<KnowledgeRequest> TakeDue(int classCount) =>
-    [
-        .. from wanted in relative.TakeDemands(classCount)
-           group wanted by string.Join(' ', wanted.Excluded) into alike
-           from part in alike.Chunk(MostClasses)
-           select site.Request([.. part.Select(static wanted => wanted.Demand)], part[0].Excluded) with { IsRelative = true },
-    ];
+        [
+            .. from wanted in relative.TakeDemands(classCount)
+            group wanted by string.Join(' ', wanted.Excluded) into alike
+            from part in alike.Chunk(MostClasses)
+            select site.Request([.. part.Select(static wanted => wanted.Demand)], part[0].Excluded) with
+            {
+                IsRelative = true,
+            },
+        ];
 
     /// <summary>
     /// The requests after new labels, open to both kinds of help. A class with a borrowed relative specialist needs no other.

@@ -19,7 +19,8 @@ internal sealed class RowMaker
     public RowMaker(DataDescription description)
     {
         _description = description;
-        _scale = DescribedFigures.Of(description) ?? throw new DatasetException("the sites have no common scale; write the same 'standardize' for all datasets of a live job");
+        _scale = DescribedFigures.Of(description)
+            ?? throw new DatasetException("the sites have no common scale; write the same 'standardize' for all datasets of a live job");
     }
 
     /// <summary>Why windows cannot be used; null where they can.</summary>
@@ -29,9 +30,12 @@ internal sealed class RowMaker
     public void Begin(RowForm form)
     {
         var found = ColumnPlaces.Of(Names, form.Values);
-        Fault = Array.TrueForAll(found, static place => place < 0)
-            ? $"its windows have none of the job's values {string.Join(", ", _description.Features.Take(5).Select(static feature => feature.Column))}"
-            : _description.Window is { } window && form.Sampling != RowForm.SamplingOf(window.RateHz, window.Samples) ? "its windows are cut in another way than when the job began" : null;
+        Fault =
+            Array.TrueForAll(found, static place => place < 0)
+                ? $"its windows have none of the job's values {string.Join(", ", _description.Features.Take(5).Select(static feature => feature.Column))}"
+            : _description.Window is { } window && form.Sampling != RowForm.SamplingOf(window.RateHz, window.Samples)
+                ? "its windows are cut in another way than when the job began"
+            : null;
         _places = Fault is null ? found : null;
     }
 

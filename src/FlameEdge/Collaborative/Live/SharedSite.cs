@@ -99,18 +99,19 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     /// <summary>Names a row that has just come.</summary>
     /// <param name="row">The row on the common scale.</param>
     /// <param name="measured">The same as it was measured, with its device.</param>
-    public Naming See(float[] row, DeviceRow? measured = null) => Locked(() =>
-    {
-        if (measured?.Device is { } device)
+    public Naming See(float[] row, DeviceRow? measured = null) =>
+        Locked(() =>
         {
-            relative?.Meet(device);
-        }
+            if (measured?.Device is { } device)
+            {
+                relative?.Meet(device);
+            }
 
-        var naming = _live.Name(row, NameRelative(measured));
-        _named.Add(row, naming, _live.Rows);
-        From = naming.KnownFrom is null ? naming.From : null;
-        return naming;
-    });
+            var naming = _live.Name(row, NameRelative(measured));
+            _named.Add(row, naming, _live.Rows);
+            From = naming.KnownFrom is null ? naming.From : null;
+            return naming;
+        });
 
     /// <summary>Names any row.</summary>
     public Naming Look(float[] row, DeviceRow? measured = null) => Locked(() => _live.Look(row, NameRelative(measured)));
@@ -136,7 +137,8 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
         Locked(() => new SiteNeeds(Classes.Known, site, relative, Collaborates).Known(leastCount, agentOf));
 
     /// <summary>The requests for relative specialists that are due.</summary>
-    public IReadOnlyList<KnowledgeRequest> TakeRequests() => Locked(() => Collaborates ? _requests?.TakeDue(Classes.Known.Count) ?? [] : []);
+    public IReadOnlyList<KnowledgeRequest> TakeRequests() =>
+        Locked(() => Collaborates ? _requests?.TakeDue(Classes.Known.Count) ?? [] : []);
 
     /// <summary>A helper has answered a request for relative specialists, with whatever it had.</summary>
     public void NoteAnswer(KnowledgeRequest request, string helper) => Locked(() => _requests?.NoteAnswer(request, helper));
@@ -158,41 +160,47 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     public void Forget(int today) => Locked(() => _live.Forget(today));
 
     /// <inheritdoc/>
-    public SiteStep Learn(Batch batch) => Locked(() =>
-    {
-        var known = new (Naming Naming, long Row)[batch.Labels.Length];
-        for (var row = 0; row < known.Length; row++)
+    public SiteStep Learn(Batch batch) =>
+        Locked(() =>
         {
-            known[row] = _named.Take(batch.Samples.Span.Slice(row * setup.RowSize, setup.RowSize));
-            if (known[row].Row > 0)
+            var known = new (Naming Naming, long Row)[batch.Labels.Length];
+            for (var row = 0; row < known.Length; row++)
             {
-                var label = batch.Labels.Span[row];
-                var naming = known[row].Naming;
-                _judged = (_judged.Of + 1, _judged.Right + (naming.Class == label ? 1 : 0), _judged.Alone + (naming.Alone == label ? 1 : 0));
+                known[row] = _named.Take(batch.Samples.Span.Slice(row * setup.RowSize, setup.RowSize));
+                if (known[row].Row > 0)
+                {
+                    var label = batch.Labels.Span[row];
+                    var naming = known[row].Naming;
+                    _judged = (
+                        _judged.Of + 1,
+                        _judged.Right + (naming.Class == label ? 1 : 0),
+                        _judged.Alone + (naming.Alone == label ? 1 : 0)
+                    );
+                }
             }
-        }
 
-        _hasPacket = false;
-        var step = _live.Learn(batch.Samples, batch.Labels.Span, known);
-        return _requests is null ? step : step with { Requests = _requests.Widen(step.Requests) };
-    });
+            _hasPacket = false;
+            var step = _live.Learn(batch.Samples, batch.Labels.Span, known);
+            return _requests is null ? step : step with { Requests = _requests.Widen(step.Requests) };
+        });
 
     /// <inheritdoc/>
     public SiteScore Score(TestRows rows) => Locked(() => _inner.Score(rows));
 
     /// <inheritdoc/>
-    public SiteRecord Record() => Locked(() =>
-    {
-        var record = _inner.Record();
-        if (relative?.HasOwn != true)
+    public SiteRecord Record() =>
+        Locked(() =>
         {
-            return record;
-        }
+            var record = _inner.Record();
+            if (relative?.HasOwn != true)
+            {
+                return record;
+            }
 
-        // A neighbour that asks too early gets nothing, and then waits a minute.
-        var ready = record.Classes.Where(known => !relative.Waits(Array.IndexOf(setup.LabelIds, known.LabelId)));
-        return record with { HasRelative = true, Classes = [.. ready] };
-    });
+            // A neighbour that asks too early gets nothing, and then waits a minute.
+            var ready = record.Classes.Where(known => !relative.Waits(Array.IndexOf(setup.LabelIds, known.LabelId)));
+            return record with { HasRelative = true, Classes = [.. ready] };
+        });
 
     /// <inheritdoc/>
     public byte[]? Help(KnowledgeRequest request) => Locked(() => request.IsRelative ? HelpRelative(request) : _inner.Help(request));
@@ -220,42 +228,48 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     public void Pass(ulong labelId, string helper) => Locked(() => _inner.Pass(labelId, helper));
 
     /// <inheritdoc/>
-    public bool Descends(ulong modelHash, string helper) => Locked(() => _inner.Descends(modelHash, helper)
-        || relative?.Borrowed.Any(held => held.Origin.ModelHash == modelHash && held.Origin.Helper == helper) == true);
+    public bool Descends(ulong modelHash, string helper) =>
+        Locked(() =>
+            _inner.Descends(modelHash, helper)
+            || relative?.Borrowed.Any(held => held.Origin.ModelHash == modelHash && held.Origin.Helper == helper) == true
+        );
 
     /// <inheritdoc/>
-    public void Revoke(ulong modelHash) => Locked(() =>
-    {
-        _inner.Revoke(modelHash);
-        relative?.Revoke(modelHash);
-    });
-
-    /// <inheritdoc/>
-    public void Write(SnapshotWriter writer) => Locked(() =>
-    {
-        // What was named lately is not kept: labels of these rows are learned, and judge nobody.
-        writer.Long(_judged.Of);
-        writer.Long(_judged.Right);
-        writer.Long(_judged.Alone);
-        writer.Items([.. Answered], answer =>
+    public void Revoke(ulong modelHash) =>
+        Locked(() =>
         {
-            writer.Text(answer.Key);
-            writer.Whole(answer.Value);
+            _inner.Revoke(modelHash);
+            relative?.Revoke(modelHash);
         });
-        Classes.Write(writer);
-        _live.Write(writer);
-        _inner.Write(writer);
-    });
 
     /// <inheritdoc/>
-    public void Read(SnapshotReader reader) => Locked(() =>
-    {
-        _judged = (reader.Long(), reader.Long(), reader.Long());
-        Answered = reader.Items(() => (reader.Text(), reader.Whole())).ToDictionary(StringComparer.Ordinal);
-        Classes.Read(reader);
-        _live.Read(reader);
-        _inner.Read(reader);
-    });
+    public void Write(SnapshotWriter writer) =>
+        Locked(() =>
+        {
+            // What was named lately is not kept: labels of these rows are learned, and judge nobody.
+            writer.Long(_judged.Of);
+            writer.Long(_judged.Right);
+            writer.Long(_judged.Alone);
+            writer.Items([.. Answered], answer =>
+            {
+                writer.Text(answer.Key);
+                writer.Whole(answer.Value);
+            });
+            Classes.Write(writer);
+            _live.Write(writer);
+            _inner.Write(writer);
+        });
+
+    /// <inheritdoc/>
+    public void Read(SnapshotReader reader) =>
+        Locked(() =>
+        {
+            _judged = (reader.Long(), reader.Long(), reader.Long());
+            Answered = reader.Items(() => (reader.Text(), reader.Whole())).ToDictionary(StringComparer.Ordinal);
+            Classes.Read(reader);
+            _live.Read(reader);
+            _inner.Read(reader);
+        });
 
     private RelativeNaming? NameRelative(DeviceRow? measured) => measured is null ? null : relative?.Name(measured.Device, measured.Values);
 

@@ -39,15 +39,15 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
         return
         [
             .. from one in Classes.Take(MostKnown).Index()
-               let rows = (int)Math.Min(int.MaxValue, RowsOf(one.Index))
-               let isFault = one.Index > 0
-               select new SiteClass(one.Item, rows)
-               {
-                   CanHelp = isFault && (Relative is { IsIdle: false } ? Relative.CanHelp(one.Index) : rows >= needed) ? true : null,
-                   HelpsFrom = isFault && rows > 0 && rows < needed ? needed : null,
-                   From = borrowed[one.Index].Select(held => agentOf(held.Origin.Helper)).FirstOrDefault(),
-                   Bytes = Relative?.BorrowedBytes(one.Index),
-               },
+            let rows = (int)Math.Min(int.MaxValue, RowsOf(one.Index))
+            let isFault = one.Index > 0
+            select new SiteClass(one.Item, rows)
+            {
+                CanHelp = isFault && (Relative is { IsIdle: false } ? Relative.CanHelp(one.Index) : rows >= needed) ? true : null,
+                HelpsFrom = isFault && rows > 0 && rows < needed ? needed : null,
+                From = borrowed[one.Index].Select(held => agentOf(held.Origin.Helper)).FirstOrDefault(),
+                Bytes = Relative?.BorrowedBytes(one.Index),
+            },
         ];
     }
 
@@ -55,12 +55,13 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
 
     private IEnumerable<int> Faults => Enumerable.Range(1, Math.Max(0, Classes.Count - 1));
 
-    private static string List(IReadOnlyList<string> names) => names.Count switch
-    {
-        1 => names[0],
-        > MostNames => $"{string.Join(", ", names.Take(MostNames))} and {names.Count - MostNames} more",
-        _ => $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}",
-    };
+    private static string List(IReadOnlyList<string> names) =>
+        names.Count switch
+        {
+            1 => names[0],
+            > MostNames => $"{string.Join(", ", names.Take(MostNames))} and {names.Count - MostNames} more",
+            _ => $"{string.Join(", ", names.SkipLast(1))} and {names[^1]}",
+        };
 
     // The only device of a dataset has no name of its own.
     private static string Of(IReadOnlyList<string> devices) => devices is ["all"] ? "its device" : List(devices);
@@ -100,7 +101,8 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
         var borrowed = (Relative?.Borrowed ?? []).Select(static held => held.Label).Concat(Site.Untested).ToHashSet();
         string[] names =
         [
-            .. Faults.Where(label => RowsOf(label) == 0 && !borrowed.Contains(label) && !Site.Ensemble.Serves(label))
+            .. Faults
+                .Where(label => RowsOf(label) == 0 && !borrowed.Contains(label) && !Site.Ensemble.Serves(label))
                 .Select(label => Classes[label]),
         ];
         var help = Relative is not null && Collaborates ? $", or a neighbour with {needed} rows" : string.Empty;

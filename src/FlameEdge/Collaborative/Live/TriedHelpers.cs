@@ -30,10 +30,10 @@ internal sealed class TriedHelpers : IRemembered
 
     /// <inheritdoc/>
     public void Write(SnapshotWriter writer) => writer.Items(_since, pair =>
-    {
-        writer.Text(pair.Key);
-        writer.Whole(pair.Value);
-    });
+        {
+            writer.Text(pair.Key);
+            writer.Whole(pair.Value);
+        });
 
     /// <inheritdoc/>
     public void Read(SnapshotReader reader)

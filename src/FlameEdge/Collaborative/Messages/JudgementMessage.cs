@@ -10,10 +10,15 @@ internal static class JudgementMessage
     private const byte Accepted = 255;
     private const float MostGain = 1e9f;
 
-    public static byte[] Write(Verdict verdict) => new WireWriter()
-        .Byte(Version).Byte(verdict.Refusal is { } refusal ? (byte)refusal : Accepted)
-        .Long(verdict.LabelId).Long(verdict.Content).Number(Math.Clamp(verdict.Gain, -MostGain, MostGain)).Worker(verdict.Helper)
-        .Bytes;
+    public static byte[] Write(Verdict verdict) =>
+        new WireWriter()
+            .Byte(Version)
+            .Byte(verdict.Refusal is { } refusal ? (byte)refusal : Accepted)
+            .Long(verdict.LabelId)
+            .Long(verdict.Content)
+            .Number(Math.Clamp(verdict.Gain, -MostGain, MostGain))
+            .Worker(verdict.Helper)
+            .Bytes;
 
     /// <summary>What <paramref name="target"/> decided.</summary>
     /// <exception cref="PayloadException">The bytes are no judgement.</exception>
@@ -32,9 +37,9 @@ internal static class JudgementMessage
         }
 
         var label = reader.Long();
-var content = reader.Long();
-var gain = reader.Number(-MostGain, MostGain);
-var helper = reader.Worker();
+        var content = reader.Long();
+        var gain = reader.Number(-MostGain, MostGain);
+        var helper = reader.Worker();
         reader.End();
         return new Verdict(target, helper, label, content, refusal == Accepted ? null : (Refusal)refusal, gain);
     }

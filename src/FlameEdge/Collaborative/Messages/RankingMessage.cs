@@ -10,10 +10,17 @@ internal static class RankingMessage
     private const int MostHelpers = 32;
     private const int MostLabels = 64;
 
-    public static byte[] Write(uint number, IReadOnlyList<RankedHelper> helpers) => new WireWriter()
-        .Byte(Version).Int(number)
-        .Items([.. helpers.Take(MostHelpers)], static (writer, helper) => writer.Worker(helper.Site).Number(helper.Score).Items([.. helper.Classes.Take(MostLabels)], static (inner, label) => inner.Long(label)))
-        .Bytes;
+    public static byte[] Write(uint number, IReadOnlyList<RankedHelper> helpers) =>
+        new WireWriter()
+            .Byte(Version)
+            .Int(number)
+            .Items([.. helpers.Take(MostHelpers)], static (writer, helper) =>
+                writer
+                    .Worker(helper.Site)
+                    .Number(helper.Score)
+                    .Items([.. helper.Classes.Take(MostLabels)], static (inner, label) => inner.Long(label))
+            )
+            .Bytes;
 
     /// <summary>The helpers, best first, and which request they are for.</summary>
     /// <exception cref="PayloadException">The bytes are no ranking.</exception>
@@ -30,7 +37,7 @@ internal static class RankingMessage
         foreach (ref var helper in helpers.AsSpan())
         {
             var site = reader.Worker();
-var score = reader.Number(0, 1);
+            var score = reader.Number(0, 1);
             var labels = new ulong[reader.Count(MostLabels, 8)];
             foreach (ref var label in labels.AsSpan())
             {

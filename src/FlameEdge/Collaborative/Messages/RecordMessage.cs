@@ -16,12 +16,17 @@ internal static class RecordMessage
     private const int Willing = 1;
     private const int HasRelative = 2;
 
-    public static byte[] Write(SiteRecord record) => new WireWriter()
-        .Byte(Version).Byte((byte)((record.IsWilling ? Willing : 0) | (record.HasRelative ? HasRelative : 0)))
-        .Long(record.ModelHash).Int(record.Lineage).Long(record.InputContract).Int((uint)Math.Min(record.Batches, uint.MaxValue))
-        .Byte((byte)Math.Round(255 * Math.Clamp(record.Link, 0, 1)))
-        .Items(record.Classes, static (writer, known) => writer.Long(known.LabelId).Byte(known.CountStep).Byte(known.RecallStep))
-        .Bytes;
+    public static byte[] Write(SiteRecord record) =>
+        new WireWriter()
+            .Byte(Version)
+            .Byte((byte)((record.IsWilling ? Willing : 0) | (record.HasRelative ? HasRelative : 0)))
+            .Long(record.ModelHash)
+            .Int(record.Lineage)
+            .Long(record.InputContract)
+            .Int((uint)Math.Min(record.Batches, uint.MaxValue))
+            .Byte((byte)Math.Round(255 * Math.Clamp(record.Link, 0, 1)))
+            .Items(record.Classes, static (writer, known) => writer.Long(known.LabelId).Byte(known.CountStep).Byte(known.RecallStep))
+            .Bytes;
 
     /// <summary>The record that <paramref name="site"/> sent; its name is the channel's word, not the message's.</summary>
     /// <exception cref="PayloadException">The bytes are no record.</exception>
@@ -35,10 +40,10 @@ internal static class RecordMessage
 
         var flags = reader.Byte();
         var model = reader.Long();
-var lineage = reader.Int();
-var contract = reader.Long();
-var batches = reader.Int();
-var link = reader.Byte();
+        var lineage = reader.Int();
+        var contract = reader.Long();
+        var batches = reader.Int();
+        var link = reader.Byte();
         var classes = new ClassRecord[reader.Count(MostClasses, 10)];
         foreach (ref var known in classes.AsSpan())
         {

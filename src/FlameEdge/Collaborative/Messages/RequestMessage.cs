@@ -21,16 +21,24 @@ internal static class RequestMessage
     private const int LeastBudget = 64;
     private const int MostBudget = 1 << 20;
 
-    public static byte[] Write(KnowledgeRequest request) => new WireWriter()
-        .Byte(Version).Int(request.Number)
-        .Byte((byte)((request.WantsModel ? WholeModel : 0) | (Holds(request) ? WithHeld : 0) | (request.IsRelative ? Relative : 0)))
-        .Long(request.InputContract).Int(request.Lineage).Byte((byte)request.AveragingFactor).Int((uint)request.BudgetBytes)
-        .Items([.. request.Classes.Take(MostWanted)], Holds(request)
-            ? static (writer, demand) => writer.Long(demand.LabelId).Number(demand.Weight).Long(demand.Held)
-            : static (writer, demand) => writer.Long(demand.LabelId).Number(demand.Weight))
-        .Items(request.Counts, static (writer, count) => writer.Long(count.Key).Int((uint)Math.Min(count.Value, uint.MaxValue)))
-        .Items([.. request.Excluded.TakeLast(MostExcluded)], static (writer, worker) => writer.Worker(worker))
-        .Bytes;
+    public static byte[] Write(KnowledgeRequest request) =>
+        new WireWriter()
+            .Byte(Version)
+            .Int(request.Number)
+            .Byte((byte)((request.WantsModel ? WholeModel : 0) | (Holds(request) ? WithHeld : 0) | (request.IsRelative ? Relative : 0)))
+            .Long(request.InputContract)
+            .Int(request.Lineage)
+            .Byte((byte)request.AveragingFactor)
+            .Int((uint)request.BudgetBytes)
+            .Items(
+                [.. request.Classes.Take(MostWanted)],
+                Holds(request)
+                    ? static (writer, demand) => writer.Long(demand.LabelId).Number(demand.Weight).Long(demand.Held)
+                    : static (writer, demand) => writer.Long(demand.LabelId).Number(demand.Weight)
+            )
+            .Items(request.Counts, static (writer, count) => writer.Long(count.Key).Int((uint)Math.Min(count.Value, uint.MaxValue)))
+            .Items([.. request.Excluded.TakeLast(MostExcluded)], static (writer, worker) => writer.Worker(worker))
+            .Bytes;
 
     /// <summary>The request that <paramref name="target"/> sent.</summary>
     /// <exception cref="PayloadException">The bytes are no request.</exception>
@@ -43,11 +51,11 @@ internal static class RequestMessage
         }
 
         var number = reader.Int();
-var flags = reader.Byte();
-var contract = reader.Long();
-var lineage = reader.Int();
-var factor = reader.Byte();
-var budget = reader.Int();
+        var flags = reader.Byte();
+        var contract = reader.Long();
+        var lineage = reader.Int();
+        var factor = reader.Byte();
+        var budget = reader.Int();
         if (factor is 0 or > 64 || budget is < LeastBudget or > MostBudget)
         {
             throw reader.Fault($"averaging over {factor} or a budget of {budget} bytes cannot be");

@@ -44,7 +44,9 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
             }
         }
 
-        return text.Length is > 0 and <= WorkerNameBytes ? Encoding.ASCII.GetString(text) : throw Fault("a worker's name is empty or too long");
+        return text.Length is > 0 and <= WorkerNameBytes
+            ? Encoding.ASCII.GetString(text)
+            : throw Fault("a worker's name is empty or too long");
     }
 
     /// <summary>A length in two bytes, then so many bytes of UTF-8.</summary>

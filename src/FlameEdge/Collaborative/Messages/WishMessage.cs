@@ -17,7 +17,11 @@ internal static class WishMessage
 
     public static byte[] Write(uint number, ModelWish wish)
     {
-        var writer = new WireWriter().Byte(Version).Int(number).Number(Math.Min(wish.Distance, Furthest)).Short((ushort)wish.Conditions.Means.Count);
+        var writer = new WireWriter()
+            .Byte(Version)
+            .Int(number)
+            .Number(Math.Min(wish.Distance, Furthest))
+            .Short((ushort)wish.Conditions.Means.Count);
         foreach (var mean in wish.Conditions.Means)
         {
             writer.Byte((byte)mean);
@@ -38,8 +42,8 @@ internal static class WishMessage
         }
 
         var number = reader.Int();
-var distance = reader.Number(0, Furthest);
-var count = reader.Short();
+        var distance = reader.Number(0, Furthest);
+        var count = reader.Short();
         if (count != 0 && (count != features || count > MostFeatures))
         {
             throw reader.Fault($"it has conditions of {count} features, the rows here have {features}");

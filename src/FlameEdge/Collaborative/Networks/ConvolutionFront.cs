@@ -18,7 +18,7 @@ public sealed class ConvolutionFront
         }
 
         Layers = layers;
-_parameters = parameters;
+        _parameters = parameters;
     }
 
     /// <summary>The convolutions.</summary>
@@ -78,9 +78,9 @@ _parameters = parameters;
         {
             var channel = i / (shape.Window * shape.Window);
             var down = ((i / shape.Window) % shape.Window) - shape.Padding;
-var right = (i % shape.Window) - shape.Padding;
+            var right = (i % shape.Window) - shape.Padding;
             var left = Math.Max(0, -right);
-var end = Math.Min(shape.Wide, shape.Width - right);
+            var end = Math.Min(shape.Wide, shape.Width - right);
             for (var y = Math.Max(0, -down); y < Math.Min(shape.High, shape.Height - down) && left < end; y++)
             {
                 var from = image.AsSpan((((channel * shape.Height) + y + down) * shape.Width) + left + right, end - left);
@@ -103,7 +103,10 @@ var end = Math.Min(shape.Wide, shape.Width - right);
             for (var x = 0; x < shape.PooledWide; x++)
             {
                 var corner = (2 * y * shape.Wide) + (2 * x);
-                outputs[(y * shape.PooledWide) + x] = Math.Max(Math.Max(plane[corner], plane[corner + 1]), Math.Max(plane[corner + shape.Wide], plane[corner + shape.Wide + 1]));
+                outputs[(y * shape.PooledWide) + x] = Math.Max(
+                    Math.Max(plane[corner], plane[corner + 1]),
+                    Math.Max(plane[corner + shape.Wide], plane[corner + shape.Wide + 1])
+                );
             }
         }
     }

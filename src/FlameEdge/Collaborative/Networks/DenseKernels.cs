@@ -19,11 +19,18 @@ internal static class DenseKernels
     private static int PartialSums => Math.Max(8, Lanes);
 
     /// <summary>outputs[r, u] = inputs[r] · weights[u] + biases[u]; inputs [rows, width], weights [units, width], outputs [rows, units].</summary>
-    public static void Forward(ReadOnlySpan<float> inputs, ReadOnlySpan<float> weights, ReadOnlySpan<float> biases, Span<float> outputs, int rows, int width)
+    public static void Forward(
+        ReadOnlySpan<float> inputs,
+        ReadOnlySpan<float> weights,
+        ReadOnlySpan<float> biases,
+        Span<float> outputs,
+        int rows,
+        int width
+    )
     {
         var units = biases.Length;
         var row = 0;
-var pair = units & ~1;
+        var pair = units & ~1;
         for (; row + 4 <= rows; row += 4)
         {
             var four = inputs.Slice(row * width, 4 * width);
@@ -50,10 +57,19 @@ var pair = units & ~1;
     }
 
     /// <summary>sums[i] = Σ_k factors[i · stride + k · step] · rows[k]; rows [terms, width], sums [count, width], overwritten.</summary>
-    public static void WeightedSums(ReadOnlySpan<float> factors, int stride, int step, ReadOnlySpan<float> rows, int terms, Span<float> sums, int count, int width)
+    public static void WeightedSums(
+        ReadOnlySpan<float> factors,
+        int stride,
+        int step,
+        ReadOnlySpan<float> rows,
+        int terms,
+        Span<float> sums,
+        int count,
+        int width
+    )
     {
         var i = 0;
-var blocked = width - (width % (2 * PartialSums));
+        var blocked = width - (width % (2 * PartialSums));
         for (; i + 4 <= count; i += 4)
         {
             for (var column = 0; column < blocked; column += 2 * Lanes)
@@ -78,28 +94,41 @@ var blocked = width - (width % (2 * PartialSums));
     }
 
     private static void DotFourByTwo(
-        ReadOnlySpan<float> inputs, ReadOnlySpan<float> weights, Span<float> outputs, int width, int units, int lane)
+        ReadOnlySpan<float> inputs,
+        ReadOnlySpan<float> weights,
+        Span<float> outputs,
+        int width,
+        int units,
+        int lane
+    )
     {
         ref var x = ref MemoryMarshal.GetReference(inputs);
         ref var w = ref MemoryMarshal.GetReference(weights);
-        Vector<float> a0 = default, a1 = default, a2 = default, a3 = default, b0 = default, b1 = default, b2 = default, b3 = default;
+        Vector<float> a0 = default,
+            a1 = default,
+            a2 = default,
+            a3 = default,
+            b0 = default,
+            b1 = default,
+            b2 = default,
+            b3 = default;
         var done = width - (width % PartialSums);
         for (var i = lane; i < done; i += PartialSums)
         {
             var first = At(ref w, i);
-var second = At(ref w, width + i);
+            var second = At(ref w, width + i);
             var input = At(ref x, i);
             a0 = Vector.FusedMultiplyAdd(input, first, a0);
-b0 = Vector.FusedMultiplyAdd(input, second, b0);
+            b0 = Vector.FusedMultiplyAdd(input, second, b0);
             input = At(ref x, width + i);
             a1 = Vector.FusedMultiplyAdd(input, first, a1);
-b1 = Vector.FusedMultiplyAdd(input, second, b1);
+            b1 = Vector.FusedMultiplyAdd(input, second, b1);
             input = At(ref x, (2 * width) + i);
             a2 = Vector.FusedMultiplyAdd(input, first, a2);
-b2 = Vector.FusedMultiplyAdd(input, second, b2);
+            b2 = Vector.FusedMultiplyAdd(input, second, b2);
             input = At(ref x, (3 * width) + i);
             a3 = Vector.FusedMultiplyAdd(input, first, a3);
-b3 = Vector.FusedMultiplyAdd(input, second, b3);
+            b3 = Vector.FusedMultiplyAdd(input, second, b3);
         }
 
         Finish(inputs, weights, outputs, lane, width, a0, b0);
@@ -109,11 +138,17 @@ b3 = Vector.FusedMultiplyAdd(input, second, b3);
     }
 
     private static void Finish(
-        ReadOnlySpan<float> input, ReadOnlySpan<float> weights, Span<float> output, int lane, int width,
-        Vector<float> first, Vector<float> second)
+        ReadOnlySpan<float> input,
+        ReadOnlySpan<float> weights,
+        Span<float> output,
+        int lane,
+        int width,
+        Vector<float> first,
+        Vector<float> second
+    )
     {
         var a = Vector.Sum(first);
-var b = Vector.Sum(second);
+        var b = Vector.Sum(second);
         if (lane > 0)
         {
             a += output[0];
@@ -131,26 +166,41 @@ var b = Vector.Sum(second);
         (output[0], output[1]) = (a, b);
     }
 
-    private static void SumFourByTwo(ReadOnlySpan<float> factors, int stride, int step, ReadOnlySpan<float> rows, int terms, Span<float> sums, int width)
+    private static void SumFourByTwo(
+        ReadOnlySpan<float> factors,
+        int stride,
+        int step,
+        ReadOnlySpan<float> rows,
+        int terms,
+        Span<float> sums,
+        int width
+    )
     {
         ref var source = ref MemoryMarshal.GetReference(rows);
-        Vector<float> a0 = default, a1 = default, a2 = default, a3 = default, b0 = default, b1 = default, b2 = default, b3 = default;
+        Vector<float> a0 = default,
+            a1 = default,
+            a2 = default,
+            a3 = default,
+            b0 = default,
+            b1 = default,
+            b2 = default,
+            b3 = default;
         for (var k = 0; k < terms; k++)
         {
             var first = At(ref source, k * width);
-var second = At(ref source, (k * width) + Lanes);
+            var second = At(ref source, (k * width) + Lanes);
             var factor = new Vector<float>(factors[k * step]);
             a0 = Vector.FusedMultiplyAdd(factor, first, a0);
-b0 = Vector.FusedMultiplyAdd(factor, second, b0);
+            b0 = Vector.FusedMultiplyAdd(factor, second, b0);
             factor = new Vector<float>(factors[(k * step) + stride]);
             a1 = Vector.FusedMultiplyAdd(factor, first, a1);
-b1 = Vector.FusedMultiplyAdd(factor, second, b1);
+            b1 = Vector.FusedMultiplyAdd(factor, second, b1);
             factor = new Vector<float>(factors[(k * step) + (2 * stride)]);
             a2 = Vector.FusedMultiplyAdd(factor, first, a2);
-b2 = Vector.FusedMultiplyAdd(factor, second, b2);
+            b2 = Vector.FusedMultiplyAdd(factor, second, b2);
             factor = new Vector<float>(factors[(k * step) + (3 * stride)]);
             a3 = Vector.FusedMultiplyAdd(factor, first, a3);
-b3 = Vector.FusedMultiplyAdd(factor, second, b3);
+            b3 = Vector.FusedMultiplyAdd(factor, second, b3);
         }
 
         Store(a0, b0, sums);

@@ -24,7 +24,10 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     {
         if (widths.Length < 2 || widths.ContainsAnyInRange(int.MinValue, 0))
         {
-            throw new ArgumentException($"a network needs at least two layer widths above 0, not [{string.Join(", ", widths.ToArray())}]", nameof(widths));
+            throw new ArgumentException(
+                $"a network needs at least two layer widths above 0, not [{string.Join(", ", widths.ToArray())}]",
+                nameof(widths)
+            );
         }
 
         _layers = new UnitLayer[widths.Length - 1];
@@ -158,9 +161,7 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     }
 
     /// <inheritdoc/>
-    public void Dispose()
-    {
-    }
+    public void Dispose() { }
 
     void IRemembered.Write(SnapshotWriter writer)
     {
@@ -204,7 +205,16 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     {
         var layer = _layers[index];
         var slopes = index < _layers.Length - 1 ? Live(Output(index), OutputGradient(index)) : OutputGradient(index);
-        DenseKernels.WeightedSums(slopes, stride: 1, step: layer.Outputs, Input(index), _rows, _gradients.AsSpan(layer.Offset, layer.Inputs * layer.Outputs), layer.Outputs, layer.Inputs);
+        DenseKernels.WeightedSums(
+            slopes,
+            stride: 1,
+            step: layer.Outputs,
+            Input(index),
+            _rows,
+            _gradients.AsSpan(layer.Offset, layer.Inputs * layer.Outputs),
+            layer.Outputs,
+            layer.Inputs
+        );
         var biases = _gradients.AsSpan(layer.BiasOffset, layer.Outputs);
         biases.Clear();
         for (var row = 0; row < _rows; row++)
@@ -215,7 +225,16 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
         if (index > 0)
         {
             Grow(_outputGradients, index - 1);
-            DenseKernels.WeightedSums(slopes, stride: layer.Outputs, step: 1, layer.Weights(_parameters), layer.Outputs, OutputGradient(index - 1), _rows, layer.Inputs);
+            DenseKernels.WeightedSums(
+                slopes,
+                stride: layer.Outputs,
+                step: 1,
+                layer.Weights(_parameters),
+                layer.Outputs,
+                OutputGradient(index - 1),
+                _rows,
+                layer.Inputs
+            );
         }
     }
 
@@ -223,9 +242,9 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     private ReadOnlySpan<float> Live(ReadOnlySpan<float> outputs, ReadOnlySpan<float> slopes)
     {
         if (_live.Length < slopes.Length)
-{
-_live = new float[slopes.Length];
-}
+        {
+            _live = new float[slopes.Length];
+        }
 
         for (var i = 0; i < slopes.Length; i++)
         {

@@ -42,7 +42,7 @@ public readonly record struct InputAveraging(int Channels, int Height, int Width
         var sums = new float[values.Length / Inputs * Outputs];
         var planes = values.Length / (Height * Width);
         var high = Height / Factor;
-var wide = Width / Factor;
+        var wide = Width / Factor;
         for (var plane = 0; plane < planes; plane++)
         {
             for (var y = 0; y < high * Factor; y++)

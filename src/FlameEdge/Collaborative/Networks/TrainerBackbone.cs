@@ -19,8 +19,8 @@ public sealed class TrainerBackbone : IBackbone
         var point = (trainer as IGradientSource)?.TapPoints.FirstOrDefault(point => point.Name == tap)
             ?? throw new ArgumentException($"the model has no tap point '{tap}'", nameof(tap));
         _trainer = trainer;
-_classCount = classCount;
-SampleSize = sampleSize;
+        _classCount = classCount;
+        SampleSize = sampleSize;
         FeatureCount = point.Shape.Aggregate(1, (product, size) => product * size);
         _pass = ((IGradientSource)trainer).OpenPass([tap]);
         ContentHash = Hash(trainer, point);
@@ -61,7 +61,11 @@ SampleSize = sampleSize;
         trainer.Save(parameters);
         var hash = new XxHash3();
         hash.Append(MemoryMarshal.AsBytes<float>(parameters));
-        hash.Append(System.Text.Encoding.UTF8.GetBytes($"{trainer.Layout.Signature}|{point.Kind.ToUpperInvariant()}|{string.Join(',', point.Shape)}"));
+        hash.Append(
+            System.Text.Encoding.UTF8.GetBytes(
+                $"{trainer.Layout.Signature}|{point.Kind.ToUpperInvariant()}|{string.Join(',', point.Shape)}"
+            )
+        );
         return hash.GetCurrentHashAsUInt64();
     }
 }

@@ -31,13 +31,22 @@ public sealed class TrainerModel : ISiteModel
         }
 
         _trainer = trainer;
-_trainerRate = trainerRate;
-FeatureCount = featureCount;
-ClassCount = classCount;
+        _trainerRate = trainerRate;
+        FeatureCount = featureCount;
+        ClassCount = classCount;
         LearningRate = trainerRate;
         _parameters = new float[trainer.Layout.Length];
         Layers = [.. layers.Select(place => Find(trainer.Layout, place))];
-        _pass = source.OpenPass([.. layers.SkipLast(1).Select(place => place.Tap ?? throw new ModelMismatchException($"layer '{place.Weight}' names no tap behind its ReLU; every layer but the last has one"))]);
+        _pass = source.OpenPass([
+            .. layers
+                .SkipLast(1)
+                .Select(place =>
+                    place.Tap
+                    ?? throw new ModelMismatchException(
+                        $"layer '{place.Weight}' names no tap behind its ReLU; every layer but the last has one"
+                    )
+                ),
+        ]);
     }
 
     /// <inheritdoc/>
@@ -77,10 +86,17 @@ ClassCount = classCount;
     {
         if (model.Layers.OfType<ActivationLayer>().FirstOrDefault(layer => layer.Function != "relu") is { } other)
         {
-            throw new ModelMismatchException($"a {model.Kind} with {other.Function} cannot be cut into specialists, which are ReLU networks; write activation: relu");
+            throw new ModelMismatchException(
+                $"a {model.Kind} with {other.Function} cannot be cut into specialists, which are ReLU networks; write activation: relu"
+            );
         }
 
-        var taps = new Queue<string>((trainer as IGradientSource)?.TapPoints.Where(tap => string.Equals(tap.Kind, "relu", StringComparison.OrdinalIgnoreCase)).Select(tap => tap.Name) ?? []);
+        var taps = new Queue<string>(
+            (trainer as IGradientSource)
+                ?.TapPoints.Where(tap => string.Equals(tap.Kind, "relu", StringComparison.OrdinalIgnoreCase))
+                .Select(tap => tap.Name)
+                ?? []
+        );
         List<LayerPlace> places = [];
         var shape = model.SampleShape;
         foreach (var (layer, index) in model.Layers.Select((layer, index) => (layer, index)))
@@ -92,16 +108,24 @@ ClassCount = classCount;
             else if (layer is ConvolutionLayer convolution)
             {
                 var isPooled = model.Layers.ElementAtOrDefault(index + 2) is MaxPoolLayer;
-                places.Add(new LayerPlace($"{convolution.Name}.weight", $"{convolution.Name}.bias", taps.TryDequeue(out var tap) ? tap : null)
-                {
-                    Convolution = new Convolution(shape[0], shape[1], shape[2], convolution.Window, convolution.Padding, isPooled),
-                });
+                places.Add(
+                    new LayerPlace($"{convolution.Name}.weight", $"{convolution.Name}.bias", taps.TryDequeue(out var tap) ? tap : null)
+                    {
+                        Convolution = new Convolution(shape[0], shape[1], shape[2], convolution.Window, convolution.Padding, isPooled),
+                    }
+                );
             }
 
             shape = layer.Shape;
         }
 
-        return new TrainerModel(trainer, places, model.SampleShape.Aggregate(1, (product, size) => product * size), model.Layers[^1].Shape[0], trainerRate);
+        return new TrainerModel(
+            trainer,
+            places,
+            model.SampleShape.Aggregate(1, (product, size) => product * size),
+            model.Layers[^1].Shape[0],
+            trainerRate
+        );
     }
 
     /// <inheritdoc/>
@@ -152,23 +176,30 @@ ClassCount = classCount;
     private static UnitLayer Find(ParameterLayout layout, LayerPlace place)
     {
         var weight = Entry(layout, place.Weight);
-var bias = Entry(layout, place.Bias);
+        var bias = Entry(layout, place.Bias);
         var units = weight.Shape.Count > 1 ? weight.Shape[0] : 0;
         if (units == 0 || bias.Length != units || bias.Offset != weight.Offset + weight.Length)
         {
-            throw new ModelMismatchException($"'{place.Weight}' [{string.Join(", ", weight.Shape)}] and '{place.Bias}' [{string.Join(", ", bias.Shape)}] are no layer: weights [units, inputs…] are needed with the biases [units] right behind them");
+            throw new ModelMismatchException(
+                $"'{place.Weight}' [{string.Join(", ", weight.Shape)}] and '{place.Bias}' [{string.Join(", ", bias.Shape)}] are no layer: weights [units, inputs…] are needed with the biases [units] right behind them"
+            );
         }
 
         if (place.Convolution is { } sliding && !weight.Shape.Skip(1).SequenceEqual([sliding.Channels, sliding.Window, sliding.Window]))
         {
-            throw new ModelMismatchException($"'{place.Weight}' [{string.Join(", ", weight.Shape)}] is no convolution of {sliding.Channels} channels with windows of {sliding.Window}");
+            throw new ModelMismatchException(
+                $"'{place.Weight}' [{string.Join(", ", weight.Shape)}] is no convolution of {sliding.Channels} channels with windows of {sliding.Window}"
+            );
         }
 
         return new UnitLayer(weight.Length / units, units, weight.Offset, place.Convolution);
     }
 
-    private static ParameterEntry Entry(ParameterLayout layout, string name) => layout.Entries.FirstOrDefault(entry => entry.Name == name)
-        ?? throw new ModelMismatchException($"the model learns no tensor '{name}'; it learns {string.Join(", ", layout.Entries.Select(entry => entry.Name))}");
+    private static ParameterEntry Entry(ParameterLayout layout, string name) =>
+        layout.Entries.FirstOrDefault(entry => entry.Name == name)
+        ?? throw new ModelMismatchException(
+            $"the model learns no tensor '{name}'; it learns {string.Join(", ", layout.Entries.Select(entry => entry.Name))}"
+        );
 }
 
 /// <summary>A layer of an engine's model by the engine's own names, for modules and files that no declaration describes.</summary>

@@ -42,12 +42,24 @@ public sealed record ClassKnowledge
     public AlignedDelta? Aligned { get; init; }
 
     /// <summary>Quantizes a specialist [inputs, units…, 1], and the channels before it.</summary>
-    public static ClassKnowledge Of(ulong labelId, DenseNetwork specialist, IReadOnlyList<UnitChoice> units, ConvolutionFront? front = null, IReadOnlyList<UnitChoice>? channels = null)
+    public static ClassKnowledge Of(
+        ulong labelId,
+        DenseNetwork specialist,
+        IReadOnlyList<UnitChoice> units,
+        ConvolutionFront? front = null,
+        IReadOnlyList<UnitChoice>? channels = null
+    )
     {
         var layers = new List<QuantizedLayer>();
         foreach (var layer in specialist.Layers.SkipLast(1))
         {
-            layers.Add(QuantizedLayer.Of(layer.Inputs, specialist.Parameters.Slice(layer.Offset, layer.Inputs * layer.Outputs), layer.Biases(specialist.Parameters)));
+            layers.Add(
+                QuantizedLayer.Of(
+                    layer.Inputs,
+                    specialist.Parameters.Slice(layer.Offset, layer.Inputs * layer.Outputs),
+                    layer.Biases(specialist.Parameters)
+                )
+            );
         }
 
         var last = specialist.Layers[^1];
@@ -59,7 +71,10 @@ public sealed record ClassKnowledge
         {
             LabelId = labelId,
             Claims = new KnowledgeClaims(0, 0, 0, 0, []),
-            Channels = [.. front?.Layers.Zip(channels ?? [], (layer, choice) => QuantizedConvolution.Of(layer, front.Parameters, choice)) ?? []],
+            Channels =
+            [
+                .. front?.Layers.Zip(channels ?? [], (layer, choice) => QuantizedConvolution.Of(layer, front.Parameters, choice)) ?? [],
+            ],
             Units = units,
             Layers = layers,
             OutputScale = scale,
@@ -92,7 +107,7 @@ public sealed record ClassKnowledge
         var score = Restore();
         var network = new DenseNetwork([.. score.Layers.Select(layer => layer.Inputs), 2]);
         var from = score.Layers[^1];
-var to = network.Layers[^1];
+        var to = network.Layers[^1];
         var parameters = new float[network.Parameters.Length];
         score.Parameters[..from.BiasOffset].CopyTo(parameters);
         for (var i = 0; i < value.Weights.Length; i++)
@@ -107,8 +122,20 @@ var to = network.Layers[^1];
     }
 
     /// <summary>Quantizes what is not zero of a specialist [inputs, units…, 1], and the channels before it.</summary>
-    public static ClassKnowledge OfScattered(ulong labelId, DenseNetwork specialist, ConvolutionFront? front = null, IReadOnlyList<UnitChoice>? channels = null) =>
-        Of(labelId, specialist, [], front, channels) with { Layers = [], Output = [], OutputScale = Half.Zero, OutputBias = 0, Scattered = ScatteredLayer.Of(specialist) };
+    public static ClassKnowledge OfScattered(
+        ulong labelId,
+        DenseNetwork specialist,
+        ConvolutionFront? front = null,
+        IReadOnlyList<UnitChoice>? channels = null
+    ) =>
+        Of(labelId, specialist, [], front, channels) with
+        {
+            Layers = [],
+            Output = [],
+            OutputScale = Half.Zero,
+            OutputBias = 0,
+            Scattered = ScatteredLayer.Of(specialist),
+        };
 
     /// <summary>The channels, as they were quantized; null where there are none.</summary>
     public ConvolutionFront? RestoreFront()

@@ -15,7 +15,13 @@ public sealed record ModelPacket(ulong ModelHash, ulong InputContract, IReadOnly
         var layers = new List<QuantizedLayer>();
         foreach (var layer in model.Layers)
         {
-            layers.Add(QuantizedLayer.Of(layer.Inputs, model.Parameters.Slice(layer.Offset, layer.Inputs * layer.Outputs), layer.Biases(model.Parameters)));
+            layers.Add(
+                QuantizedLayer.Of(
+                    layer.Inputs,
+                    model.Parameters.Slice(layer.Offset, layer.Inputs * layer.Outputs),
+                    layer.Biases(model.Parameters)
+                )
+            );
         }
 
         return new ModelPacket(modelHash, inputContract, labelIds, layers);

@@ -8,7 +8,16 @@ public ref partial struct PacketReader
     private ClassKnowledge Class(int inputs)
     {
         var flags = Byte();
-        if (flags > (PacketWriter.HasOrigin | PacketWriter.HasAligned | PacketWriter.HasChannels | PacketWriter.IsScattered | PacketWriter.HasValue))
+        if (
+            flags
+            > (
+                PacketWriter.HasOrigin
+                | PacketWriter.HasAligned
+                | PacketWriter.HasChannels
+                | PacketWriter.IsScattered
+                | PacketWriter.HasValue
+            )
+        )
         {
             throw Fault($"flags {flags} of a class are not known here");
         }
@@ -34,9 +43,10 @@ public ref partial struct PacketReader
         };
     }
 
-    private ValueOutput Value(IReadOnlyList<QuantizedLayer> layers) => layers.Count > 0
-        ? new ValueOutput(Scale(), Signed(layers[^1].Units), Finite(BitConverter.UInt32BitsToSingle(Int())))
-        : throw Fault("a region's value stands on whole units, not on single weights");
+    private ValueOutput Value(IReadOnlyList<QuantizedLayer> layers) =>
+        layers.Count > 0
+            ? new ValueOutput(Scale(), Signed(layers[^1].Units), Finite(BitConverter.UInt32BitsToSingle(Int())))
+            : throw Fault("a region's value stands on whole units, not on single weights");
 
     private ClassKnowledge Structured(int inputs)
     {
@@ -49,8 +59,13 @@ public ref partial struct PacketReader
         }
 
         var scale = Scale();
-var output = Signed(layers[^1].Units);
-        return Knowledge(units, layers) with { OutputScale = scale, Output = output, OutputBias = Finite(BitConverter.UInt32BitsToSingle(Int())) };
+        var output = Signed(layers[^1].Units);
+        return Knowledge(units, layers) with
+        {
+            OutputScale = scale,
+            Output = output,
+            OutputBias = Finite(BitConverter.UInt32BitsToSingle(Int())),
+        };
     }
 
     private ClassKnowledge Scattered(int inputs)
@@ -61,7 +76,10 @@ var output = Signed(layers[^1].Units);
         {
             var width = i < layers.Length - 1 ? Count(Short(), 1, ushort.MaxValue, "units") : Count(Short(), 1, 1, "outputs");
             size += width * (inputs + 1L);
-            layers[i] = size <= MostScattered ? new ScatteredLayer(inputs, Sparse()) : throw Fault($"single weights of a network of {size} parameters, more than {MostScattered}");
+            layers[i] =
+                size <= MostScattered
+                    ? new ScatteredLayer(inputs, Sparse())
+                    : throw Fault($"single weights of a network of {size} parameters, more than {MostScattered}");
             if (layers[i].Values.Length != width * (inputs + 1))
             {
                 throw Fault($"a layer of {width} units with {inputs} inputs has not {layers[i].Values.Length} parameters");
@@ -70,11 +88,23 @@ var output = Signed(layers[^1].Units);
             inputs = width;
         }
 
-        return Knowledge([], []) with { Scattered = layers };
+        return Knowledge([], []) with
+        {
+            Scattered = layers,
+        };
     }
 
     private static ClassKnowledge Knowledge(UnitChoice[] units, QuantizedLayer[] layers) =>
-        new() { LabelId = 0, Claims = new KnowledgeClaims(0, 0, 0, 0, []), Units = units, Layers = layers, OutputScale = Half.Zero, Output = [], OutputBias = 0 };
+        new()
+        {
+            LabelId = 0,
+            Claims = new KnowledgeClaims(0, 0, 0, 0, []),
+            Units = units,
+            Layers = layers,
+            OutputScale = Half.Zero,
+            Output = [],
+            OutputBias = 0,
+        };
 
     private SparseValues Sparse()
     {
@@ -87,9 +117,9 @@ var output = Signed(layers[^1].Units);
     private KnowledgeClaims Claims()
     {
         var auc = Byte() / 255.0;
-var balanced = Byte() / 255.0;
-var positives = Short();
-var negatives = Short();
+        var balanced = Byte() / 255.0;
+        var positives = Short();
+        var negatives = Short();
         var bits = Take(Byte());
         List<int> rest = [];
         for (var i = 0; i < 8 * bits.Length; i++)
@@ -107,7 +137,7 @@ var negatives = Short();
     {
         int channels = Short();
         var height = Count(Byte(), 1, MostImageEdge, "rows of an image");
-var width = Count(Byte(), 1, MostImageEdge, "columns of an image");
+        var width = Count(Byte(), 1, MostImageEdge, "columns of an image");
         if ((long)channels * height * width != inputs)
         {
             throw Fault($"an image of {channels} x {height} x {width} is not the {inputs} values it takes");
@@ -133,8 +163,8 @@ var width = Count(Byte(), 1, MostImageEdge, "columns of an image");
 
             layers[i] = new QuantizedConvolution(units, shape, Layer((int)fanIn, units.Kept.Count));
             channels = units.Kept.Count;
-height = shape.PooledHigh;
-width = shape.PooledWide;
+            height = shape.PooledHigh;
+            width = shape.PooledWide;
         }
 
         return layers;
@@ -144,7 +174,10 @@ width = shape.PooledWide;
     {
         var width = Count(Short(), 1, ushort.MaxValue, "units of a layer");
         int word = Short();
-        return new UnitChoice(width, Places(width, Count((uint)word >> 1, 1, Math.Min(width, _rest.Length * 8L), "kept units"), isMask: (word & 1) == 1));
+        return new UnitChoice(
+            width,
+            Places(width, Count((uint)word >> 1, 1, Math.Min(width, _rest.Length * 8L), "kept units"), isMask: (word & 1) == 1)
+        );
     }
 
     // A mask has a bit for each place of the length, gaps have a byte or more for each place that is there: neither is longer than what is left.
@@ -193,8 +226,8 @@ width = shape.PooledWide;
         }
 
         var scales = new Half[units];
-var biases = new sbyte[units];
-var weights = new sbyte[units * inputs];
+        var biases = new sbyte[units];
+        var weights = new sbyte[units * inputs];
         for (var unit = 0; unit < units; unit++)
         {
             scales[unit] = Scale();
@@ -215,7 +248,7 @@ var weights = new sbyte[units * inputs];
         }
 
         var scale = Scale();
-var deltas = Signed(indices.Length);
+        var deltas = Signed(indices.Length);
         int width = Short();
         var rowScale = Scale();
         return new AlignedDelta(indices, scale, deltas, rowScale, Signed(width), Finite(BitConverter.UInt32BitsToSingle(Int())));

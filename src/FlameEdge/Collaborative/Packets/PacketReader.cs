@@ -30,7 +30,9 @@ public ref partial struct PacketReader
 
         if (bytes[1] != PacketWriter.Version || bytes[3] > PacketSignature.Signed)
         {
-            throw Fault($"version {bytes[1]} with flags {bytes[3]} is not known here, only version {PacketWriter.Version}, signed or not; update this program");
+            throw Fault(
+                $"version {bytes[1]} with flags {bytes[3]} is not known here, only version {PacketWriter.Version}, signed or not; update this program"
+            );
         }
 
         var body = bytes[..^4];
@@ -65,9 +67,9 @@ public ref partial struct PacketReader
     private KnowledgePacket Knowledge()
     {
         var model = Long();
-var lineage = Int();
-var cut = Short();
-var contract = Long();
+        var lineage = Int();
+        var cut = Short();
+        var contract = Long();
         var inputs = Count(Int(), 1, int.MaxValue, "inputs");
         var factor = Count(Byte(), 1, byte.MaxValue, "as an averaging factor");
         var (created, lifetime) = Times();
@@ -88,14 +90,17 @@ var contract = Long();
             AveragingFactor = factor,
             CreatedMilliseconds = created,
             LifetimeSeconds = lifetime,
-            Classes = classes.DistinctBy(knowledge => knowledge.LabelId).Count() == classes.Length ? classes : throw Fault("a class stands twice in it"),
+            Classes =
+                classes.DistinctBy(knowledge => knowledge.LabelId).Count() == classes.Length
+                    ? classes
+                    : throw Fault("a class stands twice in it"),
         };
     }
 
     private RefreshPacket Refresh()
     {
         var model = Long();
-var contract = Long();
+        var contract = Long();
         var (created, lifetime) = Times();
         var classes = new ClassRefresh[Count(Byte(), 1, byte.MaxValue, "classes")];
         for (var i = 0; i < classes.Length; i++)
@@ -103,13 +108,19 @@ var contract = Long();
             classes[i] = new ClassRefresh(Long(), Long(), Claims(), Sparse());
         }
 
-        return new RefreshPacket(model, contract, created, lifetime, classes.DistinctBy(refresh => refresh.LabelId).Count() == classes.Length ? classes : throw Fault("a class stands twice in it"));
+        return new RefreshPacket(
+            model,
+            contract,
+            created,
+            lifetime,
+            classes.DistinctBy(refresh => refresh.LabelId).Count() == classes.Length ? classes : throw Fault("a class stands twice in it")
+        );
     }
 
     private (long CreatedMilliseconds, int LifetimeSeconds) Times()
     {
         var created = Long();
-var lifetime = Int();
+        var lifetime = Int();
         return created <= (ulong)DateTimeOffset.MaxValue.ToUnixTimeMilliseconds() / 2 && lifetime <= int.MaxValue
             ? ((long)created, (int)lifetime)
             : throw Fault($"made at {created} ms and lasting {lifetime} s cannot be");
@@ -118,7 +129,7 @@ var lifetime = Int();
     private ModelPacket Model()
     {
         var model = Long();
-var contract = Long();
+        var contract = Long();
         var labels = new ulong[Count(Byte(), 1, byte.MaxValue, "classes")];
         for (var i = 0; i < labels.Length; i++)
         {
@@ -133,6 +144,8 @@ var contract = Long();
             inputs = layers[i].Units;
         }
 
-        return inputs == labels.Length ? new ModelPacket(model, contract, labels, layers) : throw Fault($"a model of {inputs} logits for {labels.Length} classes");
+        return inputs == labels.Length
+            ? new ModelPacket(model, contract, labels, layers)
+            : throw Fault($"a model of {inputs} logits for {labels.Length} classes");
     }
 }

@@ -26,7 +26,10 @@ public static class PacketSignature
         byte[] signed = [.. Content(packet), .. signature, .. new byte[Length + Checksum]];
         signed[3] = Signed;
         BinaryPrimitives.WriteUInt16LittleEndian(signed.AsSpan(signed.Length - Length - Checksum), checked((ushort)signature.Length));
-        BinaryPrimitives.WriteUInt32LittleEndian(signed.AsSpan(signed.Length - Checksum), Crc32.HashToUInt32(signed.AsSpan(0, signed.Length - Checksum)));
+        BinaryPrimitives.WriteUInt32LittleEndian(
+            signed.AsSpan(signed.Length - Checksum),
+            Crc32.HashToUInt32(signed.AsSpan(0, signed.Length - Checksum))
+        );
         return signed;
     }
 
@@ -52,6 +55,8 @@ public static class PacketSignature
         }
 
         var end = body.Length < 4 + Length ? 0 : body.Length - Length - BinaryPrimitives.ReadUInt16LittleEndian(body[^Length..]);
-        return end >= 4 ? end : throw new PayloadException($"knowledge packet refused: its signature does not fit into {body.Length} bytes");
+        return end >= 4
+            ? end
+            : throw new PayloadException($"knowledge packet refused: its signature does not fit into {body.Length} bytes");
     }
 }

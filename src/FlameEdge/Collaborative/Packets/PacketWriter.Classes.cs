@@ -7,7 +7,16 @@ public static partial class PacketWriter
 {
     private static void Class(ArrayBufferWriter<byte> writer, ClassKnowledge knowledge)
     {
-        Byte(writer, (byte)((knowledge.Origin != 0 ? HasOrigin : 0) | (knowledge.Aligned is not null ? HasAligned : 0) | (knowledge.Channels.Count > 0 ? HasChannels : 0) | (knowledge.Scattered.Count > 0 ? IsScattered : 0) | (knowledge.Value is not null ? HasValue : 0)));
+        Byte(
+            writer,
+            (byte)(
+                (knowledge.Origin != 0 ? HasOrigin : 0)
+                | (knowledge.Aligned is not null ? HasAligned : 0)
+                | (knowledge.Channels.Count > 0 ? HasChannels : 0)
+                | (knowledge.Scattered.Count > 0 ? IsScattered : 0)
+                | (knowledge.Value is not null ? HasValue : 0)
+            )
+        );
         Number(writer, knowledge.LabelId);
         if (knowledge.Origin != 0)
         {

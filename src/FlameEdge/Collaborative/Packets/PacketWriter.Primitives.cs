@@ -15,7 +15,8 @@ public static partial class PacketWriter
 
     private static void Byte(ArrayBufferWriter<byte> writer, byte value) => writer.Write<byte>([value]);
 
-    private static void Signed(ArrayBufferWriter<byte> writer, ReadOnlySpan<sbyte> values) => writer.Write(System.Runtime.InteropServices.MemoryMarshal.AsBytes(values));
+    private static void Signed(ArrayBufferWriter<byte> writer, ReadOnlySpan<sbyte> values) =>
+        writer.Write(System.Runtime.InteropServices.MemoryMarshal.AsBytes(values));
 
     private static void Varint(ArrayBufferWriter<byte> writer, uint value)
     {

@@ -10,5 +10,9 @@ public sealed record QuantizedConvolution(UnitChoice Units, Convolution Shape, Q
 {
     /// <summary>Quantizes <paramref name="layer"/> of a front with these parameters.</summary>
     public static QuantizedConvolution Of(UnitLayer layer, ReadOnlySpan<float> parameters, UnitChoice units) =>
-        new(units, layer.Convolution!, QuantizedLayer.Of(layer.Inputs, parameters.Slice(layer.Offset, layer.Inputs * layer.Outputs), layer.Biases(parameters))); // A front has convolutions only.
+        new(
+            units,
+            layer.Convolution!,
+            QuantizedLayer.Of(layer.Inputs, parameters.Slice(layer.Offset, layer.Inputs * layer.Outputs), layer.Biases(parameters))
+        ); // A front has convolutions only.
 }

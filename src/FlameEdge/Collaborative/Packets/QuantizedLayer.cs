@@ -17,8 +17,8 @@ public sealed record QuantizedLayer(int Inputs, Half[] Scales, sbyte[] Biases, s
     public static QuantizedLayer Of(int inputs, ReadOnlySpan<float> weights, ReadOnlySpan<float> biases)
     {
         var scales = new Half[biases.Length];
-var small = new sbyte[biases.Length];
-var tiny = new sbyte[weights.Length];
+        var small = new sbyte[biases.Length];
+        var tiny = new sbyte[weights.Length];
         for (var unit = 0; unit < biases.Length; unit++)
         {
             var row = weights.Slice(unit * inputs, inputs);
@@ -53,7 +53,8 @@ var tiny = new sbyte[weights.Length];
     }
 
     /// <summary>The nearest byte of a value, held within ±127.</summary>
-    public static sbyte Quantize(float value, Half scale) => scale == Half.Zero ? (sbyte)0 : (sbyte)Math.Clamp(MathF.Round(value / (float)scale), -127, 127);
+    public static sbyte Quantize(float value, Half scale) =>
+        scale == Half.Zero ? (sbyte)0 : (sbyte)Math.Clamp(MathF.Round(value / (float)scale), -127, 127);
 
     /// <summary>The nearest bytes of values.</summary>
     public static void QuantizeRow(ReadOnlySpan<float> values, Half scale, Span<sbyte> bytes)

@@ -6,7 +6,13 @@ namespace FlameEdge.Collaborative.Packets;
 /// <param name="CreatedMilliseconds">When it was made; milliseconds since 1970 by the helper's clock.</param>
 /// <param name="LifetimeSeconds">Seconds after its making at which it expires.</param>
 /// <param name="Classes">The classes, at least one, each once.</param>
-public sealed record RefreshPacket(ulong ModelHash, ulong InputContract, long CreatedMilliseconds, int LifetimeSeconds, IReadOnlyList<ClassRefresh> Classes)
+public sealed record RefreshPacket(
+    ulong ModelHash,
+    ulong InputContract,
+    long CreatedMilliseconds,
+    int LifetimeSeconds,
+    IReadOnlyList<ClassRefresh> Classes
+)
 {
     /// <summary>When it may no longer be used.</summary>
     public DateTimeOffset Expires => DateTimeOffset.FromUnixTimeMilliseconds(CreatedMilliseconds).AddSeconds(LifetimeSeconds);

@@ -17,7 +17,12 @@ public sealed record ScatteredLayer(int Inputs, SparseValues Values)
         foreach (var layer in network.Layers)
         {
             var values = network.Parameters[layer.Offset..layer.End].ToArray();
-            layers.Add(new ScatteredLayer(layer.Inputs, SparseValues.At(values, [.. Enumerable.Range(0, values.Length).Where(place => values[place] != 0)])));
+            layers.Add(
+                new ScatteredLayer(
+                    layer.Inputs,
+                    SparseValues.At(values, [.. Enumerable.Range(0, values.Length).Where(place => values[place] != 0)])
+                )
+            );
         }
 
         return layers;

@@ -13,7 +13,17 @@ public sealed record SparseValues(int Length, IReadOnlyList<int> Places, Half Sc
     public static SparseValues Largest(ReadOnlySpan<float> values, int count)
     {
         var copy = values.ToArray();
-        return At(copy, [.. Enumerable.Range(0, copy.Length).OrderByDescending(place => Math.Abs(copy[place])).ThenBy(place => place).Take(count).Order()]);
+        return At(
+            copy,
+            [
+                .. Enumerable
+                    .Range(0, copy.Length)
+                    .OrderByDescending(place => Math.Abs(copy[place]))
+                    .ThenBy(place => place)
+                    .Take(count)
+                    .Order(),
+            ]
+        );
     }
 
     /// <summary>The values at <paramref name="places"/>, ascending.</summary>

@@ -56,7 +56,7 @@ public sealed class RegionEnsemble(ISiteModel model)
             for (var i = 0; i < outputs.Length; i++)
             {
                 var share = Logits.Sigmoid(outputs[i][2 * row]);
-var value = outputs[i][(2 * row) + 1];
+                var value = outputs[i][(2 * row) + 1];
                 var isInside = regions.Of(values[row]) == _stages[i].Region;
                 slopes[i][2 * row] = (slope * (value - own[row]) * share * (1 - share) / total) + ((share - (isInside ? 1 : 0)) / rows);
                 slopes[i][(2 * row) + 1] = slope * share / total;

@@ -26,21 +26,40 @@ public sealed class RegionExtractor(ExtractionSettings settings)
         }
 
         var counts = new SpecialistExtractor(new TaylorSignificance(), settings).UnitCounts(model, model.FeatureCount);
-        UnitChoice[] kept = [.. Products(model, rows.Positives).Zip(Products(model, rows.Negatives), (inside, outside) => inside.Zip(outside, (one, other) => Math.Abs(one - other)).ToArray())
-            .Select((scores, i) => new UnitChoice(scores.Length, [.. Enumerable.Range(0, scores.Length).OrderByDescending(unit => scores[unit]).Take(counts[i]).Order()]))];
+        UnitChoice[] kept =
+        [
+            .. Products(model, rows.Positives)
+                .Zip(Products(model, rows.Negatives), (inside, outside) =>
+                    inside.Zip(outside, (one, other) => Math.Abs(one - other)).ToArray()
+                )
+                .Select(
+                    (scores, i) =>
+                        new UnitChoice(
+                            scores.Length,
+                            [.. Enumerable.Range(0, scores.Length).OrderByDescending(unit => scores[unit]).Take(counts[i]).Order()]
+                        )
+                ),
+        ];
         var specialist = Cut(model, kept);
         Repair(specialist, rows, random);
         var stage = new RegionStage(region, specialist, new PacketOrigin("", 0, 0, DateTimeOffset.MaxValue));
         var positives = Scores(stage, rows.HeldPositives);
-var negatives = Scores(stage, rows.HeldNegatives);
+        var negatives = Scores(stage, rows.HeldNegatives);
         var balanced = (BinaryTraining.PositiveRate(positives) + 1 - BinaryTraining.PositiveRate(negatives)) / 2;
         return ClassKnowledge.OfRegion(regionId, specialist, kept) with
         {
-            Claims = new KnowledgeClaims(BinaryTraining.Auc(positives, negatives), balanced, rows.Positives.Count + positives.Length, rows.Negatives.Count + negatives.Length, rows.Rest),
+            Claims = new KnowledgeClaims(
+                BinaryTraining.Auc(positives, negatives),
+                balanced,
+                rows.Positives.Count + positives.Length,
+                rows.Negatives.Count + negatives.Length,
+                rows.Rest
+            ),
         };
     }
 
-    private static float[] Scores(RegionStage stage, IReadOnlyList<float[]> rows) => [.. stage.Outputs(RegionTraining.Features(rows)).Where((_, i) => i % 2 == 0)];
+    private static float[] Scores(RegionStage stage, IReadOnlyList<float[]> rows) =>
+        [.. stage.Outputs(RegionTraining.Features(rows)).Where((_, i) => i % 2 == 0)];
 
     private static float[][] Products(ISiteModel model, IReadOnlyList<float[]> rows)
     {
@@ -59,13 +78,15 @@ var negatives = Scores(stage, rows.HeldNegatives);
         for (var i = 0; i < specialist.Layers.Count; i++)
         {
             var from = model.Layers[i];
-var to = specialist.Layers[i];
+            var to = specialist.Layers[i];
             for (var unit = i < kept.Length ? 0 : 1; unit < to.Outputs; unit++)
             {
                 var source = i < kept.Length ? kept[i].Kept[unit] : 0;
                 for (var input = 0; input < to.Inputs; input++)
                 {
-                    parameters[to.Offset + (unit * to.Inputs) + input] = from.Row(model.Parameters, source)[i == 0 ? input : kept[i - 1].Kept[input]];
+                    parameters[to.Offset + (unit * to.Inputs) + input] = from.Row(model.Parameters, source)[
+                        i == 0 ? input : kept[i - 1].Kept[input]
+                    ];
                 }
 
                 parameters[to.BiasOffset + unit] = from.Biases(model.Parameters)[source];
@@ -80,14 +101,18 @@ var to = specialist.Layers[i];
     {
         float[][] pool = [.. rows.Positives, .. rows.Negatives];
         var positive = (float)pool.Length / (2 * rows.Positives.Count);
-var negative = -(float)pool.Length / (2 * rows.Negatives.Count);
+        var negative = -(float)pool.Length / (2 * rows.Negatives.Count);
         var order = new BatchOrder(pool.Length, BatchRows);
         order.Start(random.NextBits());
         specialist.LearningRate = RepairRate;
         for (var step = 0; step < settings.RepairEpochs * order.BatchesPerEpoch; step++)
         {
             var batch = order.Next().ToArray();
-            RegionTraining.Step(specialist, [.. batch.Select(row => pool[row])], [.. batch.Select(row => (row < rows.Positives.Count ? positive : negative) / batch.Length)]);
+            RegionTraining.Step(
+                specialist,
+                [.. batch.Select(row => pool[row])],
+                [.. batch.Select(row => (row < rows.Positives.Count ? positive : negative) / batch.Length)]
+            );
         }
     }
 }

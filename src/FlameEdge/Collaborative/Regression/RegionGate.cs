@@ -29,10 +29,10 @@ internal static class RegionGate
         }
 
         var before = Error(ensemble, inside);
-var outsideBefore = Error(ensemble, outside);
+        var outsideBefore = Error(ensemble, outside);
         ensemble.Add(stage);
         var after = Error(ensemble, inside);
-var outsideAfter = Error(ensemble, outside);
+        var outsideAfter = Error(ensemble, outside);
         ensemble.Remove(stage);
         if (after < before && after + outsideAfter <= before + outsideBefore)
         {

@@ -9,7 +9,14 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Collaborative.Regression;
 
 /// <summary>What becomes of packets in a site that predicts a number: they wait for rows that can test them, are hardened and put to work, and go where they do harm or are taken back.</summary>
-internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, RegionEnsemble ensemble, ExampleStore replay, PortableRandom random, TimeProvider clock) : IRemembered
+internal sealed class RegionIntake(
+    SiteSetup setup,
+    CanoeSettings settings,
+    RegionEnsemble ensemble,
+    ExampleStore replay,
+    PortableRandom random,
+    TimeProvider clock
+) : IRemembered
 {
     private const double EvictBelow = -3;
     private const int Half = 16;
@@ -64,7 +71,16 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
             if (settings.IsGated && stage.Gain < EvictBelow)
             {
                 ensemble.Remove(stage);
-                verdicts.Add(new Verdict(setup.Name, stage.Origin.Helper, _regionIds[stage.Region], stage.Origin.Content, Refusal.Harmful, stage.Gain));
+                verdicts.Add(
+                    new Verdict(
+                        setup.Name,
+                        stage.Origin.Helper,
+                        _regionIds[stage.Region],
+                        stage.Origin.Content,
+                        Refusal.Harmful,
+                        stage.Gain
+                    )
+                );
             }
         }
 
@@ -101,20 +117,30 @@ internal sealed class RegionIntake(SiteSetup setup, CanoeSettings settings, Regi
 
     /// <summary>True where something that came from <paramref name="helper"/> was cut from a model.</summary>
     public bool Descends(ulong modelHash, string helper) =>
-        _waiting.Select(arrival => arrival.Origin).Concat(ensemble.Stages.Select(stage => stage.Origin)).Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
+        _waiting
+            .Select(arrival => arrival.Origin)
+            .Concat(ensemble.Stages.Select(stage => stage.Origin))
+            .Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
 
     private Refusal? Admit(Arrival arrival)
     {
         var knowledge = arrival.Knowledge;
-var packet = arrival.Packet;
-var origin = arrival.Origin;
+        var packet = arrival.Packet;
+        var origin = arrival.Origin;
         var region = Array.IndexOf(_regionIds, knowledge.LabelId);
         if (Revoked.Contains(origin.ModelHash))
         {
             return Refusal.Revoked;
         }
 
-        if (region < 0 || packet.Cut != setup.Cut || packet.InputContract != setup.InputContract || packet.Inputs != setup.RowSize || packet.AveragingFactor != 1 || knowledge.Channels.Count > 0)
+        if (
+            region < 0
+            || packet.Cut != setup.Cut
+            || packet.InputContract != setup.InputContract
+            || packet.Inputs != setup.RowSize
+            || packet.AveragingFactor != 1
+            || knowledge.Channels.Count > 0
+        )
         {
             return Refusal.OtherInput;
         }
@@ -146,7 +172,12 @@ var origin = arrival.Origin;
         stage.Network.LearningRate = settings.SpecialistRate;
         for (var step = 0; step < settings.HardeningSteps && inside.Count > 0 && outside.Count > 0; step++)
         {
-            float[][] drawn = [.. Enumerable.Range(0, 2 * Half).Select(i => i < Half ? inside[random.Below(inside.Count)] : outside[random.Below(outside.Count)])];
+            float[][] drawn =
+            [
+                .. Enumerable
+                    .Range(0, 2 * Half)
+                    .Select(i => i < Half ? inside[random.Below(inside.Count)] : outside[random.Below(outside.Count)]),
+            ];
             RegionTraining.Step(stage.Network, drawn, weights, Pull, anchor);
         }
     }
@@ -190,10 +221,21 @@ var origin = arrival.Origin;
     private RegionStage ReadStage(SnapshotReader reader)
     {
         var region = reader.Whole();
-        var origin = new PacketOrigin(reader.Text(), reader.Hash(), reader.Hash(), DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(reader.Long(), 0, DateTimeOffset.MaxValue.ToUnixTimeMilliseconds())));
+        var origin = new PacketOrigin(
+            reader.Text(),
+            reader.Hash(),
+            reader.Hash(),
+            DateTimeOffset.FromUnixTimeMilliseconds(Math.Clamp(reader.Long(), 0, DateTimeOffset.MaxValue.ToUnixTimeMilliseconds()))
+        );
         var widths = reader.Wholes();
         SnapshotReader.Require(region >= 0 && region < _regionIds.Length, "a specialist is for a region that is unknown here");
-        SnapshotReader.Require(widths.Length > 2 && widths[0] == setup.RowSize && widths[^1] == RegionStage.OutputCount && widths[1..].All(width => width is > 0 and <= MostUnits), "a specialist has another size");
+        SnapshotReader.Require(
+            widths.Length > 2
+                && widths[0] == setup.RowSize
+                && widths[^1] == RegionStage.OutputCount
+                && widths[1..].All(width => width is > 0 and <= MostUnits),
+            "a specialist has another size"
+        );
         var network = new DenseNetwork(widths);
         ((IRemembered)network).Read(reader);
         return new RegionStage(region, network, origin) { Gain = reader.Number() };
@@ -202,8 +244,8 @@ var origin = arrival.Origin;
     private static Arrival ReadArrival(SnapshotReader reader)
     {
         var bytes = reader.Blob();
-var helper = reader.Text();
-var label = reader.Hash();
+        var helper = reader.Text();
+        var label = reader.Hash();
         var packet = PacketReader.Read(bytes).Knowledge;
         var knowledge = packet?.Classes.FirstOrDefault(knowledge => knowledge.LabelId == label);
         SnapshotReader.Require(knowledge?.Value is not null, "a packet lacks its region");

@@ -21,10 +21,10 @@ internal sealed class RegionKnowledgeProvider : IRemembered
     public RegionKnowledgeProvider(SiteSetup setup, CanoeSettings settings, ISiteModel model, PortableRandom random, TimeProvider clock)
     {
         _setup = setup;
-_settings = settings;
-_model = model;
-_random = random;
-_clock = clock;
+        _settings = settings;
+        _model = model;
+        _random = random;
+        _clock = clock;
         _examples = new ExampleStore(setup.Classes.Count, settings.Extraction.Examples, new PortableRandom(setup.Seed, 3), distinct: true);
         _regionIds = [.. setup.Classes.Select(SiteSetup.LabelId)];
         Lineage = (uint)ModelHash;
@@ -41,34 +41,47 @@ _clock = clock;
     /// <summary>The packet for a request; null where nothing of it is known well enough.</summary>
     public byte[]? Answer(KnowledgeRequest request)
     {
-        var extractor = new RegionExtractor(_settings.Extraction with { BudgetBytes = Math.Min(request.BudgetBytes, _settings.Extraction.BudgetBytes) });
-        ClassKnowledge[] known = [.. request.Classes
-            .Select(wanted => Array.IndexOf(_regionIds, wanted.LabelId))
-            .Where(region => region >= 0)
-            .Select(region => extractor.Extract(_regionIds[region], region, _model, _examples, _random))
-            .OfType<ClassKnowledge>()];
-        return known.Length == 0 ? null : PacketWriter.Write(new KnowledgePacket
-        {
-            ModelHash = ModelHash,
-            Lineage = Lineage,
-            Cut = _setup.Cut,
-            InputContract = _setup.InputContract,
-            Inputs = _setup.RowSize,
-            CreatedMilliseconds = _clock.GetUtcNow().ToUnixTimeMilliseconds(),
-            Classes = known,
-        });
+        var extractor = new RegionExtractor(
+            _settings.Extraction with
+            {
+                BudgetBytes = Math.Min(request.BudgetBytes, _settings.Extraction.BudgetBytes),
+            }
+        );
+        ClassKnowledge[] known =
+        [
+            .. request
+                .Classes.Select(wanted => Array.IndexOf(_regionIds, wanted.LabelId))
+                .Where(region => region >= 0)
+                .Select(region => extractor.Extract(_regionIds[region], region, _model, _examples, _random))
+                .OfType<ClassKnowledge>(),
+        ];
+        return known.Length == 0
+            ? null
+            : PacketWriter.Write(
+                new KnowledgePacket
+                {
+                    ModelHash = ModelHash,
+                    Lineage = Lineage,
+                    Cut = _setup.Cut,
+                    InputContract = _setup.InputContract,
+                    Inputs = _setup.RowSize,
+                    CreatedMilliseconds = _clock.GetUtcNow().ToUnixTimeMilliseconds(),
+                    Classes = known,
+                }
+            );
     }
 
     /// <summary>What the site tells the directory: of each region how many rows, and how often its prediction lies in the right one.</summary>
-    public SiteRecord Record(long batches, Func<int, double> count, Func<int, double> recall) => new()
-    {
-        Site = _setup.Name,
-        ModelHash = ModelHash,
-        Lineage = Lineage,
-        InputContract = _setup.InputContract,
-        Batches = batches,
-        Classes = [.. _examples.Classes.Select(region => ClassRecord.Of(_regionIds[region], count(region), recall(region)))],
-    };
+    public SiteRecord Record(long batches, Func<int, double> count, Func<int, double> recall) =>
+        new()
+        {
+            Site = _setup.Name,
+            ModelHash = ModelHash,
+            Lineage = Lineage,
+            InputContract = _setup.InputContract,
+            Batches = batches,
+            Classes = [.. _examples.Classes.Select(region => ClassRecord.Of(_regionIds[region], count(region), recall(region)))],
+        };
 
     void IRemembered.Write(SnapshotWriter writer) => ((IRemembered)_examples).Write(writer);
 

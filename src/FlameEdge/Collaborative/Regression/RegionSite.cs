@@ -31,12 +31,14 @@ public sealed class RegionSite : ISite
     {
         if (model.ClassCount != 1 || model.FeatureCount != setup.RowSize || !setup.Classes.SequenceEqual(regions.Names))
         {
-            throw new ModelMismatchException($"{setup.Name}: a network from {setup.RowSize} features to one value is needed, not {model.FeatureCount} to {model.ClassCount}, and classes named as the regions");
+            throw new ModelMismatchException(
+                $"{setup.Name}: a network from {setup.RowSize} features to one value is needed, not {model.FeatureCount} to {model.ClassCount}, and classes named as the regions"
+            );
         }
 
         _setup = setup;
-_regions = regions;
-_settings = settings;
+        _regions = regions;
+        _settings = settings;
         Ensemble = new RegionEnsemble(model) { SpecialistRate = settings.SpecialistRate };
         _replay = new ExampleStore(regions.Count, settings.ReplayPerClass, new PortableRandom(setup.Seed, 0));
         _random = new PortableRandom(setup.Seed, 1);
@@ -165,7 +167,8 @@ _settings = settings;
         reader.Random(_random);
     }
 
-    private IEnumerable<IRemembered> Parts => new object[] { Ensemble.Model, _replay, _desk, _intake, _demand, _recent, _watch }.OfType<IRemembered>();
+    private IEnumerable<IRemembered> Parts =>
+        new object[] { Ensemble.Model, _replay, _desk, _intake, _demand, _recent, _watch }.OfType<IRemembered>();
 
     private bool Watch(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values, int[] labels, float[] predicted)
     {
@@ -209,16 +212,20 @@ _settings = settings;
     }
 
     private List<KnowledgeRequest> Ask() =>
-        [.. _demand.Ask(_recent, Ensemble.Serves).Select(region => new KnowledgeRequest
-        {
-            Target = _setup.Name,
-            Classes = [new ClassDemand(_regionIds[region], Math.Max(1, _recent.Seen(region)))],
-            Counts = _replay.Classes.ToDictionary(known => _regionIds[known], known => (double)_replay.Seen(known)),
-            InputContract = _setup.InputContract,
-            Lineage = _desk.Lineage,
-            BudgetBytes = _settings.Extraction.BudgetBytes,
-            Excluded = [.. _demand.Tried(region)],
-        })];
+        [
+            .. _demand
+                .Ask(_recent, Ensemble.Serves)
+                .Select(region => new KnowledgeRequest
+                {
+                    Target = _setup.Name,
+                    Classes = [new ClassDemand(_regionIds[region], Math.Max(1, _recent.Seen(region)))],
+                    Counts = _replay.Classes.ToDictionary(known => _regionIds[known], known => (double)_replay.Seen(known)),
+                    InputContract = _setup.InputContract,
+                    Lineage = _desk.Lineage,
+                    BudgetBytes = _settings.Extraction.BudgetBytes,
+                    Excluded = [.. _demand.Tried(region)],
+                }),
+        ];
 
     // Rows of a region that help is on its way for are left out: the network does not tear itself up.
     private void LearnStep(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values, int[] labels)
@@ -226,7 +233,7 @@ _settings = settings;
         var isAlone = _settings.Collaborates && IsAsking && _demand.IsHurried && Ensemble.Stages.Count == 0 && !_demand.IsHopeful;
         Ensemble.Model.LearningRate = isAlone ? _settings.AloneRate : _settings.LearningRate;
         var width = _setup.RowSize;
-var frozen = _demand.Frozen;
+        var frozen = _demand.Frozen;
         List<float[]> rows = [];
         for (var row = 0; row < labels.Length; row++)
         {

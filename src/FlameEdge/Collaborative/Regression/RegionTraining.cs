@@ -6,7 +6,13 @@ namespace FlameEdge.Collaborative.Regression;
 internal static class RegionTraining
 {
     /// <summary>One step on rows [features…, value]; weights above 0 for rows of the region, below 0 for others.</summary>
-    public static void Step(DenseNetwork network, IReadOnlyList<float[]> rows, ReadOnlySpan<float> weights, float pull = 0, ReadOnlySpan<float> anchor = default)
+    public static void Step(
+        DenseNetwork network,
+        IReadOnlyList<float[]> rows,
+        ReadOnlySpan<float> weights,
+        float pull = 0,
+        ReadOnlySpan<float> anchor = default
+    )
     {
         var slopes = new float[2 * rows.Count];
         network.Forward(Features(rows), slopes);

@@ -32,7 +32,8 @@ internal sealed class RegionWatch(int regionCount) : IRemembered
         for (var row = 0; row < values.Length; row++)
         {
             error += Math.Abs(predicted[row] - values[row]) / values.Length;
-            _recall[labels[row]] += ((found[row] == labels[row] ? 1 : 0) - _recall[labels[row]]) / Math.Min(seen(labels[row]) + 1, RecallMemory);
+            _recall[labels[row]] +=
+                ((found[row] == labels[row] ? 1 : 0) - _recall[labels[row]]) / Math.Min(seen(labels[row]) + 1, RecallMemory);
         }
 
         var alarm = _batches > 0 && _trigger.Add(error / UsualError);

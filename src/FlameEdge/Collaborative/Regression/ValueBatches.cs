@@ -31,7 +31,10 @@ public sealed class ValueBatches : IBatchSource
         }
 
         // A limit belongs to the band below it, an edge to the region above.
-        Regions = new ValueRegions(FormattableString.Invariant($"({value.Name} − {value.Center}) / {value.Deviation}"), [.. measured.Limits.Select(limit => MathF.BitIncrement(Scaled(limit, value)))]);
+        Regions = new ValueRegions(
+            FormattableString.Invariant($"({value.Name} − {value.Center}) / {value.Deviation}"),
+            [.. measured.Limits.Select(limit => MathF.BitIncrement(Scaled(limit, value)))]
+        );
         Classes = Regions.Names;
     }
 
@@ -63,10 +66,14 @@ public sealed class ValueBatches : IBatchSource
     /// <inheritdoc/>
     public TestRows? Test(long index) => _test is null ? null : _rows.Test(index)! with { Values = _testValues }; // There are test rows.
 
-    private static MeasuredLabels Measured(Dataset data) => data.Measured ?? throw new DatasetException(
-        $"the labels of '{data.Name}' are classes, but canoe.value is to be predicted; name the measured column as label, and its bands: bands: [10, 20]");
+    private static MeasuredLabels Measured(Dataset data) =>
+        data.Measured
+        ?? throw new DatasetException(
+            $"the labels of '{data.Name}' are classes, but canoe.value is to be predicted; name the measured column as label, and its bands: bands: [10, 20]"
+        );
 
-    private static float[] Scaled(MeasuredLabels measured, ValueSpec value) => [.. measured.Values.ToArray().Select(number => Scaled(number, value))];
+    private static float[] Scaled(MeasuredLabels measured, ValueSpec value) =>
+        [.. measured.Values.ToArray().Select(number => Scaled(number, value))];
 
     private static float Scaled(double number, ValueSpec value) => (float)((number - value.Center) / value.Deviation);
 }

@@ -9,7 +9,16 @@ public sealed record ValueRegions(string Quantity, IReadOnlyList<float> Edges)
     public int Count => Edges.Count + 1;
 
     /// <summary>Names of the regions, in order: equal where quantity and edges are.</summary>
-    public IReadOnlyList<string> Names => [.. Enumerable.Range(0, Count).Select(region => FormattableString.Invariant($"{Quantity} in [{(region == 0 ? float.NegativeInfinity : Edges[region - 1])}, {(region < Edges.Count ? Edges[region] : float.PositiveInfinity)})"))];
+    public IReadOnlyList<string> Names =>
+        [
+            .. Enumerable
+                .Range(0, Count)
+                .Select(region =>
+                    FormattableString.Invariant(
+                        $"{Quantity} in [{(region == 0 ? float.NegativeInfinity : Edges[region - 1])}, {(region < Edges.Count ? Edges[region] : float.PositiveInfinity)})"
+                    )
+                ),
+        ];
 
     /// <summary>The region of a value.</summary>
     public int Of(float value)

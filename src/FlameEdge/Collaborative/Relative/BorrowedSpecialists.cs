@@ -84,7 +84,9 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
 
     /// <summary>The specialists with their classes.</summary>
     public IEnumerable<(int Label, RelativeSpecialist Specialist)> All =>
-        from one in classes.Index() where one.Item.Borrowed is not null select (one.Index, one.Item.Borrowed!); // not null: just asked
+        from one in classes.Index()
+        where one.Item.Borrowed is not null
+        select (one.Index, one.Item.Borrowed!); // not null: just asked
 
     /// <summary>What was decided after the last call.</summary>
     public IReadOnlyList<Verdict> TakeVerdicts()
@@ -130,8 +132,8 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
         double[] answers =
         [
             .. from row in devices.Usable(label)
-               let device = devices.Fitted(row.Device)! // not null: the row is usable
-               select (double)device.Answer(label, specialist, device.Scale.Apply(row.Values.AsSpan())),
+            let device = devices.Fitted(row.Device)! // not null: the row is usable
+            select (double)device.Answer(label, specialist, device.Scale.Apply(row.Values.AsSpan())),
         ];
         return answers.Length == 0 || Quantiles.Of(answers, 0.5) > 0;
     }

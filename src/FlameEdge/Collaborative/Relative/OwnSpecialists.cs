@@ -29,8 +29,12 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         var hasChanged = false;
         foreach (var (label, found) in rows.Index())
         {
-            var basis =
-                new Basis(found.Count, TrustedOf(found).Sum(static device => device.Usual.Count), knownClasses, time.GetTimestamp());
+            var basis = new Basis(
+                found.Count,
+                TrustedOf(found).Sum(static device => device.Usual.Count),
+                knownClasses,
+                time.GetTimestamp()
+            );
             if (found.Count == 0 ? classes[label].Own is not null : IsDue(label, basis))
             {
                 classes[label].Own = found.Count == 0 ? null : cut.Cut(setup.LabelIds[label], RowsFor(label, rows), setup.Seed);
@@ -51,8 +55,7 @@ internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeD
         || time.GetElapsedTime(before.At) >= s_lasts;
 
     private IEnumerable<(string Device, IReadOnlyList<float[]> Usual)> TrustedOf(IEnumerable<(string Device, float[] Values)> rows) =>
-        rows.Select(static row => row.Device).Distinct(StringComparer.Ordinal)
-            .Select(device => (device, devices.UsualOf(device)!.Trusted)); // not null: the rows are usable
+        rows.Select(static row => row.Device).Distinct(StringComparer.Ordinal).Select(device => (device, devices.UsualOf(device)!.Trusted)); // not null: the rows are usable
 
     // Each row is measured against its own device.
     private VariedRows RowsFor(int label, IReadOnlyList<(string Device, float[] Values)>[] rows)

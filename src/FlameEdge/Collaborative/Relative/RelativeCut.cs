@@ -29,7 +29,9 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
     private static readonly int[] s_defaultHidden = [64, 32];
     private static readonly int[] s_fewestUnits = [3, 2];
     private static readonly float[] s_weights =
-        [.. Enumerable.Range(0, VariedRows.Batch).Select(static row => (row < VariedRows.Batch / 2 ? 1f : -1f) / VariedRows.Batch)];
+    [
+        .. Enumerable.Range(0, VariedRows.Batch).Select(static row => (row < VariedRows.Batch / 2 ? 1f : -1f) / VariedRows.Batch),
+    ];
 
     /// <summary>The specialist; null if no training gave finite values.</summary>
     /// <param name="labelId">Hash of the class's name.</param>
@@ -41,8 +43,11 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
         var bestGap = double.NegativeInfinity;
         for (var attempt = 0; attempt < s_rates.Length && bestGap < LeastGap; attempt++)
         {
-            if (Cut(labelId, rows, s_rates[attempt], new(seed, labelId)) is { } specialist
-                && GapOf(specialist, rows) is var gap && gap > bestGap)
+            if (
+                Cut(labelId, rows, s_rates[attempt], new(seed, labelId)) is { } specialist
+                && GapOf(specialist, rows) is var gap
+                && gap > bestGap
+            )
             {
                 best = specialist;
                 bestGap = gap;

@@ -57,11 +57,11 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
 
     /// <inheritdoc/>
     public void Write(SnapshotWriter writer) => writer.Items([.. _pauses.Where(static pause => pause.Value.Length == s_refused)], pause =>
-    {
-        writer.Whole(pause.Key.Label);
-        writer.Text(pause.Key.Helper);
-        writer.Long(pause.Value.Since.ToUnixTimeSeconds());
-    });
+        {
+            writer.Whole(pause.Key.Label);
+            writer.Text(pause.Key.Helper);
+            writer.Long(pause.Value.Since.ToUnixTimeSeconds());
+        });
 
     /// <inheritdoc/>
     public void Read(SnapshotReader reader)
@@ -77,8 +77,9 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
     private void Set(int label, string helper, TimeSpan length)
     {
         var now = time.GetUtcNow();
-        foreach (var key in _pauses.Where(pause => (now - pause.Value.Since).Duration() > s_refused)
-            .Select(static pause => pause.Key).ToList())
+        foreach (
+            var key in _pauses.Where(pause => (now - pause.Value.Since).Duration() > s_refused).Select(static pause => pause.Key).ToList()
+        )
         {
             _pauses.Remove(key);
         }

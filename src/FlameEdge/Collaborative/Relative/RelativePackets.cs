@@ -18,17 +18,21 @@ internal sealed class RelativePackets(SiteSetup setup)
     public byte[] Write(IReadOnlyList<RelativeSpecialist> specialists, DateTimeOffset now)
     {
         var first = specialists[0].Origin.ModelHash;
-        return PacketWriter.Write(new KnowledgePacket
-        {
-            ModelHash = first,
-            Lineage = 0,
-            InputContract = _contract,
-            Inputs = setup.RowSize,
-            CreatedMilliseconds = now.ToUnixTimeMilliseconds(),
-            LifetimeSeconds = int.MaxValue,
-            Classes =
-                [.. specialists.Select(one => one.Knowledge with { Origin = one.Origin.ModelHash == first ? 0 : one.Origin.ModelHash })],
-        });
+        return PacketWriter.Write(
+            new KnowledgePacket
+            {
+                ModelHash = first,
+                Lineage = 0,
+                InputContract = _contract,
+                Inputs = setup.RowSize,
+                CreatedMilliseconds = now.ToUnixTimeMilliseconds(),
+                LifetimeSeconds = int.MaxValue,
+                Classes =
+                [
+                    .. specialists.Select(one => one.Knowledge with { Origin = one.Origin.ModelHash == first ? 0 : one.Origin.ModelHash }),
+                ],
+            }
+        );
     }
 
     /// <summary>Each class of a packet with its specialist, or with the reason why that cannot be used.</summary>
@@ -37,7 +41,10 @@ internal sealed class RelativePackets(SiteSetup setup)
     /// <param name="content">The hash of the packet as it came.</param>
     /// <exception cref="Diagnostics.PayloadException">The bytes are no packet.</exception>
     public IReadOnlyList<(ulong LabelId, RelativeSpecialist? Specialist, Refusal? Refusal)> Read(
-        ReadOnlySpan<byte> packet, string helper, ulong content)
+        ReadOnlySpan<byte> packet,
+        string helper,
+        ulong content
+    )
     {
         var read = PacketReader.Read(packet).Knowledge;
         return [.. (read?.Classes ?? []).Select(knowledge => Open(read!, knowledge, helper, content))]; // not null: it has classes
@@ -56,8 +63,12 @@ internal sealed class RelativePackets(SiteSetup setup)
             return (knowledge.LabelId, null, Refusal.NotFinite);
         }
 
-        var origin =
-            new PacketOrigin(helper, content, knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash, DateTimeOffset.MaxValue);
+        var origin = new PacketOrigin(
+            helper,
+            content,
+            knowledge.Origin != 0 ? knowledge.Origin : packet.ModelHash,
+            DateTimeOffset.MaxValue
+        );
         return (knowledge.LabelId, new(knowledge, origin), null);
     }
 }

@@ -53,10 +53,10 @@ internal sealed class RelativeRows(int classCount, int width) : IRemembered
 
     /// <inheritdoc/>
     public void Write(SnapshotWriter writer) => writer.Items(_labelled, rows => writer.Items(rows, row =>
-    {
-        writer.Text(row.Device ?? string.Empty);
-        writer.Floats(row.Values);
-    }));
+            {
+                writer.Text(row.Device ?? string.Empty);
+                writer.Floats(row.Values);
+            }));
 
     /// <inheritdoc/>
     public void Read(SnapshotReader reader)

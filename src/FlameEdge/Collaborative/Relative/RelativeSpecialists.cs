@@ -252,11 +252,11 @@ internal sealed class RelativeSpecialists : IRemembered
         RelativeSpecialist[] offered =
         [
             .. from demand in request.Classes
-               let label = Array.IndexOf(_setup.LabelIds, demand.LabelId)
-               let own = label > 0 ? _classes[label].Own : null
-               where own is not null && own.Rows >= RelativeHelp.FewestRows && (ulong)own.Rows > demand.Held
-               where !revoked.Contains(own.Origin.ModelHash)
-               select own,
+            let label = Array.IndexOf(_setup.LabelIds, demand.LabelId)
+            let own = label > 0 ? _classes[label].Own : null
+            where own is not null && own.Rows >= RelativeHelp.FewestRows && (ulong)own.Rows > demand.Held
+            where !revoked.Contains(own.Origin.ModelHash)
+            select own,
         ];
         return offered.Length == 0 ? null : Packets.Write(offered, _time.GetUtcNow());
     }

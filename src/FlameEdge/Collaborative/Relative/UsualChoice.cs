@@ -21,15 +21,19 @@ internal sealed record UsualChoice(IReadOnlyList<float[]> Trusted, IReadOnlyList
     /// <param name="healthy">Its rows of the first class.</param>
     /// <param name="faults">Its rows of each other class.</param>
     public static UsualChoice? Of(
-        IReadOnlyList<UsualWindow> windows, IReadOnlyList<float[]> healthy, IReadOnlyList<IReadOnlyList<float[]>> faults)
+        IReadOnlyList<UsualWindow> windows,
+        IReadOnlyList<float[]> healthy,
+        IReadOnlyList<IReadOnlyList<float[]>> faults
+    )
     {
         var labelled = faults.SelectMany(static rows => rows).Select(RelativeRows.KeyOf).ToHashSet();
         UsualWindow[] unlabelled = [.. windows.Where(window => !labelled.Contains(RelativeRows.KeyOf(window.Values)))];
         float[][] all = [.. unlabelled.Select(static window => window.Values)];
         float[][] old = [.. unlabelled.Where(static window => window.IsOld).Select(static window => window.Values)];
-        var first = healthy.Count >= UsualWindow.Fewest
-            ? Quantiles.Thinned(healthy, UsualWindow.Most)
-            : [.. all.Take(Math.Max(UsualWindow.Fewest, all.Length / 4))];
+        var first =
+            healthy.Count >= UsualWindow.Fewest
+                ? Quantiles.Thinned(healthy, UsualWindow.Most)
+                : [.. all.Take(Math.Max(UsualWindow.Fewest, all.Length / 4))];
         if (first.Count < UsualWindow.Fewest)
         {
             return null;

@@ -28,7 +28,10 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
     {
         for (var row = 0; row < Batch; row++)
         {
-            var pool = row < Half ? Fault : row < Half + Quarter || Known.Count == 0 ? Usual : Known;
+            var pool =
+                row < Half ? Fault
+                : row < Half + Quarter || Known.Count == 0 ? Usual
+                : Known;
             Pick(pool, random).CopyTo(batch[(row * Width)..]);
         }
     }

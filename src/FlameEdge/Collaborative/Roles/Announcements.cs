@@ -53,7 +53,8 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
     }
 
     /// <summary>Tells one worker what is known now, as of a batch.</summary>
-    public void Tell(WorkerId to, long batch = -1) => outbox.Send(metadata, to, MessageKind.Record, RecordMessage.Write(site.Record()), batch);
+    public void Tell(WorkerId to, long batch = -1) =>
+        outbox.Send(metadata, to, MessageKind.Record, RecordMessage.Write(site.Record()), batch);
 
     /// <summary>A worker has gone: should it come back, it has heard nothing.</summary>
     public void Forget(WorkerId worker) => _heard.RemoveWhere(run => run.Worker == worker);

@@ -96,6 +96,10 @@ public sealed record CanoeEvent
 /// <param name="Classes">Classes that it can help with.</param>
 public sealed record Offer(string Site, double Score, IReadOnlyList<string> Classes);
 
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(CanoeEvent))]
 internal sealed partial class CanoeJson : JsonSerializerContext;

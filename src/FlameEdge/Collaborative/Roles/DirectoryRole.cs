@@ -21,7 +21,9 @@ public sealed class DirectoryRole(RoleContext context) : IRole
     private readonly TrustStore _trust = new(context.State, context.Worker.Id);
     private readonly Dictionary<WorkerId, int> _looked = [];
     private readonly Queue<MessageArrived> _held = new();
-    private readonly TravellingClass? _travel = context.Job.Canoe is { Lockstep: not null, Stream: { } stream } canoe ? TravellingClass.Of(canoe.Folder, stream) : null;
+    private readonly TravellingClass? _travel = context.Job.Canoe is { Lockstep: not null, Stream: { } stream } canoe
+        ? TravellingClass.Of(canoe.Folder, stream)
+        : null;
     private ExpectedWorkers? _attendance;
     private HelperDirectory? _directory;
     private Inbox? _inbox;
@@ -29,7 +31,10 @@ public sealed class DirectoryRole(RoleContext context) : IRole
     private TimeSpan Patience => context.Job.Rounds.Patience;
 
     /// <inheritdoc/>
-    public Step Compose() => new Tasklet("open", OpenAsync) >> Loop.Until(() => !context.Job.Canoe.IsLive && _attendance is { IsOver: true }, new Tasklet("serve", ServeAsync)) >> new Tasklet("leave", LeaveAsync);
+    public Step Compose() =>
+        new Tasklet("open", OpenAsync)
+        >> Loop.Until(() => !context.Job.Canoe.IsLive && _attendance is { IsOver: true }, new Tasklet("serve", ServeAsync))
+        >> new Tasklet("leave", LeaveAsync);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -44,7 +49,9 @@ public sealed class DirectoryRole(RoleContext context) : IRole
     private async Task OpenAsync(CancellationToken cancellationToken)
     {
         _attendance = new ExpectedWorkers(() => context.CohortOf(_metadata).Select(worker => worker.Id), context.Time, Patience);
-        _directory = new HelperDirectory(context.Worker.Role.Value, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, site => _attendance.IsHere(new WorkerId(site)));
+        _directory = new HelperDirectory(context.Worker.Role.Value, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, site =>
+            _attendance.IsHere(new WorkerId(site))
+        );
         await _trust.LoadAsync(_directory, cancellationToken);
         _inbox = new Inbox([_metadata, _requests], context.Time);
         await _requests.JoinAsync(new PeerCard(0), cancellationToken);
@@ -145,11 +152,26 @@ public sealed class DirectoryRole(RoleContext context) : IRole
 
     // A stream with bad packets says who sends them, however little it is trusted by then.
     private RankedHelper[] Offering(KnowledgeRequest request) =>
-        [.. context.CohortOf(_metadata).Where(worker => StoredSites.NumberOf(worker.Id) == StoredOffers.Helper).Select(worker => new RankedHelper(worker.Id.Value, [.. request.Classes.Select(demand => demand.LabelId)], 1))];
+        [
+            .. context
+                .CohortOf(_metadata)
+                .Where(worker => StoredSites.NumberOf(worker.Id) == StoredOffers.Helper)
+                .Select(worker => new RankedHelper(worker.Id.Value, [.. request.Classes.Select(demand => demand.LabelId)], 1)),
+        ];
 
     private void Answer(KnowledgeRequest request, int round, IReadOnlyList<RankedHelper> helpers)
     {
-        _courier.Post(_requests, new WorkerId(request.Target), new Message { Kind = MessageKind.Ranking, Round = round, Head = RankingMessage.Write(request.Number, helpers) }, Patience);
+        _courier.Post(
+            _requests,
+            new WorkerId(request.Target),
+            new Message
+            {
+                Kind = MessageKind.Ranking,
+                Round = round,
+                Head = RankingMessage.Write(request.Number, helpers),
+            },
+            Patience
+        );
         _story.Ranking(round - 1, request.Number, request.Target, helpers);
     }
 
@@ -157,7 +179,13 @@ public sealed class DirectoryRole(RoleContext context) : IRole
     private async Task GatherAsync(WorkerId target, int round, TimeSpan wait, CancellationToken cancellationToken)
     {
         var start = context.Time.GetTimestamp();
-        WorkerId[] others = [.. context.CohortOf(_metadata).Select(worker => worker.Id).Where(worker => _travel is null ? worker != target : StoredSites.NumberOf(worker) == _travel.Candidate(round - 1))];
+        WorkerId[] others =
+        [
+            .. context
+                .CohortOf(_metadata)
+                .Select(worker => worker.Id)
+                .Where(worker => _travel is null ? worker != target : StoredSites.NumberOf(worker) == _travel.Candidate(round - 1)),
+        ];
         foreach (var other in others)
         {
             _courier.Post(_metadata, other, new Message { Kind = MessageKind.Look, Round = round }, wait);
@@ -168,7 +196,10 @@ public sealed class DirectoryRole(RoleContext context) : IRole
             var left = wait - context.Time.GetElapsedTime(start);
             if (left <= TimeSpan.Zero)
             {
-                _story.OutOfStep(round - 1, $"no record of {string.Join(", ", others.Where(other => _looked.GetValueOrDefault(other) != round))} came in time");
+                _story.OutOfStep(
+                    round - 1,
+                    $"no record of {string.Join(", ", others.Where(other => _looked.GetValueOrDefault(other) != round))} came in time"
+                );
                 return;
             }
 
@@ -193,7 +224,9 @@ public sealed class DirectoryRole(RoleContext context) : IRole
         foreach (var absent in _attendance!.Unfinished)
         {
             context.Observer.Say(
-                context.Worker.Id, $"ends without {absent}, which was away for longer than rounds.patience ({Durations.Text(Patience)})");
+                context.Worker.Id,
+                $"ends without {absent}, which was away for longer than rounds.patience ({Durations.Text(Patience)})"
+            );
         }
 
         foreach (var site in _metadata.Peers)

@@ -18,7 +18,12 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
     public bool IsComplete => planned().All(_here.Contains);
 
     /// <summary>True where everybody of the plan is done, or has been away for longer than patience goes.</summary>
-    public bool IsOver => planned().All(worker => _done.Contains(worker) || (!_here.Contains(worker) && time.GetElapsedTime(_absent.GetValueOrDefault(worker, _start)) > patience));
+    public bool IsOver =>
+        planned()
+            .All(worker =>
+                _done.Contains(worker)
+                || (!_here.Contains(worker) && time.GetElapsedTime(_absent.GetValueOrDefault(worker, _start)) > patience)
+            );
 
     /// <summary>The planned workers that have not reported the end of their stream.</summary>
     public IEnumerable<WorkerId> Unfinished => planned().Where(worker => !_done.Contains(worker));

@@ -10,7 +10,9 @@ internal sealed class Inbox : IAsyncDisposable
 {
     // A slow site must slow its channels, not fill memory.
     private const int Capacity = 64;
-    private readonly Channel<(IChannel From, ChannelEvent Event)> _queue = Channel.CreateBounded<(IChannel, ChannelEvent)>(new BoundedChannelOptions(Capacity) { SingleReader = true });
+    private readonly Channel<(IChannel From, ChannelEvent Event)> _queue = Channel.CreateBounded<(IChannel, ChannelEvent)>(
+        new BoundedChannelOptions(Capacity) { SingleReader = true }
+    );
     private readonly TimeProvider _time;
     private readonly TaskGroup _pumps;
 

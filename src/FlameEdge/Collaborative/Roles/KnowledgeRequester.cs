@@ -19,7 +19,16 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="requests">To the directory; null where the site ranks by itself.</param>
 /// <param name="packets">To helpers.</param>
 /// <param name="own">The site's own ranking; null where a directory ranks.</param>
-internal sealed class KnowledgeRequester(RoleContext context, ISite site, IReadOnlyList<ulong> labelIds, SiteEvents story, Outbox outbox, IChannel? requests, IChannel packets, HelperDirectory? own)
+internal sealed class KnowledgeRequester(
+    RoleContext context,
+    ISite site,
+    IReadOnlyList<ulong> labelIds,
+    SiteEvents story,
+    Outbox outbox,
+    IChannel? requests,
+    IChannel packets,
+    HelperDirectory? own
+)
 {
     private const int MostPacketBytes = 16 << 20;
     private const int QuietBatches = 20;
@@ -121,9 +130,12 @@ internal sealed class KnowledgeRequester(RoleContext context, ISite site, IReadO
     }
 
     // A stream's bad packets are of one class each.
-    private IEnumerable<KnowledgeRequest> Single(IReadOnlyList<KnowledgeRequest> wanted) => context.Job.Canoe.Offers is null
-        ? wanted
-        : wanted.SelectMany(request => request.WantsModel ? [request] : request.Classes.Select(demand => request with { Classes = [demand] }));
+    private IEnumerable<KnowledgeRequest> Single(IReadOnlyList<KnowledgeRequest> wanted) =>
+        context.Job.Canoe.Offers is null
+            ? wanted
+            : wanted.SelectMany(request =>
+                request.WantsModel ? [request] : request.Classes.Select(demand => request with { Classes = [demand] })
+            );
 
     private void Ask(KnowledgeRequest request, long batch)
     {
@@ -161,7 +173,13 @@ internal sealed class KnowledgeRequester(RoleContext context, ISite site, IReadO
         }
 
         // Asked twice because the first answer was slow: one will do.
-        if (IsFree && !part.Request.WantsModel && part.Request.Classes.All(demand => demand.Held == 0 && site.Specialists.Any(held => labelIds[held.Label] == demand.LabelId && held.Origin.Helper == helper)))
+        if (
+            IsFree
+            && !part.Request.WantsModel
+            && part.Request.Classes.All(demand =>
+                demand.Held == 0 && site.Specialists.Any(held => labelIds[held.Label] == demand.LabelId && held.Origin.Helper == helper)
+            )
+        )
         {
             return;
         }
@@ -176,14 +194,21 @@ internal sealed class KnowledgeRequester(RoleContext context, ISite site, IReadO
             foreach (var demand in part.Request.Classes)
             {
                 site.Pass(demand.LabelId, helper);
-                Judge(new Verdict(site.Name, helper, demand.LabelId, PacketWriter.ContentHash(part.Packet.Span), Refusal.Unreadable, 0), batch);
+                Judge(
+                    new Verdict(site.Name, helper, demand.LabelId, PacketWriter.ContentHash(part.Packet.Span), Refusal.Unreadable, 0),
+                    batch
+                );
             }
         }
     }
 
     private void Judge(Verdict verdict, long batch)
     {
-        story.Judged(batch, verdict, site.Specialists.Select(held => held.Origin).FirstOrDefault(origin => origin.Content == verdict.Content)?.ModelHash ?? 0);
+        story.Judged(
+            batch,
+            verdict,
+            site.Specialists.Select(held => held.Origin).FirstOrDefault(origin => origin.Content == verdict.Content)?.ModelHash ?? 0
+        );
         own?.Take(verdict);
         foreach (var peer in requests?.Peers ?? [])
         {

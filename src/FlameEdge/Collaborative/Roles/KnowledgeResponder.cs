@@ -18,7 +18,15 @@ namespace FlameEdge.Collaborative.Roles;
 /// <param name="packets">To those who ask.</param>
 /// <param name="comeTo">Learns up to a batch, in lockstep.</param>
 /// <param name="offers">What it sends in place of its own answers; null for those.</param>
-internal sealed class KnowledgeResponder(RoleContext context, ISite site, SiteEvents story, Outbox outbox, IChannel packets, Func<long, CancellationToken, Task> comeTo, StoredOffers? offers)
+internal sealed class KnowledgeResponder(
+    RoleContext context,
+    ISite site,
+    SiteEvents story,
+    Outbox outbox,
+    IChannel packets,
+    Func<long, CancellationToken, Task> comeTo,
+    StoredOffers? offers
+)
 {
     private const int PullsPerMinute = 60;
     private readonly PullLimit _limit = new(context.Time, PullsPerMinute);
@@ -39,7 +47,11 @@ internal sealed class KnowledgeResponder(RoleContext context, ISite site, SiteEv
                 await comeTo(batch, cancellationToken);
             }
 
-            packet = await context.Compute.RunAsync(1, () => offers is null ? site.Help(request) : offers.Next(request, site.Help), cancellationToken);
+            packet = await context.Compute.RunAsync(
+                1,
+                () => offers is null ? site.Help(request) : offers.Next(request, site.Help),
+                cancellationToken
+            );
             CrashPoint.Reach("packet-cut");
         }
 

@@ -39,7 +39,10 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
     public void Ask(long batch)
     {
         // The number of neighbours is that of the moment: they come and go.
-        string[] helpers = [.. packets.Peers.Select(static peer => peer.Worker.Value).Except(context.Job.Canoe.Denied).Order(StringComparer.Ordinal)];
+        string[] helpers =
+        [
+            .. packets.Peers.Select(static peer => peer.Worker.Value).Except(context.Job.Canoe.Denied).Order(StringComparer.Ordinal),
+        ];
         if (_asked is { } open)
         {
             if (context.Time.GetElapsedTime(open.Since) < context.Job.Rounds.Patience)
@@ -90,8 +93,17 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
 
         try
         {
-            var bytes = message.Body.Length <= MostModelBytes ? message.Body.ToArray() : throw new PayloadException($"a model of {message.Body.Length} bytes is larger than {MostModelBytes}");
-            if (PacketReader.Read(bytes).Model is not { } sent || ModelOrder.Of(sent, _labelIds, site.Classes.Common) is not { } model || model.InputContract != setup.InputContract || model.Layers[0].Inputs != setup.RowSize || about.Conditions.Means.Count == 0)
+            var bytes =
+                message.Body.Length <= MostModelBytes
+                    ? message.Body.ToArray()
+                    : throw new PayloadException($"a model of {message.Body.Length} bytes is larger than {MostModelBytes}");
+            if (
+                PacketReader.Read(bytes).Model is not { } sent
+                || ModelOrder.Of(sent, _labelIds, site.Classes.Common) is not { } model
+                || model.InputContract != setup.InputContract
+                || model.Layers[0].Inputs != setup.RowSize
+                || about.Conditions.Means.Count == 0
+            )
             {
                 throw new PayloadException("its model is for other values or classes");
             }

@@ -38,7 +38,9 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
 
     /// <inheritdoc/>
     public Step Compose() =>
-        new Tasklet("open", OpenAsync) >> Loop.Until(() => _mail!.IsOver, new Tasklet("hear", HearAsync) >> new Tasklet("learn", LearnAsync)) >> new Tasklet("leave", LeaveAsync);
+        new Tasklet("open", OpenAsync)
+        >> Loop.Until(() => _mail!.IsOver, new Tasklet("hear", HearAsync) >> new Tasklet("learn", LearnAsync))
+        >> new Tasklet("leave", LeaveAsync);
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()
@@ -67,8 +69,13 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private async Task OpenAsync(CancellationToken cancellationToken)
     {
         var job = context.Job;
-        _dataset = context.Worker.Dataset is { } id ? job.Datasets[id] : throw new TopologyException($"{context.Worker.Id} has no dataset: set isDataConsumer on role '{context.Worker.Role}'");
-        _followed = context.Followed ?? throw new DatasetException($"job '{job.Name}' learns from live data, which agents collect: submit it to a fleet (flame-edge job submit)");
+        _dataset = context.Worker.Dataset is { } id
+            ? job.Datasets[id]
+            : throw new TopologyException($"{context.Worker.Id} has no dataset: set isDataConsumer on role '{context.Worker.Role}'");
+        _followed = context.Followed
+            ?? throw new DatasetException(
+                $"job '{job.Name}' learns from live data, which agents collect: submit it to a fleet (flame-edge job submit)"
+            );
         var description = context.Description ?? throw new DatasetException("the sites have not agreed on their data");
         var maker = new RowMaker(description);
         _site = SharedSite.Of(job, context.Worker.Id.Value, description, (float)context.Training.WeightDecay, context.Time);
@@ -107,7 +114,8 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         var start = context.Time.GetTimestamp();
         await _mail!.TakeUntilAsync(
             () => _rows!.IsDue || _mail.HasAnswers || _site!.IsReviewDue ? TimeSpan.Zero : s_look - context.Time.GetElapsedTime(start),
-            cancellationToken);
+            cancellationToken
+        );
         if (_askedAt is not { } asked || context.Time.GetElapsedTime(asked) >= s_look)
         {
             _askedAt = context.Time.GetTimestamp();
@@ -116,7 +124,10 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
 
         if (_rows!.Fault != _fault && (_fault = _rows.Fault) is { } why)
         {
-            context.Observer.Say(context.Worker.Id, $"cannot learn all of dataset '{_dataset!.Id}': {why}. Restore its settings, or submit the job again: it then starts from the stored rows");
+            context.Observer.Say(
+                context.Worker.Id,
+                $"cannot learn all of dataset '{_dataset!.Id}': {why}. Restore its settings, or submit the job again: it then starts from the stored rows"
+            );
         }
 
         _story!.Know(_site!.Classes.Known);
@@ -199,10 +210,11 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         await _memory.KeepAsync(_site, _mail!.Own, cancellationToken);
         await _relativeMemory.KeepAsync(_site, cancellationToken);
         _saved = _site.Batches;
-_savedAt = context.Time.GetTimestamp();
+        _savedAt = context.Time.GetTimestamp();
     }
 
-    private string NameOf(string worker) => (context.LatestPlan?.Invoke() ?? context.Plan).Find(new WorkerId(worker))?.Dataset?.Value ?? worker;
+    private string NameOf(string worker) =>
+        (context.LatestPlan?.Invoke() ?? context.Plan).Find(new WorkerId(worker))?.Dataset?.Value ?? worker;
 
     // Whose model counts most is news when it changes.
     private void TellLender()

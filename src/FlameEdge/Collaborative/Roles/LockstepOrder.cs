@@ -14,24 +14,35 @@ internal sealed class LockstepOrder
     private readonly bool _isLast;
     private long _turn;
 
-    private LockstepOrder(Outbox outbox, IChannel packets, WorkerId next, bool isFirst, bool isLast) {
-_outbox = outbox;
-_packets = packets;
-_next = next;
-_isLast = isLast;
-_turn = isFirst ? 0 : -1;
-}
+    private LockstepOrder(Outbox outbox, IChannel packets, WorkerId next, bool isFirst, bool isLast)
+    {
+        _outbox = outbox;
+        _packets = packets;
+        _next = next;
+        _isLast = isLast;
+        _turn = isFirst ? 0 : -1;
+    }
 
     /// <summary>A site's place in the order; null for one that learns only as others need it, and where there is one target.</summary>
     public static LockstepOrder? Of(RoleContext context, IChannel packets, Outbox outbox)
     {
-        if (context.Job.Canoe is not { Lockstep: not null, Stream: { } stream } canoe || TravellingClass.Of(canoe.Folder, stream) is not { } travel || travel.After(StoredSites.NumberOf(context.Worker.Id)) is not { } after)
+        if (
+            context.Job.Canoe is not { Lockstep: not null, Stream: { } stream } canoe
+            || TravellingClass.Of(canoe.Folder, stream) is not { } travel
+            || travel.After(StoredSites.NumberOf(context.Worker.Id)) is not { } after
+        )
         {
             return null;
         }
 
         var next = context.CohortOf(packets).First(worker => StoredSites.NumberOf(worker.Id) == after).Id;
-        return new LockstepOrder(outbox, packets, next, isFirst: StoredSites.NumberOf(context.Worker.Id) == travel.First, isLast: after == travel.First);
+        return new LockstepOrder(
+            outbox,
+            packets,
+            next,
+            isFirst: StoredSites.NumberOf(context.Worker.Id) == travel.First,
+            isLast: after == travel.First
+        );
     }
 
     /// <summary>True from when on the site may learn a batch.</summary>
@@ -41,5 +52,6 @@ _turn = isFirst ? 0 : -1;
     public void Take(Message message) => _turn = Math.Max(_turn, message.Round - 1);
 
     /// <summary>Passes the turn on; the last site begins the next batch with the first.</summary>
-    public void Pass(long batch) => _outbox.Send(_packets, _next, MessageKind.Turn, ReadOnlyMemory<byte>.Empty, _isLast ? batch + 1 : batch);
+    public void Pass(long batch) =>
+        _outbox.Send(_packets, _next, MessageKind.Turn, ReadOnlyMemory<byte>.Empty, _isLast ? batch + 1 : batch);
 }

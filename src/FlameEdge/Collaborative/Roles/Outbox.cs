@@ -14,10 +14,22 @@ internal sealed class Outbox(RoleContext context) : IAsyncDisposable
 
     /// <summary>Sends a message about a batch; -1 for none in particular.</summary>
     public void Send(
-        IChannel channel, WorkerId to, MessageKind kind, ReadOnlyMemory<byte> head, long batch = -1, ReadOnlyMemory<byte> body = default)
+        IChannel channel,
+        WorkerId to,
+        MessageKind kind,
+        ReadOnlyMemory<byte> head,
+        long batch = -1,
+        ReadOnlyMemory<byte> body = default
+    )
     {
         channel.Endpoint.Wanted?.Add(to);
-        var message = new Message { Kind = kind, Round = (int)(batch + 1), Head = head, Body = new ReadOnlySequence<byte>(body) };
+        var message = new Message
+        {
+            Kind = kind,
+            Round = (int)(batch + 1),
+            Head = head,
+            Body = new ReadOnlySequence<byte>(body),
+        };
         _courier.Post(channel, to, message, context.Job.Rounds.Patience);
     }
 

@@ -18,11 +18,15 @@ internal sealed class PendingRequests(TimeProvider time)
     }
 
     /// <summary>True where the same was asked less than ten seconds ago and has not been answered: a site that learns fast must not besiege helpers that need a moment.</summary>
-    public bool IsUnderWay(KnowledgeRequest request) => _open.Exists(errand =>
-        !errand.IsComplete && time.GetElapsedTime(errand.Since) < s_courtesy && errand.Request.WantsModel == request.WantsModel
-        && errand.Request.Classes.Select(demand => demand.LabelId).SequenceEqual(request.Classes.Select(demand => demand.LabelId))
+    public bool IsUnderWay(KnowledgeRequest request) =>
+        _open.Exists(errand =>
+            !errand.IsComplete
+            && time.GetElapsedTime(errand.Since) < s_courtesy
+            && errand.Request.WantsModel == request.WantsModel
+            && errand.Request.Classes.Select(demand => demand.LabelId).SequenceEqual(request.Classes.Select(demand => demand.LabelId))
             && errand.Request.Excluded.SequenceEqual(request.Excluded)
-        && (!request.IsRelative || errand.Request.Classes.SequenceEqual(request.Classes)));
+            && (!request.IsRelative || errand.Request.Classes.SequenceEqual(request.Classes))
+        );
 
     /// <summary>Begins an errand; the request with its number. Of too many the oldest is forgotten.</summary>
     public KnowledgeRequest Begin(KnowledgeRequest request, long batch)
@@ -32,7 +36,8 @@ internal sealed class PendingRequests(TimeProvider time)
             // These stay open for months. As in the directory, the newer request for a class replaces the older one.
             _open.ForEach(errand => errand.Withdraw(request.Classes));
             _open.RemoveAll(static errand =>
-                errand.IsComplete && !errand.IsStanding && errand.Parts.TrueForAll(static part => part.IsTaken));
+                errand.IsComplete && !errand.IsStanding && errand.Parts.TrueForAll(static part => part.IsTaken)
+            );
         }
 
         if (_open.Count >= MostOpen)
@@ -47,11 +52,16 @@ internal sealed class PendingRequests(TimeProvider time)
     }
 
     /// <summary>Requests, or what is left of them, that no directory has an answer for yet: one that has come back has forgotten them.</summary>
-    public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Unanswered => [.. _open.Where(errand => !errand.IsRanked || errand.IsStanding).Select(errand => (errand.Unhelped, errand.Batch))];
+    public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Unanswered =>
+        [.. _open.Where(errand => !errand.IsRanked || errand.IsStanding).Select(errand => (errand.Unhelped, errand.Batch))];
 
     /// <summary>What <paramref name="helper"/> was asked for and has not answered: one that has come back has forgotten it.</summary>
     public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Owed(string helper) =>
-        [.. _open.SelectMany(errand => errand.Parts.Where(part => part.Helper == helper && !part.IsAnswered).Select(part => (part.Request, errand.Batch)))];
+        [
+            .. _open.SelectMany(errand =>
+                errand.Parts.Where(part => part.Helper == helper && !part.IsAnswered).Select(part => (part.Request, errand.Batch))
+            ),
+        ];
 
     /// <summary>The directory has named helpers: the parts that each is to be asked for, in order. Nothing where the request is unknown, or was answered before.</summary>
     public IReadOnlyList<Part> Rank(uint number, IReadOnlyList<RankedHelper> helpers)
@@ -77,7 +87,7 @@ internal sealed class PendingRequests(TimeProvider time)
         }
 
         part.Packet = packet;
-part.IsAnswered = true;
+        part.IsAnswered = true;
         return true;
     }
 
@@ -121,9 +131,12 @@ part.IsAnswered = true;
             return helpers is [var best, ..] ? [new Part(best.Site, request)] : [];
         }
 
-        return [.. request.Classes
-            .GroupBy(demand => helpers.FirstOrDefault(helper => helper.Classes.Contains(demand.LabelId))?.Site)
-            .Select(group => new Part(group.Key, request with { Classes = [.. group] }) { IsAnswered = group.Key is null })];
+        return
+        [
+            .. request
+                .Classes.GroupBy(demand => helpers.FirstOrDefault(helper => helper.Classes.Contains(demand.LabelId))?.Site)
+                .Select(group => new Part(group.Key, request with { Classes = [.. group] }) { IsAnswered = group.Key is null }),
+        ];
     }
 
     private sealed class Errand(KnowledgeRequest request, long batch, long since)
@@ -149,7 +162,13 @@ part.IsAnswered = true;
         } = [];
 
         /// <summary>What nobody has been named for.</summary>
-        public KnowledgeRequest Unhelped => IsRanked && !request.WantsModel ? request with { Classes = [.. Parts.Where(part => part.Helper is null).SelectMany(part => part.Request.Classes)] } : request;
+        public KnowledgeRequest Unhelped =>
+            IsRanked && !request.WantsModel
+                ? request with
+                {
+                    Classes = [.. Parts.Where(part => part.Helper is null).SelectMany(part => part.Request.Classes)],
+                }
+                : request;
 
         /// <summary>True where nobody could help with something: the directory may name somebody later.</summary>
         public bool IsStanding => Parts.Exists(part => part.Helper is null);
@@ -165,7 +184,9 @@ part.IsAnswered = true;
             }
 
             ClassDemand[] rest =
-                [.. standing.Request.Classes.ExceptBy(classes.Select(static one => one.LabelId), static one => one.LabelId)];
+            [
+                .. standing.Request.Classes.ExceptBy(classes.Select(static one => one.LabelId), static one => one.LabelId),
+            ];
             Parts.Remove(standing);
             if (rest.Length > 0)
             {

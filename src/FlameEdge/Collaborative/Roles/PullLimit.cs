@@ -14,7 +14,9 @@ internal sealed class PullLimit(TimeProvider time, int mostPerMinute)
         if (!_pulls.TryGetValue(worker, out var times))
         {
             // Sites come and go for years, each under a new name.
-            foreach (var gone in _pulls.Where(pair => time.GetElapsedTime(pair.Value.Last()) > s_minute).Select(static pair => pair.Key).ToList())
+            foreach (
+                var gone in _pulls.Where(pair => time.GetElapsedTime(pair.Value.Last()) > s_minute).Select(static pair => pair.Key).ToList()
+            )
             {
                 _pulls.Remove(gone);
             }

@@ -25,8 +25,10 @@ internal sealed class RelativeMemory(IStateStore state, WorkerId owner)
     /// <exception cref="StateException">What is stored is of a later form, or does not fit the job.</exception>
     public async Task RecallAsync(SharedSite site, CancellationToken cancellationToken)
     {
-        if (await state.ReadAsync(Collection, owner.Value, cancellationToken) is not { } json
-            || StoredContent.Read(owner.Value, () => JsonSerializer.Deserialize(json, SiteMemoryJson.Default.StoredSite)) is not { } entry)
+        if (
+            await state.ReadAsync(Collection, owner.Value, cancellationToken) is not { } json
+            || StoredContent.Read(owner.Value, () => JsonSerializer.Deserialize(json, SiteMemoryJson.Default.StoredSite)) is not { } entry
+        )
         {
             return;
         }
@@ -35,7 +37,8 @@ internal sealed class RelativeMemory(IStateStore state, WorkerId owner)
         {
             throw new StateException(
                 $"the relative specialists of {owner} were stored by a later version of FlameEdge (format {entry.Format}, "
-                + $"this one reads {Format}). Use that version, or start in another folder to learn from the beginning");
+                    + $"this one reads {Format}). Use that version, or start in another folder to learn from the beginning"
+            );
         }
 
         _blob = entry.Blob;

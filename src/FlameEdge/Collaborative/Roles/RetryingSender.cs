@@ -88,10 +88,13 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
         try
         {
             await retry.ExecuteAsync(
-                token => new ValueTask(to is { } worker
-                    ? channel.SendAsync(worker, outgoing.Message, token)
-                    : channel.BroadcastAsync(outgoing.Message, outgoing.Quorum, token)),
-                stopping);
+                token => new ValueTask(
+                    to is { } worker
+                        ? channel.SendAsync(worker, outgoing.Message, token)
+                        : channel.BroadcastAsync(outgoing.Message, outgoing.Quorum, token)
+                ),
+                stopping
+            );
         }
         catch (ChannelException error)
         {

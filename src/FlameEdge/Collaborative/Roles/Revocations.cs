@@ -50,7 +50,8 @@ internal sealed class Revocations(ISite site, SiteEvents story, Outbox outbox, I
         }
     }
 
-    private void TakeBack(WorkerId from, ulong source) => outbox.Send(packets, from, MessageKind.Revoke, new WireWriter().Long(source).Bytes);
+    private void TakeBack(WorkerId from, ulong source) =>
+        outbox.Send(packets, from, MessageKind.Revoke, new WireWriter().Long(source).Bytes);
 
     private static ulong Source(ReadOnlySpan<byte> head)
     {

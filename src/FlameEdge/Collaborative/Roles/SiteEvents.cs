@@ -25,9 +25,15 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     public void Known(long batch, IReadOnlyList<SiteClass> known) => Tell(Event("known", batch) with { Known = known }, null);
 
     /// <summary>A live site has received classes that people have added elsewhere.</summary>
-    public void Added(long batch, string peer, IReadOnlyList<string> added) => Tell(
-        Event("added", batch) with { Peer = peer, Classes = added },
-        $"adds {string.Join(", ", added)} to its classes, like {Agent(peer)}");
+    public void Added(long batch, string peer, IReadOnlyList<string> added) =>
+        Tell(
+            Event("added", batch) with
+            {
+                Peer = peer,
+                Classes = added,
+            },
+            $"adds {string.Join(", ", added)} to its classes, like {Agent(peer)}"
+        );
 
     /// <summary>Takes the names of classes that came later.</summary>
     public void Know(IReadOnlyList<string> later)
@@ -54,7 +60,10 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
                 WholeModel = request.WantsModel ? true : null,
                 Reason = wantsMore ? "MoreRows" : null,
             },
-            request.WantsModel ? "asks for a whole model" : wantsMore ? null : $"asks for {classes}");
+            request.WantsModel ? "asks for a whole model"
+                : wantsMore ? null
+                : $"asks for {classes}"
+        );
     }
 
     /// <summary>A live site asks a neighbour for the model that it had under like conditions.</summary>
@@ -62,24 +71,55 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         Tell(Event("request", batch) with { Request = number, Peer = helper, WholeModel = true }, null);
 
     /// <summary>A live site has answered such a request; 0 bytes where it has no model that is closer.</summary>
-    public void Lent(long batch, uint number, string target, int bytes, string? content) => Tell(
-        Event("sent", batch) with { Request = number, Peer = target, Bytes = bytes, Content = content },
-            bytes == 0 ? null : $"lends {Agent(target)} the model that it had when its data looked alike, {bytes} bytes");
+    public void Lent(long batch, uint number, string target, int bytes, string? content) =>
+        Tell(
+            Event("sent", batch) with
+            {
+                Request = number,
+                Peer = target,
+                Bytes = bytes,
+                Content = content,
+            },
+            bytes == 0 ? null : $"lends {Agent(target)} the model that it had when its data looked alike, {bytes} bytes"
+        );
 
     /// <summary>A live site judges all that a neighbour has lent.</summary>
-    public void Lending(long batch, string helper, bool isUsed) => Tell(
-        Event("verdict", batch) with { Peer = helper, WholeModel = true, Accepted = isUsed, Reason = isUsed ? null : "NoBetterThanGuessing" },
-        isUsed
-            ? $"goes by the model of {Agent(helper)}"
-            : $"does not use the models of {Agent(helper)}: they were right no more often than guessing");
+    public void Lending(long batch, string helper, bool isUsed) =>
+        Tell(
+            Event("verdict", batch) with
+            {
+                Peer = helper,
+                WholeModel = true,
+                Accepted = isUsed,
+                Reason = isUsed ? null : "NoBetterThanGuessing",
+            },
+            isUsed
+                ? $"goes by the model of {Agent(helper)}"
+                : $"does not use the models of {Agent(helper)}: they were right no more often than guessing"
+        );
 
-    public void Ranking(long batch, uint number, string target, IReadOnlyList<RankedHelper> helpers) => Tell(
-        Event("ranking", batch) with { Request = number, Peer = target, Helpers = [.. helpers.Select(helper => new Offer(helper.Site, Math.Round(helper.Score, 3), Names(helper.Classes)))] },
-        RankingLine(target, helpers));
+    public void Ranking(long batch, uint number, string target, IReadOnlyList<RankedHelper> helpers) =>
+        Tell(
+            Event("ranking", batch) with
+            {
+                Request = number,
+                Peer = target,
+                Helpers = [.. helpers.Select(helper => new Offer(helper.Site, Math.Round(helper.Score, 3), Names(helper.Classes)))],
+            },
+            RankingLine(target, helpers)
+        );
 
-    public void Sent(long batch, uint number, string target, int bytes, string? content, bool isRelative = false) => Tell(
-        Event("sent", batch, isRelative) with { Request = number, Peer = target, Bytes = bytes, Content = content },
-        bytes == 0 ? $"cannot help {Agent(target)}" : $"sends {Agent(target)} {bytes} bytes");
+    public void Sent(long batch, uint number, string target, int bytes, string? content, bool isRelative = false) =>
+        Tell(
+            Event("sent", batch, isRelative) with
+            {
+                Request = number,
+                Peer = target,
+                Bytes = bytes,
+                Content = content,
+            },
+            bytes == 0 ? $"cannot help {Agent(target)}" : $"sends {Agent(target)} {bytes} bytes"
+        );
 
     public void Received(long batch, uint number, string helper, int bytes, string content, bool isRelative = false) =>
         Tell(Event("received", batch, isRelative) with { Request = number, Peer = helper, Bytes = bytes, Content = content }, null);
@@ -87,32 +127,53 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     public void Judged(long batch, Verdict verdict, ulong source)
     {
         if (verdict.IsAccepted)
-{
-_publicScore = batch + BatchesWithHelp;
-}
+        {
+            _publicScore = batch + BatchesWithHelp;
+        }
 
         Tell(
             Event("verdict", batch, verdict.IsRelative) with
             {
-                Peer = verdict.Helper, Classes = Names([verdict.LabelId]), Content = Hex(verdict.Content), Source = source == 0 ? null : Hex(source),
-                Accepted = verdict.IsAccepted, Reason = verdict.Refusal?.ToString(), Gain = Math.Round(verdict.Gain, 4),
+                Peer = verdict.Helper,
+                Classes = Names([verdict.LabelId]),
+                Content = Hex(verdict.Content),
+                Source = source == 0 ? null : Hex(source),
+                Accepted = verdict.IsAccepted,
+                Reason = verdict.Refusal?.ToString(),
+                Gain = Math.Round(verdict.Gain, 4),
             },
             verdict.Refusal switch
             {
                 null => $"uses what {Agent(verdict.Helper)} knows of {Name(verdict.LabelId)}",
                 Refusal.Untested => $"waits for rows to test what {Agent(verdict.Helper)} sent for {Name(verdict.LabelId)}",
                 _ => $"does not use what {Agent(verdict.Helper)} sent for {Name(verdict.LabelId)}: {verdict.Refusal}",
-            });
+            }
+        );
     }
 
-    public void Recalled(long batch, IEnumerable<ulong> labels) => Tell(Event("recalled", batch) with { Classes = Names(labels) }, $"brings back {string.Join(", ", Names(labels))} without asking");
+    public void Recalled(long batch, IEnumerable<ulong> labels) =>
+        Tell(Event("recalled", batch) with { Classes = Names(labels) }, $"brings back {string.Join(", ", Names(labels))} without asking");
 
-    public void Retired(long batch, ulong label, PacketOrigin origin) => Tell(
-        Event("retired", batch) with { Classes = Names([label]), Peer = origin.Helper, Content = Hex(origin.Content) }, $"has learned {Name(label)} by itself");
+    public void Retired(long batch, ulong label, PacketOrigin origin) =>
+        Tell(
+            Event("retired", batch) with
+            {
+                Classes = Names([label]),
+                Peer = origin.Helper,
+                Content = Hex(origin.Content),
+            },
+            $"has learned {Name(label)} by itself"
+        );
 
-    public void Revoked(long batch, ulong source, string by) => Tell(
-        Event("revoked", batch) with { Source = Hex(source), Peer = by },
-        $"no longer uses what it got from {Hex(source)}, because {Agent(by)} has revoked it");
+    public void Revoked(long batch, ulong source, string by) =>
+        Tell(
+            Event("revoked", batch) with
+            {
+                Source = Hex(source),
+                Peer = by,
+            },
+            $"no longer uses what it got from {Hex(source)}, because {Agent(by)} has revoked it"
+        );
 
     /// <summary>Tells the first refused message of a peer, the tenth, the hundredth and so on: who floods us must not make us flood others.</summary>
     public void Refused(long batch, string peer, string why)
@@ -120,15 +181,24 @@ _publicScore = batch + BatchesWithHelp;
         var count = _refused[peer] = _refused.GetValueOrDefault(peer) + 1;
         if (Math.Log10(count) % 1 == 0)
         {
-            Tell(Event("refused", batch) with { Peer = peer, Reason = why, Count = count },
-                $"ignored a message from {Agent(peer)} ({count} so far): {why}");
+            Tell(
+                Event("refused", batch) with
+                {
+                    Peer = peer,
+                    Reason = why,
+                    Count = count,
+                },
+                $"ignored a message from {Agent(peer)} ({count} so far): {why}"
+            );
         }
     }
 
     /// <summary>Tells that a run is no longer in step, and so need not decide what a run in memory decides.</summary>
-    public void OutOfStep(long batch, string why) => Tell(Event("outOfStep", batch) with { Reason = why }, $"is not at the same batch as the others: {why}");
+    public void OutOfStep(long batch, string why) =>
+        Tell(Event("outOfStep", batch) with { Reason = why }, $"is not at the same batch as the others: {why}");
 
-    public void Restored(long batch, IEnumerable<ulong> served) => Tell(Event("restored", batch) with { Classes = Names(served) }, $"continues at batch {batch}");
+    public void Restored(long batch, IEnumerable<ulong> served) =>
+        Tell(Event("restored", batch) with { Classes = Names(served) }, $"continues at batch {batch}");
 
     /// <summary>Only for the worker's own record: from here on its stream counts.</summary>
     public void Warm() => Tell(Event("warm", 0), null, isForAll: false);
@@ -138,9 +208,9 @@ _publicScore = batch + BatchesWithHelp;
     {
         var isForAll = batch >= _publicScore;
         if (isForAll)
-{
-_publicScore = null;
-}
+        {
+            _publicScore = null;
+        }
 
         Tell(Event("score", batch) with { Accuracy = score.Accuracy, Error = score.Error }, null, isForAll);
     }
@@ -150,7 +220,13 @@ _publicScore = null;
     public static string Hex(ulong hash) => hash.ToString("x16", CultureInfo.InvariantCulture);
 
     private CanoeEvent Event(string kind, long batch, bool isRelative = false) =>
-        new() { Event = kind, Site = _self, Batch = batch, Relative = isRelative ? true : null };
+        new()
+        {
+            Event = kind,
+            Site = _self,
+            Batch = batch,
+            Relative = isRelative ? true : null,
+        };
 
     // A live site says itself what it waits for.
     private string? RankingLine(string target, IReadOnlyList<RankedHelper> helpers)

@@ -18,36 +18,50 @@ internal static class SiteFactory
         var job = context.Job;
         if (job.Canoe.Stream is { } stream)
         {
-            return StoredSites.Open(job.Canoe.Folder, stream, job.Canoe.StreamData ?? Path.GetDirectoryName(stream)!, StoredSites.NumberOf(context.Worker.Id)); // A file has a folder.
+            return StoredSites.Open(
+                job.Canoe.Folder,
+                stream,
+                job.Canoe.StreamData ?? Path.GetDirectoryName(stream)!,
+                StoredSites.NumberOf(context.Worker.Id)
+            ); // A file has a folder.
         }
 
-        var dataset = context.Worker.Dataset ?? throw new TopologyException($"{context.Worker.Id} has no rows: set isDataConsumer on role '{context.Worker.Role}', or name a stored stream under canoe");
+        var dataset = context.Worker.Dataset
+            ?? throw new TopologyException(
+                $"{context.Worker.Id} has no rows: set isDataConsumer on role '{context.Worker.Role}', or name a stored stream under canoe"
+            );
         var rows = await context.LoadAsync(dataset, cancellationToken);
-        var test = job.Evaluation is { } evaluation && job.Canoe.ScoreEvery > 0 ? await context.LoadAsync(evaluation, cancellationToken) : null;
+        var test =
+            job.Evaluation is { } evaluation && job.Canoe.ScoreEvery > 0 ? await context.LoadAsync(evaluation, cancellationToken) : null;
         return job.Canoe.Value is { } value ? new ValueBatches(rows, test, value, job) : new DatasetBatches(rows, test, job);
     }
 
     /// <summary>Who the site is. A stored stream's seed is the job's, so that a run over a broker draws what a run in memory draws.</summary>
-    public static SiteSetup SetupOf(RoleContext context, IBatchSource source) => new()
-    {
-        Name = context.Worker.Id.Value,
-        Classes = source.Classes,
-        SampleShape = source.SampleShape,
-        Inputs = context.Job.Canoe.Inputs ?? (source as StoredBatches)?.Dataset ?? context.Job.Name.Value,
-        Seed = (source as StoredBatches)?.Seed ?? Seeds.Derive(context.Job.Seed, context.Worker.Id.Value, 0),
-    };
+    public static SiteSetup SetupOf(RoleContext context, IBatchSource source) =>
+        new()
+        {
+            Name = context.Worker.Id.Value,
+            Classes = source.Classes,
+            SampleShape = source.SampleShape,
+            Inputs = context.Job.Canoe.Inputs ?? (source as StoredBatches)?.Dataset ?? context.Job.Name.Value,
+            Seed = (source as StoredBatches)?.Seed ?? Seeds.Derive(context.Job.Seed, context.Worker.Id.Value, 0),
+        };
 
     /// <summary>What it sends where a share of packets is bad; null for a site that is honest.</summary>
-    public static StoredOffers? OffersOf(RoleContext context, IBatchSource source) => context.Job.Canoe.Offers is { } share ? (source as StoredBatches)?.Offers(share) : null;
+    public static StoredOffers? OffersOf(RoleContext context, IBatchSource source) =>
+        context.Job.Canoe.Offers is { } share ? (source as StoredBatches)?.Offers(share) : null;
 
     /// <summary>How it learns: the job's terms, and a stored stream's own figures for replay.</summary>
     public static CanoeSettings SettingsOf(RoleContext context, IBatchSource source) =>
-        source is StoredBatches stored ? stored.Settings(CanoeTerms.SettingsOf(context.Job.Canoe)) : CanoeTerms.SettingsOf(context.Job.Canoe);
+        source is StoredBatches stored
+            ? stored.Settings(CanoeTerms.SettingsOf(context.Job.Canoe))
+            : CanoeTerms.SettingsOf(context.Job.Canoe);
 
     /// <summary>The site, with a network of its own that it does not dispose: of classes, or of regions of a value.</summary>
-    public static ISite SiteOf(RoleContext context, IBatchSource source, ISiteModel model) => source is ValueBatches values
-        ? new RegionSite(SetupOf(context, source), values.Regions, model, SettingsOf(context, source), context.Time)
-        : new Site(SetupOf(context, source), model, SettingsOf(context, source), context.Time);
+    public static ISite SiteOf(RoleContext context, IBatchSource source, ISiteModel model) =>
+        source is ValueBatches values
+            ? new RegionSite(SetupOf(context, source), values.Regions, model, SettingsOf(context, source), context.Time)
+            : new Site(SetupOf(context, source), model, SettingsOf(context, source), context.Time);
 
     /// <summary>Its network: the stored stream's, or the job's.</summary>
     public static ISiteModel ModelOf(RoleContext context, IBatchSource source) =>

@@ -32,13 +32,19 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
         var entry = StoredContent.Read(owner.Value, () => JsonSerializer.Deserialize(json, SiteMemoryJson.Default.StoredSite));
         if (entry?.Format > Format)
         {
-            throw new StateException($"the stored state of {owner} was written by a later version of FlameEdge (format {entry.Format}, this one reads {Format}). Use that version, or start in another folder to learn from the beginning");
+            throw new StateException(
+                $"the stored state of {owner} was written by a later version of FlameEdge (format {entry.Format}, this one reads {Format}). Use that version, or start in another folder to learn from the beginning"
+            );
         }
 
         _blob = entry?.Blob;
         var bytes = _blob is null ? null : await state.BlobsOf(owner).ReadAsync(_blob, cancellationToken);
-        var reader = new SnapshotReader(bytes ?? throw new StateException(
-            $"the stored state of {owner} is damaged. Start it in another folder to learn from the beginning"));
+        var reader = new SnapshotReader(
+            bytes
+                ?? throw new StateException(
+                    $"the stored state of {owner} is damaged. Start it in another folder to learn from the beginning"
+                )
+        );
         StoredContent.Read(owner.Value, () => site.Read(reader));
         if (directory is not null && entry!.Trust is { } trust) // Read above.
         {
@@ -55,7 +61,17 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
         site.Write(writer);
         var latest = await state.BlobsOf(owner).PutAsync(writer.Bytes, cancellationToken);
         var entry = new StoredSite(latest, site.Batches, directory?.TrustCounts, Format);
-        await state.CommitAsync([new StateChange(Collection, owner.Value, JsonSerializer.SerializeToUtf8Bytes(entry, SiteMemoryJson.Default.StoredSite), IsManifest: true)], cancellationToken);
+        await state.CommitAsync(
+            [
+                new StateChange(
+                    Collection,
+                    owner.Value,
+                    JsonSerializer.SerializeToUtf8Bytes(entry, SiteMemoryJson.Default.StoredSite),
+                    IsManifest: true
+                ),
+            ],
+            cancellationToken
+        );
         if (_blob is { } former && former != latest)
         {
             await state.BlobsOf(owner).DeleteAsync(former, cancellationToken);

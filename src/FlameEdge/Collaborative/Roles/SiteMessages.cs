@@ -36,19 +36,35 @@ internal sealed class SiteMessages : IAsyncDisposable
     private readonly HashSet<WorkerId> _met = [];
     private bool _isEnded;
 
-    public SiteMessages(RoleContext context, ISite site, SiteSetup setup, SiteEvents story, StoredOffers? offers, Func<long, CancellationToken, Task> comeTo, Func<CancellationToken, Task> keep)
+    public SiteMessages(
+        RoleContext context,
+        ISite site,
+        SiteSetup setup,
+        SiteEvents story,
+        StoredOffers? offers,
+        Func<long, CancellationToken, Task> comeTo,
+        Func<CancellationToken, Task> keep
+    )
     {
         _context = context;
-_site = site;
-_story = story;
-_comeTo = comeTo;
+        _site = site;
+        _story = story;
+        _comeTo = comeTo;
         _metadata = context.ChannelOf(FunctionTags.Announce);
         _packets = context.ChannelOf(FunctionTags.Exchange);
         _requests = _metadata.Endpoint.OtherRole == context.Worker.Role ? null : context.ChannelOf(FunctionTags.Ask);
         _outbox = new Outbox(context);
         _inbox = new Inbox(Channels, context.Time);
-        _attendance = new ExpectedWorkers(() => context.CohortOf(_metadata).Select(worker => worker.Id).Where(worker => worker != context.Worker.Id), context.Time, context.Job.Rounds.Patience);
-        Own = _requests is null ? new HelperDirectory(site.Name, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, peer => _attendance.IsHere(new WorkerId(peer))) : null;
+        _attendance = new ExpectedWorkers(
+            () => context.CohortOf(_metadata).Select(worker => worker.Id).Where(worker => worker != context.Worker.Id),
+            context.Time,
+            context.Job.Rounds.Patience
+        );
+        Own = _requests is null
+            ? new HelperDirectory(site.Name, CanoeTerms.DirectoryOf(context.Job.Canoe), context.Time, peer =>
+                _attendance.IsHere(new WorkerId(peer))
+            )
+            : null;
         var counted = context.Job.Canoe.IsLive ? Math.Max(RelativeHelp.MostRows, CanoeTerms.DirectoryOf(context.Job.Canoe).LeastCount) : 0;
         var pause = ManySites.Has(context.Plan, context.Worker) ? ManySites.RecordPause : TimeSpan.Zero;
         _announcements = new(_metadata, site, _outbox, new RecordPublisher(context.Time) { CountedUpTo = counted, Pause = pause });
@@ -83,9 +99,17 @@ _comeTo = comeTo;
     }
 
     /// <summary>Waits until everybody of the plan is there, as long as lockstep waits.</summary>
-    public Task MeetAllAsync(CancellationToken cancellationToken) => AwaitAsync(
-        () => _attendance.IsComplete && _context.CohortOf(_packets).All(worker => worker.Id == _context.Worker.Id || _packets.Peers.Any(peer => peer.Worker == worker.Id)),
-        Batch, "some sites have not joined yet", cancellationToken);
+    public Task MeetAllAsync(CancellationToken cancellationToken) =>
+        AwaitAsync(
+            () =>
+                _attendance.IsComplete
+                && _context
+                    .CohortOf(_packets)
+                    .All(worker => worker.Id == _context.Worker.Id || _packets.Peers.Any(peer => peer.Worker == worker.Id)),
+            Batch,
+            "some sites have not joined yet",
+            cancellationToken
+        );
 
     /// <summary>Takes what has come, and what comes while time is left.</summary>
     public async Task TakeUntilAsync(Func<TimeSpan> left, CancellationToken cancellationToken)
@@ -93,7 +117,10 @@ _comeTo = comeTo;
         for (var taken = 0; taken < MostTaken || left() > TimeSpan.Zero; taken++)
         {
             var wait = left();
-            if (!await TakeAsync(wait < TimeSpan.FromSeconds(1) ? wait : TimeSpan.FromSeconds(1), cancellationToken) && wait <= TimeSpan.Zero)
+            if (
+                !await TakeAsync(wait < TimeSpan.FromSeconds(1) ? wait : TimeSpan.FromSeconds(1), cancellationToken)
+                && wait <= TimeSpan.Zero
+            )
             {
                 return;
             }
@@ -193,7 +220,8 @@ _comeTo = comeTo;
     public void SpreadClasses() => _classNews?.Spread();
 
     /// <summary>Believes a model no longer, and tells those to whom something of it may have gone.</summary>
-    public Task RevokeAsync(ulong source, string by, CancellationToken cancellationToken) => _revocations.RevokeAsync(source, by, Batch, cancellationToken);
+    public Task RevokeAsync(ulong source, string by, CancellationToken cancellationToken) =>
+        _revocations.RevokeAsync(source, by, Batch, cancellationToken);
 
     /// <summary>Sends what still waits and leaves the channels. It returns after ten seconds also if the broker is gone.</summary>
     public async Task LeaveAsync(CancellationToken cancellationToken)
@@ -224,7 +252,7 @@ _comeTo = comeTo;
     private async Task AwaitAsync(Func<bool> isSo, long batch, string complaint, CancellationToken cancellationToken)
     {
         var start = _context.Time.GetTimestamp();
-var wait = _context.Job.Canoe.Lockstep!.Wait; // Only in lockstep does anybody wait.
+        var wait = _context.Job.Canoe.Lockstep!.Wait; // Only in lockstep does anybody wait.
         await TakeUntilAsync(() => isSo() ? TimeSpan.Zero : wait - _context.Time.GetElapsedTime(start), cancellationToken);
         if (!isSo())
         {
@@ -263,7 +291,7 @@ var wait = _context.Job.Canoe.Lockstep!.Wait; // Only in lockstep does anybody w
     private async Task TakeAsync(IChannel from, MessageArrived arrived, CancellationToken cancellationToken)
     {
         var sender = arrived.Worker;
-var message = arrived.Message;
+        var message = arrived.Message;
         try
         {
             switch (message.Kind)
@@ -280,7 +308,13 @@ var message = arrived.Message;
                     _target.Pull(number, helpers, Batch - 1);
                     break;
                 case MessageKind.Pull when from == _packets:
-                    await _helper.HelpAsync(sender, RequestMessage.Read(message.Head.Span, sender.Value), message.Round - 1, () => Batch, cancellationToken);
+                    await _helper.HelpAsync(
+                        sender,
+                        RequestMessage.Read(message.Head.Span, sender.Value),
+                        message.Round - 1,
+                        () => Batch,
+                        cancellationToken
+                    );
                     break;
                 case MessageKind.Packet when from == _packets:
                     _target.Receive(sender, message, Batch);

@@ -38,15 +38,19 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     private bool IsStreamOver => _source!.Length is { } length && Index >= length;
 
     /// <summary>True where a site has stored what it learned.</summary>
-    public static async Task<bool> HasProgressAsync(IStateStore state, CancellationToken cancellationToken) => (await state.ListAsync(SiteMemory.Collection, cancellationToken)).Count > 0;
+    public static async Task<bool> HasProgressAsync(IStateStore state, CancellationToken cancellationToken) =>
+        (await state.ListAsync(SiteMemory.Collection, cancellationToken)).Count > 0;
 
     /// <inheritdoc/>
     public Step Compose() =>
         new Tasklet("open", OpenAsync)
         >> Loop.Until(
             () => IsStreamOver || _messages!.IsOver || (IsFollower && Batch >= 0),
-            new Tasklet("meet", MeetAsync) >> new Tasklet("learn", LearnAsync)
-            >> new Tasklet("keep", RememberAsync) >> new Tasklet("tell", TellAsync))
+            new Tasklet("meet", MeetAsync)
+                >> new Tasklet("learn", LearnAsync)
+                >> new Tasklet("keep", RememberAsync)
+                >> new Tasklet("tell", TellAsync)
+        )
         >> new Tasklet("serve", ServeAsync)
         >> new Tasklet("leave", token => _messages!.LeaveAsync(token));
 
@@ -124,7 +128,11 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     // Before anybody hears of a decision it is durable: who was told that a specialist is in use can rely on it.
     private async Task RememberAsync(CancellationToken cancellationToken)
     {
-        if (_step is { Verdicts.Count: > 0 } or { Recalled.Count: > 0 } or { Retired.Count: > 0 } || Index - _kept >= _terms.SaveEvery || Batch == 0)
+        if (
+            _step is { Verdicts.Count: > 0 } or { Recalled.Count: > 0 } or { Retired.Count: > 0 }
+            || Index - _kept >= _terms.SaveEvery
+            || Batch == 0
+        )
         {
             CrashPoint.Reach("site-decided");
             await KeepAsync(cancellationToken);

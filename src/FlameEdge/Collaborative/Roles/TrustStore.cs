@@ -12,14 +12,26 @@ internal sealed class TrustStore(IStateStore state, WorkerId owner)
 
     public async Task LoadAsync(HelperDirectory directory, CancellationToken cancellationToken)
     {
-        if (await state.ReadAsync(Collection, owner.Value, cancellationToken) is { } json && JsonSerializer.Deserialize(json, TrustJson.Default.DictionaryStringDoubleArray) is { } counts)
+        if (
+            await state.ReadAsync(Collection, owner.Value, cancellationToken) is { } json
+            && JsonSerializer.Deserialize(json, TrustJson.Default.DictionaryStringDoubleArray) is { } counts
+        )
         {
             directory.TrustCounts = counts;
         }
     }
 
     public async Task SaveAsync(HelperDirectory directory, CancellationToken cancellationToken) =>
-        await state.CommitAsync([new StateChange(Collection, owner.Value, JsonSerializer.SerializeToUtf8Bytes(directory.TrustCounts, TrustJson.Default.DictionaryStringDoubleArray))], cancellationToken);
+        await state.CommitAsync(
+            [
+                new StateChange(
+                    Collection,
+                    owner.Value,
+                    JsonSerializer.SerializeToUtf8Bytes(directory.TrustCounts, TrustJson.Default.DictionaryStringDoubleArray)
+                ),
+            ],
+            cancellationToken
+        );
 }
 
 [System.Text.Json.Serialization.JsonSerializable(typeof(Dictionary<string, double[]>))]

@@ -16,7 +16,10 @@ public static class AlignedExtractor
         var contrast = Gradients(model, sample.Positives, sample.Label);
         TensorPrimitives.Subtract(contrast, Gradients(model, sample.Negatives, sample.Label), contrast);
         TensorPrimitives.Multiply(contrast.AsSpan(0, change.Length), change, contrast);
-        int[] indices = [.. Enumerable.Range(0, change.Length).OrderByDescending(i => Math.Abs(contrast[i])).ThenBy(i => i).Take(count).Order()];
+        int[] indices =
+        [
+            .. Enumerable.Range(0, change.Length).OrderByDescending(i => Math.Abs(contrast[i])).ThenBy(i => i).Take(count).Order(),
+        ];
         float[] deltas = [.. indices.Select(i => change[i])];
         var (scale, bytes) = Quantized(deltas);
         var (rowScale, row) = Quantized(last.Row(model.Parameters, sample.Label));

@@ -8,7 +8,13 @@ namespace FlameEdge.Collaborative.Significance;
 /// <param name="HeldPositives">Rows of the class kept aside.</param>
 /// <param name="HeldNegatives">Other rows kept aside.</param>
 /// <param name="Rest">The other classes.</param>
-internal sealed record HeldOutRows(IReadOnlyList<float[]> Positives, IReadOnlyList<float[]> Negatives, IReadOnlyList<float[]> HeldPositives, IReadOnlyList<float[]> HeldNegatives, IReadOnlyList<int> Rest)
+internal sealed record HeldOutRows(
+    IReadOnlyList<float[]> Positives,
+    IReadOnlyList<float[]> Negatives,
+    IReadOnlyList<float[]> HeldPositives,
+    IReadOnlyList<float[]> HeldNegatives,
+    IReadOnlyList<int> Rest
+)
 {
     /// <summary>Up to <paramref name="count"/> rows of the class and three times as many others; null below 5 rows of the class or without others.</summary>
     public static HeldOutRows? Of(ExampleStore examples, int label, int count, PortableRandom random)
@@ -22,8 +28,14 @@ internal sealed record HeldOutRows(IReadOnlyList<float[]> Positives, IReadOnlyLi
         }
 
         var keepPositives = positives.Count / 5;
-var keepNegatives = negatives.Count / 5;
-        return new HeldOutRows(positives[keepPositives..], negatives[keepNegatives..], positives[..keepPositives], negatives[..keepNegatives], rest);
+        var keepNegatives = negatives.Count / 5;
+        return new HeldOutRows(
+            positives[keepPositives..],
+            negatives[keepNegatives..],
+            positives[..keepPositives],
+            negatives[..keepNegatives],
+            rest
+        );
     }
 
     private static List<float[]> Shuffled(IReadOnlyList<float[]> rows, int count, PortableRandom random)

@@ -13,6 +13,11 @@ public sealed class RandomSignificance(ulong seed) : ISignificance
     public float[][] Score(ISiteModel model, ClassSample sample)
     {
         var random = new PortableRandom(seed, (ulong)sample.Label);
-        return [.. model.Layers.SkipLast(1).Select(layer => Enumerable.Range(0, layer.Outputs).Select(_ => (float)random.NextDouble()).ToArray())];
+        return
+        [
+            .. model
+                .Layers.SkipLast(1)
+                .Select(layer => Enumerable.Range(0, layer.Outputs).Select(_ => (float)random.NextDouble()).ToArray()),
+        ];
     }
 }

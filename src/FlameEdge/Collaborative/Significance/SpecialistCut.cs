@@ -9,14 +9,24 @@ namespace FlameEdge.Collaborative.Significance;
 /// <param name="Units">Which units of the dense hidden layers were kept.</param>
 /// <param name="Front">The kept channels; null without convolutions.</param>
 /// <param name="Channels">Which channels were kept of each convolution.</param>
-internal sealed record SpecialistCut(DenseNetwork Network, IReadOnlyList<UnitChoice> Units, ConvolutionFront? Front, IReadOnlyList<UnitChoice> Channels)
+internal sealed record SpecialistCut(
+    DenseNetwork Network,
+    IReadOnlyList<UnitChoice> Units,
+    ConvolutionFront? Front,
+    IReadOnlyList<UnitChoice> Channels
+)
 {
     /// <summary>A copy of a stage at work, to be passed on.</summary>
     public static SpecialistCut Of(Stage known)
     {
         var copy = new DenseNetwork([.. known.Network.Layers.Select(layer => layer.Inputs), 1]);
         copy.Load(known.Network.Parameters);
-        return new SpecialistCut(copy, [.. known.Network.Layers.SkipLast(1).Select(All)], known.Front, [.. known.Front?.Layers.Select(All) ?? []]);
+        return new SpecialistCut(
+            copy,
+            [.. known.Network.Layers.SkipLast(1).Select(All)],
+            known.Front,
+            [.. known.Front?.Layers.Select(All) ?? []]
+        );
     }
 
     /// <summary>Cuts the units named in <paramref name="kept"/>, one choice per hidden layer, out of <paramref name="model"/>.</summary>
@@ -30,7 +40,7 @@ internal sealed record SpecialistCut(DenseNetwork Network, IReadOnlyList<UnitCho
         for (var i = 0; i < units.Length; i++)
         {
             var from = model.Layers[convolutions + i];
-var to = network.Layers[i];
+            var to = network.Layers[i];
             var below = convolutions + i > 0 ? kept[convolutions + i - 1] : null;
             for (var unit = 0; unit < to.Outputs; unit++)
             {
@@ -64,7 +74,8 @@ var to = network.Layers[i];
         return new ConvolutionFront(layers, [.. parameters]);
     }
 
-    private static float[] Select(ReadOnlySpan<float> row, UnitChoice? below, InputAveraging averaging) => below is null ? averaging.Sums(row) : Selected(row, below);
+    private static float[] Select(ReadOnlySpan<float> row, UnitChoice? below, InputAveraging averaging) =>
+        below is null ? averaging.Sums(row) : Selected(row, below);
 
     // What comes from a unit below is one weight, or a block of them: one for each position of a channel.
     private static float[] Selected(ReadOnlySpan<float> row, UnitChoice? below)
@@ -88,7 +99,7 @@ var to = network.Layers[i];
     private static void WriteOutput(ISiteModel model, ClassSample sample, IReadOnlyList<int> kept, UnitLayer to, float[] parameters)
     {
         var classes = model.ClassCount;
-var last = model.Layers[^1];
+        var last = model.Layers[^1];
         var logits = new float[sample.Negatives.Length / model.FeatureCount * classes];
         model.Forward(sample.Negatives, logits);
         ClassMargin.Gradients(logits, classes, sample.Label);

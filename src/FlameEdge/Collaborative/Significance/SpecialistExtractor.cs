@@ -21,10 +21,22 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
     /// <param name="examples">Rows of the class and of others.</param>
     /// <param name="averaging">What is done to samples first.</param>
     /// <param name="random">Draws rows.</param>
-    public ClassKnowledge? Extract(ulong labelId, int label, ISiteModel model, Stage? known, ExampleStore examples, InputAveraging averaging, PortableRandom random)
+    public ClassKnowledge? Extract(
+        ulong labelId,
+        int label,
+        ISiteModel model,
+        Stage? known,
+        ExampleStore examples,
+        InputAveraging averaging,
+        PortableRandom random
+    )
     {
         var rows = HeldOutRows.Of(examples, label, settings.Examples, random);
-        if (rows is null || model.Layers.Count < 2 || model.Layers.Any(layer => layer.Convolution is { } shape && Math.Max(shape.Height, shape.Width) > PacketReader.MostImageEdge))
+        if (
+            rows is null
+            || model.Layers.Count < 2
+            || model.Layers.Any(layer => layer.Convolution is { } shape && Math.Max(shape.Height, shape.Width) > PacketReader.MostImageEdge)
+        )
         {
             return null;
         }
@@ -39,18 +51,29 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
             return null;
         }
 
-        var knowledge = mask is null ? ClassKnowledge.Of(labelId, cut.Network, cut.Units, cut.Front, cut.Channels) : ClassKnowledge.OfScattered(labelId, cut.Network, cut.Front, cut.Channels);
+        var knowledge = mask is null
+            ? ClassKnowledge.Of(labelId, cut.Network, cut.Units, cut.Front, cut.Channels)
+            : ClassKnowledge.OfScattered(labelId, cut.Network, cut.Front, cut.Channels);
         return knowledge with { Origin = known?.Origin.ModelHash ?? 0, Claims = Test(knowledge, rows, averaging) };
     }
 
     /// <summary>How samples are averaged for specialists of <paramref name="model"/> where a target wishes <paramref name="wished"/>: not at all before convolutions, whose windows were learned at full resolution.</summary>
-    public static InputAveraging Averaging(ISiteModel model, InputAveraging wished) => model.Layers is [{ Convolution: not null }, ..] ? wished with { Factor = 1 } : wished;
+    public static InputAveraging Averaging(ISiteModel model, InputAveraging wished) =>
+        model.Layers is [{ Convolution: not null }, ..] ? wished with { Factor = 1 } : wished;
 
     /// <summary>Units to keep of each hidden layer of <paramref name="model"/>: an eighth, or what the settings say, shrunk in proportion until the class fits the budget.</summary>
     public int[] UnitCounts(ISiteModel model, int inputs)
     {
         var convolutions = model.Layers.Count(layer => layer.Convolution is not null);
-        int[] wanted = [.. model.Layers.SkipLast(1).Select((layer, i) => Wanted(layer, i < convolutions ? settings.Channels : settings.Units, i < convolutions ? i : i - convolutions))];
+        int[] wanted =
+        [
+            .. model
+                .Layers.SkipLast(1)
+                .Select(
+                    (layer, i) =>
+                        Wanted(layer, i < convolutions ? settings.Channels : settings.Units, i < convolutions ? i : i - convolutions)
+                ),
+        ];
         while (SizeBytes(model, inputs, wanted) > settings.BudgetBytes && wanted.Any(units => units > 1))
         {
             wanted = [.. wanted.Select(units => Math.Max(1, units - Math.Max(1, units / 8)))];
@@ -63,7 +86,7 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
     public static int SizeBytes(int inputs, IReadOnlyList<int> units)
     {
         var bytes = 6 + units[^1];
-var below = inputs;
+        var below = inputs;
         foreach (var count in units)
         {
             bytes += count * (below + 3);
@@ -73,13 +96,14 @@ var below = inputs;
         return bytes;
     }
 
-    private static int Wanted(UnitLayer layer, IReadOnlyList<int> settings, int index) => Math.Min(layer.Outputs, index < settings.Count ? settings[index] : Math.Max(2, (layer.Outputs + 7) / 8));
+    private static int Wanted(UnitLayer layer, IReadOnlyList<int> settings, int index) =>
+        Math.Min(layer.Outputs, index < settings.Count ? settings[index] : Math.Max(2, (layer.Outputs + 7) / 8));
 
     private static int SizeBytes(ISiteModel model, int inputs, int[] counts)
     {
         var bytes = 0;
-var below = inputs;
-var convolutions = 0;
+        var below = inputs;
+        var convolutions = 0;
         foreach (var (layer, count) in model.Layers.TakeWhile(layer => layer.Convolution is not null).Zip(counts))
         {
             var shape = layer.Convolution!; // All taken are convolutions.
@@ -98,13 +122,25 @@ var convolutions = 0;
     /// <summary>The most significant units for a class, as they are in the model.</summary>
     internal SpecialistCut Cut(ISiteModel model, ClassSample sample, InputAveraging averaging)
     {
-        var counts = settings.ScatteredWeights > 0 ? [.. model.Layers.SkipLast(1).Select((layer, i) => layer.Convolution is null ? layer.Outputs : UnitCounts(model, averaging.Outputs)[i])] : UnitCounts(model, averaging.Outputs);
-        UnitChoice[] kept = [.. significance.Score(model, sample).Select((layer, i) => new UnitChoice(layer.Length, Best(layer, counts[i])))];
+        var counts =
+            settings.ScatteredWeights > 0
+                ?
+                [
+                    .. model
+                        .Layers.SkipLast(1)
+                        .Select((layer, i) => layer.Convolution is null ? layer.Outputs : UnitCounts(model, averaging.Outputs)[i]),
+                ]
+                : UnitCounts(model, averaging.Outputs);
+        UnitChoice[] kept =
+        [
+            .. significance.Score(model, sample).Select((layer, i) => new UnitChoice(layer.Length, Best(layer, counts[i]))),
+        ];
         return SpecialistCut.Of(model, sample, kept, averaging);
     }
 
     // The largest scores, the lower index on ties; ascending.
-    private static int[] Best(float[] scores, int count) => [.. Enumerable.Range(0, scores.Length).OrderByDescending(unit => scores[unit]).ThenBy(unit => unit).Take(count).Order()];
+    private static int[] Best(float[] scores, int count) =>
+        [.. Enumerable.Range(0, scores.Length).OrderByDescending(unit => scores[unit]).ThenBy(unit => unit).Take(count).Order()];
 
     private void Repair(Stage stage, HeldOutRows rows, float[]? mask, PortableRandom random)
     {
@@ -116,7 +152,7 @@ var convolutions = 0;
         float[][] pool = [.. rows.Positives, .. rows.Negatives];
         float[][] inputs = [.. pool.Select(row => stage.Inputs(row).ToArray())];
         var positive = (float)pool.Length / (2 * rows.Positives.Count);
-var negative = -(float)pool.Length / (2 * rows.Negatives.Count);
+        var negative = -(float)pool.Length / (2 * rows.Negatives.Count);
         var order = new BatchOrder(pool.Length, BatchRows);
         order.Start(random.NextBits());
         var width = stage.Network.FeatureCount;
@@ -142,7 +178,11 @@ var negative = -(float)pool.Length / (2 * rows.Negatives.Count);
 
     private static void Calibrate(Stage stage, HeldOutRows rows)
     {
-        LineSearch.Fit([stage], [stage.Score(BinaryTraining.Stack(rows.HeldPositives)).ToArray()], [stage.Score(BinaryTraining.Stack(rows.HeldNegatives)).ToArray()]);
+        LineSearch.Fit(
+            [stage],
+            [stage.Score(BinaryTraining.Stack(rows.HeldPositives)).ToArray()],
+            [stage.Score(BinaryTraining.Stack(rows.HeldNegatives)).ToArray()]
+        );
         var parameters = stage.Network.Parameters.ToArray();
         foreach (ref var weight in parameters.AsSpan(stage.Network.Layers[^1].Offset))
         {
@@ -159,6 +199,12 @@ var negative = -(float)pool.Length / (2 * rows.Negatives.Count);
         var positives = stage.Score(BinaryTraining.Stack(rows.HeldPositives)).ToArray();
         var negatives = stage.Score(BinaryTraining.Stack(rows.HeldNegatives)).ToArray();
         var balanced = (BinaryTraining.PositiveRate(positives) + 1 - BinaryTraining.PositiveRate(negatives)) / 2;
-        return new KnowledgeClaims(BinaryTraining.Auc(positives, negatives), balanced, rows.Positives.Count + positives.Length, rows.Negatives.Count + negatives.Length, rows.Rest);
+        return new KnowledgeClaims(
+            BinaryTraining.Auc(positives, negatives),
+            balanced,
+            rows.Positives.Count + positives.Length,
+            rows.Negatives.Count + negatives.Length,
+            rows.Rest
+        );
     }
 }

@@ -9,7 +9,8 @@ internal static class UnitMeans
     private delegate float Reading(ReadOnlySpan<float> activations, ReadOnlySpan<float> gradients);
 
     /// <summary>Mean over rows of the activations of every hidden layer after a forward pass.</summary>
-    public static float[][] Activations(ISiteModel model, int rows) => Means(model, rows, hasGradients: false, rows, (activations, _) => PortableSums.Sum(activations));
+    public static float[][] Activations(ISiteModel model, int rows) =>
+        Means(model, rows, hasGradients: false, rows, (activations, _) => PortableSums.Sum(activations));
 
     /// <summary>Mean over rows of activation times gradient after a pass whose loss was a mean over those rows.</summary>
     public static float[][] Products(ISiteModel model, int rows) => Means(model, rows, hasGradients: true, 1, PortableSums.Dot);
@@ -30,7 +31,8 @@ internal static class UnitMeans
             means[layer] = new float[units];
             for (var i = 0; i < rows * units; i++)
             {
-                means[layer][i % units] += reading(activations.Slice(i * positions, positions), gradients.Slice(i * positions, positions)) / divisor;
+                means[layer][i % units] +=
+                    reading(activations.Slice(i * positions, positions), gradients.Slice(i * positions, positions)) / divisor;
             }
         }
 

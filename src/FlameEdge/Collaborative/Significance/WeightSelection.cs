@@ -14,7 +14,13 @@ internal static class WeightSelection
         TensorPrimitives.Subtract(weights, Gradients(stage, rows.Negatives), weights);
         TensorPrimitives.Multiply(weights, stage.Network.Parameters, weights);
         var mask = new float[weights.Length];
-        foreach (var place in Enumerable.Range(0, weights.Length).OrderByDescending(place => Math.Abs(weights[place])).ThenBy(place => place).Take(count))
+        foreach (
+            var place in Enumerable
+                .Range(0, weights.Length)
+                .OrderByDescending(place => Math.Abs(weights[place]))
+                .ThenBy(place => place)
+                .Take(count)
+        )
         {
             mask[place] = 1;
         }

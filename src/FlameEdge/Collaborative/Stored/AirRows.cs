@@ -14,7 +14,24 @@ internal static class AirRows
 
     public static StreamRows Load(DataFolder folder, string[] paths)
     {
-        FeatureSpec[] features = [.. s_values.Select(name => new FeatureSpec { Column = name }), new() { Column = "wd", Kind = "compass" }, new() { Column = "hour", Kind = "cycle", Period = 24 }, new() { Column = "month", Kind = "cycle", Period = 12, Offset = 1 }];
+        FeatureSpec[] features =
+        [
+            .. s_values.Select(name => new FeatureSpec { Column = name }),
+            new() { Column = "wd", Kind = "compass" },
+            new()
+            {
+                Column = "hour",
+                Kind = "cycle",
+                Period = 24,
+            },
+            new()
+            {
+                Column = "month",
+                Kind = "cycle",
+                Period = 12,
+                Offset = 1,
+            },
+        ];
         List<double[]> rows = [];
         List<int> labels = [];
         List<float> values = [];
@@ -22,18 +39,30 @@ internal static class AirRows
         List<int?> months = [];
         foreach (var (station, path) in paths.Index())
         {
-            var table = CsvTable.Read(folder, path, new CsvColumns([.. s_values, "year", "month", "hour", "PM2.5", "PM10"], ["wd"], [], FindNumbers: false));
+            var table = CsvTable.Read(
+                folder,
+                path,
+                new CsvColumns([.. s_values, "year", "month", "hour", "PM2.5", "PM10"], ["wd"], [], FindNumbers: false)
+            );
             var columns = features.Select(feature => FeatureColumn.Of(feature, table)).ToArray();
             var years = table.Numbers("year");
-var month = table.Numbers("month");
-var coarse = table.Numbers("PM10");
-var fine = table.Numbers("PM2.5");
+            var month = table.Numbers("month");
+            var coarse = table.Numbers("PM10");
+            var fine = table.Numbers("PM2.5");
             for (var row = 0; row < table.Count; row++)
             {
                 var read = Read(columns, row);
                 var isComplete = !read.Any(double.IsNaN) && !double.IsNaN(coarse[row] + fine[row]);
                 rows.Add(read);
-                labels.Add(fine[row] switch { <= 35 => 0, <= 75 => 1, <= 150 => 2, _ => 3 });
+                labels.Add(
+                    fine[row] switch
+                    {
+                        <= 35 => 0,
+                        <= 75 => 1,
+                        <= 150 => 2,
+                        _ => 3,
+                    }
+                );
                 values.Add((float)fine[row]);
                 stations.Add(station);
                 months.Add(isComplete ? (int)((years[row] * 12) + month[row] - 1) : null);
@@ -41,7 +70,11 @@ var fine = table.Numbers("PM2.5");
         }
 
         double[][] all = [.. rows];
-        var normalisation = Normalisation.Of(all, [.. Enumerable.Range(0, all.Length).Where(row => months[row] < NormalisedBefore)], bound: 5);
+        var normalisation = Normalisation.Of(
+            all,
+            [.. Enumerable.Range(0, all.Length).Where(row => months[row] < NormalisedBefore)],
+            bound: 5
+        );
         return new StreamRows([all[0].Length], normalisation.Apply(all), [.. labels])
         {
             Owner = row => stations[row],

@@ -16,10 +16,21 @@ internal static class Faults
 
         return fault switch
         {
-            "inverted" => Changed(honest, knowledge => knowledge with { Output = [.. knowledge.Output.Select(value => (sbyte)-value)], OutputBias = -knowledge.OutputBias }),
+            "inverted" => Changed(honest, knowledge =>
+                knowledge with
+                {
+                    Output = [.. knowledge.Output.Select(value => (sbyte)-value)],
+                    OutputBias = -knowledge.OutputBias,
+                }
+            ),
             "always" => Changed(honest, knowledge => knowledge with { Output = new sbyte[knowledge.Output.Length], OutputBias = 8 }),
             "random" => Changed(honest, knowledge => Random(knowledge, new PortableRandom(seed, knowledge.LabelId))),
-            "false-name" when otherClass() is { } other && PacketReader.Read(other).Knowledge is { } wrong => Changed(wrong, knowledge => knowledge with { LabelId = honest.Classes[0].LabelId }),
+            "false-name" when otherClass() is { } other && PacketReader.Read(other).Knowledge is { } wrong => Changed(wrong, knowledge =>
+                knowledge with
+                {
+                    LabelId = honest.Classes[0].LabelId,
+                }
+            ),
             _ => packet,
         };
     }
@@ -30,10 +41,15 @@ internal static class Faults
     // Weights as a fresh network has them: normal, variance 2 / fan-in.
     private static ClassKnowledge Random(ClassKnowledge knowledge, PortableRandom random)
     {
-        var layers = knowledge.Layers.Select(layer => QuantizedLayer.Of(layer.Inputs, Normal(layer.Units * layer.Inputs, layer.Inputs, random), new float[layer.Units])).ToArray();
+        var layers = knowledge
+            .Layers.Select(layer =>
+                QuantizedLayer.Of(layer.Inputs, Normal(layer.Units * layer.Inputs, layer.Inputs, random), new float[layer.Units])
+            )
+            .ToArray();
         var output = QuantizedLayer.Of(knowledge.Output.Length, Normal(knowledge.Output.Length, knowledge.Output.Length, random), [0]);
         return knowledge with { Layers = layers, Output = output.Weights, OutputScale = output.Scales[0], OutputBias = 0, Aligned = null };
     }
 
-    private static float[] Normal(int count, int fanIn, PortableRandom random) => [.. Enumerable.Range(0, count).Select(_ => (float)(Math.Sqrt(2.0 / fanIn) * random.Normal()))];
+    private static float[] Normal(int count, int fanIn, PortableRandom random) =>
+        [.. Enumerable.Range(0, count).Select(_ => (float)(Math.Sqrt(2.0 / fanIn) * random.Normal()))];
 }

@@ -13,7 +13,11 @@ internal static class ImageRows
         string[] pixels = [.. Enumerable.Range(0, 64).Select(i => $"p{i}")];
         var table = CsvTable.Read(folder, path, new CsvColumns([.. pixels, "label"], [], [], FindNumbers: false));
         var columns = pixels.Select(table.Numbers).ToArray();
-        return new StreamRows([64], Rows(table.Count, 64, (row, feature) => columns[feature][row] / 16), [.. table.Numbers("label").Select(label => (int)label)])
+        return new StreamRows(
+            [64],
+            Rows(table.Count, 64, (row, feature) => columns[feature][row] / 16),
+            [.. table.Numbers("label").Select(label => (int)label)]
+        )
         {
             Owner = _ => 0,
             Shift = image => image.Reverse(),

@@ -10,29 +10,31 @@ internal sealed class Normalisation(double[] means, double[] deviations, double 
     {
         var width = rows[0].Length;
         var means = new double[width];
-var deviations = new double[width];
+        var deviations = new double[width];
         for (var feature = 0; feature < width; feature++)
         {
             var known = pool.Select(row => rows[row][feature]).Where(value => !double.IsNaN(value)).ToArray();
             var mean = known.Average();
             means[feature] = mean;
-deviations[feature] = FeatureStatistics.Positive(Math.Sqrt(known.Sum(value => (value - mean) * (value - mean)) / known.Length));
+            deviations[feature] = FeatureStatistics.Positive(Math.Sqrt(known.Sum(value => (value - mean) * (value - mean)) / known.Length));
         }
 
         return new Normalisation(means, deviations, bound);
     }
 
     /// <summary>Normalised rows.</summary>
-    public float[][] Apply(double[][] rows) => [.. rows.Select(row => row.Select((value, feature) => double.IsNaN(value) ? 0 : Scaled(value, feature)).ToArray())];
+    public float[][] Apply(double[][] rows) =>
+        [.. rows.Select(row => row.Select((value, feature) => double.IsNaN(value) ? 0 : Scaled(value, feature)).ToArray())];
 
     /// <summary>What a change of raw values, given feature and value, does to a normalised row.</summary>
-    public Action<Span<float>> Shift(Func<int, double, double> change) => row =>
-    {
-        for (var feature = 0; feature < row.Length; feature++)
+    public Action<Span<float>> Shift(Func<int, double, double> change) =>
+        row =>
         {
-            row[feature] = Scaled(change(feature, (row[feature] * deviations[feature]) + means[feature]), feature);
-        }
-    };
+            for (var feature = 0; feature < row.Length; feature++)
+            {
+                row[feature] = Scaled(change(feature, (row[feature] * deviations[feature]) + means[feature]), feature);
+            }
+        };
 
     private float Scaled(double value, int feature) => (float)Math.Clamp((value - means[feature]) / deviations[feature], -bound, bound);
 }

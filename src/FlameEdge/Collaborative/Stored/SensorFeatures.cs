@@ -19,11 +19,11 @@ internal static class SensorFeatures
     {
         var mean = PortableSums.Sum(window) / window.Length;
         var absolute = 0.0;
-var square = 0.0;
-var cube = 0.0;
-var fourth = 0.0;
-var peak = 0.0;
-var slope = 0.0;
+        var square = 0.0;
+        var cube = 0.0;
+        var fourth = 0.0;
+        var peak = 0.0;
+        var slope = 0.0;
         for (var i = 0; i < window.Length; i++)
         {
             var x = window[i] - mean;
@@ -39,20 +39,27 @@ var slope = 0.0;
         var rms = Math.Max(Math.Sqrt(square / count), 1e-12); // A dead sensor divides by nothing.
         return
         [
-            mean, rms, peak, slope,
-            peak / rms, fourth / count / (rms * rms * rms * rms), cube / count / (rms * rms * rms), rms / Math.Max(absolute / count, 1e-12),
+            mean,
+            rms,
+            peak,
+            slope,
+            peak / rms,
+            fourth / count / (rms * rms * rms * rms),
+            cube / count / (rms * rms * rms),
+            rms / Math.Max(absolute / count, 1e-12),
             .. Energies(window, Bands).Select(energy => PortableMath.Log(energy + 1e-12) / PortableMath.Log(10)),
             .. Energies(Envelope(window), 4 * Beats).Take(Beats).Select(Math.Sqrt),
         ];
     }
 
     /// <summary>What a feature becomes when the sensor's gain is multiplied.</summary>
-    public static double AtGain(int feature, double value, double gain) => feature switch
-    {
-        < Levels or >= Levels + 4 + Bands => gain * value,
-        >= Levels + 4 => value + (2 * PortableMath.Log(gain) / PortableMath.Log(10)),
-        _ => value,
-    };
+    public static double AtGain(int feature, double value, double gain) =>
+        feature switch
+        {
+            < Levels or >= Levels + 4 + Bands => gain * value,
+            >= Levels + 4 => value + (2 * PortableMath.Log(gain) / PortableMath.Log(10)),
+            _ => value,
+        };
 
     private static double[] Energies(ReadOnlySpan<double> window, int bands)
     {

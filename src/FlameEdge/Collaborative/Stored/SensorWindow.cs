@@ -10,7 +10,18 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
 
     /// <summary>Names of the states, in the order of the classes.</summary>
     public static readonly IReadOnlyList<string> Faults =
-        ["healthy", "imbalance", "misalignment", "looseness", "outer race", "inner race", "gear wear", "lubrication", "creep", "electrical"];
+    [
+        "healthy",
+        "imbalance",
+        "misalignment",
+        "looseness",
+        "outer race",
+        "inner race",
+        "gear wear",
+        "lubrication",
+        "creep",
+        "electrical",
+    ];
 
     private readonly double[] _samples = new double[Length];
 
@@ -73,10 +84,13 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
     private void AddTone(double order, double amplitude, double modulation = 0)
     {
         var phase = random.NextDouble();
-var beat = random.NextDouble();
+        var beat = random.NextDouble();
         for (var i = 0; i < Length; i++)
         {
-            _samples[i] += amplitude * (1 + (modulation * PortableMath.CosTurns(beat + (i * turnsPerSample)))) * PortableMath.SinTurns(phase + (i * order * turnsPerSample));
+            _samples[i] +=
+                amplitude
+                * (1 + (modulation * PortableMath.CosTurns(beat + (i * turnsPerSample))))
+                * PortableMath.SinTurns(phase + (i * order * turnsPerSample));
         }
     }
 
@@ -124,5 +138,6 @@ var beat = random.NextDouble();
 internal sealed record SensorMachine(double TurnsPerSample, double Gain, double Offset)
 {
     /// <summary>Another machine of the same kind.</summary>
-    public static SensorMachine Draw(PortableRandom random) => new(random.Uniform(0.028, 0.036), random.Uniform(0.8, 1.25), random.Uniform(-0.3, 0.3));
+    public static SensorMachine Draw(PortableRandom random) =>
+        new(random.Uniform(0.028, 0.036), random.Uniform(0.8, 1.25), random.Uniform(-0.3, 0.3));
 }

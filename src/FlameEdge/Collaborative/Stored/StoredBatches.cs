@@ -34,17 +34,32 @@ internal sealed class StoredBatches(StreamData data, StreamWorkload workload, in
     }
 
     /// <summary>Settings with the stream's own figures for replay.</summary>
-    public CanoeSettings Settings(CanoeSettings settings) => settings with { ReplayPerClass = data.Base.ReplayPerClass, ReplayedRows = data.Base.ReplayedPerStep };
+    public CanoeSettings Settings(CanoeSettings settings) =>
+        settings with
+        {
+            ReplayPerClass = data.Base.ReplayPerClass,
+            ReplayedRows = data.Base.ReplayedPerStep,
+        };
 
     /// <summary>A network as all sites of the stream begin with.</summary>
-    public DenseNetwork Model() => DenseNetwork.Drawn((ulong)data.Base.Seed, [.. data.Base.Model.Layers], weightDecay: data.Base.WeightDecay);
+    public DenseNetwork Model() =>
+        DenseNetwork.Drawn((ulong)data.Base.Seed, [.. data.Base.Model.Layers], weightDecay: data.Base.WeightDecay);
 
     /// <summary>What the right helper sends where a share of its packets is bad; null for any other site.</summary>
     /// <exception cref="DatasetException">The workload has no such share.</exception>
     public StoredOffers? Offers(string share)
     {
-        var faults = workload.Offers?.GetValueOrDefault(share) ?? throw DatasetException.Of($"{workload.Workload} of {workload.Dataset} has no packets of which {share:shown} % are bad; remove canoe.offers, or play W7");
-        return site == StoredOffers.Helper ? new StoredOffers(faults, data.Base.Seed, SiteSetup.LabelId(data.Base.ClassNames[data.Base.Sites[site].Classes.First(known => !data.Base.Roles.New.Contains(known))])) : null;
+        var faults = workload.Offers?.GetValueOrDefault(share)
+            ?? throw DatasetException.Of(
+                $"{workload.Workload} of {workload.Dataset} has no packets of which {share:shown} % are bad; remove canoe.offers, or play W7"
+            );
+        return site == StoredOffers.Helper
+            ? new StoredOffers(
+                faults,
+                data.Base.Seed,
+                SiteSetup.LabelId(data.Base.ClassNames[data.Base.Sites[site].Classes.First(known => !data.Base.Roles.New.Contains(known))])
+            )
+            : null;
     }
 
     public TestRows? Test(long index)

@@ -20,7 +20,12 @@ internal sealed class StoredOffers(IReadOnlyList<string?> faults, int seed, ulon
         var place = _taken.GetValueOrDefault(label);
         _taken[label] = place + 1;
         return place < faults.Count && answer(request) is { } packet
-            ? Faults.Apply(faults[place], packet, () => answer(request with { Classes = [new ClassDemand(other, 1)] }), (ulong)((seed * 1000) + place))
+            ? Faults.Apply(
+                faults[place],
+                packet,
+                () => answer(request with { Classes = [new ClassDemand(other, 1)] }),
+                (ulong)((seed * 1000) + place)
+            )
             : null;
     }
 }

@@ -9,7 +9,8 @@ namespace FlameEdge.Collaborative.Stored;
 internal static class StoredSites
 {
     /// <summary>The number of <c>site_3</c> is 3.</summary>
-    public static int NumberOf(WorkerId worker) => int.Parse(worker.Value.AsSpan(worker.Value.LastIndexOf('_') + 1), CultureInfo.InvariantCulture);
+    public static int NumberOf(WorkerId worker) =>
+        int.Parse(worker.Value.AsSpan(worker.Value.LastIndexOf('_') + 1), CultureInfo.InvariantCulture);
 
     /// <summary>The rows of one site of a stored stream.</summary>
     /// <param name="folder">Opens the stream and every file that it names.</param>
@@ -23,7 +24,9 @@ internal static class StoredSites
         var pointed = Load(folder, stream, data, workload);
         return site < pointed.Base.Sites.Count
             ? new StoredBatches(pointed, workload, site)
-            : throw new DatasetException($"{stream} has {pointed.Base.Sites.Count} sites, there is no site {site}; give the role 'replica: {pointed.Base.Sites.Count}'");
+            : throw new DatasetException(
+                $"{stream} has {pointed.Base.Sites.Count} sites, there is no site {site}; give the role 'replica: {pointed.Base.Sites.Count}'"
+            );
     }
 
     private static StreamData Load(DataFolder folder, string stream, string data, StreamWorkload workload)
@@ -36,7 +39,10 @@ internal static class StoredSites
         catch (DatasetException error)
         {
             // The names of these files are what the stream holds.
-            throw new DatasetException(error.Message, error) { ForOthers = $"{stream}: a file that this stream names cannot be read; the log of the device says which and why" };
+            throw new DatasetException(error.Message, error)
+            {
+                ForOthers = $"{stream}: a file that this stream names cannot be read; the log of the device says which and why",
+            };
         }
     }
 }

@@ -9,8 +9,20 @@ namespace FlameEdge.Collaborative.Stored;
 
 /// <summary>What all workloads of a seed share: <c>base-sN.json.gz</c>.</summary>
 internal sealed record StreamBase(
-    string Dataset, int Seed, IReadOnlyList<string> Files, IReadOnlyList<string> ClassNames, StreamRoles Roles, StreamModel Model,
-    int Batch, int ReplayPerClass, int ReplayedPerStep, float Momentum, float WeightDecay, IReadOnlyList<float> LearningRateGrid, IReadOnlyList<StreamSite> Sites);
+    string Dataset,
+    int Seed,
+    IReadOnlyList<string> Files,
+    IReadOnlyList<string> ClassNames,
+    StreamRoles Roles,
+    StreamModel Model,
+    int Batch,
+    int ReplayPerClass,
+    int ReplayedPerStep,
+    float Momentum,
+    float WeightDecay,
+    IReadOnlyList<float> LearningRateGrid,
+    IReadOnlyList<StreamSite> Sites
+);
 
 /// <summary>Which classes appear later, which the target knows, and which only others know.</summary>
 internal sealed record StreamRoles(IReadOnlyList<int> New, IReadOnlyList<int> Base, IReadOnlyList<int> Extra);
@@ -19,10 +31,24 @@ internal sealed record StreamRoles(IReadOnlyList<int> New, IReadOnlyList<int> Ba
 internal sealed record StreamModel(IReadOnlyList<int> Layers);
 
 /// <summary>A site's rows before the change, and its test rows (site 0's where absent).</summary>
-internal sealed record StreamSite(int Site, IReadOnlyList<int> Classes, int PretrainBatches, IReadOnlyList<int> Sequence, IReadOnlyList<int>? Test);
+internal sealed record StreamSite(
+    int Site,
+    IReadOnlyList<int> Classes,
+    int PretrainBatches,
+    IReadOnlyList<int> Sequence,
+    IReadOnlyList<int>? Test
+);
 
 /// <summary>What happens after the change: <c>WORKLOAD-sN.json.gz</c>.</summary>
-internal sealed record StreamWorkload(string Dataset, string Workload, int Seed, string Base, int Batches, IReadOnlyList<SiteStream> Streams, IReadOnlyDictionary<string, IReadOnlyList<string?>>? Offers);
+internal sealed record StreamWorkload(
+    string Dataset,
+    string Workload,
+    int Seed,
+    string Base,
+    int Batches,
+    IReadOnlyList<SiteStream> Streams,
+    IReadOnlyDictionary<string, IReadOnlyList<string?>>? Offers
+);
 
 /// <summary>One site's rows after the change.</summary>
 internal sealed record SiteStream(int Site, IReadOnlyList<StreamPhase> Phases, IReadOnlyList<int> Rows);
@@ -64,23 +90,29 @@ internal static class StreamFiles
         JsonSerializer.Serialize(file, value, type);
     }
 
-    private static T Read<T>(DataFolder folder, string path, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type) => SourceFile.Read(folder, path, (stream, _) =>
-    {
-        try
+    private static T Read<T>(DataFolder folder, string path, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type) =>
+        SourceFile.Read(folder, path, (stream, _) =>
         {
-            // A row's number takes about as many bytes in memory as in the text.
-            var budget = ReadingBudget.Current;
-            using var counted = new StoppableStream(stream, budget, bytes => budget.Hold(path, "stream", StreamCopies * bytes));
-            return JsonSerializer.Deserialize(counted, type) ?? throw SourceFile.Fault(path, "the file holds null, not a stream");
-        }
-        catch (JsonException error)
-        {
-            throw SourceFile.Fault(path, $"the file is no stored stream ({error.Message})", error);
-        }
-    });
+            try
+            {
+                // A row's number takes about as many bytes in memory as in the text.
+                var budget = ReadingBudget.Current;
+                using var counted = new StoppableStream(stream, budget, bytes => budget.Hold(path, "stream", StreamCopies * bytes));
+                return JsonSerializer.Deserialize(counted, type) ?? throw SourceFile.Fault(path, "the file holds null, not a stream");
+            }
+            catch (JsonException error)
+            {
+                throw SourceFile.Fault(path, $"the file is no stored stream ({error.Message})", error);
+            }
+        });
 }
 
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectRequiredConstructorParameters = false)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.SnakeCaseLower,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectRequiredConstructorParameters = false
+)]
 [JsonSerializable(typeof(StreamBase))]
 [JsonSerializable(typeof(StreamWorkload))]
 internal sealed partial class StreamJson : JsonSerializerContext;

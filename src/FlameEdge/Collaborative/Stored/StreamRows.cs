@@ -63,7 +63,14 @@ internal sealed class StreamRows(IReadOnlyList<int> shape, float[][] rows, int[]
     /// <param name="classes">Names of the classes, in order.</param>
     /// <param name="seed">Of generated data; of no matter for files.</param>
     /// <exception cref="DatasetException">The dataset is unknown, or a file missing or broken.</exception>
-    public static StreamRows Load(DataFolder folder, string data, string dataset, IReadOnlyList<string> files, IReadOnlyList<string> classes, int seed)
+    public static StreamRows Load(
+        DataFolder folder,
+        string data,
+        string dataset,
+        IReadOnlyList<string> files,
+        IReadOnlyList<string> classes,
+        int seed
+    )
     {
         string[] paths = [.. files.Select(file => Path.Combine(data, file))];
         return dataset switch
@@ -73,7 +80,9 @@ internal sealed class StreamRows(IReadOnlyList<int> shape, float[][] rows, int[]
             "wisdm-har" => ActivityRows.Load(folder, paths[0], classes),
             "beijing-air" or "beijing-air-bands" => AirRows.Load(folder, paths),
             "sensors" => SensorRows.Generate((ulong)seed),
-            _ => throw DatasetException.Of($"streams of '{dataset}' cannot be read: known are digits, mnist, wisdm-har, beijing-air, beijing-air-bands and sensors"),
+            _ => throw DatasetException.Of(
+                $"streams of '{dataset}' cannot be read: known are digits, mnist, wisdm-har, beijing-air, beijing-air-bands and sensors"
+            ),
         };
     }
 }

@@ -11,7 +11,8 @@ internal sealed class TravellingClass
 
     /// <summary>The journey of a stored workload; null where only one site has rows of its own.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file is missing or broken.</exception>
-    public static TravellingClass? Of(DataFolder folder, string stream) => StreamFiles.Workload(folder, stream) is { Streams.Count: > 1 } workload ? new TravellingClass(workload) : null;
+    public static TravellingClass? Of(DataFolder folder, string stream) =>
+        StreamFiles.Workload(folder, stream) is { Streams.Count: > 1 } workload ? new TravellingClass(workload) : null;
 
     /// <summary>The site that learns a batch first.</summary>
     public int First => _workload.Streams[0].Site;

@@ -19,21 +19,33 @@ public sealed class DatasetBatches : IBatchSource
     public DatasetBatches(Dataset data, Dataset? test, JobSpec job)
     {
         _data = data;
-_test = test;
+        _test = test;
         _size = job.Training.BatchSize ?? data.Count;
         if (data.Count < Math.Max(_size, 1))
         {
-            throw new DatasetException($"the dataset '{data.Name}' has {data.Count} rows, fewer than one batch of {_size}; give more rows, or a smaller training.batchSize");
+            throw new DatasetException(
+                $"the dataset '{data.Name}' has {data.Count} rows, fewer than one batch of {_size}; give more rows, or a smaller training.batchSize"
+            );
         }
 
         var named = job.Canoe.Classes.Count;
         if (named > 0 && named < data.ClassCount)
         {
-            throw new DatasetException($"the dataset '{data.Name}' has {data.ClassCount} classes, but canoe.classes names {named}; name them all, in the order of the labels");
+            throw new DatasetException(
+                $"the dataset '{data.Name}' has {data.ClassCount} classes, but canoe.classes names {named}; name them all, in the order of the labels"
+            );
         }
 
         test?.RequireFit(data.FeatureCount, named > 0 ? named : data.ClassCount);
-        Classes = named > 0 ? job.Canoe.Classes : [.. Enumerable.Range(0, data.ClassCount).Select(label => label.ToString(System.Globalization.CultureInfo.InvariantCulture))];
+        Classes =
+            named > 0
+                ? job.Canoe.Classes
+                :
+                [
+                    .. Enumerable
+                        .Range(0, data.ClassCount)
+                        .Select(label => label.ToString(System.Globalization.CultureInfo.InvariantCulture)),
+                ];
         WarmUp = job.Canoe.WarmUp;
         Length = WarmUp + (job.Canoe.Batches ?? Math.Max(0, (data.Count / _size) - WarmUp));
     }
@@ -64,5 +76,6 @@ _test = test;
     internal int First(long index) => (int)(index % (_data.Count / _size)) * _size;
 
     /// <inheritdoc/>
-    public TestRows? Test(long index) => _test is null ? null : new TestRows(_test.Features, _test.Labels.ToArray(), [.. _test.Labels.ToArray().Distinct().Order()]);
+    public TestRows? Test(long index) =>
+        _test is null ? null : new TestRows(_test.Features, _test.Labels.ToArray(), [.. _test.Labels.ToArray().Distinct().Order()]);
 }

@@ -44,13 +44,17 @@ public sealed record TestRows(ReadOnlyMemory<float> Samples, IReadOnlyList<int> 
 
     /// <summary>Mean over the regions that count of the mean absolute error, by <paramref name="predicted"/> [rows]; regions without a row are left out.</summary>
     public double Error(float[] predicted) =>
-        Enumerable.Range(0, Labels.Count).GroupBy(row => Labels[row]).Where(rows => Present.Contains(rows.Key)).Average(rows => rows.Average(row => Math.Abs((double)predicted[row] - Values[row])));
+        Enumerable
+            .Range(0, Labels.Count)
+            .GroupBy(row => Labels[row])
+            .Where(rows => Present.Contains(rows.Key))
+            .Average(rows => rows.Average(row => Math.Abs((double)predicted[row] - Values[row])));
 
     /// <summary>Mean recall over the classes that count, by <paramref name="logits"/> [rows, classes]; classes without a row are left out.</summary>
     public double Accuracy(float[] logits, int classes)
     {
         var seen = new int[classes];
-var right = new int[classes];
+        var right = new int[classes];
         for (var row = 0; row < Labels.Count; row++)
         {
             seen[Labels[row]]++;

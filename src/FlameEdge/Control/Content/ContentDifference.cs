@@ -24,7 +24,8 @@ internal static class ContentDifference
     /// <param name="known">What the reader has.</param>
     /// <param name="content">What it wants.</param>
     /// <param name="marks">Where common stretches begin, in the order in which they stand.</param>
-    public static byte[]? Make(ReadOnlySpan<byte> known, ReadOnlySpan<byte> content, params IReadOnlyList<byte[]> marks) => Make(known, content, default, marks);
+    public static byte[]? Make(ReadOnlySpan<byte> known, ReadOnlySpan<byte> content, params IReadOnlyList<byte[]> marks) =>
+        Make(known, content, default, marks);
 
     /// <summary>The same where a stretch that both have was left out of both; null also where it begins after bytes that differ.</summary>
     public static byte[]? Make(ReadOnlySpan<byte> known, ReadOnlySpan<byte> content, SharedStretch shared, IReadOnlyList<byte[]> marks)
@@ -34,7 +35,7 @@ internal static class ContentDifference
         {
             var (_, lastTo, lastLength) = stretches[^1];
             var from = stretches[^1].From + lastLength;
-var to = lastTo + lastLength;
+            var to = lastTo + lastLength;
             if (known[from..].IndexOf(mark) is var inKnown and >= 0 && content[to..].IndexOf(mark) is var inContent and >= 0)
             {
                 stretches.Add((from + inKnown, to + inContent, known[(from + inKnown)..].CommonPrefixLength(content[(to + inContent)..])));

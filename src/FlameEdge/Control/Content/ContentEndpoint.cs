@@ -26,18 +26,35 @@ public static class ContentEndpoint
 
     /// <summary>An agent's end.</summary>
     public static ChannelEndpoint OfAgent(JobId job, AgentId agent, AgentId controller, long incarnation) =>
-        End(job, WorkerOf(agent), agent, s_agents, s_controllers, new Dictionary<WorkerId, AgentId> { [Controller] = controller }, incarnation);
+        End(
+            job,
+            WorkerOf(agent),
+            agent,
+            s_agents,
+            s_controllers,
+            new Dictionary<WorkerId, AgentId> { [Controller] = controller },
+            incarnation
+        );
 
-    private static ChannelEndpoint End(JobId job, WorkerId self, AgentId at, RoleName role, RoleName other, Dictionary<WorkerId, AgentId> placement, long incarnation) => new()
-    {
-        Job = job,
-        Channel = Channel,
-        Group = GroupName.Default,
-        Self = self,
-        Agent = at,
-        Role = role,
-        OtherRole = other,
-        Placement = placement,
-        Incarnation = incarnation,
-    };
+    private static ChannelEndpoint End(
+        JobId job,
+        WorkerId self,
+        AgentId at,
+        RoleName role,
+        RoleName other,
+        Dictionary<WorkerId, AgentId> placement,
+        long incarnation
+    ) =>
+        new()
+        {
+            Job = job,
+            Channel = Channel,
+            Group = GroupName.Default,
+            Self = self,
+            Agent = at,
+            Role = role,
+            OtherRole = other,
+            Placement = placement,
+            Incarnation = incarnation,
+        };
 }

@@ -24,7 +24,8 @@ public sealed class ContentExchange : IAsyncDisposable
 
     // Answers under way at once: each may be a whole model.
     private readonly SemaphoreSlim _answering = new(4);
-    private readonly ConcurrentDictionary<(WorkerId From, string Hash), TaskCompletionSource<(MessageKind Kind, byte[] Body)>> _asked = new();
+    private readonly ConcurrentDictionary<(WorkerId From, string Hash), TaskCompletionSource<(MessageKind Kind, byte[] Body)>> _asked =
+        new();
     private readonly IChannel _channel;
     private readonly TimeProvider _time;
     private readonly Func<string, CancellationToken, ValueTask<ReadOnlyMemory<byte>?>> _find;
@@ -40,7 +41,12 @@ public sealed class ContentExchange : IAsyncDisposable
     /// <param name="told">Hears notes of peers; must be quick.</param>
     /// <param name="joined">Hears of peers that are there (again); must be quick.</param>
     public ContentExchange(
-        IChannel channel, TimeProvider time, Func<string, CancellationToken, ValueTask<ReadOnlyMemory<byte>?>> find, Action<WorkerId, ReadOnlyMemory<byte>>? told = null, Action<Peer>? joined = null)
+        IChannel channel,
+        TimeProvider time,
+        Func<string, CancellationToken, ValueTask<ReadOnlyMemory<byte>?>> find,
+        Action<WorkerId, ReadOnlyMemory<byte>>? told = null,
+        Action<Peer>? joined = null
+    )
     {
         _channel = channel;
         _time = time;
@@ -68,11 +74,17 @@ public sealed class ContentExchange : IAsyncDisposable
 
     /// <summary>Content of a peer, checked against its name. Waits for a peer that is not there yet.</summary>
     /// <exception cref="ChannelException">The peer did not come, does not have it, or did not answer within <paramref name="bound"/>.</exception>
-    public async Task<byte[]> FetchAsync(WorkerId from, string hash, TimeSpan bound, CancellationToken cancellationToken) => (await RequestAsync(from, hash, null, bound, cancellationToken)).Body;
+    public async Task<byte[]> FetchAsync(WorkerId from, string hash, TimeSpan bound, CancellationToken cancellationToken) =>
+        (await RequestAsync(from, hash, null, bound, cancellationToken)).Body;
 
     /// <summary>The same, and where the peer still has what is known here, only the difference travels. Then most of the content lies where <paramref name="known"/> does.</summary>
-    internal async Task<ReadOnlySequence<byte>> FetchAsync(WorkerId from, string hash, KnownContent? known, TimeSpan bound, CancellationToken cancellationToken) =>
-        (await RequestAsync(from, hash, known, bound, cancellationToken)).Content;
+    internal async Task<ReadOnlySequence<byte>> FetchAsync(
+        WorkerId from,
+        string hash,
+        KnownContent? known,
+        TimeSpan bound,
+        CancellationToken cancellationToken
+    ) => (await RequestAsync(from, hash, known, bound, cancellationToken)).Content;
 
     /// <summary>Tells a peer something small: JSON by convention, up to 16 KiB.</summary>
     public Task TellAsync(WorkerId to, ReadOnlyMemory<byte> note, CancellationToken cancellationToken) =>
@@ -91,7 +103,13 @@ public sealed class ContentExchange : IAsyncDisposable
     }
 
     // What came, and the content that it makes.
-    private async Task<(byte[] Body, ReadOnlySequence<byte> Content)> RequestAsync(WorkerId from, string hash, KnownContent? known, TimeSpan bound, CancellationToken cancellationToken)
+    private async Task<(byte[] Body, ReadOnlySequence<byte> Content)> RequestAsync(
+        WorkerId from,
+        string hash,
+        KnownContent? known,
+        TimeSpan bound,
+        CancellationToken cancellationToken
+    )
     {
         using var deadline = new Deadline(bound, _time, cancellationToken);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, _tasks.Stopping);
@@ -104,16 +122,31 @@ public sealed class ContentExchange : IAsyncDisposable
                 try
                 {
                     var gone = GoneAsync(from, either.Token);
-                    await _channel.SendAsync(from, new Message { Kind = Ask, Head = Encoding.ASCII.GetBytes(hash), Body = new(Encoding.ASCII.GetBytes(known?.Hash ?? string.Empty)) }, either.Token);
+                    await _channel.SendAsync(
+                        from,
+                        new Message
+                        {
+                            Kind = Ask,
+                            Head = Encoding.ASCII.GetBytes(hash),
+                            Body = new(Encoding.ASCII.GetBytes(known?.Hash ?? string.Empty)),
+                        },
+                        either.Token
+                    );
                     if (await Task.WhenAny(arrived.Task, gone).WaitAsync(either.Token) == arrived.Task)
                     {
                         var (kind, body) = await arrived.Task;
                         if (kind == Absent)
                         {
-                            throw new ChannelException($"{from} does not have content {hash[..12]} of job '{_channel.Endpoint.Job}'") { Fault = ChannelFault.Refused };
+                            throw new ChannelException($"{from} does not have content {hash[..12]} of job '{_channel.Endpoint.Job}'")
+                            {
+                                Fault = ChannelFault.Refused,
+                            };
                         }
 
-                        if ((kind == Content ? new(body) : ContentDifference.Apply(known?.Bytes ?? default, body)) is { } content && FileBlobStore.HashOf(content) == hash)
+                        if (
+                            (kind == Content ? new(body) : ContentDifference.Apply(known?.Bytes ?? default, body)) is { } content
+                            && FileBlobStore.HashOf(content) == hash
+                        )
                         {
                             return (body, content);
                         }
@@ -138,7 +171,12 @@ public sealed class ContentExchange : IAsyncDisposable
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
-            throw new ChannelException($"{from} did not send content {hash[..Math.Min(12, hash.Length)]} within {bound.TotalSeconds:0} s. Check that {from} runs, and that '{_channel.Endpoint.Agent}' has the right to read data/{_channel.Endpoint.Job}/#; if not, write the access rights again with this job") { Fault = ChannelFault.TimedOut };
+            throw new ChannelException(
+                $"{from} did not send content {hash[..Math.Min(12, hash.Length)]} within {bound.TotalSeconds:0} s. Check that {from} runs, and that '{_channel.Endpoint.Agent}' has the right to read data/{_channel.Endpoint.Job}/#; if not, write the access rights again with this job"
+            )
+            {
+                Fault = ChannelFault.TimedOut,
+            };
         }
     }
 
@@ -213,7 +251,10 @@ public sealed class ContentExchange : IAsyncDisposable
                 var known = arrived.Message.Body.Length == HashLength ? Encoding.ASCII.GetString(arrived.Message.Body) : null;
                 _tasks.Add(token => AnswerAsync(arrived.Worker, hash, known, token));
                 break;
-            case Content when arrived.Message.Body.ToArray() is var body && _asked.TryGetValue((arrived.Worker, hash), out var wanted) && HashOf(body) == hash:
+            case Content
+                when arrived.Message.Body.ToArray() is var body
+                    && _asked.TryGetValue((arrived.Worker, hash), out var wanted)
+                    && HashOf(body) == hash:
                 wanted.TrySetResult((Content, body));
                 break;
             case Difference when _asked.TryGetValue((arrived.Worker, hash), out var wanted):
@@ -240,9 +281,21 @@ public sealed class ContentExchange : IAsyncDisposable
             {
                 var difference = known is null ? null : Differences?.Invoke(hash, known);
                 var head = Encoding.ASCII.GetBytes(hash);
-                var answer = difference is not null ? new Message { Kind = Difference, Head = head, Body = new ReadOnlySequence<byte>(difference) }
+                var answer =
+                    difference is not null
+                        ? new Message
+                        {
+                            Kind = Difference,
+                            Head = head,
+                            Body = new ReadOnlySequence<byte>(difference),
+                        }
                     : await _find(hash, cancellationToken) is { } content
-                        ? new Message { Kind = Content, Head = head, Body = new ReadOnlySequence<byte>(content) }
+                        ? new Message
+                        {
+                            Kind = Content,
+                            Head = head,
+                            Body = new ReadOnlySequence<byte>(content),
+                        }
                     : new Message { Kind = Absent, Head = head };
                 await _channel.SendAsync(to, answer, cancellationToken);
             }

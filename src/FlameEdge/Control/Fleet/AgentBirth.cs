@@ -28,19 +28,35 @@ public sealed record AgentBirth
     public required AgentLimits Limits { get; init; }
 
     /// <summary>Versions of its engines, <c>onnx</c> and <c>torch</c>.</summary>
-    public IReadOnlyDictionary<string, string> Runtimes { get; init => field = value ?? new Dictionary<string, string>(StringComparer.Ordinal); } = new Dictionary<string, string>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, string> Runtimes
+    {
+        get;
+        init => field = value ?? new Dictionary<string, string>(StringComparer.Ordinal);
+    } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Programs that its workers can run.</summary>
-    public IReadOnlyList<string> Programs { get; init => field = value ?? []; } = [];
+    public IReadOnlyList<string> Programs
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
 
     /// <summary>Selectors, rules, optimizers and formats that its program adds, such as <c>robust/my-rule</c>.</summary>
     public IReadOnlyList<string>? Kinds { get; init; }
 
     /// <summary>Abilities that older agents lack, such as <c>dataset-ids</c> and <c>job-slices</c>.</summary>
-    public IReadOnlyList<string> Supports { get; init => field = value ?? []; } = [];
+    public IReadOnlyList<string> Supports
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
 
     /// <summary>Datasets on the device, as many as fit.</summary>
-    public IReadOnlyList<DatasetOnBoard> Datasets { get; init => field = value ?? []; } = [];
+    public IReadOnlyList<DatasetOnBoard> Datasets
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
 
     /// <summary>Number of datasets on the device.</summary>
     public int DatasetCount { get; init; }
@@ -49,7 +65,11 @@ public sealed record AgentBirth
     public IReadOnlyList<string>? Unlabelled { get; init; }
 
     /// <summary>Labels from its configuration.</summary>
-    public IReadOnlyDictionary<string, string> Labels { get; init => field = value ?? new Dictionary<string, string>(StringComparer.Ordinal); } = new Dictionary<string, string>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, string> Labels
+    {
+        get;
+        init => field = value ?? new Dictionary<string, string>(StringComparer.Ordinal);
+    } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>What it has collected from sensors, by dataset.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? Telemetry { get; init; }
@@ -70,9 +90,10 @@ public sealed record AgentBirth
     public IReadOnlyList<AgentLogLine>? Log { get; init; }
 
     /// <summary>The datasets that a job can use.</summary>
-    internal IEnumerable<DatasetOnBoard> DatasetsFor(bool isLive) => isLive && Unlabelled is { } names
-        ? Datasets.Concat(names.OfType<string>().Select(static name => new DatasetOnBoard(name, 0)))
-        : Datasets;
+    internal IEnumerable<DatasetOnBoard> DatasetsFor(bool isLive) =>
+        isLive && Unlabelled is { } names
+            ? Datasets.Concat(names.OfType<string>().Select(static name => new DatasetOnBoard(name, 0)))
+            : Datasets;
 }
 
 /// <summary>A device, as its agent measured it.</summary>

@@ -55,22 +55,26 @@ public sealed record AgentLimits
         return least;
     }
 
-    private static AgentLimits Stricter(AgentLimits one, AgentLimits other) => new()
-    {
-        MemoryBytes = Lower(one.MemoryBytes, other.MemoryBytes),
-        StorageBytes = Lower(one.StorageBytes, other.StorageBytes),
-        Threads = Lower(one.Threads, other.Threads),
-        LargestBatch = Lower(one.LargestBatch, other.LargestBatch),
-        LargestPacketBytes = Lower(one.LargestPacketBytes, other.LargestPacketBytes),
-        WindowBytes = Lower(one.WindowBytes, other.WindowBytes),
-        DailyBytes = Lower(one.DailyBytes, other.DailyBytes),
-        IsMetered = one.IsMetered is true || other.IsMetered is true ? true : one.IsMetered ?? other.IsMetered,
-        Power = Weaker(one.Power, other.Power),
-        LeastBatteryPercent = one.LeastBatteryPercent is { } charge && other.LeastBatteryPercent is { } needed ? Math.Max(charge, needed) : one.LeastBatteryPercent ?? other.LeastBatteryPercent,
-        TrainingWindows = DailyWindows.Common(one.TrainingWindows, other.TrainingWindows),
-        TemperatureLimitCelsius = Lower(one.TemperatureLimitCelsius, other.TemperatureLimitCelsius),
-        Workers = Lower(one.Workers, other.Workers),
-    };
+    private static AgentLimits Stricter(AgentLimits one, AgentLimits other) =>
+        new()
+        {
+            MemoryBytes = Lower(one.MemoryBytes, other.MemoryBytes),
+            StorageBytes = Lower(one.StorageBytes, other.StorageBytes),
+            Threads = Lower(one.Threads, other.Threads),
+            LargestBatch = Lower(one.LargestBatch, other.LargestBatch),
+            LargestPacketBytes = Lower(one.LargestPacketBytes, other.LargestPacketBytes),
+            WindowBytes = Lower(one.WindowBytes, other.WindowBytes),
+            DailyBytes = Lower(one.DailyBytes, other.DailyBytes),
+            IsMetered = one.IsMetered is true || other.IsMetered is true ? true : one.IsMetered ?? other.IsMetered,
+            Power = Weaker(one.Power, other.Power),
+            LeastBatteryPercent =
+                one.LeastBatteryPercent is { } charge && other.LeastBatteryPercent is { } needed
+                    ? Math.Max(charge, needed)
+                    : one.LeastBatteryPercent ?? other.LeastBatteryPercent,
+            TrainingWindows = DailyWindows.Common(one.TrainingWindows, other.TrainingWindows),
+            TemperatureLimitCelsius = Lower(one.TemperatureLimitCelsius, other.TemperatureLimitCelsius),
+            Workers = Lower(one.Workers, other.Workers),
+        };
 
     private static T? Lower<T>(T? one, T? other)
         where T : struct, IComparable<T> =>

@@ -26,7 +26,11 @@ public sealed record AgentState
     public long Revision { get; init; }
 
     /// <summary>Its workers, as many as fit.</summary>
-    public IReadOnlyList<WorkReport> Work { get; init => field = value ?? []; } = [];
+    public IReadOnlyList<WorkReport> Work
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
 
     /// <summary>Number of workers by phase, if not all are listed.</summary>
     public IReadOnlyDictionary<string, int>? WorkCount { get; init; }

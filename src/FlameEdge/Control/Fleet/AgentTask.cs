@@ -15,7 +15,11 @@ public sealed record AgentTask
     public required long Revision { get; init; }
 
     /// <summary>Jobs with workers on this agent.</summary>
-    public IReadOnlyList<TaskJob> Jobs { get; init => field = value ?? []; } = [];
+    public IReadOnlyList<TaskJob> Jobs
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
 
     /// <summary><c>true</c> if the agent gets no new work.</summary>
     public bool IsDraining { get; init; }
@@ -46,7 +50,11 @@ public sealed record TaskJob
     public required IReadOnlyDictionary<string, int> Workers { get; init; }
 
     /// <summary>Workers that another agent takes over if this one is lost.</summary>
-    public IReadOnlyList<string> Leased { get; init => field = value ?? []; } = [];
+    public IReadOnlyList<string> Leased
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
 
     /// <summary>SHA-256 of the checkpoint that a worker starts from, by worker.</summary>
     public IReadOnlyDictionary<string, string>? Checkpoints { get; init; }

@@ -4,7 +4,11 @@ namespace FlameEdge.Control.Fleet;
 public sealed record ControllerConfig
 {
     /// <summary>Agents that get no new work.</summary>
-    public IReadOnlyList<string> Draining { get; init => field = value ?? []; } = [];
+    public IReadOnlyList<string> Draining
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
 
     /// <summary>Devices that were retired (<c>true</c>) or taken back (<c>false</c>). Names that are missing stay as they are.</summary>
     public IReadOnlyDictionary<string, bool>? Forgotten { get; init; }

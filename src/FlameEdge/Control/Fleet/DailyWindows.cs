@@ -22,7 +22,8 @@ public sealed class DailyWindows
 
         foreach (var window in windows)
         {
-            var (from, to) = Parse(window) ?? throw new TopologyException($"'{window}' is no training window; write times of day such as 22:00-06:00");
+            var (from, to) = Parse(window)
+                ?? throw new TopologyException($"'{window}' is no training window; write times of day such as 22:00-06:00");
             for (var minute = from; minute != to; minute = (minute + 1) % DayMinutes)
             {
                 _isOpen[minute] = true;
@@ -42,11 +43,13 @@ public sealed class DailyWindows
     {
         if (one is null or { Count: 0 } || other is null or { Count: 0 })
         {
-            return one is { Count: > 0 } ? one : other is { Count: > 0 } ? other : null;
+            return one is { Count: > 0 } ? one
+                : other is { Count: > 0 } ? other
+                : null;
         }
 
         var first = new DailyWindows(one);
-var second = new DailyWindows(other);
+        var second = new DailyWindows(other);
         for (var minute = 0; minute < DayMinutes; minute++)
         {
             first._isOpen[minute] &= second._isOpen[minute];
@@ -100,11 +103,21 @@ var second = new DailyWindows(other);
     private static string Text(int minute) => string.Create(CultureInfo.InvariantCulture, $"{minute / 60:00}:{minute % 60:00}");
 
     private static (int From, int To)? Parse(string text) =>
-        text.Length == 11 && text[5] == '-' && Minute(text.AsSpan(0, 5)) is { } from && from < DayMinutes && Minute(text.AsSpan(6)) is { } to ? (from, to) : null;
+        text.Length == 11
+        && text[5] == '-'
+        && Minute(text.AsSpan(0, 5)) is { } from
+        && from < DayMinutes
+        && Minute(text.AsSpan(6)) is { } to
+            ? (from, to)
+            : null;
 
     private static int? Minute(ReadOnlySpan<char> text)
     {
-        if (text[2] != ':' || !int.TryParse(text[..2], NumberStyles.None, CultureInfo.InvariantCulture, out var hour) || !int.TryParse(text[3..], NumberStyles.None, CultureInfo.InvariantCulture, out var minute))
+        if (
+            text[2] != ':'
+            || !int.TryParse(text[..2], NumberStyles.None, CultureInfo.InvariantCulture, out var hour)
+            || !int.TryParse(text[3..], NumberStyles.None, CultureInfo.InvariantCulture, out var minute)
+        )
         {
             return null;
         }

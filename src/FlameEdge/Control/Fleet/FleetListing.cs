@@ -18,7 +18,8 @@ public sealed record FleetListing
     public IReadOnlyList<string>? Drained { get; init; }
 
     /// <summary>All names, page by page; one empty page where there are none.</summary>
-    public static IEnumerable<FleetListing> Pages(IEnumerable<string> agents, IEnumerable<string> jobs) => Pages(agents, jobs, static _ => false);
+    public static IEnumerable<FleetListing> Pages(IEnumerable<string> agents, IEnumerable<string> jobs) =>
+        Pages(agents, jobs, static _ => false);
 
     /// <summary>The same with the agents that are lost.</summary>
     /// <param name="agents">All agents.</param>
@@ -26,12 +27,18 @@ public sealed record FleetListing
     /// <param name="isLost">Whether an agent counts as lost.</param>
     public static IEnumerable<FleetListing> Pages(IEnumerable<string> agents, IEnumerable<string> jobs, Func<string, bool> isLost)
     {
-        var names = agents.Select(name => (Name: name, IsAgent: true)).Concat(jobs.Select(name => (Name: name, IsAgent: false))).Chunk(NamesPerPage).DefaultIfEmpty([]);
+        var names = agents
+            .Select(name => (Name: name, IsAgent: true))
+            .Concat(jobs.Select(name => (Name: name, IsAgent: false)))
+            .Chunk(NamesPerPage)
+            .DefaultIfEmpty([]);
         return names.Select(page => new FleetListing
         {
             Agents = [.. page.Where(entry => entry.IsAgent).Select(entry => entry.Name)],
             Jobs = [.. page.Where(entry => !entry.IsAgent).Select(entry => entry.Name)],
-            Lost = page.Where(entry => entry.IsAgent && isLost(entry.Name)).Select(entry => entry.Name).ToList() is { Count: > 0 } lost ? lost : null,
+            Lost = page.Where(entry => entry.IsAgent && isLost(entry.Name)).Select(entry => entry.Name).ToList() is { Count: > 0 } lost
+                ? lost
+                : null,
         });
     }
 }

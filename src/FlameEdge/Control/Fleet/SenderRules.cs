@@ -36,5 +36,6 @@ public sealed record SenderRules
     /// <summary>True where this name may get work: it is no listed controller and no listed operator.</summary>
     public bool MayWork(string name) => !Lists(Controllers, name) && !Lists(Operators, name);
 
-    private static bool Lists(IReadOnlyList<string>? patterns, string name) => patterns?.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false)) == true;
+    private static bool Lists(IReadOnlyList<string>? patterns, string name) =>
+        patterns?.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false)) == true;
 }

@@ -47,7 +47,12 @@ public sealed class ByteBudget
     /// <param name="time">The clock; days are of its local zone.</param>
     /// <param name="counter">Bytes since the process started, both ways; never falls.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    public static async Task<ByteBudget> OpenAsync(IStateStore state, TimeProvider time, Func<long> counter, CancellationToken cancellationToken)
+    public static async Task<ByteBudget> OpenAsync(
+        IStateStore state,
+        TimeProvider time,
+        Func<long> counter,
+        CancellationToken cancellationToken
+    )
     {
         var (day, spent) = Read(await state.ReadAsync(Collection, Key, cancellationToken)) ?? (Today(time), 0);
         return new(state, time, counter, day, spent);
@@ -69,7 +74,10 @@ public sealed class ByteBudget
             _saved = _spent;
         }
 
-        await _state.CommitAsync([new StateChange(Collection, Key, System.Text.Encoding.ASCII.GetBytes($$"""{"day":"{{now.Day}}","bytes":{{now.Spent}}}"""))], cancellationToken);
+        await _state.CommitAsync(
+            [new StateChange(Collection, Key, System.Text.Encoding.ASCII.GetBytes($$"""{"day":"{{now.Day}}","bytes":{{now.Spent}}}"""))],
+            cancellationToken
+        );
     }
 
     private static string Today(TimeProvider time) => time.GetLocalNow().ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
@@ -88,7 +96,7 @@ public sealed class ByteBudget
     private void Count()
     {
         var total = _counter();
-var today = Today(_time);
+        var today = Today(_time);
         var more = Math.Max(0, total - _counted);
         _counted = total;
         _spent = string.CompareOrdinal(today, _day) > 0 ? more : _spent + more;

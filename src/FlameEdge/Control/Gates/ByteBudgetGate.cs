@@ -25,7 +25,10 @@ public sealed class ByteBudgetGate(long dailyBytes, bool isMetered, ByteBudget b
         }
 
         return isMetered && needs > left && !sources.Running().Contains((job.Name, worker.Id))
-            ? new($"bytes a day: needs {Figures.Megabytes(needs)}, {Figures.Megabytes(left)} are left on this metered link; starts tomorrow", IsForGood: false)
+            ? new(
+                $"bytes a day: needs {Figures.Megabytes(needs)}, {Figures.Megabytes(left)} are left on this metered link; starts tomorrow",
+                IsForGood: false
+            )
             : null;
     }
 }

@@ -9,7 +9,8 @@ internal static class Figures
     public static string Megabytes(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e6:0.#} MB");
 
     /// <summary>The number a one-line file of the kernel holds; null where the file is absent, unreadable or holds none (such as <c>max</c>).</summary>
-    public static long? Read(string path) => long.TryParse(Line(path), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value : null;
+    public static long? Read(string path) =>
+        long.TryParse(Line(path), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value : null;
 
     /// <summary>The first line of a small file; null where it cannot be read. Drivers answer with errors of many kinds while a device comes and goes.</summary>
     public static string? Line(string path)

@@ -34,7 +34,10 @@ public sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
 
         var more = isRunning ? 0 : needs;
         return resident + more > limit
-            ? new($"{ReasonStart}{Figures.Megabytes(resident)} in use{(more > 0 ? $" and {Figures.Megabytes(more)} needed" : string.Empty)}, at most {Figures.Megabytes(limit)} here", IsForGood: false)
+            ? new(
+                $"{ReasonStart}{Figures.Megabytes(resident)} in use{(more > 0 ? $" and {Figures.Megabytes(more)} needed" : string.Empty)}, at most {Figures.Megabytes(limit)} here",
+                IsForGood: false
+            )
             : null;
     }
 
@@ -42,8 +45,16 @@ public sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
     {
         try
         {
-            var line = File.ReadLines(Path.Combine(sources.ProcFolder, "self", "status")).FirstOrDefault(line => line.StartsWith("VmRSS:", StringComparison.Ordinal));
-            return long.TryParse(line?[6..].Replace("kB", string.Empty, StringComparison.Ordinal).Trim(), NumberStyles.None, CultureInfo.InvariantCulture, out var kilobytes) ? kilobytes * 1024 : 0;
+            var line = File.ReadLines(Path.Combine(sources.ProcFolder, "self", "status"))
+                .FirstOrDefault(line => line.StartsWith("VmRSS:", StringComparison.Ordinal));
+            return long.TryParse(
+                line?[6..].Replace("kB", string.Empty, StringComparison.Ordinal).Trim(),
+                NumberStyles.None,
+                CultureInfo.InvariantCulture,
+                out var kilobytes
+            )
+                ? kilobytes * 1024
+                : 0;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -17,7 +17,8 @@ public sealed class PowerGate(int leastPercent, GateSources sources) : IWorkGate
         }
 
         // Of several batteries the fullest carries the device.
-        return supplies.Where(IsBattery).Max(supply => Figures.Read(Path.Combine(supply, "capacity"))) is { } charge && charge < leastPercent
+        return
+            supplies.Where(IsBattery).Max(supply => Figures.Read(Path.Combine(supply, "capacity"))) is { } charge && charge < leastPercent
             ? new($"battery: {charge} %, continues from {leastPercent} %", IsForGood: false)
             : null;
     }
@@ -25,5 +26,6 @@ public sealed class PowerGate(int leastPercent, GateSources sources) : IWorkGate
     private static bool IsMainsOnline(string supply) => !IsBattery(supply) && Figures.Read(Path.Combine(supply, "online")) == 1;
 
     // A mouse or a pen has a battery too, which says that it is the device's.
-    private static bool IsBattery(string supply) => Figures.Line(Path.Combine(supply, "type")) == "Battery" && Figures.Line(Path.Combine(supply, "scope")) != "Device";
+    private static bool IsBattery(string supply) =>
+        Figures.Line(Path.Combine(supply, "type")) == "Battery" && Figures.Line(Path.Combine(supply, "scope")) != "Device";
 }

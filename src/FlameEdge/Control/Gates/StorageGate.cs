@@ -26,10 +26,15 @@ public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvid
         var used = UsedBytes();
         if (used + more > limitBytes)
         {
-            return new($"storage: {Figures.Megabytes(used)} in use{(more > 0 ? $" and {Figures.Megabytes(more)} needed" : string.Empty)}, at most {Figures.Megabytes(limitBytes)} here", IsForGood: false);
+            return new(
+                $"storage: {Figures.Megabytes(used)} in use{(more > 0 ? $" and {Figures.Megabytes(more)} needed" : string.Empty)}, at most {Figures.Megabytes(limitBytes)} here",
+                IsForGood: false
+            );
         }
 
-        return FreeBytes() is { } free && more > free ? new($"storage: needs {Figures.Megabytes(more)}, {Figures.Megabytes(free)} free on the disk", IsForGood: false) : null;
+        return FreeBytes() is { } free && more > free
+            ? new($"storage: needs {Figures.Megabytes(more)}, {Figures.Megabytes(free)} free on the disk", IsForGood: false)
+            : null;
     }
 
     private long UsedBytes()
@@ -51,7 +56,12 @@ public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvid
     private static long SizeOf(string folder)
     {
         var bytes = 0L;
-        var options = new EnumerationOptions { RecurseSubdirectories = true, IgnoreInaccessible = true, AttributesToSkip = FileAttributes.ReparsePoint };
+        var options = new EnumerationOptions
+        {
+            RecurseSubdirectories = true,
+            IgnoreInaccessible = true,
+            AttributesToSkip = FileAttributes.ReparsePoint,
+        };
         try
         {
             foreach (var file in new DirectoryInfo(folder).EnumerateFiles("*", options))

@@ -32,13 +32,20 @@ public sealed class TemperatureGate(int limitCelsius, GateSources sources) : IWo
         }
 
         return mustWait
-            ? new(string.Create(CultureInfo.InvariantCulture, $"temperature: {celsius:0.#} °C, limit {limitCelsius} °C; waits until {limitCelsius - HysteresisCelsius:0} °C"), IsForGood: false)
+            ? new(
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"temperature: {celsius:0.#} °C, limit {limitCelsius} °C; waits until {limitCelsius - HysteresisCelsius:0} °C"
+                ),
+                IsForGood: false
+            )
             : null;
     }
 
     private double? Hottest()
     {
-        var degrees = Figures.Folders(Path.Combine(sources.SysFolder, "class", "thermal"))
+        var degrees = Figures
+            .Folders(Path.Combine(sources.SysFolder, "class", "thermal"))
             .Where(folder => Path.GetFileName(folder).StartsWith("thermal_zone", StringComparison.Ordinal))
             .Select(folder => Figures.Read(Path.Combine(folder, "temp")) / 1000.0)
             .Where(celsius => celsius is > LowestCelsius and < HighestCelsius);

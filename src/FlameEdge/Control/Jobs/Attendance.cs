@@ -5,7 +5,8 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Whether enough workers are there for a job's next round.</summary>
 internal sealed class Attendance
 {
-    private const string WaysOut = "The job continues when they are back. If a device does not come back: flame-edge fleet forget or fleet replace, a lower rounds.quorum, or job stop";
+    private const string WaysOut =
+        "The job continues when they are back. If a device does not come back: flame-edge fleet forget or fleet replace, a lower rounds.quorum, or job stop";
     private readonly JobSpec _job;
     private readonly ILookup<(string Channel, string Group, RoleName Role), WorkerRecord> _members;
 
@@ -15,7 +16,10 @@ internal sealed class Attendance
     private Attendance(JobRecord record, JobSpec job)
     {
         _job = job;
-        _members = record.Workers.Where(worker => worker.Agent is not null).SelectMany(worker => worker.Groups, (worker, group) => (Key: (group.Key, group.Value, worker.Role), Worker: worker)).ToLookup(entry => entry.Key, entry => entry.Worker);
+        _members = record
+            .Workers.Where(worker => worker.Agent is not null)
+            .SelectMany(worker => worker.Groups, (worker, group) => (Key: (group.Key, group.Value, worker.Role), Worker: worker))
+            .ToLookup(entry => entry.Key, entry => entry.Worker);
     }
 
     /// <summary>What a round lacks, for people; null where it can go on.</summary>
@@ -45,10 +49,13 @@ internal sealed class Attendance
 
         var (here, all) = Count(below);
         var needed = NeededOf(below, all);
-        return here >= needed ? null : $"{here} of {all} {below.Role}s are online, {needed} {(needed == 1 ? "is" : "are")} needed. {WaysOut}";
+        return here >= needed
+            ? null
+            : $"{here} of {all} {below.Role}s are online, {needed} {(needed == 1 ? "is" : "are")} needed. {WaysOut}";
     }
 
-    private bool IsThere(WorkerRecord worker) => worker.MissingWhy is null && Lower(worker).All(below => below.Role == worker.Role || IsEnough(below));
+    private bool IsThere(WorkerRecord worker) =>
+        worker.MissingWhy is null && Lower(worker).All(below => below.Role == worker.Role || IsEnough(below));
 
     private bool IsEnough(Below below)
     {
@@ -66,19 +73,32 @@ internal sealed class Attendance
     private (int Here, int All) CountAnew(Below below)
     {
         var all = _members[(below.Channel.Name.Value, below.Group, below.Role)].ToList();
-        var ring = below.Above == below.Role ? null : _job.Graph.Channels.FirstOrDefault(channel => channel.Has(below.Role, FunctionTags.RingAllReduce));
+        var ring =
+            below.Above == below.Role
+                ? null
+                : _job.Graph.Channels.FirstOrDefault(channel => channel.Has(below.Role, FunctionTags.RingAllReduce));
         return ring is null
             ? (all.Count(IsThere), all.Count)
-            : (all.Where(IsThere).Select(worker => worker.Groups.GetValueOrDefault(ring.Name.Value)).Distinct().Count(), all.Select(worker => worker.Groups.GetValueOrDefault(ring.Name.Value)).Distinct().Count());
+            : (
+                all.Where(IsThere).Select(worker => worker.Groups.GetValueOrDefault(ring.Name.Value)).Distinct().Count(),
+                all.Select(worker => worker.Groups.GetValueOrDefault(ring.Name.Value)).Distinct().Count()
+            );
     }
 
     private int NeededOf(Below below, int all) =>
-        _job.Graph.Roles.First(role => role.Name == below.Above).Program == Programs.AsynchronousAggregator ? Math.Min(1, all)
-        : _job.Rounds.QuorumOf(below.Channel.Selector is { Kind: not SelectorSpec.All, Count: > 0 and var count } ? Math.Min(count, all) : all);
+        _job.Graph.Roles.First(role => role.Name == below.Above).Program == Programs.AsynchronousAggregator
+            ? Math.Min(1, all)
+            : _job.Rounds.QuorumOf(
+                below.Channel.Selector is { Kind: not SelectorSpec.All, Count: > 0 and var count } ? Math.Min(count, all) : all
+            );
 
-    private IEnumerable<Below> Lower(WorkerRecord worker) => _job.Graph.Channels
-        .Where(channel => worker.Groups.ContainsKey(channel.Name.Value) && (channel.Has(worker.Role, FunctionTags.Distribute) || channel.Has(worker.Role, FunctionTags.RingAllReduce)))
-        .Select(channel => new Below(channel, worker.Groups[channel.Name.Value], channel.OtherThan(worker.Role), worker.Role));
+    private IEnumerable<Below> Lower(WorkerRecord worker) =>
+        _job
+            .Graph.Channels.Where(channel =>
+                worker.Groups.ContainsKey(channel.Name.Value)
+                && (channel.Has(worker.Role, FunctionTags.Distribute) || channel.Has(worker.Role, FunctionTags.RingAllReduce))
+            )
+            .Select(channel => new Below(channel, worker.Groups[channel.Name.Value], channel.OtherThan(worker.Role), worker.Role));
 
     private sealed record Below(ChannelSpec Channel, string Group, RoleName Role, RoleName Above);
 }

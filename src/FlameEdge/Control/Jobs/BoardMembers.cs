@@ -15,26 +15,38 @@ internal static class BoardMembers
     public static (List<JoinedDataset> Joined, List<string> LeftOut) Of(JobRecord record, IReadOnlyList<string> patterns, FleetView fleet)
     {
         var isLive = JobText.IsLive(record.Text);
-        var joined = record.Joined.Select(dataset => Marked(dataset, record, fleet))
+        var joined = record
+            .Joined.Select(dataset => Marked(dataset, record, fleet))
             .Where(dataset => !HasLeft(dataset, record, fleet, isLive))
             .ToList();
-        var names = new DatasetNames(JobText.OwnDatasets(record.Text).Concat(record.UsedNames).Concat(record.Joined.Select(dataset => dataset.Id)));
+        var names = new DatasetNames(
+            JobText.OwnDatasets(record.Text).Concat(record.UsedNames).Concat(record.Joined.Select(dataset => dataset.Id))
+        );
         var births = fleet.Agents.Where(agent => agent.IsCandidate).Select(agent => agent.Birth!); // not null: it is a candidate
         return Join(joined, names, patterns, isLive, births);
     }
 
     /// <summary>Adds what agents have on board.</summary>
     public static (List<JoinedDataset> Joined, List<string> LeftOut) Join(
-        List<JoinedDataset> joined, DatasetNames names, IReadOnlyList<string> patterns, bool isLive, IEnumerable<AgentBirth> agents)
+        List<JoinedDataset> joined,
+        DatasetNames names,
+        IReadOnlyList<string> patterns,
+        bool isLive,
+        IEnumerable<AgentBirth> agents
+    )
     {
         var known = joined.Select(dataset => (dataset.Agent, dataset.Name)).ToHashSet();
         List<string> leftOut = [];
-        var found = agents.SelectMany(birth => birth.DatasetsFor(isLive), static (birth, dataset) => (Birth: birth, Dataset: dataset))
+        var found = agents
+            .SelectMany(birth => birth.DatasetsFor(isLive), static (birth, dataset) => (Birth: birth, Dataset: dataset))
             .Where(entry => !known.Contains((entry.Birth.Agent, entry.Dataset.Name)) && IsWanted(entry.Dataset.Name, patterns));
 
         // Agents of the first release come first: they need the plain name.
-        foreach (var (birth, dataset) in found.OrderBy(static entry => entry.Birth.Supports.Contains(DatasetNames.Support))
-            .ThenBy(static entry => entry.Birth.Agent, StringComparer.Ordinal))
+        foreach (
+            var (birth, dataset) in found
+                .OrderBy(static entry => entry.Birth.Supports.Contains(DatasetNames.Support))
+                .ThenBy(static entry => entry.Birth.Agent, StringComparer.Ordinal)
+        )
         {
             if (names.For(dataset.Name, birth) is { } id)
             {
@@ -50,12 +62,14 @@ internal static class BoardMembers
     }
 
     /// <summary>A line on agents that are left out; null for none.</summary>
-    public static string? Warning(List<string> leftOut) => leftOut switch
-    {
-        [] => null,
-        [var one] => $"{one} runs version 0.1.0 of the agent, which needs a dataset name of its own: update it, or rename the dataset",
-        [var first, ..] => $"{first} and {leftOut.Count - 1} more run version 0.1.0 of the agent, which needs dataset names of its own: update them, or rename the datasets",
-    };
+    public static string? Warning(List<string> leftOut) =>
+        leftOut switch
+        {
+            [] => null,
+            [var one] => $"{one} runs version 0.1.0 of the agent, which needs a dataset name of its own: update it, or rename the dataset",
+            [var first, ..] =>
+                $"{first} and {leftOut.Count - 1} more run version 0.1.0 of the agent, which needs dataset names of its own: update them, or rename the datasets",
+        };
 
     private static bool IsWanted(string dataset, IReadOnlyList<string> patterns) =>
         SafeName.IsSafe(dataset) && patterns.Any(pattern => NamePattern.Matches(pattern, dataset));
@@ -80,7 +94,9 @@ internal static class BoardMembers
             return !agent.IsUp || record.Round > round || !record.HasRun || record.Phase != JobPhase.Running;
         }
 
-        return agent.IsUp && agent.Birth is { } birth && birth.DatasetCount <= birth.Datasets.Count
+        return agent.IsUp
+            && agent.Birth is { } birth
+            && birth.DatasetCount <= birth.Datasets.Count
             && birth.DatasetsFor(isLive).All(known => known.Name != dataset.Name);
     }
 }

@@ -38,10 +38,12 @@ internal sealed class BrokerEcho(ControllerParts parts)
     /// <summary>Takes an event of the controller's own topic.</summary>
     public void Take(ReadOnlySpan<byte> json)
     {
-        if (_sentAt is { } sentAt
+        if (
+            _sentAt is { } sentAt
             && FleetJson.Read(json, FleetJson.Default.JsonObject) is { } echo
             && echo["session"]?.ToString() == parts.Options.Session
-            && echo["echo"]?.ToString() == Number)
+            && echo["echo"]?.ToString() == Number
+        )
         {
             parts.Core.Fleet.Echoed(sentAt);
             _sentAt = null;

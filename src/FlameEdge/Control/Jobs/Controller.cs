@@ -23,7 +23,8 @@ public sealed class Controller(
     IStateStore state,
     ControllerOptions options,
     TimeProvider time,
-    ILogger<Controller> logger)
+    ILogger<Controller> logger
+)
 {
     private readonly ControllerInbox _inbox = new(time);
     private readonly ControllerCore _core = new(options);
@@ -36,7 +37,11 @@ public sealed class Controller(
     public long Dropped => _core.Intake.Ignored.Total;
 
     /// <summary>The rights of senders, read at every notice. By default a sender is what its messages claim.</summary>
-    public Func<SenderRules> Senders { get => _core.Rules; init => _core.Rules = value; }
+    public Func<SenderRules> Senders
+    {
+        get => _core.Rules;
+        init => _core.Rules = value;
+    }
 
     /// <summary>Deletes what a retired device has left at the broker; by default its notices of the fleet.</summary>
     public Func<AgentId, CancellationToken, Task>? TakeDownAsync { get; init; }

@@ -28,8 +28,9 @@ internal sealed class ControllerContent : IAsyncDisposable
         _maker = parts.MakeModel is { } make ? new(_blobs, make) : null;
 
         // A channel's pump must not wait. The next checkpoint makes up for a dropped note.
-        _channels = new(
-            backend, _blobs, parts.Options, parts.Time, (job, agent, note) => parts.Inbox.PostOrDrop(_ => Offer(job, agent, note)));
+        _channels = new(backend, _blobs, parts.Options, parts.Time, (job, agent, note) =>
+            parts.Inbox.PostOrDrop(_ => Offer(job, agent, note))
+        );
     }
 
     /// <summary>Stores the content that a review has made.</summary>

@@ -152,16 +152,19 @@ internal sealed class ControllerCore
     }
 
     /// <summary>The content that is still in use.</summary>
-    public IReadOnlySet<string> Used() => _jobs.Values.SelectMany(life => life.Record.Files.Values
-            .Concat(life.Record.Checkpoints.Select(checkpoint => checkpoint.Hash))
-            .Concat(life.Record.Workers.Select(worker => worker.Checkpoint).OfType<string>())
-            .Concat(life.Record.Pages?.Hashes() ?? [])
-            .Concat(life.Record.Models)
-            .Concat(life.Record.PinnedModels ?? [])
-            .Concat(life.Record.Runs?.Content ?? [])
-            .Append(life.Record.Document ?? ""))
-        .Concat(Requests.Awaited.SelectMany(submission => submission.Wish.Files?.Values ?? []))
-        .ToHashSet(StringComparer.Ordinal);
+    public IReadOnlySet<string> Used() =>
+        _jobs
+            .Values.SelectMany(life =>
+                life.Record.Files.Values.Concat(life.Record.Checkpoints.Select(checkpoint => checkpoint.Hash))
+                    .Concat(life.Record.Workers.Select(worker => worker.Checkpoint).OfType<string>())
+                    .Concat(life.Record.Pages?.Hashes() ?? [])
+                    .Concat(life.Record.Models)
+                    .Concat(life.Record.PinnedModels ?? [])
+                    .Concat(life.Record.Runs?.Content ?? [])
+                    .Append(life.Record.Document ?? "")
+            )
+            .Concat(Requests.Awaited.SelectMany(submission => submission.Wish.Files?.Values ?? []))
+            .ToHashSet(StringComparer.Ordinal);
 
     /// <summary>The agents on each job's <c>spec</c> channel: those that work on it, submit it, or use its models.</summary>
     public IReadOnlyDictionary<string, HashSet<string>> Desks()
@@ -189,8 +192,12 @@ internal sealed class ControllerCore
     public ILookup<string, TaskJob> Tasks(Moment now)
     {
         var own = _jobs.Values.SelectMany(life => life.Tasks.ByAgent(Fleet, now));
-        var foreign = Fleet.Agents.Where(static agent => agent.Foreign.Count > 0).SelectMany(
-            agent => agent.Foreign.Where(work => !_jobs.ContainsKey(work.Job)), (agent, work) => (Agent: agent.Name, Task: work));
+        var foreign = Fleet
+            .Agents.Where(static agent => agent.Foreign.Count > 0)
+            .SelectMany(
+                agent => agent.Foreign.Where(work => !_jobs.ContainsKey(work.Job)),
+                (agent, work) => (Agent: agent.Name, Task: work)
+            );
         return own.Concat(foreign).ToLookup(static entry => entry.Agent, static entry => entry.Task, StringComparer.Ordinal);
     }
 
@@ -252,7 +259,8 @@ internal sealed class ControllerCore
             {
                 effects.Warnings.Add(
                     $"agent '{agent.Name}' counts as lost: it is connected, but sends no metrics. Check its access rights at the broker, "
-                    + $"and that a bridge, if there is one, forwards fleet/{agent.Name}/metrics");
+                        + $"and that a bridge, if there is one, forwards fleet/{agent.Name}/metrics"
+                );
             }
         }
 

@@ -60,9 +60,11 @@ internal sealed class ControllerInbox(TimeProvider time)
     {
         var start = Now.Own;
         var known = News;
-        await (dueIn is { } due
-            ? Deadline.TryAsync(due < s_longestWait ? due : s_longestWait, time, WaitAsync, cancellationToken)
-            : WaitAsync(cancellationToken));
+        await (
+            dueIn is { } due
+                ? Deadline.TryAsync(due < s_longestWait ? due : s_longestWait, time, WaitAsync, cancellationToken)
+                : WaitAsync(cancellationToken)
+        );
         await RunUntilAsync(start + (dueIn < pace.Quiet ? dueIn.Value : pace.Quiet), () => News > known, cancellationToken);
         await RunUntilAsync(start + pace.Least, static () => false, cancellationToken);
         while (RunNext())

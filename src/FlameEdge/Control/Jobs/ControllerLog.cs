@@ -9,7 +9,9 @@ internal sealed partial class ControllerLog(ILogger logger)
     public partial void LogStarted(string name, long epoch, int jobs);
 
     [LoggerMessage(
-        LogLevel.Warning, "controller '{Name}' uses epoch {Epoch}, because an agent followed a higher one and no other controller uses it")]
+        LogLevel.Warning,
+        "controller '{Name}' uses epoch {Epoch}, because an agent followed a higher one and no other controller uses it"
+    )]
     public partial void LogClaimed(string name, long epoch);
 
     [LoggerMessage(LogLevel.Information, "controller '{Name}' stands by, and takes over after {Seconds} s without an active controller")]

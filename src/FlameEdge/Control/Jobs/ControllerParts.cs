@@ -14,7 +14,8 @@ internal sealed record ControllerParts(
     IStateStore State,
     ControllerOptions Options,
     TimeProvider Time,
-    ILogger Logger)
+    ILogger Logger
+)
 {
     public Outbox Outbox { get; } = new(Bulletin);
 
@@ -33,13 +34,14 @@ internal sealed record ControllerParts(
     public ILiveBoard? Live { get; init; }
 
     /// <summary>What the controller posts of itself.</summary>
-    public ControllerBirth Birth() => new()
-    {
-        Controller = Options.Name,
-        Epoch = Core.Epoch,
-        Session = Options.Session,
-        Version = Options.Version,
-    };
+    public ControllerBirth Birth() =>
+        new()
+        {
+            Controller = Options.Name,
+            Epoch = Core.Epoch,
+            Session = Options.Session,
+            Version = Options.Version,
+        };
 
     /// <summary>One of the controller's own topics.</summary>
     public BulletinTopic OwnTopic(BulletinKind kind) => BulletinTopic.OfFleet(new AgentId(Options.Name), kind);

@@ -12,21 +12,22 @@ internal sealed class ControllerWork(ControllerParts parts, CancellationToken ca
     public void StartVital(Func<CancellationToken, Task> work) => _tasks.Add(work);
 
     /// <summary>Starts work whose failure is logged with its name.</summary>
-    public void Start(string name, Func<CancellationToken, Task> work) => _named[name] = _tasks.Start(async token =>
-    {
-        try
+    public void Start(string name, Func<CancellationToken, Task> work) =>
+        _named[name] = _tasks.Start(async token =>
         {
-            await work(token);
-        }
-        catch (Exception error) when (error is not OperationCanceledException)
-        {
-            parts.Log.LogFailed(name, error);
-        }
-        catch (OperationCanceledException)
-        {
-            // The controller stops, or the job's channel was closed.
-        }
-    });
+            try
+            {
+                await work(token);
+            }
+            catch (Exception error) when (error is not OperationCanceledException)
+            {
+                parts.Log.LogFailed(name, error);
+            }
+            catch (OperationCanceledException)
+            {
+                // The controller stops, or the job's channel was closed.
+            }
+        });
 
     /// <summary>True while the latest work of this name runs.</summary>
     public bool IsRunning(string name) => _named.GetValueOrDefault(name) is { IsCompleted: false };

@@ -11,7 +11,9 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
 {
     public void Move(JobSpec job, FleetView fleet, FleetLoad load, Moment now)
     {
-        foreach (var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null } && worker.Phase != WorkPhase.Done))
+        foreach (
+            var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null } && worker.Phase != WorkPhase.Done)
+        )
         {
             var from = worker.Agent!; // not null: just asked
             if (fleet.Find(from) is not { IsUp: true } agent || !agent.IsDraining || places.Reading.IsBound(worker))
@@ -24,7 +26,18 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
             var choice = load.Choose(record.Job, job, worker);
             if (choice.Agent is { } to && worker.IsLeaving && agent.HasGivenUp(record.Job, record.Generation, worker.Id))
             {
-                happened.Add(new JobEvent { Event = "move", Generation = record.Generation, Worker = worker.Id, From = from, To = to, Attempt = worker.Attempt + 1, Why = $"{from} is drained" });
+                happened.Add(
+                    new JobEvent
+                    {
+                        Event = "move",
+                        Generation = record.Generation,
+                        Worker = worker.Id,
+                        From = from,
+                        To = to,
+                        Attempt = worker.Attempt + 1,
+                        Why = $"{from} is drained",
+                    }
+                );
                 worker.IsLeaving = false;
                 places.Begin(worker, to, fleet, now);
             }

@@ -35,13 +35,14 @@ internal sealed class EpochClaims
     }
 
     /// <summary>Claims the next epoch.</summary>
-    public void Claim() => Epoch = Highest = _remembered = Math.Min(Math.Min(Highest, _remembered + LargestStep), NoticeValues.Largest - 1) + 1;
+    public void Claim() =>
+        Epoch = Highest = _remembered = Math.Min(Math.Min(Highest, _remembered + LargestStep), NoticeValues.Largest - 1) + 1;
 
     /// <summary>A controller claims an epoch, or has given work with it.</summary>
     public void See(long epoch, string by)
     {
         Highest = Math.Max(Highest, epoch);
-Proven = Math.Max(Proven, epoch);
+        Proven = Math.Max(Proven, epoch);
         if (Epoch > 0 && epoch > Epoch)
         {
             Superseded ??= $"{by} has taken over with epoch {epoch}, this controller has {Epoch}; it stops without changing anything";
@@ -49,7 +50,8 @@ Proven = Math.Max(Proven, epoch);
     }
 
     /// <summary>Another run claims the same epoch and has the greater name.</summary>
-    public void Yield(string to) => Superseded ??= $"{to} took epoch {Epoch} at the same time, and its name comes later in the alphabet; this controller stops";
+    public void Yield(string to) =>
+        Superseded ??= $"{to} took epoch {Epoch} at the same time, and its name comes later in the alphabet; this controller stops";
 
     /// <summary>Another sender names an epoch. That ends nobody: a higher one is looked up at <paramref name="source"/>, where only controllers write.</summary>
     public void Hear(long epoch, BulletinTopic source)
@@ -71,7 +73,7 @@ Proven = Math.Max(Proven, epoch);
         }
 
         _rumour = null;
-_checkedAt = now;
+        _checkedAt = now;
         return source;
     }
 }

@@ -19,22 +19,37 @@ public static class Fitness
     internal static List<string> Shortfalls(RoleNeeds wanted, AgentBirth agent, long forModels)
     {
         var role = wanted.Role;
-var needs = wanted.Role.Needs;
-var limits = agent.Limits;
-var training = wanted.Training;
+        var needs = wanted.Role.Needs;
+        var limits = agent.Limits;
+        var training = wanted.Training;
         string?[] found =
         [
             AtLeast("memory", needs.MemoryBytes, MemoryOf(agent), Megabytes) ?? OfModel(wanted.LeastMemory, forModels),
             AtLeast("storage", needs.StorageBytes, limits.StorageBytes ?? agent.Hardware.FreeStorageBytes, Megabytes),
-            AtLeast("threads", Math.Max(needs.Threads ?? 0, role.IsDataConsumer ? training.Threads : 0), limits.Threads ?? agent.Hardware.Cores, Plain),
+            AtLeast(
+                "threads",
+                Math.Max(needs.Threads ?? 0, role.IsDataConsumer ? training.Threads : 0),
+                limits.Threads ?? agent.Hardware.Cores,
+                Plain
+            ),
             AtLeast("bytes a day", needs.DailyBytes, limits.DailyBytes ?? long.MaxValue, Megabytes),
-            needs.Architecture is { } architecture && architecture != agent.Hardware.Architecture ? $"architecture: needs {architecture}, is {agent.Hardware.Architecture}" : null,
+            needs.Architecture is { } architecture && architecture != agent.Hardware.Architecture
+                ? $"architecture: needs {architecture}, is {agent.Hardware.Architecture}"
+                : null,
             needs.Power is { } power && limits.Power is { } has && power != has ? $"power: needs {power}, has {has}" : null,
-            training.Runtime is { } runtime && !agent.Runtimes.ContainsKey(runtime) ? $"runtime: needs {runtime}, has {string.Join(", ", agent.Runtimes.Keys)}" : null,
-            role.IsDataConsumer && training.BatchSize is { } batch && batch > limits.LargestBatch ? $"batch: needs {batch}, at most {limits.LargestBatch}" : null,
+            training.Runtime is { } runtime && !agent.Runtimes.ContainsKey(runtime)
+                ? $"runtime: needs {runtime}, has {string.Join(", ", agent.Runtimes.Keys)}"
+                : null,
+            role.IsDataConsumer && training.BatchSize is { } batch && batch > limits.LargestBatch
+                ? $"batch: needs {batch}, at most {limits.LargestBatch}"
+                : null,
             agent.Programs.Contains(role.Program) ? null : $"program: needs {role.Program}, has {string.Join(", ", agent.Programs)}",
             .. wanted.Kinds.Where(kind => agent.Kinds?.Contains(kind.Id) != true).Select(kind => $"program: needs the {kind.Title}"),
-            .. needs.Labels.Select(label => agent.Labels.GetValueOrDefault(label.Key) == label.Value ? null : $"label {label.Key}: needs {label.Value}, is {agent.Labels.GetValueOrDefault(label.Key) ?? "not set"}"),
+            .. needs.Labels.Select(label =>
+                agent.Labels.GetValueOrDefault(label.Key) == label.Value
+                    ? null
+                    : $"label {label.Key}: needs {label.Value}, is {agent.Labels.GetValueOrDefault(label.Key) ?? "not set"}"
+            ),
         ];
         return [.. found.OfType<string>()];
     }
@@ -43,7 +58,9 @@ var training = wanted.Training;
     internal static string? ShortfallOfFile(long bytes, AgentBirth agent) => OfModel(bytes, MemoryOf(agent));
 
     private static string? OfModel(long least, long available) =>
-        least > available ? $"memory: the model needs at least {Megabytes(least)} (make it smaller, or take a device with more), has {Megabytes(Math.Max(0, available))}" : null;
+        least > available
+            ? $"memory: the model needs at least {Megabytes(least)} (make it smaller, or take a device with more), has {Megabytes(Math.Max(0, available))}"
+            : null;
 
     private static string? AtLeast(string what, long? needed, long available, Func<long, string> text) =>
         needed is { } figure && figure > available ? $"{what}: needs {text(figure)}, has {text(available)}" : null;

@@ -7,7 +7,14 @@ using FlameEdge.Control.Jobs;
 namespace FlameEdge.Control.Fleet;
 
 /// <summary>JSON of everything agents, controllers and operators tell each other, generated ahead of time. Unknown fields are ignored, and what has a field twice is refused: readers would take different ones.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, AllowDuplicateProperties = false, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    AllowDuplicateProperties = false,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true
+)]
 [JsonSerializable(typeof(AgentBirth))]
 [JsonSerializable(typeof(AgentState))]
 [JsonSerializable(typeof(AgentTask))]
@@ -32,8 +39,7 @@ public sealed partial class FleetJson : JsonSerializerContext
 
     /// <summary>The value in <paramref name="json"/>, as another program has sent it; null where it is none, or holds what cannot be: null in a list or map, numbers below 0 or beyond 2^53.</summary>
     public static T? Read<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
-        where T : class =>
-        ReadStored(json, type) is { } value && NoticeValues.CanBe(value, type) ? value : null;
+        where T : class => ReadStored(json, type) is { } value && NoticeValues.CanBe(value, type) ? value : null;
 
     /// <summary>The value in <paramref name="json"/>, as this program has stored it; null where it is none.</summary>
     internal static T? ReadStored<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
@@ -60,8 +66,10 @@ public sealed partial class FleetJson : JsonSerializerContext
     {
         while (reader.Read())
         {
-            if (reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName
-                && (reader.ValueIsEscaped || !Utf8.IsValid(reader.ValueSpan)))
+            if (
+                reader.TokenType is JsonTokenType.String or JsonTokenType.PropertyName
+                && (reader.ValueIsEscaped || !Utf8.IsValid(reader.ValueSpan))
+            )
             {
                 _ = reader.GetString();
             }

@@ -79,14 +79,19 @@ internal sealed class FleetListener
         }
     }
 
-    private ValueTask PostAsync(Bulletin notice, CancellationToken cancellationToken) => notice.Topic switch
-    {
-        { Job: null, Kind: BulletinKind.Metrics, Agent: { } agent } =>
-            _parts.Inbox.PostQuietAsync(now => TakeHeartbeat(agent, notice, now), cancellationToken),
-        { Job: null, Kind: BulletinKind.State or BulletinKind.Task, Agent: { } agent } =>
-            _parts.Inbox.PostQuietAsync(now => TakeFrequent(agent, notice, now), cancellationToken),
-        _ => _parts.Inbox.PostAsync(now => Take(notice, now), cancellationToken),
-    };
+    private ValueTask PostAsync(Bulletin notice, CancellationToken cancellationToken) =>
+        notice.Topic switch
+        {
+            { Job: null, Kind: BulletinKind.Metrics, Agent: { } agent } => _parts.Inbox.PostQuietAsync(
+                now => TakeHeartbeat(agent, notice, now),
+                cancellationToken
+            ),
+            { Job: null, Kind: BulletinKind.State or BulletinKind.Task, Agent: { } agent } => _parts.Inbox.PostQuietAsync(
+                now => TakeFrequent(agent, notice, now),
+                cancellationToken
+            ),
+            _ => _parts.Inbox.PostAsync(now => Take(notice, now), cancellationToken),
+        };
 
     private async Task WatchAsync(BulletinTopic topic, CancellationToken cancellationToken)
     {
@@ -125,7 +130,8 @@ internal sealed class FleetListener
         {
             _parts.Log.LogWarning(
                 $"what agents report on their models cannot be read, so the trial of a new model ends after a week: {exception.Message}. "
-                + "Write the access rights again with `flame-edge topology acl`");
+                    + "Write the access rights again with `flame-edge topology acl`"
+            );
         }
     }
 
@@ -139,8 +145,10 @@ internal sealed class FleetListener
         if (notice.Topic == StandbyTopics.Active)
         {
             Core.Controllers.IsPaired = true;
-            Core.NamedEpoch = FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerBirth) is { } named
-                && named.Controller == _parts.Options.Name ? named.Epoch : 0;
+            Core.NamedEpoch =
+                FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerBirth) is { } named && named.Controller == _parts.Options.Name
+                    ? named.Epoch
+                    : 0;
         }
         else if (notice.Topic == _parts.OwnTopic(BulletinKind.Event))
         {
@@ -167,7 +175,7 @@ internal sealed class FleetListener
     {
         var agent = Core.Fleet.Find(name.Value);
         var state = agent?.State;
-var foreign = agent?.Foreign;
+        var foreign = agent?.Foreign;
         Core.Intake.Take(notice, now);
         if (agent is null || agent.HasNewsSince(state) || !ReferenceEquals(agent.Foreign, foreign) || Core.Claims.Superseded is not null)
         {
@@ -227,9 +235,11 @@ var foreign = agent?.Foreign;
     // Each connection of the controller has a higher number than the one before.
     private void TakeOwnSign(ReadOnlySpan<byte> json, Moment now)
     {
-        if (PresenceJson.ReadAlive(json) is not { State: AliveNote.Online } sign
+        if (
+            PresenceJson.ReadAlive(json) is not { State: AliveNote.Online } sign
             || sign.Session != _parts.Options.Session
-            || sign.Connection <= _connection)
+            || sign.Connection <= _connection
+        )
         {
             return;
         }

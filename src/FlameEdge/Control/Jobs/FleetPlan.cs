@@ -26,13 +26,15 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
             if (choice.Agent is { } agent)
             {
                 var needs = placer.NeedsOf(worker.Role);
-                placer.Load(agent, offer => offer with
-                {
-                    Workers = offer.Workers + 1,
-                    MemoryTaken = offer.MemoryTaken + (needs.Role.Needs.MemoryBytes ?? 0),
-                    MemoryOfJob = offer.MemoryOfJob + needs.LeastMemory,
-                    StorageTaken = offer.StorageTaken + (needs.Role.Needs.StorageBytes ?? 0),
-                });
+                placer.Load(agent, offer =>
+                    offer with
+                    {
+                        Workers = offer.Workers + 1,
+                        MemoryTaken = offer.MemoryTaken + (needs.Role.Needs.MemoryBytes ?? 0),
+                        MemoryOfJob = offer.MemoryOfJob + needs.LeastMemory,
+                        StorageTaken = offer.StorageTaken + (needs.Role.Needs.StorageBytes ?? 0),
+                    }
+                );
             }
         }
 
@@ -47,29 +49,40 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
         }
 
         var length = DeclaredModel.Of(model, input, classes).Layout.Length;
-        return plan.Job.Graph.Channels.Where(channel => (channel.Backend ?? plan.Job.Backend) == "mqtt").Sum(channel => RingOf(plan, channel.Pair.First) == channel ? RingBytes(channel) : TreeBytes(channel));
+        return plan
+            .Job.Graph.Channels.Where(channel => (channel.Backend ?? plan.Job.Backend) == "mqtt")
+            .Sum(channel => RingOf(plan, channel.Pair.First) == channel ? RingBytes(channel) : TreeBytes(channel));
 
         // Down the model goes once to a group of a channel, and from the broker to each of its members; an update goes up from each and to one. A ring has one voice.
         long TreeBytes(ChannelSpec channel)
         {
-            var links = plan.Workers.Where(worker => channel.Has(worker.Role, FunctionTags.Upload) && worker.Groups.ContainsKey(channel.Name))
-                .Select(worker => RingOf(plan, worker.Role) is { } ring ? $"ring {worker.Groups[ring.Name]}" : worker.Id.Value).Distinct(StringComparer.Ordinal).Count();
+            var links = plan
+                .Workers.Where(worker => channel.Has(worker.Role, FunctionTags.Upload) && worker.Groups.ContainsKey(channel.Name))
+                .Select(worker => RingOf(plan, worker.Role) is { } ring ? $"ring {worker.Groups[ring.Name]}" : worker.Id.Value)
+                .Distinct(StringComparer.Ordinal)
+                .Count();
             return (BytesIn(channel.DownCodec) * (links + channel.Groups.Count)) + (BytesIn(channel.UpCodec) * 2L * links);
         }
 
         // Of n members each sends 2 (n - 1) parts of a sum, each an n-th of the model; below an aggregator all but one are handed the model besides. What is sent is delivered.
         long RingBytes(ChannelSpec channel)
         {
-            var handed = plan.Job.Graph.Channels.Any(other => other.Has(channel.Pair.First, FunctionTags.Fetch)) ? 2 * BytesIn(CodecSpec.Plain) : 0;
-            return plan.Workers.Where(worker => worker.Groups.ContainsKey(channel.Name)).GroupBy(worker => worker.Groups[channel.Name])
+            var handed = plan.Job.Graph.Channels.Any(other => other.Has(channel.Pair.First, FunctionTags.Fetch))
+                ? 2 * BytesIn(CodecSpec.Plain)
+                : 0;
+            return plan
+                .Workers.Where(worker => worker.Groups.ContainsKey(channel.Name))
+                .GroupBy(worker => worker.Groups[channel.Name])
                 .Sum(group => (group.Count() - 1L) * ((4L * sizeof(float) * length) + (4L * group.Count() * HeadBytes) + handed));
         }
 
         // A format that only other programs have counts as if nothing were made smaller.
-        long BytesIn(CodecSpec codec) => Codecs.Of(codec.Own is { Create: null } ? codec with { Own = null } : codec).LargestBytesOf(length) + HeadBytes;
+        long BytesIn(CodecSpec codec) =>
+            Codecs.Of(codec.Own is { Create: null } ? codec with { Own = null } : codec).LargestBytesOf(length) + HeadBytes;
     }
 
-    private static ChannelSpec? RingOf(JobPlan plan, RoleName role) => plan.Job.Graph.Channels.FirstOrDefault(channel => channel.Has(role, FunctionTags.RingAllReduce));
+    private static ChannelSpec? RingOf(JobPlan plan, RoleName role) =>
+        plan.Job.Graph.Channels.FirstOrDefault(channel => channel.Has(role, FunctionTags.RingAllReduce));
 }
 
 /// <summary>A worker and the agent it would run on.</summary>

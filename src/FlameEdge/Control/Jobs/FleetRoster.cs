@@ -24,11 +24,12 @@ internal sealed class FleetRoster(FleetView fleet, IReadOnlyDictionary<string, J
     }
 
     /// <summary>What is stored.</summary>
-    public ControllerMemory ToMemory(long epoch) => new(epoch, [.. _drained.Order(StringComparer.Ordinal)])
-    {
-        Forgotten = Retired.Names.Count > 0 ? [.. Retired.Names] : null,
-        Replaced = _replaced.Count > 0 ? _replaced : null,
-    };
+    public ControllerMemory ToMemory(long epoch) =>
+        new(epoch, [.. _drained.Order(StringComparer.Ordinal)])
+        {
+            Forgotten = Retired.Names.Count > 0 ? [.. Retired.Names] : null,
+            Replaced = _replaced.Count > 0 ? _replaced : null,
+        };
 
     /// <summary>Sets the agents that get no new work.</summary>
     public void Drain(IEnumerable<string> agents)

@@ -21,7 +21,10 @@ internal static class FleetRounds
     public static JsonElement AddTo(JsonElement text, JobSpec job)
     {
         // Sites that borrow from each other bound their requests by these.
-        if (job.Graph.Channels.Any(channel => channel.FunctionTags.Values.Any(tags => tags.Contains(FunctionTags.Exchange))) || JsonObject.Create(text) is not { } changed)
+        if (
+            job.Graph.Channels.Any(channel => channel.FunctionTags.Values.Any(tags => tags.Contains(FunctionTags.Exchange)))
+            || JsonObject.Create(text) is not { } changed
+        )
         {
             return text;
         }

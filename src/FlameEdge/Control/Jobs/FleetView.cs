@@ -59,8 +59,8 @@ internal sealed class FleetView(TimeSpan grace)
     /// <summary>The agents that announce a dataset of this name.</summary>
     public IEnumerable<SeenAgent> Holders(string dataset)
     {
-        _holders ??= _agents.Values
-            .SelectMany(static agent => agent.Birth?.Datasets ?? [], static (agent, known) => (known.Name, Agent: agent))
+        _holders ??= _agents
+            .Values.SelectMany(static agent => agent.Birth?.Datasets ?? [], static (agent, known) => (known.Name, Agent: agent))
             .ToLookup(static entry => entry.Name, static entry => entry.Agent, StringComparer.Ordinal);
         return _holders[dataset];
     }
@@ -77,8 +77,8 @@ internal sealed class FleetView(TimeSpan grace)
         if (note.State == AliveNote.Online)
         {
             agent.LostSince = null;
-agent.HeardAt = now;
-agent.IsSilent = false;
+            agent.HeardAt = now;
+            agent.IsSilent = false;
         }
         else if (agent is { Birth: null, State: null, Foreign.Count: 0 })
         {
@@ -104,7 +104,7 @@ agent.IsSilent = false;
         if (agent.IsSilent || agent.Alive is { State: AliveNote.Online })
         {
             agent.LostSince = null;
-agent.IsSilent = false;
+            agent.IsSilent = false;
         }
     }
 
@@ -139,7 +139,7 @@ agent.IsSilent = false;
         else
         {
             agent.LostSince = now;
-agent.IsSilent = true;
+            agent.IsSilent = true;
         }
 
         return agent.IsSilent;
@@ -170,8 +170,8 @@ agent.IsSilent = true;
         foreach (var agent in _agents.Values)
         {
             agent.LostSince = agent.Alive is { State: not AliveNote.Online } ? now : now + grace;
-agent.HeardAt = null;
-agent.IsSilent = false;
+            agent.HeardAt = null;
+            agent.IsSilent = false;
         }
     }
 

@@ -19,7 +19,8 @@ internal sealed class IgnoredNotices
     {
         Total++;
         FlameEdgeMeter.Drop("no effect");
-        var key = _entries.Count < MostPairs || _entries.ContainsKey((sender, why)) ? (sender, why) : ("others", "too many senders to list");
+        var key =
+            _entries.Count < MostPairs || _entries.ContainsKey((sender, why)) ? (sender, why) : ("others", "too many senders to list");
         var entry = _entries.TryGetValue(key, out var known) ? known : _entries[key] = new();
         entry.Count++;
     }
@@ -27,10 +28,14 @@ internal sealed class IgnoredNotices
     /// <summary>What is to be reported now, with the number of such notices so far.</summary>
     public IEnumerable<(string Sender, string Why, long Count)> TakeDue(TimeSpan now)
     {
-        foreach (var ((sender, why), entry) in _entries.Where(pair => pair.Value.Count > pair.Value.Reported && (pair.Value.At is not { } at || now - at >= s_pause)))
+        foreach (
+            var ((sender, why), entry) in _entries.Where(pair =>
+                pair.Value.Count > pair.Value.Reported && (pair.Value.At is not { } at || now - at >= s_pause)
+            )
+        )
         {
             entry.Reported = entry.Count;
-entry.At = now;
+            entry.At = now;
             yield return (sender, why, entry.Count);
         }
     }

@@ -15,14 +15,21 @@ namespace FlameEdge.Control.Jobs;
 /// <param name="options">Names and bounds.</param>
 /// <param name="time">The clock of bounds.</param>
 /// <param name="noted">Hears of checkpoints: the job, the agent, the note.</param>
-internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blobs, ControllerOptions options, TimeProvider time, Action<string, string, CheckpointNote> noted) : IAsyncDisposable
+internal sealed class JobContentChannels(
+    IChannelBackend backend,
+    IBlobStore blobs,
+    ControllerOptions options,
+    TimeProvider time,
+    Action<string, string, CheckpointNote> noted
+) : IAsyncDisposable
 {
     // The last content of each agent and job: the next snapshot differs little from it.
     private readonly ConcurrentDictionary<(string Job, string Agent), string> _last = [];
 
     // Fetches read this while the controller's loop changes it.
-    private readonly ConcurrentDictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> _exchanges =
-        new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, (ContentExchange Exchange, HashSet<string> Agents)> _exchanges = new(
+        StringComparer.Ordinal
+    );
 
     private readonly ConcurrentDictionary<string, JobSlices?> _slices = new(StringComparer.Ordinal);
 
@@ -47,7 +54,10 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
 
             if (open.Exchange?.Placed is { } placed)
             {
-                await placed.PlaceAsync(agents.Select(agent => new AgentId(agent)).ToDictionary(ContentEndpoint.WorkerOf, agent => agent), cancellationToken);
+                await placed.PlaceAsync(
+                    agents.Select(agent => new AgentId(agent)).ToDictionary(ContentEndpoint.WorkerOf, agent => agent),
+                    cancellationToken
+                );
                 _exchanges[job] = (open.Exchange, agents);
             }
             else
@@ -78,7 +88,12 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
         using var former = _last.TryGetValue((job, agent), out var name) ? await blobs.OpenAsync(name, cancellationToken) : null;
         var known = former is null ? null : new KnownContent(name!, former.Bytes);
         var content = await open.Exchange.FetchAsync(
-            ContentEndpoint.WorkerOf(new AgentId(agent)), hash, known, options.FetchTimeout, cancellationToken);
+            ContentEndpoint.WorkerOf(new AgentId(agent)),
+            hash,
+            known,
+            options.FetchTimeout,
+            cancellationToken
+        );
         _last[(job, agent)] = await blobs.PutAsync(content, cancellationToken);
     }
 
@@ -93,10 +108,19 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
     private async Task<ContentExchange> JoinAsync(string job, HashSet<string> agents, long epoch, CancellationToken cancellationToken)
     {
         // Epochs only grow, so the channel's members tell this controller from the one before.
-        var endpoint = ContentEndpoint.OfController(new JobId(job), new AgentId(options.Name), agents.Select(agent => new AgentId(agent)), epoch);
+        var endpoint = ContentEndpoint.OfController(
+            new JobId(job),
+            new AgentId(options.Name),
+            agents.Select(agent => new AgentId(agent)),
+            epoch
+        );
         var channel = await backend.OpenAsync(endpoint, cancellationToken);
         var exchange = new ContentExchange(
-            channel, time, (hash, token) => FindAsync(job, hash, token), (worker, note) => Told(job, worker, note));
+            channel,
+            time,
+            (hash, token) => FindAsync(job, hash, token),
+            (worker, note) => Told(job, worker, note)
+        );
         await exchange.JoinAsync(cancellationToken);
         return exchange;
     }
@@ -127,7 +151,10 @@ internal sealed class JobContentChannels(IChannelBackend backend, IBlobStore blo
 
     private void Told(string job, WorkerId worker, ReadOnlyMemory<byte> note)
     {
-        if (FleetJson.Read(note.Span, FleetJson.Default.CheckpointNote) is { Round: >= 0, Hash.Length: 64 } checkpoint && checkpoint.Hash.All(char.IsAsciiHexDigitLower))
+        if (
+            FleetJson.Read(note.Span, FleetJson.Default.CheckpointNote) is { Round: >= 0, Hash.Length: 64 } checkpoint
+            && checkpoint.Hash.All(char.IsAsciiHexDigitLower)
+        )
         {
             noted(job, worker.Value[..Math.Max(0, worker.Value.LastIndexOf('_'))], checkpoint);
         }

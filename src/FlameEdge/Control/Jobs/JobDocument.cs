@@ -23,7 +23,11 @@ public sealed record JobDocument
     public required IReadOnlyList<PlacedWorker> Workers { get; init; }
 
     /// <summary>SHA-256 of the files that the job names.</summary>
-    public IReadOnlyDictionary<string, string> Files { get; init => field = value ?? new Dictionary<string, string>(StringComparer.Ordinal); } = new Dictionary<string, string>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, string> Files
+    {
+        get;
+        init => field = value ?? new Dictionary<string, string>(StringComparer.Ordinal);
+    } = new Dictionary<string, string>(StringComparer.Ordinal);
 
     /// <summary>Names of datasets on their devices, if the job uses other names.</summary>
     public IReadOnlyDictionary<string, string>? OnBoard { get; init; }
@@ -38,15 +42,22 @@ public sealed record JobDocument
 /// <param name="Dataset">Its dataset.</param>
 /// <param name="Groups">Its group on each channel.</param>
 /// <param name="Attempt">Number of this placement of the worker.</param>
-public sealed record PlacedWorker(string Id, string Agent, [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] string? Dataset, IReadOnlyDictionary<string, string> Groups, int Attempt)
+public sealed record PlacedWorker(
+    string Id,
+    string Agent,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.Never)] string? Dataset,
+    IReadOnlyDictionary<string, string> Groups,
+    int Attempt
+)
 {
     /// <summary>The worker as roles know it.</summary>
-    public WorkerPlan ToPlan() => new()
-    {
-        Id = new WorkerId(Id),
-        Role = new RoleName(Id[..Math.Max(0, Id.LastIndexOf('_'))]),
-        Dataset = Dataset is null ? null : new DatasetId(Dataset),
-        Agent = new AgentId(Agent),
-        Groups = Groups.ToDictionary(group => new ChannelName(group.Key), group => new GroupName(group.Value)),
-    };
+    public WorkerPlan ToPlan() =>
+        new()
+        {
+            Id = new WorkerId(Id),
+            Role = new RoleName(Id[..Math.Max(0, Id.LastIndexOf('_'))]),
+            Dataset = Dataset is null ? null : new DatasetId(Dataset),
+            Agent = new AgentId(Agent),
+            Groups = Groups.ToDictionary(group => new ChannelName(group.Key), group => new GroupName(group.Value)),
+        };
 }

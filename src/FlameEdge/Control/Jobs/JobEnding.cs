@@ -57,9 +57,11 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         {
             End(JobPhase.Failed, JobReasons.WithUnplaced("no round had a quorum", record), now);
         }
-        else if (record is { HasLearned: false, Document: not null }
+        else if (
+            record is { HasLearned: false, Document: not null }
             && (HasNoPlacedLearner || Tops.Any(top => top.Agent is null))
-            && IsPast(terms.Patience, now, effects))
+            && IsPast(terms.Patience, now, effects)
+        )
         {
             End(JobPhase.Failed, JobReasons.WithUnplaced($"nothing was learned within fleet.patience ({terms.Patience:g})", record), now);
         }
@@ -81,7 +83,8 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
     }
 
     // The aggregator knows most about its model. If it is of an earlier release or its report is lost, the scores must do.
-    private IReadOnlyList<string> Doubts() => Report is { State: "completed", Reason: { Length: > 0 } reason } ? [reason]
+    private IReadOnlyList<string> Doubts() =>
+        Report is { State: "completed", Reason: { Length: > 0 } reason } ? [reason]
         : Reading.Job is { } job && !ModelDoubts.IsJudged(job) ? []
         : ModelDoubts.Of(record.EvaluationRows, record.Matrix, record.Numbers);
 

@@ -86,8 +86,10 @@ internal sealed class JobLife
         {
             // After a restart the retained round may arrive later than the retained state.
             Ending.Report = report;
-            Record.Importance = report.Importance?.Where(static one => one is { Feature: not null, Share: >= 0 and <= 1 })
-                .Take(FeatureShare.MostPosted).ToList();
+            Record.Importance = report
+                .Importance?.Where(static one => one is { Feature: not null, Share: >= 0 and <= 1 })
+                .Take(FeatureShare.MostPosted)
+                .ToList();
         }
 
         Record.Round = Math.Max(Record.Round, Possible(report.Round));
@@ -176,7 +178,15 @@ internal sealed class JobLife
 
         if (_progress.Update(fleet, now, effects))
         {
-            _happened.Add(new() { Event = "phase", Generation = Record.Generation, State = Record.Phase, Why = Record.Reason });
+            _happened.Add(
+                new()
+                {
+                    Event = "phase",
+                    Generation = Record.Generation,
+                    State = Record.Phase,
+                    Why = Record.Reason,
+                }
+            );
         }
     }
 
@@ -188,9 +198,9 @@ internal sealed class JobLife
             if (fleet.Find(agent)?.ReportOf(Record.Job, Record.Generation, worker) is not { } report)
             {
                 if (fleet.Find(agent)?.Refusal is { } refusal)
-{
-worker.Why = $"{agent}: {refusal}";
-}
+                {
+                    worker.Why = $"{agent}: {refusal}";
+                }
 
                 continue;
             }

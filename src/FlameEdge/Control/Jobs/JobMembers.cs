@@ -38,8 +38,9 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
         var workers = record.Workers.Where(worker => worker.Agent == agent).ToList();
         record.UsedNames.AddRange(record.Joined.Where(dataset => dataset.Agent == agent).Select(dataset => dataset.Id));
         var removed = record.Joined.RemoveAll(dataset => dataset.Agent == agent);
-        removed += record.OnBoard.RemoveAll(dataset => workers.Exists(worker => worker.Dataset == dataset.Name)
-            && !fleet.Holders(dataset.Name).Any(other => other.Name != agent));
+        removed += record.OnBoard.RemoveAll(dataset =>
+            workers.Exists(worker => worker.Dataset == dataset.Name) && !fleet.Holders(dataset.Name).Any(other => other.Name != agent)
+        );
         _hasLostData |= removed > 0;
         foreach (var worker in workers)
         {
@@ -54,9 +55,12 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
         var own = record.Joined.Where(dataset => dataset.Agent == agent).Select(dataset => dataset.Name).ToHashSet(StringComparer.Ordinal);
         bool IsDoubled(JoinedDataset dataset) => dataset.Agent == former && own.Contains(dataset.Name);
         record.UsedNames.AddRange(record.Joined.Where(IsDoubled).Select(dataset => dataset.Id));
-        record.Joined = [.. record.Joined
-            .Where(dataset => !IsDoubled(dataset))
-            .Select(dataset => dataset.Agent == former ? dataset with { Agent = agent, LeavesAfter = null } : dataset)];
+        record.Joined =
+        [
+            .. record
+                .Joined.Where(dataset => !IsDoubled(dataset))
+                .Select(dataset => dataset.Agent == former ? dataset with { Agent = agent, LeavesAfter = null } : dataset),
+        ];
         record.Replaced[former] = agent;
         record.Replaced.Remove(agent);
         Refresh();
@@ -110,5 +114,12 @@ internal sealed class JobMembers(JobRecord record, IReadOnlyList<string> pattern
     }
 
     private JobEvent Event(string what, WorkerRecord worker, string why) =>
-        new() { Event = what, Generation = record.Generation, Worker = worker.Id, From = worker.Agent, Why = why };
+        new()
+        {
+            Event = what,
+            Generation = record.Generation,
+            Worker = worker.Id,
+            From = worker.Agent,
+            Why = why,
+        };
 }

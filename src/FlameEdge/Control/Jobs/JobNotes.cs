@@ -9,8 +9,8 @@ internal static class JobNotes
 {
     // A retained notice holds 4 KiB, and letters of other scripts take up to three bytes each.
     private const int LongestReason = 700;
-    private static readonly Dictionary<WorkPhase, string> s_phaseNames =
-        Enum.GetValues<WorkPhase>().ToDictionary(static phase => phase, static phase => phase.ToString().ToLowerInvariant());
+    private static readonly Dictionary<WorkPhase, string> s_phaseNames = Enum.GetValues<WorkPhase>()
+        .ToDictionary(static phase => phase, static phase => phase.ToString().ToLowerInvariant());
 
     public static JobStatus Status(JobLife life, string controller, long epoch)
     {
@@ -30,14 +30,19 @@ internal static class JobNotes
                 Matrix = record.Matrix,
                 Numbers = record.Numbers,
                 Importance = record.Importance,
-                Workers = new SortedDictionary<string, int>(record.Workers.CountBy(PhaseOf, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal), StringComparer.Ordinal),
+                Workers = new SortedDictionary<string, int>(
+                    record.Workers.CountBy(PhaseOf, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal),
+                    StringComparer.Ordinal
+                ),
                 Missing = life.IsOver ? null : MissingWorkers.Listed(record),
-                MissingCount = !life.IsOver && record.Workers.Count(worker => worker.MissingWhy is not null) is > 0 and var missing ? missing : null,
+                MissingCount =
+                    !life.IsOver && record.Workers.Count(worker => worker.MissingWhy is not null) is > 0 and var missing ? missing : null,
                 Controller = controller,
                 Epoch = epoch,
                 Request = record.Request,
             },
-            life);
+            life
+        );
     }
 
     public static JobSummary Summary(JobLife life)
@@ -49,7 +54,10 @@ internal static class JobNotes
             Title = life.Job?.Title is { Length: <= 200 } title ? title : record.Job,
             Generation = record.Generation,
             Rounds = life.Job?.Rounds.Count ?? 0,
-            Workers = new SortedDictionary<string, int>(record.Workers.CountBy(worker => worker.Role.Value, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal), StringComparer.Ordinal),
+            Workers = new SortedDictionary<string, int>(
+                record.Workers.CountBy(worker => worker.Role.Value, StringComparer.Ordinal).ToDictionary(StringComparer.Ordinal),
+                StringComparer.Ordinal
+            ),
             Document = record.Document,
             Revision = record.Revision,
             Checkpoint = record.Checkpoints is [var newest, ..] ? newest.Hash : record.Runs?.Start?.Checkpoint, // People can fetch a model at any time.

@@ -29,16 +29,17 @@ internal sealed class JobProgress(JobRecord record, WorkerPlaces places, JobMemb
         worker.Phase is WorkPhase.Running or WorkPhase.Waiting or WorkPhase.Done or WorkPhase.Failed
         || worker is { Agent: null, Refused.Count: > 0 };
 
-    private JobPhase PhaseNow(FleetView fleet, Moment now, bool isShort) => record switch
-    {
-        { Outcome: JobPhase.Stopped } when !ending.IsQuiet(fleet, now) => JobPhase.Stopping,
-        { Outcome: { } outcome } => outcome,
-        { Wish: DesiredState.Pause } => JobPhase.Paused,
-        { Document: null } => JobPhase.Waiting,
-        _ when isShort => JobPhase.Waiting,
-        { HasRun: true } => JobPhase.Running,
-        _ => JobPhase.Deploying,
-    };
+    private JobPhase PhaseNow(FleetView fleet, Moment now, bool isShort) =>
+        record switch
+        {
+            { Outcome: JobPhase.Stopped } when !ending.IsQuiet(fleet, now) => JobPhase.Stopping,
+            { Outcome: { } outcome } => outcome,
+            { Wish: DesiredState.Pause } => JobPhase.Paused,
+            { Document: null } => JobPhase.Waiting,
+            _ when isShort => JobPhase.Waiting,
+            { HasRun: true } => JobPhase.Running,
+            _ => JobPhase.Deploying,
+        };
 
     private string? WorkerReasons()
     {

@@ -24,7 +24,10 @@ internal sealed class JobReading
             Job = JobText.OnDevices(JobText.Read(Filled, problems), joined, record.Replaced);
         }
 
-        Fault = isEmpty ? $"no agent has a dataset {string.Join(" or ", patterns)} on board" : problems.All.Count > 0 ? problems.All[0].ToString() : null;
+        Fault =
+            isEmpty ? $"no agent has a dataset {string.Join(" or ", patterns)} on board"
+            : problems.All.Count > 0 ? problems.All[0].ToString()
+            : null;
         Terms = (isEmpty ? JobText.Read(record.Text, new()) : Job)?.Fleet ?? new();
         _tops.UnionWith(Job?.Graph.Roles.Select(role => role.Name).Where(role => Placement.IsTop(Job, role)) ?? []);
     }
@@ -42,7 +45,8 @@ internal sealed class JobReading
     public FleetSpec Terms { get; }
 
     /// <summary>True for a worker whose data are on one device alone.</summary>
-    public bool IsBound(WorkerRecord worker) => worker.Dataset is { } dataset && Job?.Datasets.GetValueOrDefault(new(dataset))?.NameOnDevice is not null;
+    public bool IsBound(WorkerRecord worker) =>
+        worker.Dataset is { } dataset && Job?.Datasets.GetValueOrDefault(new(dataset))?.NameOnDevice is not null;
 
     /// <summary>True for a top aggregator.</summary>
     public bool IsTop(WorkerRecord worker) => _tops.Contains(worker.Role);
@@ -51,9 +55,8 @@ internal sealed class JobReading
     public bool IsLearner(WorkerRecord worker) => worker.Dataset is not null && !IsTop(worker);
 
     /// <summary>What a worker's role needs; null if the job cannot be run.</summary>
-    public RoleNeeds? NeedsOf(WorkerRecord worker) => _needs.TryGetValue(worker.Role, out var known)
-        ? known
-        : _needs[worker.Role] = NeedsOf(worker.Role);
+    public RoleNeeds? NeedsOf(WorkerRecord worker) =>
+        _needs.TryGetValue(worker.Role, out var known) ? known : _needs[worker.Role] = NeedsOf(worker.Role);
 
     private RoleNeeds? NeedsOf(RoleName name) =>
         Job?.Graph.Roles.FirstOrDefault(role => role.Name == name) is { } role ? new(Job, role) : null;

@@ -10,19 +10,33 @@ internal static class JobReasons
     public static string WithUnplaced(string reason, JobRecord record) => With(reason, Unplaced(record));
 
     /// <summary>A reason, followed by all workers that took no part at the end and why.</summary>
-    public static string WithMissing(string reason, JobRecord record) => With(reason, Unplaced(record).Concat(MissingWorkers.AtEnd(record)));
+    public static string WithMissing(string reason, JobRecord record) =>
+        With(reason, Unplaced(record).Concat(MissingWorkers.AtEnd(record)));
 
     /// <summary>Workers with their reasons; equal reasons are named once.</summary>
     public static string Sentences(IEnumerable<(string Worker, string Why)> found)
     {
-        var whys = found.GroupBy(entry => entry.Why, StringComparer.Ordinal)
-            .Select(group => $"{string.Join(", ", group.Take(MostWorkers).Select(entry => entry.Worker))}{(group.Count() > MostWorkers ? $" and {group.Count() - MostWorkers} more" : "")}: {group.Key}");
+        var whys = found
+            .GroupBy(entry => entry.Why, StringComparer.Ordinal)
+            .Select(group =>
+                $"{string.Join(", ", group.Take(MostWorkers).Select(entry => entry.Worker))}{(group.Count() > MostWorkers ? $" and {group.Count() - MostWorkers} more" : "")}: {group.Key}"
+            );
         var text = string.Join("; ", whys);
         return text.Length <= Longest ? text : $"{text[..Longest]}…";
     }
 
-    private static string With(string reason, IEnumerable<(string Worker, string Why)> found) => Sentences(found) is { Length: > 0 } sentences ? $"{reason}; {sentences}" : reason;
+    private static string With(string reason, IEnumerable<(string Worker, string Why)> found) =>
+        Sentences(found) is { Length: > 0 } sentences ? $"{reason}; {sentences}" : reason;
 
-    private static IEnumerable<(string Worker, string Why)> Unplaced(JobRecord record) => record.Workers.Where(worker => worker.Agent is null)
-        .Select(worker => (worker.Id, worker.Refused.Count > 0 ? Placement.Grouped(worker.Refused.Select(refusal => (refusal.Value, refusal.Key))) : worker.Why ?? "no agent took it"));
+    private static IEnumerable<(string Worker, string Why)> Unplaced(JobRecord record) =>
+        record
+            .Workers.Where(worker => worker.Agent is null)
+            .Select(worker =>
+                (
+                    worker.Id,
+                    worker.Refused.Count > 0
+                        ? Placement.Grouped(worker.Refused.Select(refusal => (refusal.Value, refusal.Key)))
+                        : worker.Why ?? "no agent took it"
+                )
+            );
 }

@@ -8,7 +8,11 @@ namespace FlameEdge.Control.Jobs;
 
 /// <summary>Accepts or refuses what operators request for jobs: to run, change, pause, stop or delete them.</summary>
 internal sealed class JobRequests(
-    ControllerCore core, SortedDictionary<string, JobLife> jobs, PostedNotices posted, ControllerOptions options)
+    ControllerCore core,
+    SortedDictionary<string, JobLife> jobs,
+    PostedNotices posted,
+    ControllerOptions options
+)
 {
     private readonly Dictionary<string, Submission> _awaited = new(StringComparer.Ordinal);
     private int _generations;
@@ -78,7 +82,15 @@ internal sealed class JobRequests(
         jobs[record.Job] = new JobLife(record, options);
         posted.Answered(record.Job);
         posted.Happened(
-            record.Job, new() { Event = "phase", Generation = record.Generation, State = JobPhase.Submitted, Request = record.Request });
+            record.Job,
+            new()
+            {
+                Event = "phase",
+                Generation = record.Generation,
+                State = JobPhase.Submitted,
+                Request = record.Request,
+            }
+        );
     }
 
     /// <summary>Removes a job from the agents' tasks and from the broker.</summary>
@@ -99,7 +111,8 @@ internal sealed class JobRequests(
     {
         // An agent that was renamed is listed twice, and only one of both is up.
         var agents = core.Fleet.Agents;
-        var onBoard = agents.OrderByDescending(agent => agent.IsUp)
+        var onBoard = agents
+            .OrderByDescending(agent => agent.IsUp)
             .SelectMany(agent => agent.Birth?.Datasets ?? [])
             .DistinctBy(dataset => dataset.Name);
         var kinds = agents.SelectMany(agent => SubmissionChecks.KindsOf(agent.Birth)).Distinct();
@@ -140,20 +153,22 @@ internal sealed class JobRequests(
             ForgetForeign(job);
         }
 
-        Begin(new JobRecord
-        {
-            Job = job,
-            Generation = NewGeneration(job),
-            Request = request.Request,
-            Text = text.Clone(),
-            Files = files.ToDictionary(StringComparer.Ordinal),
-            Submitted = now.World,
-            IsByDevice = true,
-            Models = known?.Record.Models ?? [],
-            PinnedModels = known?.Record.PinnedModels,
-            LeftModels = known?.Record.LeftModels ?? [],
-            Runs = NextRun.RunsAfter(known?.Record, text),
-        });
+        Begin(
+            new JobRecord
+            {
+                Job = job,
+                Generation = NewGeneration(job),
+                Request = request.Request,
+                Text = text.Clone(),
+                Files = files.ToDictionary(StringComparer.Ordinal),
+                Submitted = now.World,
+                IsByDevice = true,
+                Models = known?.Record.Models ?? [],
+                PinnedModels = known?.Record.PinnedModels,
+                LeftModels = known?.Record.LeftModels ?? [],
+                Runs = NextRun.RunsAfter(known?.Record, text),
+            }
+        );
     }
 
     private void Turn(JobLife life, DesiredState state, DesiredJob request)

@@ -44,7 +44,11 @@ public sealed record JobStatus
     public IReadOnlyList<FeatureShare>? Importance { get; init; }
 
     /// <summary>Number of workers by phase; <c>unplaced</c> if no agent has them.</summary>
-    public IReadOnlyDictionary<string, int> Workers { get; init => field = value ?? new Dictionary<string, int>(StringComparer.Ordinal); } = new Dictionary<string, int>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, int> Workers
+    {
+        get;
+        init => field = value ?? new Dictionary<string, int>(StringComparer.Ordinal);
+    } = new Dictionary<string, int>(StringComparer.Ordinal);
 
     /// <summary>Workers that do nothing at present, at most ten. Those that are missing for longest come first.</summary>
     public IReadOnlyList<MissingWorker>? Missing { get; init; }
@@ -95,7 +99,12 @@ public sealed record JobStatus
 /// <param name="Since">Time since when it is missing.</param>
 /// <param name="Why"><c>lost</c>: its device is away. <c>failed</c>: it ended with an error and is tried again. <c>waiting</c>: its device holds it back. <c>refused</c>, <c>unplaced</c>: no device takes it.</param>
 /// <param name="Agent">Its device.</param>
-public sealed record MissingWorker(string Worker, [property: JsonConverter(typeof(UtcSeconds))] DateTimeOffset Since, string Why, string? Agent = null)
+public sealed record MissingWorker(
+    string Worker,
+    [property: JsonConverter(typeof(UtcSeconds))] DateTimeOffset Since,
+    string Why,
+    string? Agent = null
+)
 {
     /// <summary>What the agent reported about it.</summary>
     public string? Reason { get; init; }

@@ -11,10 +11,15 @@ internal static class JobStatusText
         var brief = status with { Missing = status.Missing?.Select(worker => worker with { Reason = null }).ToList() };
         var bare = brief with { Matrix = null, FormerNumbers = null, Importance = null };
         var named = bare with { Missing = brief.Missing?.Take(3).ToList() };
-        var shortest = bare with { Missing = null, Trial = bare.Trial is { } trial ? trial with { Agents = [] } : null, RefusedModel = null, Workers = new Dictionary<string, int>(StringComparer.Ordinal) };
+        var shortest = bare with
+        {
+            Missing = null,
+            Trial = bare.Trial is { } trial ? trial with { Agents = [] } : null,
+            RefusedModel = null,
+            Workers = new Dictionary<string, int>(StringComparer.Ordinal),
+        };
         var unscored = shortest with { Numbers = null }; // Eight columns may have long names.
-        return RetainedForm.FirstThatFits(
-        [
+        return RetainedForm.FirstThatFits([
             () => Json(status),
             () => Json(brief),
             () => Json(brief with { Matrix = brief.Matrix?.WithoutCounts() }),
@@ -23,7 +28,9 @@ internal static class JobStatusText
             () => Json(named),
             () => Json(shortest),
             () => Json(unscored),
-            .. RetainedForm.WithShorterTexts(cut => Json(unscored with { Reason = cut(status.Reason), Refusal = cut(status.Refusal), Request = cut(status.Request) })),
+            .. RetainedForm.WithShorterTexts(cut =>
+                Json(unscored with { Reason = cut(status.Reason), Refusal = cut(status.Refusal), Request = cut(status.Request) })
+            ),
         ]);
     }
 

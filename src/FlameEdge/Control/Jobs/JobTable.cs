@@ -12,15 +12,23 @@ internal static class JobTable
     /// <summary>Fits the record's workers to the job: who is new is added, who is no longer in it is returned.</summary>
     public static IReadOnlyList<WorkerRecord> Fit(JobRecord record, JobSpec job)
     {
-        var known = record.Workers.GroupBy(worker => KeyOf(worker.Role, worker.Dataset, worker.Groups), StringComparer.Ordinal)
+        var known = record
+            .Workers.GroupBy(worker => KeyOf(worker.Role, worker.Dataset, worker.Groups), StringComparer.Ordinal)
             .ToDictionary(alike => alike.Key, alike => new Queue<WorkerRecord>(alike), StringComparer.Ordinal);
         var fitted = new List<WorkerRecord>();
         foreach (var plan in Expansion.Expand(job).Workers)
         {
             var groups = plan.Groups.ToDictionary(group => group.Key.Value, group => group.Value.Value, StringComparer.Ordinal);
-            fitted.Add(known.TryGetValue(KeyOf(plan.Role, plan.Dataset?.Value, groups), out var alike) && alike.TryDequeue(out var worker)
-                ? worker
-                : new WorkerRecord { Id = Next(record, plan.Role).Value, Dataset = plan.Dataset?.Value, Groups = groups });
+            fitted.Add(
+                known.TryGetValue(KeyOf(plan.Role, plan.Dataset?.Value, groups), out var alike) && alike.TryDequeue(out var worker)
+                    ? worker
+                    : new WorkerRecord
+                    {
+                        Id = Next(record, plan.Role).Value,
+                        Dataset = plan.Dataset?.Value,
+                        Groups = groups,
+                    }
+            );
         }
 
         List<WorkerRecord> left = [.. record.Workers.Except(fitted)];
@@ -38,12 +46,18 @@ internal static class JobTable
                 Generation = record.Generation,
                 Revision = revision,
                 Text = NextRun.TextForAgents(filled),
-                Workers = [.. record.Workers.Where(worker => worker.Agent is not null).Select(worker => new PlacedWorker(worker.Id, worker.Agent!, worker.Dataset, worker.Groups, worker.Attempt))], // not null: just asked
+                Workers =
+                [
+                    .. record
+                        .Workers.Where(worker => worker.Agent is not null)
+                        .Select(worker => new PlacedWorker(worker.Id, worker.Agent!, worker.Dataset, worker.Groups, worker.Attempt)),
+                ], // not null: just asked
                 Files = record.Files,
                 Start = record.Runs?.Start?.Checkpoint,
                 OnBoard = OnBoard(record),
             },
-            FleetJson.Default.JobDocument);
+            FleetJson.Default.JobDocument
+        );
         return (content, Convert.ToHexStringLower(SHA256.HashData(content)));
     }
 

@@ -22,9 +22,10 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
 
         // Workers of a job that names its features and classes send no reports, so only the controller sees an older agent.
         var hasOlderAgent = record.Workers.Any(worker =>
-            worker.Agent is { } agent && fleet.Find(agent)?.Birth?.Supports.Contains(DataRules.Support) == false);
-        return record.Workers
-            .Where(worker => worker is { Agent: not null, Attempt: > 0 })
+            worker.Agent is { } agent && fleet.Find(agent)?.Birth?.Supports.Contains(DataRules.Support) == false
+        );
+        return record
+            .Workers.Where(worker => worker is { Agent: not null, Attempt: > 0 })
             .Where(worker => !(IsOver && (worker.RetryAt is not null || worker.Phase == WorkPhase.Done)))
             .Select(worker => (Agent: worker.Agent!, Worker: worker is { RetryAt: null, IsLeaving: false } ? worker : null))
             .Concat(Refusers(fleet).Select(agent => (Agent: agent, Worker: (WorkerRecord?)null)))
@@ -36,17 +37,22 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
     }
 
     /// <summary>Agents that have refused a trainer and may take it again. They keep its state, such as its spent privacy budget.</summary>
-    public IEnumerable<string> Refusers(FleetView fleet) => IsOver ? [] : record.Workers
-        .Where(worker => worker is { Agent: null, Attempt: > 0 } && places.Reading.IsLearner(worker))
-        .SelectMany(worker => worker.Refused.Keys)
-        .Distinct(StringComparer.Ordinal)
-        .Where(agent => fleet.Find(agent) is { IsDraining: false });
+    public IEnumerable<string> Refusers(FleetView fleet) =>
+        IsOver
+            ? []
+            : record
+                .Workers.Where(worker => worker is { Agent: null, Attempt: > 0 } && places.Reading.IsLearner(worker))
+                .SelectMany(worker => worker.Refused.Keys)
+                .Distinct(StringComparer.Ordinal)
+                .Where(agent => fleet.Find(agent) is { IsDraining: false });
 
     private static bool Lists(TaskJob task, List<WorkerRecord> workers) =>
-        task.Workers.Count == workers.Count && workers.TrueForAll(worker =>
+        task.Workers.Count == workers.Count
+        && workers.TrueForAll(worker =>
             task.Workers.GetValueOrDefault(worker.Id, -1) == worker.Attempt
             && task.Leased.Contains(worker.Id) == worker.LeaseSeconds.HasValue
-            && task.Checkpoints?.GetValueOrDefault(worker.Id) == worker.Checkpoint);
+            && task.Checkpoints?.GetValueOrDefault(worker.Id) == worker.Checkpoint
+        );
 
     // The part that the agent already has is returned as the same object, so its task is not written again to compare it.
     private TaskJob TaskFor(SeenAgent? agent, List<WorkerRecord> workers, string document, DesiredWork desired, bool hasOlderAgent) =>
@@ -61,7 +67,8 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
     private TaskJob TaskOf(List<WorkerRecord> workers, string document, DesiredWork desired, bool hasOlderAgent)
     {
         var attempts = workers.ToDictionary(worker => worker.Id, worker => worker.Attempt, StringComparer.Ordinal);
-        var checkpoints = workers.Where(worker => worker.Checkpoint is not null)
+        var checkpoints = workers
+            .Where(worker => worker.Checkpoint is not null)
             .ToDictionary(worker => worker.Id, worker => worker.Checkpoint!, StringComparer.Ordinal);
         var leased = workers.Where(worker => worker.LeaseSeconds is not null).Select(worker => worker.Id);
         return new()
@@ -79,11 +86,12 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
     }
 
     // A job without a desired state is left out of the tasks.
-    private DesiredWork? Desired(FleetView fleet, Moment now) => record.Outcome switch
-    {
-        null => record.Wish == DesiredState.Pause ? DesiredWork.Pause : DesiredWork.Run,
-        JobPhase.Completed when now.World - record.OverSince < options.EndGrace => DesiredWork.Run,
-        JobPhase.Stopped when !ending.IsQuiet(fleet, now) => DesiredWork.Pause,
-        _ => null,
-    };
+    private DesiredWork? Desired(FleetView fleet, Moment now) =>
+        record.Outcome switch
+        {
+            null => record.Wish == DesiredState.Pause ? DesiredWork.Pause : DesiredWork.Run,
+            JobPhase.Completed when now.World - record.OverSince < options.EndGrace => DesiredWork.Run,
+            JobPhase.Stopped when !ending.IsQuiet(fleet, now) => DesiredWork.Pause,
+            _ => null,
+        };
 }

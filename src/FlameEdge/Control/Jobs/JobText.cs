@@ -25,7 +25,13 @@ internal static class JobText
 
     /// <summary>The patterns of its <c>onBoard</c> entries.</summary>
     public static IReadOnlyList<string> Patterns(JsonElement text) =>
-        [.. (JsonObject.Create(text)?["datasets"] as JsonArray)?.OfType<JsonObject>().Select(entry => entry["onBoard"]?.ToString()).OfType<string>() ?? []];
+        [
+            .. (JsonObject.Create(text)?["datasets"] as JsonArray)
+                ?.OfType<JsonObject>()
+                .Select(entry => entry["onBoard"]?.ToString())
+                .OfType<string>()
+                ?? [],
+        ];
 
     /// <summary>True for a Canoe job on live data.</summary>
     public static bool IsLive(JsonElement text) =>
@@ -37,7 +43,12 @@ internal static class JobText
 
     /// <summary>The names of its other datasets.</summary>
     public static IEnumerable<string> OwnDatasets(JsonElement text) =>
-        (JsonObject.Create(text)?["datasets"] as JsonArray)?.OfType<JsonObject>().Where(entry => entry["onBoard"] is null).Select(entry => entry["name"]?.ToString()).OfType<string>() ?? [];
+        (JsonObject.Create(text)?["datasets"] as JsonArray)
+            ?.OfType<JsonObject>()
+            .Where(entry => entry["onBoard"] is null)
+            .Select(entry => entry["name"]?.ToString())
+            .OfType<string>()
+        ?? [];
 
     /// <summary>The problems of a text, whoever is there: a pattern nobody has data for yet is tried with an example.</summary>
     public static JobSpec? Check(JsonElement text, IReadOnlyList<DatasetOnBoard> onBoard, SpecProblems problems)
@@ -45,11 +56,18 @@ internal static class JobText
         // First as it was written, for what is wrong with the patterns themselves; what only their labels lack is no mistake.
         var labels = Labels(text).ToDictionary(label => label, _ => "any", StringComparer.Ordinal);
         var patterns = Patterns(text);
-        var examples = patterns.Where(pattern => !onBoard.Any(dataset => NamePattern.Matches(pattern, dataset.Name)))
+        var examples = patterns
+            .Where(pattern => !onBoard.Any(dataset => NamePattern.Matches(pattern, dataset.Name)))
             .Select(pattern => new DatasetOnBoard(pattern.Replace('*', 'x'), null, labels));
         var names = new DatasetNames(OwnDatasets(text));
-        var joined = onBoard.Concat(examples).Select(dataset => new JoinedDataset(names.For(dataset.Name, "device", canChange: true)!, dataset.Name, null, dataset.Labels)).ToList(); // not null: it can change
-        return Read(patterns.Count == 0 || patterns.Any(pattern => !NamePattern.IsOne(pattern)) ? text : WithoutQuorum(Fill(text, joined)), problems);
+        var joined = onBoard
+            .Concat(examples)
+            .Select(dataset => new JoinedDataset(names.For(dataset.Name, "device", canChange: true)!, dataset.Name, null, dataset.Labels))
+            .ToList(); // not null: it can change
+        return Read(
+            patterns.Count == 0 || patterns.Any(pattern => !NamePattern.IsOne(pattern)) ? text : WithoutQuorum(Fill(text, joined)),
+            problems
+        );
     }
 
     /// <summary>The same job with every <c>onBoard</c> entry replaced by the datasets it stands for, in the order given. An entry that stands for none is left out.</summary>
@@ -103,12 +121,25 @@ internal static class JobText
     public static JobSpec? OnDevices(JobSpec? job, IReadOnlyList<JoinedDataset> joined, IReadOnlyDictionary<string, string> replaced)
     {
         var devices = joined.ToDictionary(dataset => new DatasetId(dataset.Id));
-        return job is null || joined.Count + replaced.Count == 0 ? job : job with
-        {
-            Datasets = job.Datasets.ToDictionary(dataset => dataset.Key, dataset => devices.GetValueOrDefault(dataset.Key) is { Agent: { } agent } known
-                ? dataset.Value with { Agent = new AgentId(agent), NameOnDevice = known.Name }
-                : dataset.Value with { Agent = dataset.Value.Agent is { } named ? new AgentId(LatestOf(named.Value)) : null }),
-        };
+        return job is null || joined.Count + replaced.Count == 0
+            ? job
+            : job with
+            {
+                Datasets = job.Datasets.ToDictionary(
+                    dataset => dataset.Key,
+                    dataset =>
+                        devices.GetValueOrDefault(dataset.Key) is { Agent: { } agent } known
+                            ? dataset.Value with
+                            {
+                                Agent = new AgentId(agent),
+                                NameOnDevice = known.Name,
+                            }
+                            : dataset.Value with
+                            {
+                                Agent = dataset.Value.Agent is { } named ? new AgentId(LatestOf(named.Value)) : null,
+                            }
+                ),
+            };
 
         string LatestOf(string agent)
         {
@@ -122,23 +153,32 @@ internal static class JobText
     }
 
     /// <summary>True where two texts differ in their <c>rounds</c>.</summary>
-    public static bool HasOtherRounds(JsonElement running, JsonElement wanted) => !JsonNode.DeepEquals(JsonObject.Create(running)?["rounds"], JsonObject.Create(wanted)?["rounds"]);
+    public static bool HasOtherRounds(JsonElement running, JsonElement wanted) =>
+        !JsonNode.DeepEquals(JsonObject.Create(running)?["rounds"], JsonObject.Create(wanted)?["rounds"]);
 
     /// <summary>The top-level keys in which two texts differ, other than what may change while a job runs: its datasets, its rounds, its section <c>fleet</c>.</summary>
     public static IReadOnlyList<string> Differences(JsonElement running, JsonElement wanted)
     {
         var one = Fixed(running);
-var other = Fixed(wanted);
-        return [.. one.Select(pair => pair.Key).Union(other.Select(pair => pair.Key), StringComparer.Ordinal)
-            .Where(key => !JsonNode.DeepEquals(one[key], other[key]))
-            .Order(StringComparer.Ordinal)];
+        var other = Fixed(wanted);
+        return
+        [
+            .. one.Select(pair => pair.Key)
+                .Union(other.Select(pair => pair.Key), StringComparer.Ordinal)
+                .Where(key => !JsonNode.DeepEquals(one[key], other[key]))
+                .Order(StringComparer.Ordinal),
+        ];
     }
 
     // Of a text that may be anything.
-    private static IEnumerable<JsonObject> PartsOf(JsonObject? job, string name) => ((job?["topology"] as JsonObject)?[name] as JsonArray)?.OfType<JsonObject>() ?? [];
+    private static IEnumerable<JsonObject> PartsOf(JsonObject? job, string name) =>
+        ((job?["topology"] as JsonObject)?[name] as JsonArray)?.OfType<JsonObject>() ?? [];
 
-    private static IEnumerable<string> Labels(JsonElement text) => PartsOf(JsonObject.Create(text), "channels")
-        .Select(channel => (channel["groupBy"] as JsonObject)?["label"]?.ToString()).OfType<string>().Distinct(StringComparer.Ordinal);
+    private static IEnumerable<string> Labels(JsonElement text) =>
+        PartsOf(JsonObject.Create(text), "channels")
+            .Select(channel => (channel["groupBy"] as JsonObject)?["label"]?.ToString())
+            .OfType<string>()
+            .Distinct(StringComparer.Ordinal);
 
     private static JsonObject Fixed(JsonElement text)
     {
@@ -160,7 +200,11 @@ var other = Fixed(wanted);
     // Workers whose agents have not come yet are waited for.
     private static JsonElement WithoutQuorum(JsonElement text)
     {
-        if (JsonObject.Create(text) is not { } job || job["rounds"] is not JsonObject rounds || rounds["quorum"]?.GetValueKind() != JsonValueKind.Number)
+        if (
+            JsonObject.Create(text) is not { } job
+            || job["rounds"] is not JsonObject rounds
+            || rounds["quorum"]?.GetValueKind() != JsonValueKind.Number
+        )
         {
             return text;
         }
@@ -213,7 +257,10 @@ var other = Fixed(wanted);
         }
     }
 
-    private static JsonArray Named(JsonNode? names, Dictionary<string, string[]> made) => new([.. (names is JsonArray list ? list.Select(item => item?.ToString() ?? "") : [names?.ToString() ?? ""])
-        .SelectMany(name => made.TryGetValue(name, out var all) ? all : [name])
-        .Select(name => (JsonNode?)JsonValue.Create(name))]);
+    private static JsonArray Named(JsonNode? names, Dictionary<string, string[]> made) =>
+        new([
+            .. (names is JsonArray list ? list.Select(item => item?.ToString() ?? "") : [names?.ToString() ?? ""])
+                .SelectMany(name => made.TryGetValue(name, out var all) ? all : [name])
+                .Select(name => (JsonNode?)JsonValue.Create(name)),
+        ]);
 }

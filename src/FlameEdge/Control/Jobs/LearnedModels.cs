@@ -29,7 +29,10 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
         var found = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var name in NamesOf(agent))
         {
-            if (jobs.GetValueOrDefault(name.Job)?.Record is { } record && OfferedTo(agent.Name, record).FirstOrDefault(name.Means) is { } model)
+            if (
+                jobs.GetValueOrDefault(name.Job)?.Record is { } record
+                && OfferedTo(agent.Name, record).FirstOrDefault(name.Means) is { } model
+            )
             {
                 found[name.ToString()] = model;
             }
@@ -43,9 +46,12 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
     {
         var users = Users();
         return from life in jobs.Values
-               let record = life.Record
-               where record is { Outcome: JobPhase.Completed, Document: not null, Checkpoints.Count: > 0 } && record.ModelFrom != record.Checkpoints[0].Hash && users.Contains(record.Job)
-               select new ModelOrder(record.Job, record.Document!, record.Checkpoints[0].Hash); // not null: just asked
+            let record = life.Record
+            where
+                record is { Outcome: JobPhase.Completed, Document: not null, Checkpoints.Count: > 0 }
+                && record.ModelFrom != record.Checkpoints[0].Hash
+                && users.Contains(record.Job)
+            select new ModelOrder(record.Job, record.Document!, record.Checkpoints[0].Hash); // not null: just asked
     }
 
     /// <summary>A model was made, or cannot be.</summary>
@@ -76,16 +82,20 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
         List<string> all = [model, .. record.Models.Concat(record.PinnedModels ?? []).Where(known => known != model)];
         record.Models = [.. all.Take(Kept)];
         var pins = fleet.Agents.SelectMany(NamesOf).Where(name => name.Job == record.Job && name.Version is not null).ToList();
-        record.PinnedModels = all.Skip(Kept).Where(hash => pins.Exists(name => name.Means(hash))).Take(MostPinned).ToList() is { Count: > 0 } pinned ? pinned : null;
+        record.PinnedModels = all.Skip(Kept).Where(hash => pins.Exists(name => name.Means(hash))).Take(MostPinned).ToList()
+            is { Count: > 0 } pinned
+            ? pinned
+            : null;
     }
 
     /// <summary>Never offers a model again.</summary>
-    public void Leave(JobRecord record, string? model) {
-if (model is not null)
-{
-record.LeftModels = [model, .. record.LeftModels.Take(MostLeft - 1)];
-}
-}
+    public void Leave(JobRecord record, string? model)
+    {
+        if (model is not null)
+        {
+            record.LeftModels = [model, .. record.LeftModels.Take(MostLeft - 1)];
+        }
+    }
 
     /// <summary>Goes back to the model before the present one, or ends the trial of a new one. The one that is left is not offered again.</summary>
     /// <returns>False where there is none to go back to.</returns>
@@ -116,15 +126,19 @@ record.LeftModels = [model, .. record.LeftModels.Take(MostLeft - 1)];
     }
 
     private static IEnumerable<string> OfferedTo(string agent, JobRecord record) =>
-        (record.Runs?.Trial is { Model: { } tried } trial && trial.Agents.Contains(agent) ? [tried] : Array.Empty<string>()).Concat(record.Models).Concat(record.PinnedModels ?? []);
+        (record.Runs?.Trial is { Model: { } tried } trial && trial.Agents.Contains(agent) ? [tried] : Array.Empty<string>())
+            .Concat(record.Models)
+            .Concat(record.PinnedModels ?? []);
 
-    private ILookup<string, string> Users(Func<LearnedModelName, bool> counts) => fleet.Agents
-        .Where(static agent => agent.Birth?.Uses is not null)
-        .SelectMany(agent => NamesOf(agent).Where(counts).Select(name => (name.Job, agent.Name)))
-        .Distinct()
-        .ToLookup(use => use.Job, use => use.Name, StringComparer.Ordinal);
+    private ILookup<string, string> Users(Func<LearnedModelName, bool> counts) =>
+        fleet
+            .Agents.Where(static agent => agent.Birth?.Uses is not null)
+            .SelectMany(agent => NamesOf(agent).Where(counts).Select(name => (name.Job, agent.Name)))
+            .Distinct()
+            .ToLookup(use => use.Job, use => use.Name, StringComparer.Ordinal);
 
-    private static IEnumerable<LearnedModelName> NamesOf(SeenAgent agent) => (agent.Birth?.Uses ?? []).Take(LearnedModelName.Most).Select(LearnedModelName.Read).OfType<LearnedModelName>();
+    private static IEnumerable<LearnedModelName> NamesOf(SeenAgent agent) =>
+        (agent.Birth?.Uses ?? []).Take(LearnedModelName.Most).Select(LearnedModelName.Read).OfType<LearnedModelName>();
 }
 
 /// <summary>A model to be made.</summary>
@@ -138,4 +152,8 @@ internal sealed record ModelOrder(string Job, string Document, string Checkpoint
 /// <param name="snapshot">What it learned.</param>
 /// <param name="fetch">Reads a file that the document names.</param>
 /// <exception cref="Diagnostics.ModelMismatchException">No such file can be made of it.</exception>
-public delegate Task<ReadOnlyMemory<byte>> MakeModel(JobDocument document, ReadOnlyMemory<byte> snapshot, Func<string, Task<ReadOnlyMemory<byte>>> fetch);
+public delegate Task<ReadOnlyMemory<byte>> MakeModel(
+    JobDocument document,
+    ReadOnlyMemory<byte> snapshot,
+    Func<string, Task<ReadOnlyMemory<byte>>> fetch
+);

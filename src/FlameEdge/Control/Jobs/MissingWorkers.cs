@@ -21,8 +21,18 @@ internal static class MissingWorkers
 
     /// <summary>Those that are missing for longest, for people.</summary>
     public static IReadOnlyList<MissingWorker>? Listed(JobRecord record) =>
-        record.Workers.Where(worker => worker.MissingWhy is not null).OrderBy(worker => worker.MissingSince).Take(MostListed)
-            .Select(worker => new MissingWorker(worker.Id, worker.MissingSince!.Value, worker.MissingWhy!, worker.Agent) { Reason = Short(ReasonOf(worker)) }).ToList() is { Count: > 0 } found ? found : null; // neither is null: it is missing
+        record
+            .Workers.Where(worker => worker.MissingWhy is not null)
+            .OrderBy(worker => worker.MissingSince)
+            .Take(MostListed)
+            .Select(worker => new MissingWorker(worker.Id, worker.MissingSince!.Value, worker.MissingWhy!, worker.Agent)
+            {
+                Reason = Short(ReasonOf(worker)),
+            })
+            .ToList()
+            is { Count: > 0 } found
+            ? found
+            : null; // neither is null: it is missing
 
     /// <summary>Who did no work at the job's end although it should have, and why, in words for people.</summary>
     public static IEnumerable<(string Worker, string Why)> AtEnd(JobRecord record) =>
@@ -30,25 +40,35 @@ internal static class MissingWorkers
         where worker.Phase != WorkPhase.Done && worker.Agent is not null && worker.MissingWhy is not null
         select (worker.Id, $"{worker.MissingWhy} on {worker.Agent}{(ReasonOf(worker) is { } reason ? $": {reason}" : string.Empty)}");
 
-    private static string? ReasonOf(WorkerRecord worker) => worker.MissingWhy switch
-    {
-        "failed" => worker.Failure,
-        "waiting" => worker.Why,
-        "refused" => Placement.Grouped(worker.Refused.Select(static refusal => (refusal.Value, refusal.Key))),
-        _ => null,
-    };
+    private static string? ReasonOf(WorkerRecord worker) =>
+        worker.MissingWhy switch
+        {
+            "failed" => worker.Failure,
+            "waiting" => worker.Why,
+            "refused" => Placement.Grouped(worker.Refused.Select(static refusal => (refusal.Value, refusal.Key))),
+            _ => null,
+        };
 
     private static string? Short(string? text) => text is { Length: > LongestReason } ? $"{text[..LongestReason]}…" : text;
 
     private static string? WhyOf(WorkerRecord worker, FleetView fleet, Moment now) =>
-        worker.Agent is null ? worker.Refused.Count > 0 ? "refused" : "unplaced"
-        : worker.Phase == WorkPhase.Done ? null
-        : fleet.Find(worker.Agent)?.LostSince <= now.Own ? "lost"
-        : worker.RetryAt is not null || IsOnTrial(worker, now) ? "failed"
-        : worker.Phase == WorkPhase.Waiting ? "waiting" : null;
+        worker.Agent is null
+            ? worker.Refused.Count > 0
+                ? "refused"
+                : "unplaced"
+            : worker.Phase == WorkPhase.Done
+                ? null
+                : fleet.Find(worker.Agent)?.LostSince <= now.Own
+                    ? "lost"
+                    : worker.RetryAt is not null || IsOnTrial(worker, now)
+                        ? "failed"
+                        : worker.Phase == WorkPhase.Waiting
+                            ? "waiting"
+                            : null;
 
     // A trainer that has failed and begins again may fail again at once.
-    private static bool IsOnTrial(WorkerRecord worker, Moment now) => worker is { Dataset: not null, Tries: > 0 } && !(worker.Phase == WorkPhase.Running && now.World - worker.BeganAt >= s_trial);
+    private static bool IsOnTrial(WorkerRecord worker, Moment now) =>
+        worker is { Dataset: not null, Tries: > 0 } && !(worker.Phase == WorkPhase.Running && now.World - worker.BeganAt >= s_trial);
 
     private static DateTimeOffset SinceOf(WorkerRecord worker, FleetView fleet, Moment now) =>
         worker.Agent is { } agent && fleet.Find(agent)?.LostSince is { } lost && lost <= now.Own ? now.World - (now.Own - lost) : now.World;

@@ -18,15 +18,21 @@ internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
         using var turn = await _turn.EnterAsync(cancellationToken);
         try
         {
-            var document = FleetJson.Read((await ReadAsync(order.Document)).Span, FleetJson.Default.JobDocument) ?? throw new ModelMismatchException("its job file cannot be read");
+            var document = FleetJson.Read((await ReadAsync(order.Document)).Span, FleetJson.Default.JobDocument)
+                ?? throw new ModelMismatchException("its job file cannot be read");
             var snapshot = await ReadAsync(order.Checkpoint);
-            return (await blobs.PutAsync(new(await Task.Run(() => make(document, snapshot, ReadAsync), cancellationToken)), cancellationToken), null);
+            return (
+                await blobs.PutAsync(new(await Task.Run(() => make(document, snapshot, ReadAsync), cancellationToken)), cancellationToken),
+                null
+            );
         }
-        catch (Exception error) when (error is ModelMismatchException or TopologyException or PayloadException or StateException or IOException)
+        catch (Exception error)
+            when (error is ModelMismatchException or TopologyException or PayloadException or StateException or IOException)
         {
             return (null, error.Message);
         }
 
-        async Task<ReadOnlyMemory<byte>> ReadAsync(string hash) => await blobs.ReadAsync(hash, cancellationToken) ?? throw new ModelMismatchException($"content {hash[..12]} is no longer here");
+        async Task<ReadOnlyMemory<byte>> ReadAsync(string hash) =>
+            await blobs.ReadAsync(hash, cancellationToken) ?? throw new ModelMismatchException($"content {hash[..12]} is no longer here");
     }
 }

@@ -45,7 +45,9 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         }
 
         var fault = notice.Topic.Job is { } job
-            ? SafeName.IsSafe(job.Value) ? TakeOfJob(job.Value, agent.Value, notice, now) : Unreadable
+            ? SafeName.IsSafe(job.Value)
+                ? TakeOfJob(job.Value, agent.Value, notice, now)
+                : Unreadable
             : TakeOfFleet(agent.Value, notice, now);
         if (fault is not null)
         {
@@ -64,22 +66,24 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
     }
 
     // These return why a notice has no effect, and null where it has.
-    private string? TakeOfFleet(string name, Bulletin notice, Moment now) => notice.Topic.Kind switch
-    {
-        BulletinKind.Birth => TakeBirth(name, notice, now),
-        BulletinKind.State => notice.Json.IsEmpty ? null : TakeState(name, notice.Json.Span, now),
-        BulletinKind.Alive => notice.Json.IsEmpty ? null : TakeAlive(name, notice.Json.Span, now),
-        BulletinKind.Task => notice.Json.IsEmpty ? null : TakeTask(name, notice, now),
-        BulletinKind.Config => name == options.Name ? TakeConfig(notice, now) : null,
-        _ => null,
-    };
+    private string? TakeOfFleet(string name, Bulletin notice, Moment now) =>
+        notice.Topic.Kind switch
+        {
+            BulletinKind.Birth => TakeBirth(name, notice, now),
+            BulletinKind.State => notice.Json.IsEmpty ? null : TakeState(name, notice.Json.Span, now),
+            BulletinKind.Alive => notice.Json.IsEmpty ? null : TakeAlive(name, notice.Json.Span, now),
+            BulletinKind.Task => notice.Json.IsEmpty ? null : TakeTask(name, notice, now),
+            BulletinKind.Config => name == options.Name ? TakeConfig(notice, now) : null,
+            _ => null,
+        };
 
-    private string? TakeOfJob(string job, string agent, Bulletin notice, Moment now) => notice.Topic.Kind switch
-    {
-        BulletinKind.Desired => core.IsStandby ? null : _operators.TakeRequest(job, agent, notice, now),
-        BulletinKind.State or BulletinKind.Round => notice.Json.IsEmpty ? null : TakeJobNote(job, agent, notice.Json.Span),
-        _ => null,
-    };
+    private string? TakeOfJob(string job, string agent, Bulletin notice, Moment now) =>
+        notice.Topic.Kind switch
+        {
+            BulletinKind.Desired => core.IsStandby ? null : _operators.TakeRequest(job, agent, notice, now),
+            BulletinKind.State or BulletinKind.Round => notice.Json.IsEmpty ? null : TakeJobNote(job, agent, notice.Json.Span),
+            _ => null,
+        };
 
     private string? TakeConfig(Bulletin notice, Moment now)
     {
@@ -135,7 +139,10 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         return null;
     }
 
-    private string? AgentFault(string name, string said) => said != name ? OtherName : core.MayWork(name) ? null : NoAgent;
+    private string? AgentFault(string name, string said) =>
+        said != name ? OtherName
+        : core.MayWork(name) ? null
+        : NoAgent;
 
     private string? TakeController(string name, ControllerBirth controller, NoticeSignature? signature, Moment now)
     {
@@ -157,7 +164,12 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         core.Controllers.Take(controller, now.Own);
         var isSelf = name == options.Name && controller.Session == options.Session;
         core.Claims.See(isSelf ? Math.Min(controller.Epoch, core.Claims.Highest) : controller.Epoch, $"controller '{name}'");
-        if (!isSelf && core.Epoch > 0 && controller.Epoch == core.Epoch && string.CompareOrdinal($"{name}/{controller.Session}", $"{options.Name}/{options.Session}") > 0)
+        if (
+            !isSelf
+            && core.Epoch > 0
+            && controller.Epoch == core.Epoch
+            && string.CompareOrdinal($"{name}/{controller.Session}", $"{options.Name}/{options.Session}") > 0
+        )
         {
             core.Claims.Yield($"controller '{name}'");
         }

@@ -52,12 +52,17 @@ internal sealed class OperatorIntake(ControllerCore core)
             return NoticeIntake.Unreadable;
         }
 
-        var replaced = (config.Replaced ?? new Dictionary<string, string>(StringComparer.Ordinal))
-            .Where(pair => SafeName.IsSafe(pair.Key) && SafeName.IsSafe(pair.Value) && pair.Key != pair.Value);
+        var replaced = (config.Replaced ?? new Dictionary<string, string>(StringComparer.Ordinal)).Where(pair =>
+            SafeName.IsSafe(pair.Key) && SafeName.IsSafe(pair.Value) && pair.Key != pair.Value
+        );
         core.Roster.Replace(replaced.ToDictionary(StringComparer.Ordinal), now);
         core.Roster.Drain(config.Draining.Where(SafeName.IsSafe));
-        core.Roster.Retire((config.Forgotten ?? new Dictionary<string, bool>(StringComparer.Ordinal))
-            .Where(agent => SafeName.IsSafe(agent.Key)).ToDictionary(StringComparer.Ordinal), now);
+        core.Roster.Retire(
+            (config.Forgotten ?? new Dictionary<string, bool>(StringComparer.Ordinal))
+                .Where(agent => SafeName.IsSafe(agent.Key))
+                .ToDictionary(StringComparer.Ordinal),
+            now
+        );
         return null;
     }
 
@@ -75,7 +80,12 @@ internal sealed class OperatorIntake(ControllerCore core)
             return fault;
         }
 
-        if (notice.Signature is { Number: var number } signature && signature.Signer == from && !core.Numbers.Take(from, number) && core.Senders.RequireSigned)
+        if (
+            notice.Signature is { Number: var number } signature
+            && signature.Signer == from
+            && !core.Numbers.Take(from, number)
+            && core.Senders.RequireSigned
+        )
         {
             return Repeated;
         }

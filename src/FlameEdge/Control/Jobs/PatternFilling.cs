@@ -22,7 +22,8 @@ public static class PatternFilling
     }
 
     /// <summary>A line where an agent of the first release has a dataset whose name another agent uses too, so that it cannot take part; null where there is none.</summary>
-    public static string? Warning(JsonElement text, IEnumerable<AgentBirth> agents) => BoardMembers.Warning([.. Join(text, agents).LeftOut]);
+    public static string? Warning(JsonElement text, IEnumerable<AgentBirth> agents) =>
+        BoardMembers.Warning([.. Join(text, agents).LeftOut]);
 
     /// <summary>The job with an example in the place of each pattern, for its model and training; null where it cannot work.</summary>
     public static JobSpec? Example(JsonElement text) => JobText.Check(text, [], new());

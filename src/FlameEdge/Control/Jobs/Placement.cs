@@ -16,14 +16,20 @@ public static class Placement
 
     /// <summary>True for the role that distributes the model, or sums it among equals, and fetches it from nobody.</summary>
     public static bool IsTop(JobSpec job, RoleName role) =>
-        job.Graph.Channels.Any(channel => channel.Has(role, FunctionTags.Distribute) || channel.Has(role, FunctionTags.RingAllReduce)) && !job.Graph.Channels.Any(channel => channel.Has(role, FunctionTags.Fetch));
+        job.Graph.Channels.Any(channel => channel.Has(role, FunctionTags.Distribute) || channel.Has(role, FunctionTags.RingAllReduce))
+        && !job.Graph.Channels.Any(channel => channel.Has(role, FunctionTags.Fetch));
 
     /// <summary>Sentences with the agents they are about: <c>memory: needs 512 MB, has 256 MB on gw1, gw2</c>.</summary>
-    public static string Grouped(IEnumerable<(string Text, string Agent)> found) => string.Join("; ", found
-        .GroupBy(entry => entry.Text, StringComparer.Ordinal)
-        .Select(group => $"{group.Key} on {Names(group.Select(entry => entry.Agent).Distinct(StringComparer.Ordinal).ToList())}"));
+    public static string Grouped(IEnumerable<(string Text, string Agent)> found) =>
+        string.Join(
+            "; ",
+            found
+                .GroupBy(entry => entry.Text, StringComparer.Ordinal)
+                .Select(group => $"{group.Key} on {Names(group.Select(entry => entry.Agent).Distinct(StringComparer.Ordinal).ToList())}")
+        );
 
-    private static string Names(List<string> names) => names.Count <= 8 ? string.Join(", ", names) : $"{string.Join(", ", names.Take(8))} and {names.Count - 8} more";
+    private static string Names(List<string> names) =>
+        names.Count <= 8 ? string.Join(", ", names) : $"{string.Join(", ", names.Take(8))} and {names.Count - 8} more";
 }
 
 /// <summary>An agent that may be given a worker.</summary>
@@ -33,7 +39,14 @@ public static class Placement
 /// <param name="StorageTaken">Bytes of storage that these have asked for.</param>
 /// <param name="HasRoom">False where its task cannot name another worker.</param>
 /// <param name="Refusal">What it said when it refused this very worker; null where it has not.</param>
-public sealed record PlacementOffer(AgentBirth Birth, int Workers = 0, long MemoryTaken = 0, long StorageTaken = 0, bool HasRoom = true, string? Refusal = null)
+public sealed record PlacementOffer(
+    AgentBirth Birth,
+    int Workers = 0,
+    long MemoryTaken = 0,
+    long StorageTaken = 0,
+    bool HasRoom = true,
+    string? Refusal = null
+)
 {
     /// <summary>Bytes of memory that the same job's workers here need at least: they run at the same time, where other jobs may wait for each other.</summary>
     internal long MemoryOfJob { get; init; }

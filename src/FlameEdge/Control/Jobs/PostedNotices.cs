@@ -55,7 +55,17 @@ internal sealed class PostedNotices(string controller)
         const int longest = 2000;
         var text = why.Length <= longest ? why : $"{why[..longest]}…";
         _refusals[job] = (request, text);
-        _happened.Add((job, new JobEvent { Event = "refused", Request = request, Why = text }));
+        _happened.Add(
+            (
+                job,
+                new JobEvent
+                {
+                    Event = "refused",
+                    Request = request,
+                    Why = text,
+                }
+            )
+        );
         if (!isKnown)
         {
             _refusedAlone[job] = passingAt + s_answerStays;
@@ -107,7 +117,15 @@ internal sealed class PostedNotices(string controller)
                 continue;
             }
 
-            var task = new AgentTask { Epoch = core.Epoch, Controller = controller, Revision = 0, Jobs = jobs, IsDraining = agent.IsDraining, Models = core.Models.Of(agent) };
+            var task = new AgentTask
+            {
+                Epoch = core.Epoch,
+                Controller = controller,
+                Revision = 0,
+                Jobs = jobs,
+                IsDraining = agent.IsDraining,
+                Models = core.Models.Of(agent),
+            };
             if (agent.Told is { } last && IsSame(last, task))
             {
                 continue;
@@ -148,19 +166,39 @@ internal sealed class PostedNotices(string controller)
             var (request, why) = _refusals.GetValueOrDefault(name);
             Retain(name, BulletinKind.Spec, FleetJson.Write(JobNotes.Summary(life), FleetJson.Default.JobSummary), effects);
             var status = JobNotes.Status(life, controller, epoch);
-            Retain(name, BulletinKind.State, JobStatusText.Write(why is null ? status : status with { Request = request, Refusal = why }), effects);
+            Retain(
+                name,
+                BulletinKind.State,
+                JobStatusText.Write(why is null ? status : status with { Request = request, Refusal = why }),
+                effects
+            );
         }
 
         foreach (var name in _refusedAlone.Keys.Where(name => !jobs.ContainsKey(name)))
         {
             var (request, why) = _refusals[name];
-            var status = new JobStatus { Job = name, Generation = "", State = JobPhase.Refused, Reason = why, Controller = controller, Epoch = epoch, Request = request, Refusal = why };
+            var status = new JobStatus
+            {
+                Job = name,
+                Generation = "",
+                State = JobPhase.Refused,
+                Reason = why,
+                Controller = controller,
+                Epoch = epoch,
+                Request = request,
+                Refusal = why,
+            };
             Retain(name, BulletinKind.State, JobStatusText.Write(status), effects);
         }
 
         foreach (var (job, what) in _happened)
         {
-            effects.Notices.Add((BulletinTopic.OfJob(new JobId(job), new AgentId(controller), BulletinKind.Event), FleetJson.Write(what, FleetJson.Default.JobEvent)));
+            effects.Notices.Add(
+                (
+                    BulletinTopic.OfJob(new JobId(job), new AgentId(controller), BulletinKind.Event),
+                    FleetJson.Write(what, FleetJson.Default.JobEvent)
+                )
+            );
         }
 
         _happened.Clear();
@@ -180,7 +218,8 @@ internal sealed class PostedNotices(string controller)
         {
             effects.Warnings.Add(
                 $"job '{job}' has {ofWorkers} events about single workers at once, and only the first {MostWorkerEvents} are posted. "
-                + "Its state counts all workers");
+                    + "Its state counts all workers"
+            );
         }
 
         return kept;

@@ -56,9 +56,9 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     {
         State = state;
         if (Told is { } task && state.Epoch == task.Epoch && state.Revision == task.Revision)
-{
-Refusal = null;
-}
+        {
+            Refusal = null;
+        }
 
         _phaseOfRest = RestOf(state);
         _reports.Clear();
@@ -69,10 +69,14 @@ Refusal = null;
     }
 
     /// <summary>False if its state differs from an earlier one only in what no decision needs soon, such as its workers' rounds.</summary>
-    public bool HasNewsSince(AgentState? before) => !ReferenceEquals(before, State)
-        && (before is not { WorkCount: null } || State is not { WorkCount: null } state
+    public bool HasNewsSince(AgentState? before) =>
+        !ReferenceEquals(before, State)
+        && (
+            before is not { WorkCount: null }
+            || State is not { WorkCount: null } state
             || (before.Incarnation, before.Epoch, before.Revision) != (state.Incarnation, state.Epoch, state.Revision)
-            || !before.Work.Select(WithoutProgress).SequenceEqual(state.Work.Select(WithoutProgress)));
+            || !before.Work.Select(WithoutProgress).SequenceEqual(state.Work.Select(WithoutProgress))
+        );
 
     /// <summary>What it last said of a worker's placement; null for nothing.</summary>
     public WorkReport? ReportOf(string job, string generation, WorkerRecord worker) =>
@@ -85,7 +89,9 @@ Refusal = null;
 
     /// <summary>True where it has confirmed a task without this worker, and the worker has ended its last step.</summary>
     public bool HasGivenUp(string job, string generation, string worker) =>
-        Told is { } task && State?.Epoch == task.Epoch && State.Revision == task.Revision
+        Told is { } task
+        && State?.Epoch == task.Epoch
+        && State.Revision == task.Revision
         && Confirmed(job, generation)?.Workers.ContainsKey(worker) != true
         && !State.Work.Any(report => report.Job == job && report.Generation == generation && report.Worker == worker);
 
@@ -111,12 +117,22 @@ Refusal = null;
     }
 
     private WorkReport? UnlistedReportOf(string job, string generation, WorkerRecord worker) =>
-        _phaseOfRest is { } phase && Confirmed(job, generation)?.Workers.TryGetValue(worker.Id, out var attempt) is true && attempt == worker.Attempt
-            ? new() { Job = job, Generation = generation, Worker = worker.Id, Attempt = attempt, Phase = phase }
+        _phaseOfRest is { } phase
+        && Confirmed(job, generation)?.Workers.TryGetValue(worker.Id, out var attempt) is true
+        && attempt == worker.Attempt
+            ? new()
+            {
+                Job = job,
+                Generation = generation,
+                Worker = worker.Id,
+                Attempt = attempt,
+                Phase = phase,
+            }
             : null;
 
     /// <summary>What the task it has confirmed to act on says of a job; null where its state does not answer the very task it was last told: of an older one it has not seen every worker.</summary>
-    public TaskJob? Confirmed(string job, string generation) => Told is { } task && State?.Epoch == task.Epoch && State.Revision == task.Revision
-        ? task.Jobs.FirstOrDefault(work => work.Job == job && work.Generation == generation)
-        : null;
+    public TaskJob? Confirmed(string job, string generation) =>
+        Told is { } task && State?.Epoch == task.Epoch && State.Revision == task.Revision
+            ? task.Jobs.FirstOrDefault(work => work.Job == job && work.Generation == generation)
+            : null;
 }

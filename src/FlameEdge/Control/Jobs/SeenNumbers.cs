@@ -8,7 +8,13 @@ internal sealed class SeenNumbers
     private readonly SortedDictionary<string, Signer> _signers = new(StringComparer.Ordinal);
 
     /// <summary>The highest number of each signer; null for none.</summary>
-    public IReadOnlyDictionary<string, long>? Highest => _signers.Count == 0 ? null : new SortedDictionary<string, long>(_signers.ToDictionary(signer => signer.Key, signer => signer.Value.Highest, StringComparer.Ordinal), StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, long>? Highest =>
+        _signers.Count == 0
+            ? null
+            : new SortedDictionary<string, long>(
+                _signers.ToDictionary(signer => signer.Key, signer => signer.Value.Highest, StringComparer.Ordinal),
+                StringComparer.Ordinal
+            );
 
     /// <summary>Takes up what was stored.</summary>
     public void Load(IReadOnlyDictionary<string, long> stored)

@@ -41,10 +41,18 @@ internal sealed partial class StandingNotices(IBulletin bulletin, Func<Bulletin,
         try
         {
             var said = await bulletin.ReadAsync(source, s_patience, cancellationToken);
-            if (said is not null && FleetJson.Read(said.Json.Span, FleetJson.Default.AgentTask) is { } task && SafeName.IsSafe(task.Controller))
+            if (
+                said is not null
+                && FleetJson.Read(said.Json.Span, FleetJson.Default.AgentTask) is { } task
+                && SafeName.IsSafe(task.Controller)
+            )
             {
                 await take(said, cancellationToken);
-                said = await bulletin.ReadAsync(BulletinTopic.OfFleet(new AgentId(task.Controller), BulletinKind.Birth), s_patience, cancellationToken);
+                said = await bulletin.ReadAsync(
+                    BulletinTopic.OfFleet(new AgentId(task.Controller), BulletinKind.Birth),
+                    s_patience,
+                    cancellationToken
+                );
             }
 
             if (said is not null)

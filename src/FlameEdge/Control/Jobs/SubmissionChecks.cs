@@ -16,7 +16,12 @@ internal static class SubmissionChecks
     /// <param name="known">The job of this name that is there.</param>
     /// <param name="onBoard">Datasets that agents have.</param>
     /// <param name="kinds">Kinds of their own that agents have.</param>
-    public static string? Fault(Submission submission, JobRecord? known, IReadOnlyList<DatasetOnBoard> onBoard, IReadOnlyCollection<string> kinds)
+    public static string? Fault(
+        Submission submission,
+        JobRecord? known,
+        IReadOnlyList<DatasetOnBoard> onBoard,
+        IReadOnlyCollection<string> kinds
+    )
     {
         var text = submission.Wish.Text!.Value; // not null: it is a submission
         var problems = new SpecProblems();
@@ -32,7 +37,14 @@ internal static class SubmissionChecks
 
         if (MissingKind(job, kinds) is var (family, kind, title))
         {
-            string[] names = [.. BuiltInKinds.Of(family).Union(kinds.Where(id => id.StartsWith($"{family}/", StringComparison.Ordinal)).Select(id => id[(family.Length + 1)..]))];
+            string[] names =
+            [
+                .. BuiltInKinds
+                    .Of(family)
+                    .Union(
+                        kinds.Where(id => id.StartsWith($"{family}/", StringComparison.Ordinal)).Select(id => id[(family.Length + 1)..])
+                    ),
+            ];
             return $"no agent has the {title}; known are {string.Join(", ", names)}{problems.Hint(kind, names)}";
         }
 
@@ -41,7 +53,10 @@ internal static class SubmissionChecks
             return $"channel '{channel.Name}' is in memory, and a fleet's workers do not share one: write backend: mqtt, or tcp to let its agents meet directly";
         }
 
-        if (submission.Wish.Files is { } files && (files.Count > MostFiles || files.Any(file => !IsRelative(file.Key) || !IsHash(file.Value))))
+        if (
+            submission.Wish.Files is { } files
+            && (files.Count > MostFiles || files.Any(file => !IsRelative(file.Key) || !IsHash(file.Value)))
+        )
         {
             return $"files must be at most {MostFiles} relative paths, each with a SHA-256 in lower-case hex";
         }
@@ -52,23 +67,37 @@ internal static class SubmissionChecks
     }
 
     /// <summary>Family and name of what an agent's program adds, its engines too.</summary>
-    public static IEnumerable<string> KindsOf(AgentBirth? agent) => agent is null ? [] : [.. agent.Kinds ?? [], .. agent.Runtimes.Keys.Select(static name => $"{BuiltInKinds.Runtime}/{name}")];
+    public static IEnumerable<string> KindsOf(AgentBirth? agent) =>
+        agent is null ? [] : [.. agent.Kinds ?? [], .. agent.Runtimes.Keys.Select(static name => $"{BuiltInKinds.Runtime}/{name}")];
 
     /// <summary>True for the text and the files the job has already.</summary>
     public static bool IsSame(JobRecord record, DesiredJob wish) =>
         JsonNode.DeepEquals(JsonObject.Create(record.Text), JsonObject.Create(wish.Text!.Value)) // not null: it is a submission
-        && record.Files.OrderBy(file => file.Key, StringComparer.Ordinal).SequenceEqual((wish.Files ?? new Dictionary<string, string>()).OrderBy(file => file.Key, StringComparer.Ordinal));
+        && record
+            .Files.OrderBy(file => file.Key, StringComparer.Ordinal)
+            .SequenceEqual((wish.Files ?? new Dictionary<string, string>()).OrderBy(file => file.Key, StringComparer.Ordinal));
 
     // Built-in engines are waited for: an agent that has one may come later.
-    private static (string Family, string Kind, string Title)? MissingKind(JobSpec job, IReadOnlyCollection<string> kinds) => job.Graph.Roles
-        .SelectMany(job.OwnKindsOf).Select(static kind => (kind.Family, kind.Name, kind.Title))
-        .Concat(job.Graph.Roles.Select(role => job.TrainingOf(role.Name).Runtime).OfType<string>().Except(BuiltInKinds.Of(BuiltInKinds.Runtime)).Select(static name => (BuiltInKinds.Runtime, name, $"engine '{name}'")))
-        .Where(kind => !kinds.Contains($"{kind.Item1}/{kind.Item2}"))
-        .Cast<(string, string, string)?>()
-        .FirstOrDefault();
+    private static (string Family, string Kind, string Title)? MissingKind(JobSpec job, IReadOnlyCollection<string> kinds) =>
+        job
+            .Graph.Roles.SelectMany(job.OwnKindsOf)
+            .Select(static kind => (kind.Family, kind.Name, kind.Title))
+            .Concat(
+                job.Graph.Roles.Select(role => job.TrainingOf(role.Name).Runtime)
+                    .OfType<string>()
+                    .Except(BuiltInKinds.Of(BuiltInKinds.Runtime))
+                    .Select(static name => (BuiltInKinds.Runtime, name, $"engine '{name}'"))
+            )
+            .Where(kind => !kinds.Contains($"{kind.Item1}/{kind.Item2}"))
+            .Cast<(string, string, string)?>()
+            .FirstOrDefault();
 
     private static bool IsRelative(string path) =>
-        path.Length is > 0 and <= 512 && path[0] != '/' && !path.Contains('\\', StringComparison.Ordinal) && !path.Contains('\0', StringComparison.Ordinal) && !path.Split('/').Contains("..");
+        path.Length is > 0 and <= 512
+        && path[0] != '/'
+        && !path.Contains('\\', StringComparison.Ordinal)
+        && !path.Contains('\0', StringComparison.Ordinal)
+        && !path.Split('/').Contains("..");
 
     private static bool IsHash(string hash) => hash.Length == 64 && hash.All(char.IsAsciiHexDigitLower);
 }

@@ -18,7 +18,9 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     /// <summary>Gives the workers of agents that were lost for longer than their lease to others.</summary>
     public void Move(JobSpec job, FleetView fleet, FleetLoad load, Moment now, Effects effects)
     {
-        foreach (var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null } && worker.Phase != WorkPhase.Done))
+        foreach (
+            var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null } && worker.Phase != WorkPhase.Done)
+        )
         {
             var from = worker.Agent!; // not null: just asked
             if (fleet.Find(from) is not { IsUp: false } agent)
@@ -48,7 +50,18 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             var choice = load.Choose(record.Job, job, worker);
             if (choice.Agent is { } to)
             {
-                happened.Add(new JobEvent { Event = "move", Generation = record.Generation, Worker = worker.Id, From = from, To = to, Attempt = worker.Attempt + 1, Why = $"{from} has been lost for longer than its lease of {seconds:0.#} s" });
+                happened.Add(
+                    new JobEvent
+                    {
+                        Event = "move",
+                        Generation = record.Generation,
+                        Worker = worker.Id,
+                        From = from,
+                        To = to,
+                        Attempt = worker.Attempt + 1,
+                        Why = $"{from} has been lost for longer than its lease of {seconds:0.#} s",
+                    }
+                );
                 Begin(worker, to, fleet, now);
             }
             else
@@ -73,8 +86,11 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
                 worker.LeaseSeconds = Math.Max(worker.LeaseSeconds ?? 0, seconds);
             }
 
-            if (fleet.Find(worker.Agent!)?.Confirmed(record.Job, record.Generation) is { } confirmed // not null: just asked
-                && confirmed.Workers.GetValueOrDefault(worker.Id, -1) == worker.Attempt && confirmed.Leased.Contains(worker.Id))
+            if (
+                fleet.Find(worker.Agent!)?.Confirmed(record.Job, record.Generation) is { } confirmed // not null: just asked
+                && confirmed.Workers.GetValueOrDefault(worker.Id, -1) == worker.Attempt
+                && confirmed.Leased.Contains(worker.Id)
+            )
             {
                 worker.IsLeaseSure = true;
                 worker.LeaseSeconds = Math.Max(confirmed.LeaseSeconds, seconds);
@@ -115,7 +131,16 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         foreach (var worker in placed)
         {
             Begin(worker, worker.Agent, fleet, now);
-            happened.Add(new JobEvent { Event = "place", Generation = record.Generation, Worker = worker.Id, To = worker.Agent, Attempt = worker.Attempt });
+            happened.Add(
+                new JobEvent
+                {
+                    Event = "place",
+                    Generation = record.Generation,
+                    Worker = worker.Id,
+                    To = worker.Agent,
+                    Attempt = worker.Attempt,
+                }
+            );
         }
     }
 
@@ -125,9 +150,9 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         worker.Agent = agent;
         worker.Attempt++;
         worker.BeganAt = now.World;
-worker.BeganAfterRound = record.Round;
-worker.DoneSince = null;
-worker.WasShort = false;
+        worker.BeganAfterRound = record.Round;
+        worker.DoneSince = null;
+        worker.WasShort = false;
         worker.IsLeaseSure = IsMovable(worker, fleet); // No task has ever listed this placement without its lease.
         worker.LeaseSeconds = worker.IsLeaseSure ? 0 : null;
         worker.Phase = null;
@@ -145,10 +170,8 @@ worker.WasShort = false;
     }
 
     /// <summary>Counts a worker that has a place.</summary>
-    public void Load(FleetLoad load, WorkerRecord worker) =>
-        load.Add(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker)); // not null: it has a place
+    public void Load(FleetLoad load, WorkerRecord worker) => load.Add(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker)); // not null: it has a place
 
     /// <summary>No longer counts a worker at its place.</summary>
-    public void Unload(FleetLoad load, WorkerRecord worker) =>
-        load.Remove(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker)); // not null: it has a place
+    public void Unload(FleetLoad load, WorkerRecord worker) => load.Remove(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker)); // not null: it has a place
 }

@@ -80,14 +80,28 @@ internal sealed class WorkerRecord
 
     /// <summary>True if all stored members are equal. Groups never change.</summary>
     public static bool AreStoredAlike(WorkerRecord one, WorkerRecord other) =>
-        one.Id == other.Id && one.Dataset == other.Dataset && ReferenceEquals(one.Groups, other.Groups)
-        && one.Agent == other.Agent && one.Attempt == other.Attempt && one.IsLeaving == other.IsLeaving
-        && Nullable.Equals(one.LeaseSeconds, other.LeaseSeconds) && one.IsLeaseSure == other.IsLeaseSure
+        one.Id == other.Id
+        && one.Dataset == other.Dataset
+        && ReferenceEquals(one.Groups, other.Groups)
+        && one.Agent == other.Agent
+        && one.Attempt == other.Attempt
+        && one.IsLeaving == other.IsLeaving
+        && Nullable.Equals(one.LeaseSeconds, other.LeaseSeconds)
+        && one.IsLeaseSure == other.IsLeaseSure
         && one.Checkpoint == other.Checkpoint
-        && one.Failures == other.Failures && one.Tries == other.Tries && one.Failure == other.Failure && one.WasShort == other.WasShort
-        && one.BeganAt == other.BeganAt && one.BeganAfterRound == other.BeganAfterRound && one.DoneSince == other.DoneSince
-        && one.MissingSince == other.MissingSince && one.RetryAt == other.RetryAt && one.Phase == other.Phase && one.Why == other.Why
-        && one.Refused.Count == other.Refused.Count && (one.Refused.Count == 0 || one.Refused.SequenceEqual(other.Refused));
+        && one.Failures == other.Failures
+        && one.Tries == other.Tries
+        && one.Failure == other.Failure
+        && one.WasShort == other.WasShort
+        && one.BeganAt == other.BeganAt
+        && one.BeganAfterRound == other.BeganAfterRound
+        && one.DoneSince == other.DoneSince
+        && one.MissingSince == other.MissingSince
+        && one.RetryAt == other.RetryAt
+        && one.Phase == other.Phase
+        && one.Why == other.Why
+        && one.Refused.Count == other.Refused.Count
+        && (one.Refused.Count == 0 || one.Refused.SequenceEqual(other.Refused));
 
     /// <summary>A copy that later changes leave alone.</summary>
     public WorkerRecord Copy()

@@ -24,15 +24,22 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
     /// <summary>Notes who works while others are missing, and forgets the failures of those who have recovered.</summary>
     public void Look(JobReading reading, Moment now)
     {
-        (_excuses, _excusesOfTrainers) = (record.Workers.Count(worker => IsExcuse(worker, reading)), record.Workers.Count(worker => IsExcuseOfTrainers(worker, reading)));
+        (_excuses, _excusesOfTrainers) = (
+            record.Workers.Count(worker => IsExcuse(worker, reading)),
+            record.Workers.Count(worker => IsExcuseOfTrainers(worker, reading))
+        );
         foreach (var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null }))
         {
             worker.WasShort |= ExcusesOf(worker, reading) > 0;
-            if (worker is { Tries: > 0, Phase: WorkPhase.Running } && record.Round > worker.BeganAfterRound && (reading.IsTop(worker) || now.World - worker.BeganAt >= s_longestPause))
+            if (
+                worker is { Tries: > 0, Phase: WorkPhase.Running }
+                && record.Round > worker.BeganAfterRound
+                && (reading.IsTop(worker) || now.World - worker.BeganAt >= s_longestPause)
+            )
             {
                 worker.Tries = 0;
-worker.Failures = 0;
-worker.Failure = null;
+                worker.Failures = 0;
+                worker.Failure = null;
             }
         }
 
@@ -66,15 +73,19 @@ worker.Failure = null;
         foreach (var worker in record.Workers.Where(worker => worker is { Agent: { } agent, RetryAt: not null } && agents.Contains(agent)))
         {
             worker.Tries = 0;
-worker.Failures = 0;
-worker.RetryAt = DateTimeOffset.MinValue;
+            worker.Failures = 0;
+            worker.RetryAt = DateTimeOffset.MinValue;
         }
     }
 
     /// <summary>Gives the aggregators a new attempt where they are: they read how many rounds there are only when they start, and go on after the last one that was completed.</summary>
     public void RestartAggregators(JobReading reading, FleetView fleet, Moment now)
     {
-        foreach (var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null, Attempt: > 0 } && worker.Phase != WorkPhase.Done && !reading.IsLearner(worker)))
+        foreach (
+            var worker in record.Workers.Where(worker =>
+                worker is { Agent: not null, RetryAt: null, Attempt: > 0 } && worker.Phase != WorkPhase.Done && !reading.IsLearner(worker)
+            )
+        )
         {
             worker.Why = "the job's rounds have changed";
             Begin(worker, fleet, now);
@@ -102,12 +113,17 @@ worker.RetryAt = DateTimeOffset.MinValue;
     // An aggregator that fails may have sent its workers home. They are done only when it is.
     private void Recall(JobReading reading, FleetView fleet, Moment now, Effects effects)
     {
-        if (record.Workers.Where(reading.IsTop).Where(top => top.Phase != WorkPhase.Done && top.RetryAt is null).Max(top => top.BeganAt) is not { } began)
+        if (
+            record.Workers.Where(reading.IsTop).Where(top => top.Phase != WorkPhase.Done && top.RetryAt is null).Max(top => top.BeganAt)
+            is not { } began
+        )
         {
             return;
         }
 
-        foreach (var worker in record.Workers.Where(worker => worker is { Phase: WorkPhase.Done, Agent: not null } && !reading.IsTop(worker)))
+        foreach (
+            var worker in record.Workers.Where(worker => worker is { Phase: WorkPhase.Done, Agent: not null } && !reading.IsTop(worker))
+        )
         {
             if (began <= (worker.BeganAt ?? DateTimeOffset.MinValue))
             {
@@ -129,24 +145,37 @@ worker.RetryAt = DateTimeOffset.MinValue;
 
     private void Begin(WorkerRecord worker, FleetView fleet, Moment now)
     {
-        happened.Add(new JobEvent { Event = "retry", Generation = record.Generation, Worker = worker.Id, To = worker.Agent, Attempt = worker.Attempt + 1, Why = worker.Why });
+        happened.Add(
+            new JobEvent
+            {
+                Event = "retry",
+                Generation = record.Generation,
+                Worker = worker.Id,
+                To = worker.Agent,
+                Attempt = worker.Attempt + 1,
+                Why = worker.Why,
+            }
+        );
         places.Begin(worker, worker.Agent, fleet, now);
     }
 
     // How many others excuse a failure of this one. An aggregator cannot work without its trainers, but a trainer can without another that fails.
-    private int ExcusesOf(WorkerRecord worker, JobReading reading) => reading.IsLearner(worker)
-        ? _excusesOfTrainers - (IsExcuseOfTrainers(worker, reading) ? 1 : 0)
-        : _excuses - (IsExcuse(worker, reading) ? 1 : 0);
+    private int ExcusesOf(WorkerRecord worker, JobReading reading) =>
+        reading.IsLearner(worker)
+            ? _excusesOfTrainers - (IsExcuseOfTrainers(worker, reading) ? 1 : 0)
+            : _excuses - (IsExcuse(worker, reading) ? 1 : 0);
 
-    private static bool IsExcuseOfTrainers(WorkerRecord worker, JobReading reading) => IsExcuse(worker, reading) && (worker.MissingWhy != "failed" || !reading.IsLearner(worker));
+    private static bool IsExcuseOfTrainers(WorkerRecord worker, JobReading reading) =>
+        IsExcuse(worker, reading) && (worker.MissingWhy != "failed" || !reading.IsLearner(worker));
 
-    private static bool IsExcuse(WorkerRecord worker, JobReading reading) => worker.MissingWhy switch
-    {
-        null => false,
-        "refused" or "unplaced" => !reading.IsLearner(worker), // An aggregator does not know the trainers that have no place.
-        "failed" => worker.Failures > 0 && worker.Failures <= reading.Terms.Retries, // Two that fail must not excuse each other for ever.
-        _ => true,
-    };
+    private static bool IsExcuse(WorkerRecord worker, JobReading reading) =>
+        worker.MissingWhy switch
+        {
+            null => false,
+            "refused" or "unplaced" => !reading.IsLearner(worker), // An aggregator does not know the trainers that have no place.
+            "failed" => worker.Failures > 0 && worker.Failures <= reading.Terms.Retries, // Two that fail must not excuse each other for ever.
+            _ => true,
+        };
 
     // A trainer without which the others are a quorum.
     private bool IsSpare(WorkerRecord worker, JobReading reading) =>

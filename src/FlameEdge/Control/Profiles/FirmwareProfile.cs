@@ -74,24 +74,31 @@ public sealed record FirmwareProfile
     public required int TemperatureLimitCelsius { get; init; }
 
     /// <summary>What an agent on such a device keeps to.</summary>
-    public AgentLimits ToLimits() => new()
-    {
-        MemoryBytes = MemoryLimitBytes ?? MemoryBytes,
-        StorageBytes = StorageBytes,
-        Threads = Threads,
-        LargestBatch = LargestBatch,
-        LargestPacketBytes = LargestPacketBytes,
-        WindowBytes = WindowBytes,
-        DailyBytes = DailyBytes,
-        IsMetered = IsMetered,
-        Power = Power,
-        LeastBatteryPercent = LeastBatteryPercent,
-        TrainingWindows = TrainingWindows is { Count: > 0 } ? TrainingWindows : null,
-        TemperatureLimitCelsius = TemperatureLimitCelsius,
-    };
+    public AgentLimits ToLimits() =>
+        new()
+        {
+            MemoryBytes = MemoryLimitBytes ?? MemoryBytes,
+            StorageBytes = StorageBytes,
+            Threads = Threads,
+            LargestBatch = LargestBatch,
+            LargestPacketBytes = LargestPacketBytes,
+            WindowBytes = WindowBytes,
+            DailyBytes = DailyBytes,
+            IsMetered = IsMetered,
+            Power = Power,
+            LeastBatteryPercent = LeastBatteryPercent,
+            TrainingWindows = TrainingWindows is { Count: > 0 } ? TrainingWindows : null,
+            TemperatureLimitCelsius = TemperatureLimitCelsius,
+        };
 
     /// <summary>Reads a profile.</summary>
     /// <exception cref="TopologyException">The file is missing, no JSON, lacks a key or holds a value out of its range; the message names the key and the range.</exception>
     public static FirmwareProfile Read(string path) =>
-        ProfileFile.Read(path, AgentKind, ProfileJson.Default.FirmwareProfile, FirmwareProfileChecks.Of, "docs/firmware-profile.schema.json");
+        ProfileFile.Read(
+            path,
+            AgentKind,
+            ProfileJson.Default.FirmwareProfile,
+            FirmwareProfileChecks.Of,
+            "docs/firmware-profile.schema.json"
+        );
 }

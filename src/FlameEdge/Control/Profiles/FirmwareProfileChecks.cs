@@ -16,12 +16,16 @@ internal static class FirmwareProfileChecks
     {
         string?[] found =
         [
-            SafeName.IsSafe(profile.Name) ? null : $"name is '{profile.Name}', but must be 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes",
+            SafeName.IsSafe(profile.Name)
+                ? null
+                : $"name is '{profile.Name}', but must be 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes",
             profile.Hardware.Length > 0 ? null : "hardware is empty; say what it is and where the figures come from",
             OneOf("architecture", profile.Architecture, s_architectures),
             Within("memoryBytes", profile.MemoryBytes, 64L << 20, 4L << 40),
             profile.MemoryLimitBytes is { } limit ? Within("memoryLimitBytes", limit, 64L << 20, 4L << 40) : null,
-            profile.MemoryLimitBytes > profile.MemoryBytes ? "memoryLimitBytes is above memoryBytes: the agent cannot have more than there is" : null,
+            profile.MemoryLimitBytes > profile.MemoryBytes
+                ? "memoryLimitBytes is above memoryBytes: the agent cannot have more than there is"
+                : null,
             Within("storageBytes", profile.StorageBytes, 64L << 20, 1L << 50),
             Within("threads", profile.Threads, 1, 1024),
             AllOf("runtimes", profile.Runtimes, s_runtimes),
@@ -35,7 +39,9 @@ internal static class FirmwareProfileChecks
             profile.DailyBytes is { } daily ? Within("dailyBytes", daily, 1L << 20, 1L << 50) : null,
             OneOf("power", profile.Power, s_powers),
             profile.LeastBatteryPercent is { } charge ? Within("leastBatteryPercent", charge, 1, 100) : null,
-            profile.TrainingWindows?.FirstOrDefault(window => !DailyWindows.IsOne(window)) is { } window ? $"trainingWindows holds '{window}', but must hold times of day such as 22:00-06:00" : null,
+            profile.TrainingWindows?.FirstOrDefault(window => !DailyWindows.IsOne(window)) is { } window
+                ? $"trainingWindows holds '{window}', but must hold times of day such as 22:00-06:00"
+                : null,
             Within("temperatureLimitCelsius", profile.TemperatureLimitCelsius, 40, 110),
         ];
         return found.OfType<string>();
@@ -48,5 +54,7 @@ internal static class FirmwareProfileChecks
         known.Contains(value) ? null : $"{key} is '{value}', but must be one of {string.Join(", ", known)}";
 
     private static string? AllOf(string key, IReadOnlyList<string> values, string[] known) =>
-        values.Count > 0 && values.All(known.Contains) ? null : $"{key} is '{string.Join(", ", values)}', but must be some of {string.Join(", ", known)}";
+        values.Count > 0 && values.All(known.Contains)
+            ? null
+            : $"{key} is '{string.Join(", ", values)}', but must be some of {string.Join(", ", known)}";
 }

@@ -30,22 +30,34 @@ internal static class ProfileFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or JsonException)
         {
-            throw new TopologyException($"{path} is no firmware profile: {error.Message.ReplaceLineEndings(" ")} {schema} lists its keys.", error);
+            throw new TopologyException(
+                $"{path} is no firmware profile: {error.Message.ReplaceLineEndings(" ")} {schema} lists its keys.",
+                error
+            );
         }
 
         var problems = profile is null ? ["the file holds only null"] : problemsOf(profile).ToArray();
         return problems.Length == 0
             ? profile! // not null: that would be a problem
-            : throw new TopologyException($"{path} is no firmware profile: {string.Join("; ", problems)}. {schema} lists what its keys may be.");
+            : throw new TopologyException(
+                $"{path} is no firmware profile: {string.Join("; ", problems)}. {schema} lists what its keys may be."
+            );
     }
 
     // Before all else, so that the wrong kind is not told as a dozen unknown keys.
     private static void RequireKind(string path, string kind, byte[] text)
     {
         using var json = JsonDocument.Parse(text);
-        if (json.RootElement.ValueKind == JsonValueKind.Object && json.RootElement.TryGetProperty("kind", out var found) && found.ValueKind == JsonValueKind.String && !found.ValueEquals(kind))
+        if (
+            json.RootElement.ValueKind == JsonValueKind.Object
+            && json.RootElement.TryGetProperty("kind", out var found)
+            && found.ValueKind == JsonValueKind.String
+            && !found.ValueEquals(kind)
+        )
         {
-            throw new TopologyException($"{path} is a profile of kind {found.GetString()}, but one of kind {kind} is needed here; a sensor runs no agent");
+            throw new TopologyException(
+                $"{path} is a profile of kind {found.GetString()}, but one of kind {kind} is needed here; a sensor runs no agent"
+            );
         }
     }
 }
@@ -57,7 +69,8 @@ internal static class ProfileFile
     RespectNullableAnnotations = true,
     UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     NumberHandling = JsonNumberHandling.AllowReadingFromString,
-    RespectRequiredConstructorParameters = true)]
+    RespectRequiredConstructorParameters = true
+)]
 [JsonSerializable(typeof(FirmwareProfile))]
 [JsonSerializable(typeof(SensorProfile))]
 internal sealed partial class ProfileJson : JsonSerializerContext;

@@ -69,11 +69,15 @@ internal sealed class Refrigerator(PortableRandom random)
     {
         var day = Math.Floor(_seconds / DaySeconds);
         _seconds += seconds;
-        _celsius += seconds * (((RoomCelsius - _celsius) * (isOpen ? OpenDoorLeaks : 1) / LeakSeconds) - (_isRunning ? CoolingPerSecond : 0));
+        _celsius +=
+            seconds * (((RoomCelsius - _celsius) * (isOpen ? OpenDoorLeaks : 1) / LeakSeconds) - (_isRunning ? CoolingPerSecond : 0));
         _isRunning = _celsius > CompressorOnAbove || (_isRunning && _celsius > CompressorOffBelow);
 
         // The cold compressor's plate dries the air, the kitchen's air is moist.
-        var humidity = isOpen ? 85 : _isRunning ? 42 : 62;
+        var humidity =
+            isOpen ? 85
+            : _isRunning ? 42
+            : 62;
         _humidity += seconds / 1800 * (humidity - _humidity);
         var wattHours = _isRunning ? _watts * seconds / 3600 : 0;
         WattHours += wattHours;

@@ -20,7 +20,8 @@ internal sealed class ReportTimes(SensorTopic telemetry)
     public bool IsDue(Func<SensorField, double> valueOf)
     {
         var values = Array.ConvertAll(_watched, field => valueOf(field));
-        var isDue = _reported is not { } reported
+        var isDue =
+            _reported is not { } reported
             || ++_steps >= Math.Round(_interval / StepSeconds)
             || _watched.Where((field, index) => Math.Abs(values[index] - reported[index]) >= field.Change).Any();
         if (isDue)

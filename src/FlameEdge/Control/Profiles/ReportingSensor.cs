@@ -6,7 +6,13 @@ using FlameEdge.Models;
 namespace FlameEdge.Control.Profiles;
 
 /// <summary>A device that reports single values every few minutes, as plugs and room sensors do. It is at a refrigerator.</summary>
-internal sealed class ReportingSensor(SensorTopic telemetry, string device, PortableRandom random, IReadOnlyList<string> states, double dwellSeconds)
+internal sealed class ReportingSensor(
+    SensorTopic telemetry,
+    string device,
+    PortableRandom random,
+    IReadOnlyList<string> states,
+    double dwellSeconds
+)
 {
     /// <summary>The state of a refrigerator whose door stays open.</summary>
     public const string DoorOpen = "door-open";
@@ -18,7 +24,8 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
     {
         ["power"] = static refrigerator => refrigerator.Watts,
         ["apparentPower"] = static refrigerator => refrigerator.VoltAmperes,
-        ["reactivePower"] = static refrigerator => Math.Sqrt((refrigerator.VoltAmperes * refrigerator.VoltAmperes) - (refrigerator.Watts * refrigerator.Watts)),
+        ["reactivePower"] = static refrigerator =>
+            Math.Sqrt((refrigerator.VoltAmperes * refrigerator.VoltAmperes) - (refrigerator.Watts * refrigerator.Watts)),
         ["powerFactor"] = static refrigerator => refrigerator.PowerFactor,
         ["voltage"] = static refrigerator => refrigerator.Volts,
         ["current"] = static refrigerator => refrigerator.VoltAmperes / refrigerator.Volts,
@@ -41,7 +48,7 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
 
     /// <summary>What a field can show.</summary>
     public static IReadOnlyList<string> Quantities { get; } =
-        [.. s_numbers.Keys, "localTime", "minute", "energyByMinute", "utcTime", "device"];
+    [.. s_numbers.Keys, "localTime", "minute", "energyByMinute", "utcTime", "device"];
 
     /// <inheritdoc cref="ReportTimes.StepSeconds"/>
     public double StepSeconds => _times.StepSeconds;
@@ -80,30 +87,38 @@ internal sealed class ReportingSensor(SensorTopic telemetry, string device, Port
     private static double NumberOf(string text) =>
         double.TryParse(text, CultureInfo.InvariantCulture, out var number) ? number : double.NaN;
 
-    private SensorMessage MessageOf(string field, string text) => new(
-        telemetry.Topic.Replace(SensorTopic.DevicePlace, device, StringComparison.Ordinal).Replace(SensorTopic.FieldPlace, field, StringComparison.Ordinal),
-        Encoding.UTF8.GetBytes(text),
-        telemetry.IsRetained);
+    private SensorMessage MessageOf(string field, string text) =>
+        new(
+            telemetry
+                .Topic.Replace(SensorTopic.DevicePlace, device, StringComparison.Ordinal)
+                .Replace(SensorTopic.FieldPlace, field, StringComparison.Ordinal),
+            Encoding.UTF8.GetBytes(text),
+            telemetry.IsRetained
+        );
 
     // As JSON.
-    private string TextOf(SensorField field) => field.Shows switch
-    {
-        null => field.Value!.Value.GetRawText(), // not null: the profile was checked
-        "localTime" => $"\"{s_begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss}\"",
-        "utcTime" => $"\"{s_begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss.fffffff}Z\"",
-        "device" => $"\"{JsonEncodedText.Encode(device)}\"",
-        "minute" => ((long)(s_begin.AddSeconds(_seconds) - DateTime.UnixEpoch).TotalMinutes * 60).ToString(CultureInfo.InvariantCulture),
-        "energyByMinute" => $"[{string.Join(',', Enumerable.Repeat(Text(_refrigerator.Watts * 1000 / 60, field.Decimals), 3))}]",
-        var quantity => Text(InUnit(s_numbers[quantity](_refrigerator), field.Unit), field.Decimals),
-    };
+    private string TextOf(SensorField field) =>
+        field.Shows switch
+        {
+            null => field.Value!.Value.GetRawText(), // not null: the profile was checked
+            "localTime" => $"\"{s_begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss}\"",
+            "utcTime" => $"\"{s_begin.AddSeconds(_seconds):yyyy-MM-ddTHH:mm:ss.fffffff}Z\"",
+            "device" => $"\"{JsonEncodedText.Encode(device)}\"",
+            "minute" => ((long)(s_begin.AddSeconds(_seconds) - DateTime.UnixEpoch).TotalMinutes * 60).ToString(
+                CultureInfo.InvariantCulture
+            ),
+            "energyByMinute" => $"[{string.Join(',', Enumerable.Repeat(Text(_refrigerator.Watts * 1000 / 60, field.Decimals), 3))}]",
+            var quantity => Text(InUnit(s_numbers[quantity](_refrigerator), field.Unit), field.Decimals),
+        };
 
-    private static double InUnit(double value, string unit) => unit switch
-    {
-        "kWh" => value / 1000,
-        "Wmin" => value * 60,
-        "°F" => (value * 1.8) + 32,
-        _ => value,
-    };
+    private static double InUnit(double value, string unit) =>
+        unit switch
+        {
+            "kWh" => value / 1000,
+            "Wmin" => value * 60,
+            "°F" => (value * 1.8) + 32,
+            _ => value,
+        };
 
     private static string Text(double value, int decimals) => value.ToString($"F{decimals}", CultureInfo.InvariantCulture);
 }

@@ -35,9 +35,9 @@ public sealed class SensorSimulator
     public SensorSimulator(SensorProfile profile, string device, ulong seed, IReadOnlyList<string> states, double dwellSeconds)
     {
         _profile = profile;
-_device = device;
-_states = states;
-_dwellSeconds = dwellSeconds;
+        _device = device;
+        _states = states;
+        _dwellSeconds = dwellSeconds;
         _random = new(seed, 0x73656E73);
         _gain = _random.Uniform(0.85, 1.15);
         _speedHz = _random.Uniform(22, 28);
@@ -53,7 +53,8 @@ _dwellSeconds = dwellSeconds;
     internal bool ReportsChanges => _profile.Telemetry.Fields.Any(static one => one.Change is not null);
 
     /// <summary>What a sensor of this class can show.</summary>
-    public static IReadOnlyList<string> StatesOf(SensorProfile profile) => profile.Telemetry.IntervalSeconds is null ? KnownStates : RefrigeratorStates;
+    public static IReadOnlyList<string> StatesOf(SensorProfile profile) =>
+        profile.Telemetry.IntervalSeconds is null ? KnownStates : RefrigeratorStates;
 
     /// <summary>The next messages: those of telemetry, with the new state before them where the machine has changed and a topic says so.</summary>
     public IEnumerable<SensorMessage> Next() => _reporting?.Next() ?? NextOfMachine();
@@ -75,7 +76,12 @@ _dwellSeconds = dwellSeconds;
         var values = new double[telemetry.Fields.Count][];
         for (var field = 0; field < values.Length; field++)
         {
-            values[field] = [.. Enumerable.Range(0, telemetry.SamplesPerMessage).Select(offset => Measure((_sample + offset) / telemetry.SampleRateHz, field))];
+            values[field] =
+            [
+                .. Enumerable
+                    .Range(0, telemetry.SamplesPerMessage)
+                    .Select(offset => Measure((_sample + offset) / telemetry.SampleRateHz, field)),
+            ];
         }
 
         var text = telemetry.Format == "csv" ? Csv(values) : Json(values);
@@ -91,13 +97,16 @@ _dwellSeconds = dwellSeconds;
         var turns = seconds * _speedHz;
         var axis = 1.0 / (1 + field);
         var value = (0.6 * Sine(turns, field)) + (0.2 * Sine(2 * turns, field)) + (0.35 * _random.Normal());
-        value += _severity * _state switch
-        {
-            "imbalance" => axis * 1.8 * Sine(turns, field),
-            "bearing" => axis * 1.6 * Math.Max(0, Sine(3.6 * turns, 0)) * Sine(7.5 * turns, field),
-            "looseness" => axis * ((0.9 * Sine(0.5 * turns, field)) + (0.7 * Sine(1.5 * turns, field)) + (0.5 * Sine(2.5 * turns, field))),
-            _ => 0,
-        };
+        value +=
+            _severity
+            * _state switch
+            {
+                "imbalance" => axis * 1.8 * Sine(turns, field),
+                "bearing" => axis * 1.6 * Math.Max(0, Sine(3.6 * turns, 0)) * Sine(7.5 * turns, field),
+                "looseness" => axis
+                    * ((0.9 * Sine(0.5 * turns, field)) + (0.7 * Sine(1.5 * turns, field)) + (0.5 * Sine(2.5 * turns, field))),
+                _ => 0,
+            };
         return _gain * value;
     }
 
@@ -118,7 +127,11 @@ _dwellSeconds = dwellSeconds;
     // A path such as vibration.x puts x into an object vibration.
     private string Json(double[][] values)
     {
-        var members = _profile.Telemetry.Fields.Select((field, index) => (Path: field.Name.Split('.'), Text: $"[{string.Join(',', values[index].Select(Number))}]")).ToList();
+        var members = _profile
+            .Telemetry.Fields.Select(
+                (field, index) => (Path: field.Name.Split('.'), Text: $"[{string.Join(',', values[index].Select(Number))}]")
+            )
+            .ToList();
         if (_profile.Telemetry.TimeField is { } time)
         {
             members.Insert(0, (time.Split('.'), Milliseconds(0)));
@@ -131,7 +144,8 @@ _dwellSeconds = dwellSeconds;
     internal static string Object(IReadOnlyList<(string[] Path, string Text)> members, int level = 0) =>
         $"{{{string.Join(',', members.GroupBy(member => member.Path[level], StringComparer.Ordinal).Select(group => $"\"{group.Key}\":{(group.First().Path.Length == level + 1 ? group.First().Text : Object([.. group], level + 1))}"))}}}";
 
-    private string Milliseconds(int offset) => ((_sample + offset) * 1000 / _profile.Telemetry.SampleRateHz).ToString("0.###", CultureInfo.InvariantCulture);
+    private string Milliseconds(int offset) =>
+        ((_sample + offset) * 1000 / _profile.Telemetry.SampleRateHz).ToString("0.###", CultureInfo.InvariantCulture);
 
     private static string Number(double value) => value.ToString("0.000", CultureInfo.InvariantCulture);
 }

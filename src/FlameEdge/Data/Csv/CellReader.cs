@@ -16,7 +16,7 @@ internal sealed class CellReader : IDisposable
     public CellReader(DataFolder folder, string path, CsvForm form)
     {
         _path = path;
-_form = form;
+        _form = form;
         _file = SourceFile.Guarded(path, () => folder.Open(path));
         _unpacked = path.EndsWith(".gz", StringComparison.OrdinalIgnoreCase) ? new CheckedGzipStream(_file) : _file;
         _records = new CsvRecords(new CsvText(_unpacked, path), form.Separator, path);
@@ -37,17 +37,17 @@ _form = form;
     /// <param name="skipped">Rows to pass over first.</param>
     /// <exception cref="Diagnostics.DatasetException">The file cannot be read any more.</exception>
     public IReadOnlyList<string>? Read(int skipped = 0) => SourceFile.Guarded(_path, () =>
-    {
-        while (_records.Read())
         {
-            if (_form.IsFilled(_records) && !_form.IsHead(_records) && skipped-- == 0)
+            while (_records.Read())
             {
-                return (string[]?)[.. Enumerable.Range(0, _form.Names.Count).Select(column => _records[column].ToString())];
+                if (_form.IsFilled(_records) && !_form.IsHead(_records) && skipped-- == 0)
+                {
+                    return (string[]?)[.. Enumerable.Range(0, _form.Names.Count).Select(column => _records[column].ToString())];
+                }
             }
-        }
 
-        return null;
-    });
+            return null;
+        });
 
     /// <inheritdoc/>
     public void Dispose()

@@ -7,14 +7,61 @@ namespace FlameEdge.Data.Csv;
 internal static class ColumnUse
 {
     /// <summary>Reasons why a column is no feature.</summary>
-    public const string TimeStamp = "time stamp", RowNumber = "row number", Text = "text", PartlyText = "partly text", Empty = "empty", NotInAll = "not in all files";
+    public const string TimeStamp = "time stamp",
+        RowNumber = "row number",
+        Text = "text",
+        PartlyText = "partly text",
+        Empty = "empty",
+        NotInAll = "not in all files";
 
     // In a shorter file any column may rise evenly.
     private const int MinRowsToCount = 10;
 
-    private static readonly string[] s_partsOfTime = ["year", "quarter", "month", "week", "weekday", "day", "hour", "minute", "second", "yr", "mon", "dow", "hr", "min", "sec", "jahr", "monat", "woche", "wochentag", "tag", "stunde"];
+    private static readonly string[] s_partsOfTime =
+    [
+        "year",
+        "quarter",
+        "month",
+        "week",
+        "weekday",
+        "day",
+        "hour",
+        "minute",
+        "second",
+        "yr",
+        "mon",
+        "dow",
+        "hr",
+        "min",
+        "sec",
+        "jahr",
+        "monat",
+        "woche",
+        "wochentag",
+        "tag",
+        "stunde",
+    ];
 
-    private static readonly string[] s_rowNames = ["unnamed: 0", "index", "idx", "id", "entry_id", "entry", "row", "rowid", "row_id", "record", "nr", "no", "no.", "#", "number", "seq", "sequence"];
+    private static readonly string[] s_rowNames =
+    [
+        "unnamed: 0",
+        "index",
+        "idx",
+        "id",
+        "entry_id",
+        "entry",
+        "row",
+        "rowid",
+        "row_id",
+        "record",
+        "nr",
+        "no",
+        "no.",
+        "#",
+        "number",
+        "seq",
+        "sequence",
+    ];
 
     // Whole names: "at" also stands in "rate".
     private static readonly string[] s_shortTimeNames = ["ts", "at", "when"];
@@ -26,7 +73,10 @@ internal static class ColumnUse
     {
         if (column.Numbers == 0)
         {
-            return column.Odd.Count == 0 ? Empty : IsTime(column.Odd.First) ? TimeStamp : HoldsNumber(column.Odd.First) ? PartlyText : Text;
+            return column.Odd.Count == 0 ? Empty
+                : IsTime(column.Odd.First) ? TimeStamp
+                : HoldsNumber(column.Odd.First) ? PartlyText
+                : Text;
         }
 
         if (!column.IsNumeric)
@@ -41,15 +91,23 @@ internal static class ColumnUse
     }
 
     /// <summary>True for a column with a name such as <c>time</c> or <c>ts</c>.</summary>
-    public static bool HasTimeName(NumberColumn column) => s_shortTimeNames.Contains(column.Name, StringComparer.OrdinalIgnoreCase)
+    public static bool HasTimeName(NumberColumn column) =>
+        s_shortTimeNames.Contains(column.Name, StringComparer.OrdinalIgnoreCase)
         || Array.Exists(s_timeNames, name => column.Name.Contains(name, StringComparison.OrdinalIgnoreCase));
 
     // Such as 147.3k, <0.5, 21.5 ± 0.1, or one of several units: people take the column for numbers, and must hear that it is none.
     private static bool HoldsNumber(string text) =>
         NumberText.TryRead(text.TrimStart('<', '>', '~', '\u2248', ' ').Split('\u00B1')[0].TrimEnd('k', 'M', ' '), '.', out _, out _);
 
-    private static bool IsTime(string text) => DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AllowWhiteSpaces, out _)
-        || DateTime.TryParseExact(text, ["d.M.yyyy", "d.M.yyyy H:m", "d.M.yyyy H:m:s", "d/M/yyyy", "d/M/yyyy H:m", "d/M/yyyy H:m:s"], CultureInfo.InvariantCulture, DateTimeStyles.AllowWhiteSpaces, out _);
+    private static bool IsTime(string text) =>
+        DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.AllowWhiteSpaces, out _)
+        || DateTime.TryParseExact(
+            text,
+            ["d.M.yyyy", "d.M.yyyy H:m", "d.M.yyyy H:m:s", "d/M/yyyy", "d/M/yyyy H:m", "d/M/yyyy H:m:s"],
+            CultureInfo.InvariantCulture,
+            DateTimeStyles.AllowWhiteSpaces,
+            out _
+        );
 
     // Seconds, milli-, micro- or nanoseconds since 1970, days of a spreadsheet, or dates such as 20250105.
     private static bool IsTimeStamp(NumberColumn column)
@@ -60,16 +118,26 @@ internal static class ColumnUse
         {
             if (IsWithin(first, 946_684_800 * unit, 4_102_444_800 * unit))
             {
-                return Values(column).All(value => IsWithin(value, 946_684_800 * unit, 4_102_444_800 * unit)) && (hasName || IsRising(column));
+                return Values(column).All(value => IsWithin(value, 946_684_800 * unit, 4_102_444_800 * unit))
+                    && (hasName || IsRising(column));
             }
         }
 
-        return IsDate(first) ? Values(column).All(IsDate) : hasName && IsWithin(first, 25_569, 73_050) && Values(column).All(value => IsWithin(value, 25_569, 73_050)) && IsRising(column);
+        return IsDate(first)
+            ? Values(column).All(IsDate)
+            : hasName
+                && IsWithin(first, 25_569, 73_050)
+                && Values(column).All(value => IsWithin(value, 25_569, 73_050))
+                && IsRising(column);
     }
 
     private static bool IsWithin(double value, double least, double most) => value >= least && value <= most;
 
-    private static bool IsDate(double value) => IsWithin(value, 19_000_101, 21_001_231) && value == Math.Floor(value) && ((int)value / 100 % 100) is >= 1 and <= 12 && ((int)value % 100) is >= 1 and <= 31;
+    private static bool IsDate(double value) =>
+        IsWithin(value, 19_000_101, 21_001_231)
+        && value == Math.Floor(value)
+        && ((int)value / 100 % 100) is >= 1 and <= 12
+        && ((int)value % 100) is >= 1 and <= 31;
 
     private static bool IsRising(NumberColumn column)
     {
@@ -102,9 +170,9 @@ internal static class ColumnUse
 
         var isWhole = true;
         var rows = 0;
-var others = 0;
-var last = double.NaN;
-var step = double.NaN;
+        var others = 0;
+        var last = double.NaN;
+        var step = double.NaN;
         foreach (var value in Values(column))
         {
             isWhole &= value == Math.Floor(value);
@@ -112,9 +180,9 @@ var step = double.NaN;
             {
                 var difference = value - last;
                 if (rows == 1)
-{
-step = difference;
-}
+                {
+                    step = difference;
+                }
 
                 if (difference == 0 || (difference < 0) != (step < 0))
                 {
@@ -125,10 +193,11 @@ step = difference;
             }
 
             last = value;
-rows = rows + 1;
+            rows = rows + 1;
         }
 
-        return others * 10L <= rows || (isWhole && Array.Exists(s_rowNames, name => name.Equals(column.Name, StringComparison.OrdinalIgnoreCase)));
+        return others * 10L <= rows
+            || (isWhole && Array.Exists(s_rowNames, name => name.Equals(column.Name, StringComparison.OrdinalIgnoreCase)));
     }
 
     private static IEnumerable<double> Values(NumberColumn column)

@@ -5,7 +5,12 @@ namespace FlameEdge.Data.Csv;
 /// <param name="Texts">Columns whose texts matter: labels, conditions, compass points, categories.</param>
 /// <param name="Required">Columns whose empty fields drop the row; <c>*</c> for any.</param>
 /// <param name="FindNumbers">True to keep every further column that holds numbers.</param>
-internal sealed record CsvColumns(IReadOnlyList<string> Numbers, IReadOnlyList<string> Texts, IReadOnlyList<string> Required, bool FindNumbers)
+internal sealed record CsvColumns(
+    IReadOnlyList<string> Numbers,
+    IReadOnlyList<string> Texts,
+    IReadOnlyList<string> Required,
+    bool FindNumbers
+)
 {
     /// <summary>True to read the cells by <see cref="Models.Description.DataRules.Former"/>.</summary>
     public bool HasFormerRules { get; init; }

@@ -10,14 +10,21 @@ internal static class CsvFaults
     public static DatasetException NoColumn(CsvTable table, string name) => NoColumn(table.Path, table.Columns, name);
 
     /// <summary>The same for a file of which only the column names are known.</summary>
-    public static DatasetException NoColumn(string path, IReadOnlyList<string> names, string name) => SourceFile.Fault(path, names switch
-    {
-        [var only] when !only.All(char.IsLetterOrDigit) =>
-            (DataText)$"there is no column '{FaultText.Short(name):shown}': each line is one field, such as '{FaultText.Short(only)}'; remove quotes around whole lines, or name the separator: csv: {{ separator: ';' }}",
-        var columns when columns.Any(CsvLayout.IsNumber) && !columns.Any(other => other.Contains(name, StringComparison.OrdinalIgnoreCase)) =>
-            $"there is no column '{FaultText.Short(name):shown}': numbers stand where the column names should ('{FaultText.Short(columns.First(CsvLayout.IsNumber))}'); write the column names above the rows, or name their line: csv: {{ header: 3 }}; with header: none they are column1, column2 and so on",
-        var columns => $"there is no column '{FaultText.Short(name):shown}'{FaultText.ColumnHint(name, [.. columns.Where(other => other.Length > 0)])}",
-    });
+    public static DatasetException NoColumn(string path, IReadOnlyList<string> names, string name) =>
+        SourceFile.Fault(
+            path,
+            names switch
+            {
+                [var only] when !only.All(char.IsLetterOrDigit) => (DataText)
+                    $"there is no column '{FaultText.Short(name):shown}': each line is one field, such as '{FaultText.Short(only)}'; remove quotes around whole lines, or name the separator: csv: {{ separator: ';' }}",
+                var columns
+                    when columns.Any(CsvLayout.IsNumber)
+                        && !columns.Any(other => other.Contains(name, StringComparison.OrdinalIgnoreCase)) =>
+                    $"there is no column '{FaultText.Short(name):shown}': numbers stand where the column names should ('{FaultText.Short(columns.First(CsvLayout.IsNumber))}'); write the column names above the rows, or name their line: csv: {{ header: 3 }}; with header: none they are column1, column2 and so on",
+                var columns =>
+                    $"there is no column '{FaultText.Short(name):shown}'{FaultText.ColumnHint(name, [.. columns.Where(other => other.Length > 0)])}",
+            }
+        );
 
     /// <summary>The numbers of a column.</summary>
     /// <exception cref="DatasetException">The file lacks it, it holds mostly texts, or its numbers can be read in two ways.</exception>
@@ -26,7 +33,10 @@ internal static class CsvFaults
         var column = table.Numbers(name) ?? throw NoColumn(table, name);
         if (column.Odd.Count > 0 && !column.IsNumeric)
         {
-            throw SourceFile.Fault($"{table.Path}:{column.Odd.Line}", $"column '{name:shown}': '{column.Odd.First}' is not a finite number, and neither are {column.Odd.Count} of {column.Odd.Count + column.Numbers} cells; name another column, or add such texts to 'csv.missing'");
+            throw SourceFile.Fault(
+                $"{table.Path}:{column.Odd.Line}",
+                $"column '{name:shown}': '{column.Odd.First}' is not a finite number, and neither are {column.Odd.Count} of {column.Odd.Count + column.Numbers} cells; name another column, or add such texts to 'csv.missing'"
+            );
         }
 
         return RequireOneReading(table, column);
@@ -34,8 +44,13 @@ internal static class CsvFaults
 
     /// <summary>A column whose numbers have one meaning.</summary>
     /// <exception cref="DatasetException">They can be read in two ways.</exception>
-    public static NumberColumn RequireOneReading(CsvTable table, NumberColumn column) => column.IsSettled ? column
-        : throw SourceFile.Fault($"{table.Path}:{column.Ambiguous.Line}", $"column '{column.Name:shown}' holds \"{column.Ambiguous.First}\", which can be read in two ways; write csv: {{ decimal: ',' }} or csv: {{ decimal: '.' }} in the dataset");
+    public static NumberColumn RequireOneReading(CsvTable table, NumberColumn column) =>
+        column.IsSettled
+            ? column
+            : throw SourceFile.Fault(
+                $"{table.Path}:{column.Ambiguous.Line}",
+                $"column '{column.Name:shown}' holds \"{column.Ambiguous.First}\", which can be read in two ways; write csv: {{ decimal: ',' }} or csv: {{ decimal: '.' }} in the dataset"
+            );
 
     /// <summary>What a reader should know of a column of numbers, a line each.</summary>
     public static IEnumerable<DataText> Warnings(CsvTable table, NumberColumn column)

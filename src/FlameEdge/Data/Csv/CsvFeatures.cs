@@ -8,7 +8,11 @@ namespace FlameEdge.Data.Csv;
 /// <param name="Features">In the job's order, else in that of the first file.</param>
 /// <param name="LeftOut">The other columns, with the reason.</param>
 /// <param name="Warnings">What a reader should know, a line each.</param>
-internal sealed record CsvFeatures(IReadOnlyList<DescribedFeature> Features, IReadOnlyDictionary<string, string> LeftOut, IReadOnlyList<DataText> Warnings)
+internal sealed record CsvFeatures(
+    IReadOnlyList<DescribedFeature> Features,
+    IReadOnlyDictionary<string, string> LeftOut,
+    IReadOnlyList<DataText> Warnings
+)
 {
     private static readonly string[] s_kinds = ["value", "cycle", "compass", "category"];
 
@@ -16,12 +20,48 @@ internal sealed record CsvFeatures(IReadOnlyList<DescribedFeature> Features, IRe
     /// <exception cref="DatasetException">A file lacks a named column, or there is nothing to learn from.</exception>
     public static CsvFeatures Of(SourceSpec source, string name, string? partColumn, IReadOnlyList<CsvTable> tables)
     {
-        var found = source.Features.Count > 0
-            ? new CsvFeatures([.. source.Features.Select(feature => Described(feature, tables))], new Dictionary<string, string>(StringComparer.Ordinal), [])
-            : Find(source, name, partColumn, tables);
-        found = found with { Features = [.. found.Features, .. Older(source).ExceptBy(found.Features.Where(static feature => feature.Kind == "value").Select(static feature => feature.Input), static feature => feature.Input)] };
-        string[] numbers = [.. found.Features.Where(feature => !IsText(feature.Kind)).Select(feature => feature.Column).Concat(source.PredictsNumbers ? source.Numbers.Select(static label => label.Column) : source.Bands.Count > 0 ? [source.Label!] : []).Distinct(StringComparer.Ordinal)]; // Bands are of a label.
-        return found with { Warnings = [.. found.Warnings, .. tables.SelectMany(table => numbers.SelectMany(column => CsvFaults.Warnings(table, CsvFaults.RequireNumbers(table, column))))] };
+        var found =
+            source.Features.Count > 0
+                ? new CsvFeatures(
+                    [.. source.Features.Select(feature => Described(feature, tables))],
+                    new Dictionary<string, string>(StringComparer.Ordinal),
+                    []
+                )
+                : Find(source, name, partColumn, tables);
+        found = found with
+        {
+            Features =
+            [
+                .. found.Features,
+                .. Older(source)
+                    .ExceptBy(
+                        found.Features.Where(static feature => feature.Kind == "value").Select(static feature => feature.Input),
+                        static feature => feature.Input
+                    ),
+            ],
+        };
+        string[] numbers =
+        [
+            .. found
+                .Features.Where(feature => !IsText(feature.Kind))
+                .Select(feature => feature.Column)
+                .Concat(
+                    source.PredictsNumbers ? source.Numbers.Select(static label => label.Column)
+                    : source.Bands.Count > 0 ? [source.Label!]
+                    : []
+                )
+                .Distinct(StringComparer.Ordinal),
+        ]; // Bands are of a label.
+        return found with
+        {
+            Warnings =
+            [
+                .. found.Warnings,
+                .. tables.SelectMany(table =>
+                    numbers.SelectMany(column => CsvFaults.Warnings(table, CsvFaults.RequireNumbers(table, column)))
+                ),
+            ],
+        };
     }
 
     /// <summary>The same without columns that turn out to be row numbers or time stamps once the rows are in order.</summary>
@@ -48,18 +88,32 @@ internal sealed record CsvFeatures(IReadOnlyList<DescribedFeature> Features, IRe
     {
         if (!s_kinds.Contains(feature.Kind))
         {
-            throw new DatasetException($"feature '{feature.Column}': there is no kind '{FaultText.Short(feature.Kind)}'{FaultText.Hint(feature.Kind, s_kinds)}");
+            throw new DatasetException(
+                $"feature '{feature.Column}': there is no kind '{FaultText.Short(feature.Kind)}'{FaultText.Hint(feature.Kind, s_kinds)}"
+            );
         }
 
         return feature.Kind == "cycle" && !(double.IsFinite(feature.Period) && feature.Period > 0 && double.IsFinite(feature.Offset))
-            ? throw new DatasetException($"feature '{feature.Column}': a cycle needs a period above 0 and a finite offset, not {feature.Period} and {feature.Offset}")
+            ? throw new DatasetException(
+                $"feature '{feature.Column}': a cycle needs a period above 0 and a finite offset, not {feature.Period} and {feature.Offset}"
+            )
             : IsText(feature.Kind);
     }
 
     // What is known of the label when a row is measured.
-    private static IEnumerable<DescribedFeature> Older(SourceSpec source) => (source.PredictsNumbers ? source.Lags : []).SelectMany(lag => source.Numbers.Select(label => lag == TimeSpan.Zero
-        ? new DescribedFeature { Column = label.Column }
-        : new DescribedFeature { Column = label.Column, Kind = "lag", Offset = lag.TotalSeconds }));
+    private static IEnumerable<DescribedFeature> Older(SourceSpec source) =>
+        (source.PredictsNumbers ? source.Lags : []).SelectMany(lag =>
+            source.Numbers.Select(label =>
+                lag == TimeSpan.Zero
+                    ? new DescribedFeature { Column = label.Column }
+                    : new DescribedFeature
+                    {
+                        Column = label.Column,
+                        Kind = "lag",
+                        Offset = lag.TotalSeconds,
+                    }
+            )
+        );
 
     private static bool IsText(string kind) => kind is "compass" or "category";
 
@@ -83,19 +137,43 @@ internal sealed record CsvFeatures(IReadOnlyList<DescribedFeature> Features, IRe
 
     private static string[] ValuesOf(string column, IReadOnlyList<CsvTable> tables)
     {
-        string[] values = [.. tables.SelectMany(table => table.Texts(column)!.Distinct).Where(text => text.Length > 0).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)]; // Described has looked for the column.
-        return values.Length is > 0 and <= DescriptionText.MaxCategoryValues ? values
-            : throw SourceFile.Fault(tables[0].Path, $"column '{column:shown}' holds {(values.Length == 0 ? "nothing" : $"{values.Length} different texts"):shown}; a category has 1 to {DescriptionText.MaxCategoryValues} values");
+        string[] values =
+        [
+            .. tables
+                .SelectMany(table => table.Texts(column)!.Distinct)
+                .Where(text => text.Length > 0)
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal),
+        ]; // Described has looked for the column.
+        return values.Length is > 0 and <= DescriptionText.MaxCategoryValues
+            ? values
+            : throw SourceFile.Fault(
+                tables[0].Path,
+                $"column '{column:shown}' holds {(values.Length == 0 ? "nothing" : $"{values.Length} different texts"):shown}; a category has 1 to {DescriptionText.MaxCategoryValues} values"
+            );
     }
 
     private static CsvFeatures Find(SourceSpec source, string name, string? partColumn, IReadOnlyList<CsvTable> tables)
     {
         var leftOut = new Dictionary<string, string>(StringComparer.Ordinal);
         List<string> features = [];
-        string[] used = [source.Label!, partColumn ?? string.Empty, .. source.Rows.Where.Keys, .. source.Labels.Select(static label => label.Column), .. source.Time]; // Open refused a source without a label.
+        string[] used =
+        [
+            source.Label!,
+            partColumn ?? string.Empty,
+            .. source.Rows.Where.Keys,
+            .. source.Labels.Select(static label => label.Column),
+            .. source.Time,
+        ]; // Open refused a source without a label.
         string[] others = [string.Empty, .. tables.SelectMany(table => used.Select(table.NameLike))];
-        var names = tables.Any(table => table.Columns.Where(column => column.Length > 0).CountBy(column => column, StringComparer.OrdinalIgnoreCase).Any(column => column.Value > 1))
-            ? StringComparer.Ordinal : StringComparer.OrdinalIgnoreCase;
+        var names = tables.Any(table =>
+            table
+                .Columns.Where(column => column.Length > 0)
+                .CountBy(column => column, StringComparer.OrdinalIgnoreCase)
+                .Any(column => column.Value > 1)
+        )
+            ? StringComparer.Ordinal
+            : StringComparer.OrdinalIgnoreCase;
         var ignored = tables.SelectMany(table => source.Ignore.Select(table.NameLike)).ToHashSet(names);
         foreach (var column in tables.SelectMany(table => table.Columns).Except(others, names))
         {
@@ -118,7 +196,10 @@ internal sealed record CsvFeatures(IReadOnlyList<DescribedFeature> Features, IRe
 
         return features.Count > 0 || (source.PredictsNumbers && source.Lags.Count > 0)
             ? new([.. features.Select(column => new DescribedFeature { Column = column })], leftOut, [.. PartlyText(leftOut, tables)])
-            : throw SourceFile.Fault(name, $"no column holds numbers only; name the features{(leftOut.Count == 0 ? string.Empty : $" (left out: {string.Join(", ", leftOut.Take(8).Select(column => $"{FaultText.Short(column.Key)}: {column.Value}"))})")}");
+            : throw SourceFile.Fault(
+                name,
+                $"no column holds numbers only; name the features{(leftOut.Count == 0 ? string.Empty : $" (left out: {string.Join(", ", leftOut.Take(8).Select(column => $"{FaultText.Short(column.Key)}: {column.Value}"))})")}"
+            );
     }
 
     private static string? WhyNot(string name, IReadOnlyList<CsvTable> tables)
@@ -130,7 +211,8 @@ internal sealed record CsvFeatures(IReadOnlyList<DescribedFeature> Features, IRe
         }
 
         string?[] reasons = [.. columns.Select(column => ColumnUse.WhyNot(column!))]; // None is null.
-        return Array.Find(reasons, reason => reason is not null and not ColumnUse.Empty) ?? (Array.TrueForAll(reasons, reason => reason == ColumnUse.Empty) ? ColumnUse.Empty : null);
+        return Array.Find(reasons, reason => reason is not null and not ColumnUse.Empty)
+            ?? (Array.TrueForAll(reasons, reason => reason == ColumnUse.Empty) ? ColumnUse.Empty : null);
     }
 
     private static IEnumerable<DataText> PartlyText(Dictionary<string, string> leftOut, IReadOnlyList<CsvTable> tables) =>
@@ -139,5 +221,6 @@ internal sealed record CsvFeatures(IReadOnlyList<DescribedFeature> Features, IRe
         from table in tables
         let numbers = table.Numbers(column.Key)
         where numbers is { IsNumeric: false, Odd.Count: > 0 }
-        select (DataText)$"{table.Name:shown}:{numbers.Odd.Line}: column '{column.Key:shown}' is not learned from: {numbers.Odd.Count} of {table.Count} cells are no numbers, the first is \"{numbers.Odd.First}\".";
+        select (DataText)
+            $"{table.Name:shown}:{numbers.Odd.Line}: column '{column.Key:shown}' is not learned from: {numbers.Odd.Count} of {table.Count} cells are no numbers, the first is \"{numbers.Odd.First}\".";
 }

@@ -10,7 +10,15 @@ namespace FlameEdge.Data.Csv;
 /// <param name="Units">What stands behind most numbers of each column, such as <c>°C</c>; empty for nothing.</param>
 /// <param name="Heads">The header and the lines of units below it, as the file has them: joined files repeat them.</param>
 /// <param name="Notes">What was skipped, for people.</param>
-internal sealed record CsvForm(char Separator, IReadOnlyList<string> Names, int FirstLine, IReadOnlyList<char?> Marks, IReadOnlyList<string> Units, string[][] Heads, IReadOnlyList<DataText> Notes)
+internal sealed record CsvForm(
+    char Separator,
+    IReadOnlyList<string> Names,
+    int FirstLine,
+    IReadOnlyList<char?> Marks,
+    IReadOnlyList<string> Units,
+    string[][] Heads,
+    IReadOnlyList<DataText> Notes
+)
 {
     /// <summary>True for what stands below the header and holds something.</summary>
     public bool IsFilled(CsvRecords records) => records.Line >= FirstLine && !(records.Raw(0).IsWhiteSpace() && records.IsBlank());
@@ -36,5 +44,6 @@ internal sealed record CsvForm(char Separator, IReadOnlyList<string> Names, int 
     }
 
     // A look at one character: this is asked of every row.
-    private static bool MayStartWith(ReadOnlySpan<char> raw, string cell) => raw.IsEmpty ? cell.Length == 0 : raw[0] is '"' or <= ' ' || (cell.Length > 0 && raw[0] == cell[0]);
+    private static bool MayStartWith(ReadOnlySpan<char> raw, string cell) =>
+        raw.IsEmpty ? cell.Length == 0 : raw[0] is '"' or <= ' ' || (cell.Length > 0 && raw[0] == cell[0]);
 }

@@ -11,7 +11,10 @@ namespace FlameEdge.Data.Csv;
 internal sealed class CsvLabels
 {
     // A column of classes has few gaps between its numbers; of a measured value most numbers never occur.
-    private const int MeasuredShare = 10, MeasuredLeast = 10, FewClasses = 20, ManyClasses = 100;
+    private const int MeasuredShare = 10,
+        MeasuredLeast = 10,
+        FewClasses = 20,
+        ManyClasses = 100;
 
     private readonly string _column;
     private readonly IReadOnlyList<CsvTable> _tables;
@@ -23,10 +26,10 @@ internal sealed class CsvLabels
     private CsvLabels(string column, IReadOnlyList<CsvTable> tables, string[] names, int[][] classes, LabelKind kind)
     {
         _column = column;
-_tables = tables;
-Names = names;
-_classes = classes;
-Kind = kind;
+        _tables = tables;
+        Names = names;
+        _classes = classes;
+        Kind = kind;
         _texts = [.. tables.Select(table => table.Texts(column)!)]; // Of has looked for the column.
     }
 
@@ -36,12 +39,13 @@ Kind = kind;
         _numbers = [.. tables.Select(table => CsvFaults.RequireNumbers(table, column).Values)];
     }
 
-    private CsvLabels(IReadOnlyList<LabelSpec> numbers) {
-_column = numbers[0].Column;
-_tables = [];
-Names = [.. numbers.Select(static label => label.Column)];
-Kind = LabelKind.Measured;
-}
+    private CsvLabels(IReadOnlyList<LabelSpec> numbers)
+    {
+        _column = numbers[0].Column;
+        _tables = [];
+        Names = [.. numbers.Select(static label => label.Column)];
+        Kind = LabelKind.Measured;
+    }
 
     /// <summary>What the labels are.</summary>
     public LabelKind Kind { get; }
@@ -72,10 +76,20 @@ Kind = LabelKind.Measured;
             return Banded(source, name, label, tables);
         }
 
-        string[] texts = [.. tables.SelectMany(table => table.Texts(label)!.Distinct).Where(text => text.Length > 0).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)]; // Every table has the column.
+        string[] texts =
+        [
+            .. tables
+                .SelectMany(table => table.Texts(label)!.Distinct)
+                .Where(text => text.Length > 0)
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal),
+        ]; // Every table has the column.
         if (texts.Length is 0 or > LabelCount.Max)
         {
-            throw SourceFile.Fault(name, $"label column '{label:shown}' holds {(texts.Length == 0 ? "nothing" : $"more than {LabelCount.Max} different values"):shown}; name the column of the classes, or give bands for a measured value");
+            throw SourceFile.Fault(
+                name,
+                $"label column '{label:shown}' holds {(texts.Length == 0 ? "nothing" : $"more than {LabelCount.Max} different values"):shown}; name the column of the classes, or give bands for a measured value"
+            );
         }
 
         var mark = tables.Any(table => table.NumericColumns.Any(column => column.Mark == ',')) ? ',' : '.';
@@ -86,14 +100,15 @@ Kind = LabelKind.Measured;
     }
 
     /// <summary>True for a class that the files have, whether its rows are selected or not.</summary>
-    public bool Occurs(string name) => Array.IndexOf(Names, name) is >= 0 and var place && Array.Exists(_classes, codes => Array.IndexOf(codes, place) >= 0);
+    public bool Occurs(string name) =>
+        Array.IndexOf(Names, name) is >= 0 and var place && Array.Exists(_classes, codes => Array.IndexOf(codes, place) >= 0);
 
     /// <summary>The classes of the selected rows, and the measured values behind them where they are bands.</summary>
     /// <exception cref="Diagnostics.DatasetException">A field is empty.</exception>
     public (int[] Classes, MeasuredLabels? Measured) Of(SelectedRows rows)
     {
         var classes = new int[rows.Count];
-var measured = new double[Kind == LabelKind.Bands ? rows.Count : 0];
+        var measured = new double[Kind == LabelKind.Bands ? rows.Count : 0];
         for (var i = 0; i < classes.Length; i++)
         {
             var (table, row) = rows[i];
@@ -106,12 +121,18 @@ var measured = new double[Kind == LabelKind.Bands ? rows.Count : 0];
                 // Limits are inclusive: the first one not below the value.
                 measured[i] = _numbers[table][row];
                 var at = Array.BinarySearch(_bands, measured[i]);
-                classes[i] = double.IsNaN(measured[i]) ? -1 : at >= 0 ? at : ~at;
+                classes[i] =
+                    double.IsNaN(measured[i]) ? -1
+                    : at >= 0 ? at
+                    : ~at;
             }
 
             if (classes[i] < 0)
             {
-                throw SourceFile.Fault(_tables[table].Place(row), $"the label column '{_column:shown}' is empty; name it under 'require' to drop such rows");
+                throw SourceFile.Fault(
+                    _tables[table].Place(row),
+                    $"the label column '{_column:shown}' is empty; name it under 'require' to drop such rows"
+                );
             }
         }
 
@@ -130,15 +151,35 @@ var measured = new double[Kind == LabelKind.Bands ? rows.Count : 0];
         }
 
         return source.Classes is { } stated && stated != limits.Length + 1
-            ? throw SourceFile.Fault(name, $"{limits.Length} bands make {limits.Length + 1} classes, but the job says {stated}; remove one of the two")
+            ? throw SourceFile.Fault(
+                name,
+                $"{limits.Length} bands make {limits.Length + 1} classes, but the job says {stated}; remove one of the two"
+            )
             : new CsvLabels(label, tables, limits);
     }
 
     private static CsvLabels Named(string label, IReadOnlyList<CsvTable> tables, string[] texts)
     {
-        var spellings = Spellings.Of("class", [.. tables.Select(table => (table.Name, (IReadOnlyList<ReportedClass>)[.. Counted(table.Texts(label)!)]))], []);
+        var spellings = Spellings.Of(
+            "class",
+            [.. tables.Select(table => (table.Name, (IReadOnlyList<ReportedClass>)[.. Counted(table.Texts(label)!)]))],
+            []
+        );
         string[] names = [.. texts.Select(text => spellings[text]).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
-        var labels = new CsvLabels(label, tables, names, [.. tables.Select(table => table.Texts(label)!.Distinct.Select(text => text.Length == 0 ? -1 : Array.BinarySearch(names, spellings[text], StringComparer.Ordinal)).ToArray())], LabelKind.Names);
+        var labels = new CsvLabels(
+            label,
+            tables,
+            names,
+            [
+                .. tables.Select(table =>
+                    table
+                        .Texts(label)!
+                        .Distinct.Select(text => text.Length == 0 ? -1 : Array.BinarySearch(names, spellings[text], StringComparer.Ordinal))
+                        .ToArray()
+                ),
+            ],
+            LabelKind.Names
+        );
         labels.Warnings.AddRange(spellings.Warnings.Select(warning => (DataText)$"{warning:shown}")); // It has names of classes only.
         return labels;
     }
@@ -149,12 +190,22 @@ var measured = new double[Kind == LabelKind.Bands ? rows.Count : 0];
         return column.Distinct.Select((text, code) => new ReportedClass(text, counts[code])).Where(found => found.Name.Length > 0);
     }
 
-    private static CsvLabels Numbered(SourceSpec source, string name, string label, IReadOnlyList<CsvTable> tables, string[] texts, double[] numbers)
+    private static CsvLabels Numbered(
+        SourceSpec source,
+        string name,
+        string label,
+        IReadOnlyList<CsvTable> tables,
+        string[] texts,
+        double[] numbers
+    )
     {
         var odd = Array.FindIndex(numbers, number => number != Math.Floor(number));
         if (odd >= 0)
         {
-            throw SourceFile.Fault(name, $"column '{label:shown}' holds {FaultText.Short(texts[odd])}, a measured value. Add 'predict: number' to the job to learn it, or give 'bands' to learn classes");
+            throw SourceFile.Fault(
+                name,
+                $"column '{label:shown}' holds {FaultText.Short(texts[odd])}, a measured value. Add 'predict: number' to the job to learn it, or give 'bands' to learn classes"
+            );
         }
 
         odd = Array.FindIndex(numbers, number => number < 0);
@@ -164,27 +215,47 @@ var measured = new double[Kind == LabelKind.Bands ? rows.Count : 0];
             throw SourceFile.Fault(
                 $"{table.Path}:{table.Texts(label)!.LineOf(table.Texts(label)!.Distinct.ToList().IndexOf(texts[odd]))}",
                 $"label {FaultText.Short(texts[odd])} is outside 0..{numbers.Max()}; count classes from 0, or name them: "
-                + $"classes: [{string.Join(", ", texts.Take(4).Select(Excerpt.Of))}]. "
-                + $"To learn a measured value, add 'predict: number' to the job");
+                    + $"classes: [{string.Join(", ", texts.Take(4).Select(Excerpt.Of))}]. "
+                    + $"To learn a measured value, add 'predict: number' to the job"
+            );
         }
 
         var count = LabelCount.Of(source, name, numbers.Max());
         var distinct = numbers.Distinct().Count();
         if (source.Classes is null && source.ClassNames.Count == 0 && distinct >= MeasuredLeast && count >= (long)MeasuredShare * distinct)
         {
-            throw SourceFile.Fault(name, $"label column '{label:shown}' holds {distinct} different whole numbers up to {numbers.Max()}, which seems to be a measured value. Add 'predict: number' to the job to learn it, give 'bands' to learn classes, or say classes: {count:hidden}");
+            throw SourceFile.Fault(
+                name,
+                $"label column '{label:shown}' holds {distinct} different whole numbers up to {numbers.Max()}, which seems to be a measured value. Add 'predict: number' to the job to learn it, give 'bands' to learn classes, or say classes: {count:hidden}"
+            );
         }
 
-        var classOf = new Dictionary<string, int>(texts.Zip(numbers, (text, number) => KeyValuePair.Create(text, (int)number)), StringComparer.Ordinal);
-        string[] names = [.. Enumerable.Range(0, (int)Math.Max(count, numbers.Max() + 1)).Select(number => number.ToString(CultureInfo.InvariantCulture))];
-        var labels = new CsvLabels(label, tables, names, [.. tables.Select(table => table.Texts(label)!.Distinct.Select(text => text.Length == 0 ? -1 : classOf[text]).ToArray())], LabelKind.Numbers);
+        var classOf = new Dictionary<string, int>(
+            texts.Zip(numbers, (text, number) => KeyValuePair.Create(text, (int)number)),
+            StringComparer.Ordinal
+        );
+        string[] names =
+        [
+            .. Enumerable.Range(0, (int)Math.Max(count, numbers.Max() + 1)).Select(number => number.ToString(CultureInfo.InvariantCulture)),
+        ];
+        var labels = new CsvLabels(
+            label,
+            tables,
+            names,
+            [.. tables.Select(table => table.Texts(label)!.Distinct.Select(text => text.Length == 0 ? -1 : classOf[text]).ToArray())],
+            LabelKind.Numbers
+        );
         if (source.Classes is null && count > FewClasses && distinct * 2 < count)
         {
-            labels.Warnings.Add($"{Path.GetFileName(name):shown}: only {distinct} of the classes 0 to {count - 1} have rows; if column '{label:shown}' is a measured value, add 'predict: number' to the job, or give bands.");
+            labels.Warnings.Add(
+                $"{Path.GetFileName(name):shown}: only {distinct} of the classes 0 to {count - 1} have rows; if column '{label:shown}' is a measured value, add 'predict: number' to the job, or give bands."
+            );
         }
         else if (source.Classes is null && source.ClassNames.Count == 0 && distinct > ManyClasses)
         {
-            labels.Warnings.Add($"{Path.GetFileName(name):shown}: column '{label:shown}' makes {distinct} classes; if it is a measured value, add 'predict: number' to the job.");
+            labels.Warnings.Add(
+                $"{Path.GetFileName(name):shown}: column '{label:shown}' makes {distinct} classes; if it is a measured value, add 'predict: number' to the job."
+            );
         }
 
         return labels;
@@ -193,5 +264,6 @@ var measured = new double[Kind == LabelKind.Bands ? rows.Count : 0];
     // Plain numbers only: 2- and (3) are names of classes, and 1,3 is one where the file's numbers have decimal points.
     private static double? Number(string text, char mark) =>
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && double.IsFinite(number) ? number
-        : mark == ',' && NumberText.TryReadPlain(text, mark, out var digits, out var decimals) ? digits / Math.Pow(10, decimals) : null;
+        : mark == ',' && NumberText.TryReadPlain(text, mark, out var digits, out var decimals) ? digits / Math.Pow(10, decimals)
+        : null;
 }

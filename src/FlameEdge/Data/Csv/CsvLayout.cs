@@ -16,8 +16,16 @@ internal sealed class CsvLayout
     private CsvLayout(char separator, List<(int Line, string[] Cells)> records)
     {
         Separator = separator;
-_records = records;
-        Width = records.Count == 0 ? 0 : records.GroupBy(record => record.Cells.Length).OrderByDescending(width => width.Count()).ThenByDescending(width => width.Key).First().Key;
+        _records = records;
+        Width =
+            records.Count == 0
+                ? 0
+                : records
+                    .GroupBy(record => record.Cells.Length)
+                    .OrderByDescending(width => width.Count())
+                    .ThenByDescending(width => width.Key)
+                    .First()
+                    .Key;
         Header = FindHeader();
     }
 
@@ -34,7 +42,12 @@ _records = records;
     public IReadOnlyList<(int Line, string[] Cells)> Records => _records;
 
     /// <summary>How well the separator fits: at least two fields, as many in each record, and names at the top.</summary>
-    public double Fit => Width < 2 ? 0 : (_records.Count(record => record.Cells.Length == Width) / (double)_records.Count) + (IsText(_records[Header].Cells) ? 1 : 0) + (Header == 0 ? 0.5 : 0);
+    public double Fit =>
+        Width < 2
+            ? 0
+            : (_records.Count(record => record.Cells.Length == Width) / (double)_records.Count)
+                + (IsText(_records[Header].Cells) ? 1 : 0)
+                + (Header == 0 ? 0.5 : 0);
 
     /// <summary>Cuts the start of a file.</summary>
     /// <param name="start">Its first characters.</param>
@@ -66,7 +79,10 @@ _records = records;
         return new CsvLayout(separator, records);
     }
 
-    private static string Plain(ReadOnlySpan<char> cell) => (cell is ['=', '"', ..] ? cell[1..] : cell) is ['"', .. var inner, '"'] ? inner.ToString().Replace("\"\"", "\"", StringComparison.Ordinal).Trim() : cell.ToString();
+    private static string Plain(ReadOnlySpan<char> cell) =>
+        (cell is ['=', '"', ..] ? cell[1..] : cell) is ['"', .. var inner, '"']
+            ? inner.ToString().Replace("\"\"", "\"", StringComparison.Ordinal).Trim()
+            : cell.ToString();
 
     /// <summary>True for a number in one of both readings.</summary>
     public static bool IsNumber(string cell) => NumberText.TryRead(cell, '.', out _, out _) || NumberText.TryRead(cell, ',', out _, out _);
@@ -77,7 +93,13 @@ _records = records;
     private int FindHeader()
     {
         var at = Math.Max(0, _records.FindIndex(record => record.Cells.Length >= Width));
-        if (at > 0 && _records[at - 1].Cells.Length == Width - 1 && Width > 2 && IsText(_records[at - 1].Cells) && !IsText(_records[at].Cells))
+        if (
+            at > 0
+            && _records[at - 1].Cells.Length == Width - 1
+            && Width > 2
+            && IsText(_records[at - 1].Cells)
+            && !IsText(_records[at].Cells)
+        )
         {
             return at - 1;
         }
@@ -85,21 +107,24 @@ _records = records;
         for (var next = at + 1; next + 1 < _records.Count && IsAboveHeader(_records[next - 1].Cells); next++)
         {
             if (IsHeader(next))
-{
-at = next;
-}
+            {
+                at = next;
+            }
         }
 
         return at;
     }
 
     // A row that starts with its time and lacks its values has no number either.
-    private bool IsHeader(int at) => _records[at].Cells.Length == Width
+    private bool IsHeader(int at) =>
+        _records[at].Cells.Length == Width
         && IsText(_records[at].Cells)
         && !TimeStamps.IsTime(_records[at].Cells[0])
         && _records.Skip(at + 1).Take(RowsToNumbers).Any(record => !IsText(record.Cells));
 
     // Titles and lines such as "Line,7,,,": they fill few cells, or numbers stand among them and cells are left free.
     private static bool IsAboveHeader(string[] cells) =>
-        cells[0].StartsWith('#') || cells.Count(cell => cell.Length > 0) * 2 <= cells.Length || (Array.IndexOf(cells, string.Empty) >= 0 && Array.Exists(cells, IsNumber));
+        cells[0].StartsWith('#')
+        || cells.Count(cell => cell.Length > 0) * 2 <= cells.Length
+        || (Array.IndexOf(cells, string.Empty) >= 0 && Array.Exists(cells, IsNumber));
 }

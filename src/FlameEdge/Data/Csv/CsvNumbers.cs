@@ -18,8 +18,14 @@ internal sealed class CsvNumbers
     private CsvNumbers(SourceSpec source, CsvTable[] tables, SelectedRows selected, TimeLine[] times)
     {
         _source = source;
-        _values = [.. tables.Select(table => source.Numbers.Select(label => CsvFaults.RequireNumbers(table, label.Column).Values).ToArray())];
-        _labelled = [.. tables.Select((table, at) => source.Ahead is { } ahead ? times[at].Shifted(ahead, Fitting(table, at, selected)) : null)];
+        _values =
+        [
+            .. tables.Select(table => source.Numbers.Select(label => CsvFaults.RequireNumbers(table, label.Column).Values).ToArray()),
+        ];
+        _labelled =
+        [
+            .. tables.Select((table, at) => source.Ahead is { } ahead ? times[at].Shifted(ahead, Fitting(table, at, selected)) : null),
+        ];
         _older = [.. tables.Select((_, at) => source.Lags.Select(lag => lag == TimeSpan.Zero ? null : times[at].Shifted(-lag)).ToArray())];
         var kept = new List<int>(selected.Count);
         var lost = new int[tables.Length];
@@ -38,7 +44,10 @@ internal sealed class CsvNumbers
             }
         }
 
-        Rows = kept.Count == selected.Count ? selected : kept.Count > 0 ? selected.Of([.. kept], tables) : throw NoRows(tables[0], times);
+        Rows =
+            kept.Count == selected.Count ? selected
+            : kept.Count > 0 ? selected.Of([.. kept], tables)
+            : throw NoRows(tables[0], times);
         Warnings = [.. tables.Select((table, at) => LostOf(table, lost[at], selected.CountOf(at))).OfType<DataText>()];
     }
 
@@ -54,7 +63,8 @@ internal sealed class CsvNumbers
     /// <param name="selected">The rows that the source selects.</param>
     /// <param name="times">The files in time; empty where no other row matters.</param>
     /// <exception cref="DatasetException">A label is missing or holds no numbers, or no row has one.</exception>
-    public static CsvNumbers Of(SourceSpec source, CsvTable[] tables, SelectedRows selected, TimeLine[] times) => new(source, tables, selected, times);
+    public static CsvNumbers Of(SourceSpec source, CsvTable[] tables, SelectedRows selected, TimeLine[] times) =>
+        new(source, tables, selected, times);
 
     /// <summary>The values of <see cref="Rows"/>, without a scale.</summary>
     public MeasuredLabels Measured()
@@ -94,7 +104,8 @@ internal sealed class CsvNumbers
         var hold = _source.Hold is null ? $". {TimedFile.HoldAdvice}" : " or 'hold'";
         return SourceFile.Fault(
             table.Path,
-            $"{what} at the times that 'ahead' and 'lags' ask for.{back:shown} Correct the times, 'ahead', 'lags'{hold:shown}");
+            $"{what} at the times that 'ahead' and 'lags' ask for.{back:shown} Correct the times, 'ahead', 'lags'{hold:shown}"
+        );
     }
 
     private DataText? LostOf(CsvTable table, int lost, int selected)
@@ -105,7 +116,8 @@ internal sealed class CsvNumbers
         }
 
         var older = _source.Lags.Count > 0 ? " or an older value of it" : string.Empty;
-        var advice = !_source.NeedsTime || lost * 2L <= selected ? string.Empty
+        var advice =
+            !_source.NeedsTime || lost * 2L <= selected ? string.Empty
             : _source.Hold is null ? $" {TimedFile.HoldAdvice}."
             : " If values stay the same for longer, raise 'hold'.";
         return $"{table.Name:shown}: {lost} of {table.Count} rows are left out, for their label{older:shown} is missing.{advice:shown}";
@@ -114,8 +126,11 @@ internal sealed class CsvNumbers
     private bool IsWhole(int table, int row)
     {
         var labelled = LabelRow(table, row);
-        return labelled >= 0 && Array.TrueForAll(_values[table], values => !double.IsNaN(values[labelled]))
-            && Array.TrueForAll(_older[table], older => (older?[row] ?? row) is >= 0 and var at && Array.TrueForAll(_values[table], values => !double.IsNaN(values[at])));
+        return labelled >= 0
+            && Array.TrueForAll(_values[table], values => !double.IsNaN(values[labelled]))
+            && Array.TrueForAll(_older[table], older =>
+                (older?[row] ?? row) is >= 0 and var at && Array.TrueForAll(_values[table], values => !double.IsNaN(values[at]))
+            );
     }
 
     // A label must come from rows that the dataset may know: those that pass its conditions, from the first that it selects to the last.

@@ -70,7 +70,7 @@ internal sealed class CsvRecords : IDisposable
     public bool ReadUnchecked()
     {
         Line = Lines is null ? _nextLine : Lines.ElementAtOrDefault(_record++);
-Count = 0;
+        Count = 0;
         if (!MoveNext())
         {
             return false;
@@ -78,7 +78,7 @@ Count = 0;
 
         var row = _reader.Current;
         Count = row.ColCount;
-_nextLine = row.LineNumberToExcl;
+        _nextLine = row.LineNumberToExcl;
         Chars += row.Span.Length + 1;
         return row.Span.Length <= MaxRecordChars ? true : throw TooLong();
     }
@@ -115,7 +115,8 @@ _nextLine = row.LineNumberToExcl;
         }
     }
 
-    private DatasetException TooLong() => Fault($"the line is longer than {MaxRecordChars} characters; is this a text file with line ends, and is every quote closed?");
+    private DatasetException TooLong() =>
+        Fault($"the line is longer than {MaxRecordChars} characters; is this a text file with line ends, and is every quote closed?");
 
     private ReadOnlySpan<char> Unquoted(ReadOnlySpan<char> cell, int column)
     {
@@ -142,6 +143,8 @@ _nextLine = row.LineNumberToExcl;
         }
 
         var text = inner.ToString().Replace("\"\"", "\"", StringComparison.Ordinal);
-        return text.Count(next => next == '"') == quotes / 2 ? text.AsSpan().Trim() : throw Fault($"field {column + 1} has a single quote in its middle; double the quotes inside");
+        return text.Count(next => next == '"') == quotes / 2
+            ? text.AsSpan().Trim()
+            : throw Fault($"field {column + 1} has a single quote in its middle; double the quotes inside");
     }
 }

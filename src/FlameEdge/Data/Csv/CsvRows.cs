@@ -21,18 +21,33 @@ internal sealed class CsvRows : RowTable
     private readonly FeatureColumn[][] _columns;
     private readonly double _scale;
 
-    private CsvRows(SourceSpec source, CsvTable[] tables, SelectedRows rows, CsvLabels labels, CsvFeatures found, CsvNumbers? numbers, TimeLine[] times, IReadOnlyList<DescribedFeature> features, double scale)
+    private CsvRows(
+        SourceSpec source,
+        CsvTable[] tables,
+        SelectedRows rows,
+        CsvLabels labels,
+        CsvFeatures found,
+        CsvNumbers? numbers,
+        TimeLine[] times,
+        IReadOnlyList<DescribedFeature> features,
+        double scale
+    )
     {
         _source = source;
-_tables = tables;
-_rows = rows;
-_labels = labels;
-_found = found;
-_numbers = numbers;
-_times = times;
-_features = features;
-_scale = scale;
-        _columns = [.. tables.Select((table, at) => features.Select(feature => FeatureColumn.Of(feature, table, times.ElementAtOrDefault(at))).ToArray())];
+        _tables = tables;
+        _rows = rows;
+        _labels = labels;
+        _found = found;
+        _numbers = numbers;
+        _times = times;
+        _features = features;
+        _scale = scale;
+        _columns =
+        [
+            .. tables.Select(
+                (table, at) => features.Select(feature => FeatureColumn.Of(feature, table, times.ElementAtOrDefault(at))).ToArray()
+            ),
+        ];
     }
 
     /// <summary>The files.</summary>
@@ -57,11 +72,14 @@ _scale = scale;
         SourceSpec source,
         string? partColumn,
         Func<string, CsvColumns, CsvSpec, CsvTable> read,
-        Func<SourceSpec, CsvTable, TimedFile>? order = null)
+        Func<SourceSpec, CsvTable, TimedFile>? order = null
+    )
     {
         if (source.Paths.Count == 0 || source.LabelsPath is not null || source.Label is null)
         {
-            throw new DatasetException($"a csv source needs {(source.Paths.Count == 0 ? "at least one file under 'paths'" : source.Label is null ? "the name of its 'label' column" : "no 'labelsPath': its labels are a column")}");
+            throw new DatasetException(
+                $"a csv source needs {(source.Paths.Count == 0 ? "at least one file under 'paths'" : source.Label is null ? "the name of its 'label' column" : "no 'labelsPath': its labels are a column")}"
+            );
         }
 
         var isTimeNew = false;
@@ -93,14 +111,30 @@ _scale = scale;
 
         TimeLine[] times = [.. files.Select(file => isTimeNew ? file.Line with { DependsOnRules = true } : file.Line)];
         var numbers = CsvNumbers.Of(source, tables, rows, times);
-        return Make(source, tables, numbers.Rows, labels, found, numbers, times, found.Features, source.Scale, name, (new int[numbers.Rows.Count], numbers.Measured()));
+        return Make(
+            source,
+            tables,
+            numbers.Rows,
+            labels,
+            found,
+            numbers,
+            times,
+            found.Features,
+            source.Scale,
+            name,
+            (new int[numbers.Rows.Count], numbers.Measured())
+        );
     }
 
     /// <inheritdoc/>
-    public override IEnumerable<string> FoundYesNo => _features.Select(static feature => feature.Column).Where(column =>
-        _source.Features.Count == 0
-        && !_source.Numbers.Any(label => label.Column == column)
-        && Array.Exists(_tables, table => table.Numbers(column) is { IsYesNo: true }));
+    public override IEnumerable<string> FoundYesNo =>
+        _features
+            .Select(static feature => feature.Column)
+            .Where(column =>
+                _source.Features.Count == 0
+                && !_source.Numbers.Any(label => label.Column == column)
+                && Array.Exists(_tables, table => table.Numbers(column) is { IsYesNo: true })
+            );
 
     /// <inheritdoc/>
     public override bool HasGaps(string column)
@@ -116,11 +150,11 @@ _scale = scale;
     public override void Read(ReadOnlySpan<int> rows, Span<double> block)
     {
         Span<int> places = stackalloc int[Math.Min(rows.Length, BlockRows)];
-        for (var i = 0; i < rows.Length;)
+        for (var i = 0; i < rows.Length; )
         {
             var (table, first) = _rows[rows[i]];
             places[0] = first;
-var count = 1;
+            var count = 1;
             while (count < places.Length && i + count < rows.Length && _rows[rows[i + count]] is var next && next.Table == table)
             {
                 places[count++] = next.Row;
@@ -141,7 +175,8 @@ var count = 1;
     public override int FileOf(int row) => _rows[row].Table;
 
     /// <inheritdoc/>
-    public override bool IsLabelledBefore(int row, int other) => _numbers is null || _numbers.LabelRow(_rows[row].Table, _rows[row].Row) < _rows[other].Row;
+    public override bool IsLabelledBefore(int row, int other) =>
+        _numbers is null || _numbers.LabelRow(_rows[row].Table, _rows[row].Row) < _rows[other].Row;
 
     /// <inheritdoc/>
     public override int[] RowsWith(string column, string value)
@@ -156,50 +191,88 @@ var count = 1;
     {
         var notes = _tables.SelectMany(static table => table.Notes).Concat(_times.SelectMany(static line => line.Notes));
         DataText[] warnings = [.. notes, .. _labels.Warnings, .. _found.Warnings, .. _numbers?.Warnings ?? []];
-        return Described(rows) with { Warnings = [.. warnings.Select(warning => warning.Whole)], WarningsForOthers = [.. warnings.Select(warning => warning.ForOthers)] };
+        return Described(rows) with
+        {
+            Warnings = [.. warnings.Select(warning => warning.Whole)],
+            WarningsForOthers = [.. warnings.Select(warning => warning.ForOthers)],
+        };
     }
 
     /// <inheritdoc/>
-    public override RowTable By(DataDescription description) => description.Window is { IsOfFiles: true } window && _source.Window is null
-        ? throw SourceFile.Fault(Name, $"the job learns from windows of {window.Samples} samples; write the same 'window' for all datasets")
-        : Make(_source, _tables, _rows, _labels, _found, _numbers, _times, description.Features, description.Scale,
-            Name, (Described(description), Measured));
+    public override RowTable By(DataDescription description) =>
+        description.Window is { IsOfFiles: true } window && _source.Window is null
+            ? throw SourceFile.Fault(
+                Name,
+                $"the job learns from windows of {window.Samples} samples; write the same 'window' for all datasets"
+            )
+            : Make(
+                _source,
+                _tables,
+                _rows,
+                _labels,
+                _found,
+                _numbers,
+                _times,
+                description.Features,
+                description.Scale,
+                Name,
+                (Described(description), Measured)
+            );
 
-    private DataReport Described(int[] rows) => base.Report(rows) with
-    {
-        Source = System.IO.Path.GetFileName(Name),
-        Shape = null,
-        Label = _source.Label,
-        Labels = _labels.Kind,
-        Classes = _labels.Kind is LabelKind.Bands or LabelKind.Measured ? [] : ClassesIn(rows, _labels.Kind == LabelKind.Numbers),
-        NamedClasses = _source.ClassNames.Count > 0 ? NamedClasses : null,
-        ClassCount = _source.Classes,
-        Bands = _source.Bands.Count > 0 ? _source.Bands : null,
-        Measured = _numbers is null ? null : [.. _source.Numbers.Select((label, at) => new DescribedLabel { Column = label.Column, Unit = label.Unit, Mean = label.Mean, Deviation = label.Deviation, Moments = label.Mean is null ? MomentsOf(rows, at) : null })],
-        Ahead = _source.Ahead?.TotalSeconds,
-        Time = _source.NeedsTime ? _source.Time : null,
-        Hold = _source.NeedsTime ? _source.Hold?.TotalSeconds : null,
-        Series = _times.SelectMany(static line => line.Series).Distinct().ToArray() is { Length: > 0 } series ? series : null,
-        Chosen = Chosen() is { Length: > 0 } chosen ? chosen : null,
-        DependsOnRules = Array.Exists(_tables, static table => table.DependsOnRules)
-            || Array.Exists(_times, static line => line.DependsOnRules)
-            || !NamedClasses.SequenceEqual(_source.ClassNames, StringComparer.Ordinal),
-        Columns = _found.Features,
-        HasNamedFeatures = _source.Features.Count > 0,
-        LeftOut = _found.LeftOut,
-        AbsentIgnored = AbsentIgnored() is { Length: > 0 } absent ? absent : null,
-        Missing = _source.Csv.Missing.Count > 0 ? _source.Csv.Missing : null,
-        Scale = _source.Scale,
-    };
+    private DataReport Described(int[] rows) =>
+        base.Report(rows) with
+        {
+            Source = System.IO.Path.GetFileName(Name),
+            Shape = null,
+            Label = _source.Label,
+            Labels = _labels.Kind,
+            Classes = _labels.Kind is LabelKind.Bands or LabelKind.Measured ? [] : ClassesIn(rows, _labels.Kind == LabelKind.Numbers),
+            NamedClasses = _source.ClassNames.Count > 0 ? NamedClasses : null,
+            ClassCount = _source.Classes,
+            Bands = _source.Bands.Count > 0 ? _source.Bands : null,
+            Measured = _numbers is null
+                ? null
+                :
+                [
+                    .. _source.Numbers.Select(
+                        (label, at) =>
+                            new DescribedLabel
+                            {
+                                Column = label.Column,
+                                Unit = label.Unit,
+                                Mean = label.Mean,
+                                Deviation = label.Deviation,
+                                Moments = label.Mean is null ? MomentsOf(rows, at) : null,
+                            }
+                    ),
+                ],
+            Ahead = _source.Ahead?.TotalSeconds,
+            Time = _source.NeedsTime ? _source.Time : null,
+            Hold = _source.NeedsTime ? _source.Hold?.TotalSeconds : null,
+            Series = _times.SelectMany(static line => line.Series).Distinct().ToArray() is { Length: > 0 } series ? series : null,
+            Chosen = Chosen() is { Length: > 0 } chosen ? chosen : null,
+            DependsOnRules =
+                Array.Exists(_tables, static table => table.DependsOnRules)
+                || Array.Exists(_times, static line => line.DependsOnRules)
+                || !NamedClasses.SequenceEqual(_source.ClassNames, StringComparer.Ordinal),
+            Columns = _found.Features,
+            HasNamedFeatures = _source.Features.Count > 0,
+            LeftOut = _found.LeftOut,
+            AbsentIgnored = AbsentIgnored() is { Length: > 0 } absent ? absent : null,
+            Missing = _source.Csv.Missing.Count > 0 ? _source.Csv.Missing : null,
+            Scale = _source.Scale,
+        };
 
     private string[] AbsentIgnored() =>
         [.. _source.Ignore.Where(name => !Array.Exists(_tables, table => table.Has(name))).Distinct(StringComparer.Ordinal)];
 
     private ChosenSeries[] Chosen() =>
-    [
-        .. _times.SelectMany(static line => line.Chosen).Distinct()
-            .Select(column => new ChosenSeries(column, ComposedText.Of(_source.Rows.Where[column].Trim()))),
-    ];
+        [
+            .. _times
+                .SelectMany(static line => line.Chosen)
+                .Distinct()
+                .Select(column => new ChosenSeries(column, ComposedText.Of(_source.Rows.Where[column].Trim()))),
+        ];
 
     private ExactMoments MomentsOf(int[] rows, int label)
     {
@@ -222,14 +295,24 @@ var count = 1;
             counts[Labels[row]]++;
         }
 
-        return [.. _labels.Names.Select((name, index) => new ReportedClass(name, counts[index])).Where(found => !isNumbered || _labels.Occurs(found.Name))];
+        return
+        [
+            .. _labels
+                .Names.Select((name, index) => new ReportedClass(name, counts[index]))
+                .Where(found => !isNumbered || _labels.Occurs(found.Name)),
+        ];
     }
 
     private int[] Described(DataDescription description)
     {
         if (_numbers is not null || description.Measured is not null)
         {
-            return (_numbers is null) == (description.Measured is null) ? Labels : throw SourceFile.Fault(Name, $"the job learns {(_numbers is null ? "measured values" : "classes"):shown}, and this file has others; write the same label in all files");
+            return (_numbers is null) == (description.Measured is null)
+                ? Labels
+                : throw SourceFile.Fault(
+                    Name,
+                    $"the job learns {(_numbers is null ? "measured values" : "classes"):shown}, and this file has others; write the same label in all files"
+                );
         }
 
         if (description.Labels == LabelKind.Numbers && _labels.Kind == LabelKind.Names)
@@ -237,14 +320,27 @@ var count = 1;
             throw SourceFile.Fault(
                 Name,
                 $"column '{_source.Label:shown}' holds names ({string.Join(", ", _labels.Names.Take(3).Select(Excerpt.Of))}), "
-                + $"the job's classes are numbers; write the same in all files, or correct 'label'");
+                    + $"the job's classes are numbers; write the same in all files, or correct 'label'"
+            );
         }
 
         var places = ClassPlaces.Of(_labels.Kind, _labels.Names, description);
         return places.Index().All(place => place.Item == place.Index) ? Labels : Array.ConvertAll(Labels, label => places[label]);
     }
 
-    private static CsvRows Make(SourceSpec source, CsvTable[] tables, SelectedRows rows, CsvLabels labels, CsvFeatures found, CsvNumbers? numbers, TimeLine[] times, IReadOnlyList<DescribedFeature> features, double scale, string name, (int[] Classes, MeasuredLabels? Measured) read) =>
+    private static CsvRows Make(
+        SourceSpec source,
+        CsvTable[] tables,
+        SelectedRows rows,
+        CsvLabels labels,
+        CsvFeatures found,
+        CsvNumbers? numbers,
+        TimeLine[] times,
+        IReadOnlyList<DescribedFeature> features,
+        double scale,
+        string name,
+        (int[] Classes, MeasuredLabels? Measured) read
+    ) =>
         new(source, tables, rows, labels, found, numbers, times, features, scale)
         {
             Name = name,

@@ -39,9 +39,9 @@ internal sealed class CsvTable
     private CsvTable(string path, CsvColumns columns, CsvForm form, CsvSpec spec)
     {
         Path = path;
-HasFormerRules = columns.HasFormerRules;
-_notes = [.. form.Notes];
-_missing = new MissingMarks(spec.Missing);
+        HasFormerRules = columns.HasFormerRules;
+        _notes = [.. form.Notes];
+        _missing = new MissingMarks(spec.Missing);
         Columns = HasFormerRules ? form.Names : Composed(form.Names);
         _names = new(Columns, composes: !HasFormerRules);
         _hasOtherForms = !Columns.SequenceEqual(form.Names, StringComparer.Ordinal);
@@ -56,12 +56,12 @@ _missing = new MissingMarks(spec.Missing);
     private CsvTable(CsvTable table, int[] rows)
     {
         Path = table.Path;
-Columns = table.Columns;
-HasFormerRules = table.HasFormerRules;
+        Columns = table.Columns;
+        HasFormerRules = table.HasFormerRules;
         _notes = table._notes;
-_missing = table._missing;
-_names = table._names;
-_hasOtherForms = table._hasOtherForms;
+        _missing = table._missing;
+        _names = table._names;
+        _hasOtherForms = table._hasOtherForms;
         _required = table._required.Reordered(rows);
         _numbers = table._numbers.ToDictionary(static column => column.Key, column => column.Value.Reordered(rows), StringComparer.Ordinal);
         _texts = table._texts.ToDictionary(static column => column.Key, column => column.Value.Reordered(rows), StringComparer.Ordinal);
@@ -157,7 +157,8 @@ _hasOtherForms = table._hasOtherForms;
 
     /// <summary>How a file is written, by a look at its start.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file is missing, or has no header.</exception>
-    public static CsvForm FormOf(DataFolder folder, string path, CsvSpec spec) => SourceFile.Read(folder, path, (stream, _) => FormOf(stream, path, spec));
+    public static CsvForm FormOf(DataFolder folder, string path, CsvSpec spec) =>
+        SourceFile.Read(folder, path, (stream, _) => FormOf(stream, path, spec));
 
     /// <summary>The columns that are read as numbers and hold some, in no particular order.</summary>
     public IEnumerable<NumberColumn> NumericColumns => _numbers.Values.Where(column => column.IsNumeric);
@@ -266,7 +267,7 @@ _hasOtherForms = table._hasOtherForms;
         TextColumn[] texts = [.. _texts.Values];
         var repeated = new OddCells();
         var budget = ReadingBudget.Current;
-var nextCheck = 0L;
+        var nextCheck = 0L;
         var seen = 0L;
         while (Count < most && records.Read())
         {
@@ -320,7 +321,9 @@ var nextCheck = 0L;
 
         if (repeated.Count > 0)
         {
-            _notes.Add($"{Name:shown}:{repeated.Line}: this line repeats the header, as in files that were joined; {repeated.Count} such {(repeated.Count == 1 ? "line is" : "lines are"):shown} skipped.");
+            _notes.Add(
+                $"{Name:shown}:{repeated.Line}: this line repeats the header, as in files that were joined; {repeated.Count} such {(repeated.Count == 1 ? "line is" : "lines are"):shown} skipped."
+            );
         }
     }
 
@@ -345,7 +348,9 @@ var nextCheck = 0L;
 
         if (!isSame)
         {
-            throw records.Fault($"the line has {records.Count} fields, the header has {Columns.Count}; complete the line or remove it; where numbers have decimal commas, separate the fields with semicolons");
+            throw records.Fault(
+                $"the line has {records.Count} fields, the header has {Columns.Count}; complete the line or remove it; where numbers have decimal commas, separate the fields with semicolons"
+            );
         }
     }
 

@@ -9,7 +9,8 @@ namespace FlameEdge.Data.Csv;
 /// <remarks>All three agree on ASCII, so a file that has held nothing else can change its reading in any line, and the line can be named.</remarks>
 internal sealed class CsvText : TextReader
 {
-    private static readonly string s_windows = "\u20AC\u0081\u201A\u0192\u201E\u2026\u2020\u2021\u02C6\u2030\u0160\u2039\u0152\u008D\u017D\u008F\u0090\u2018\u2019\u201C\u201D\u2022\u2013\u2014\u02DC\u2122\u0161\u203A\u0153\u009D\u017E\u0178";
+    private static readonly string s_windows =
+        "\u20AC\u0081\u201A\u0192\u201E\u2026\u2020\u2021\u02C6\u2030\u0160\u2039\u0152\u008D\u017D\u008F\u0090\u2018\u2019\u201C\u201D\u2022\u2013\u2014\u02DC\u2122\u0161\u203A\u0153\u009D\u017E\u0178";
 
     private readonly Stream _stream;
     private readonly string _path;
@@ -28,7 +29,7 @@ internal sealed class CsvText : TextReader
     public CsvText(Stream stream, string path)
     {
         _stream = stream;
-_path = path;
+        _path = path;
         while (_length < _bytes.Length && !_isEnded)
         {
             Fill();
@@ -37,7 +38,10 @@ _path = path;
         var start = _bytes.AsSpan(0, _length);
         var isWide = start is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..];
         _wide = isWide ? new UnicodeEncoding(bigEndian: start[0] == 0xFE, byteOrderMark: false).GetDecoder() : null;
-        _at = isWide ? 2 : start is [0xEF, 0xBB, 0xBF, ..] ? 3 : 0;
+        _at =
+            isWide ? 2
+            : start is [0xEF, 0xBB, 0xBF, ..] ? 3
+            : 0;
         if (!isWide && ForeignFile.NameOf(start) is { } name)
         {
             throw SourceFile.Fault(path, $"this is {name:shown} and no text of separated values; export it as CSV");
@@ -116,7 +120,8 @@ _path = path;
         }
 
         _isWindows = true;
-        Warning = $"{Path.GetFileName(_path):shown}:{_line}: the text is not UTF-8 and is read as Windows-1252. If letters look wrong, save the file as \"CSV UTF-8\".";
+        Warning =
+            $"{Path.GetFileName(_path):shown}:{_line}: the text is not UTF-8 and is read as Windows-1252. If letters look wrong, save the file as \"CSV UTF-8\".";
         return FromWindows(bytes, chars);
     }
 

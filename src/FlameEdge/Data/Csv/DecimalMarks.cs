@@ -19,7 +19,7 @@ internal struct DecimalMarks
     public void Add(ReadOnlySpan<char> number)
     {
         var comma = number.LastIndexOf(',');
-var point = number.LastIndexOf('.');
+        var point = number.LastIndexOf('.');
         if (comma >= 0 && point >= 0)
         {
             Count(isComma: comma > point);

@@ -23,9 +23,9 @@ internal sealed record FarValue(double Value, int Row, double Least, double Most
 
         // The two least and the two largest values. Few rows change them, and NaN none.
         var least = double.PositiveInfinity;
-var nextLeast = double.PositiveInfinity;
-var nextMost = double.NegativeInfinity;
-var most = double.NegativeInfinity;
+        var nextLeast = double.PositiveInfinity;
+        var nextMost = double.NegativeInfinity;
+        var most = double.NegativeInfinity;
         for (var row = 0; row < values.Count; row++)
         {
             var value = values[row];
@@ -40,8 +40,10 @@ var most = double.NegativeInfinity;
             }
         }
 
-        var found = IsFar(nextLeast - least, most - nextLeast) ? new FarValue(least, 0, nextLeast, most)
-            : IsFar(most - nextMost, nextMost - least) ? new FarValue(most, 0, least, nextMost) : null;
+        var found =
+            IsFar(nextLeast - least, most - nextLeast) ? new FarValue(least, 0, nextLeast, most)
+            : IsFar(most - nextMost, nextMost - least) ? new FarValue(most, 0, least, nextMost)
+            : null;
         return found is null ? null : found with { Row = Enumerable.Range(0, values.Count).First(row => values[row] == found.Value) };
     }
 

@@ -7,7 +7,25 @@ namespace FlameEdge.Data.Csv;
 /// <summary>The features that are made of one column of one table.</summary>
 internal abstract class FeatureColumn(int width)
 {
-    private static readonly string[] s_compass = ["N", "NNE", "NE", "ENE", "E", "ESE", "SE", "SSE", "S", "SSW", "SW", "WSW", "W", "WNW", "NW", "NNW"];
+    private static readonly string[] s_compass =
+    [
+        "N",
+        "NNE",
+        "NE",
+        "ENE",
+        "E",
+        "ESE",
+        "SE",
+        "SSE",
+        "S",
+        "SSW",
+        "SW",
+        "WSW",
+        "W",
+        "WNW",
+        "NW",
+        "NNW",
+    ];
 
     /// <summary>Number of features.</summary>
     public int Width => width;
@@ -26,21 +44,32 @@ internal abstract class FeatureColumn(int width)
     /// <param name="table">The file.</param>
     /// <param name="times">The file in time; null where no older values are asked for.</param>
     /// <exception cref="Diagnostics.DatasetException">The column is not what the feature is made of.</exception>
-    public static FeatureColumn Of(DescribedFeature feature, CsvTable table, TimeLine? times) => feature.Kind switch
-    {
-        "value" => new ValueColumn(NumbersOf(feature, table)),
-        "cycle" => new CycleColumn(NumbersOf(feature, table), feature.Period ?? 1, feature.Offset ?? 0),
-        "lag" => new LagColumn(NumbersOf(feature, table), (times ?? throw SourceFile.Fault(table.Path, $"the job learns from older values of '{feature.Column:shown}'; give this dataset the same 'lags' as the others")).Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))),
-        "compass" => new CompassColumn(table.Texts(feature.Column), PointsOf(feature.Column, table)),
-        _ => new CategoryColumn(table.Texts(feature.Column), feature.Values ?? []),
-    };
+    public static FeatureColumn Of(DescribedFeature feature, CsvTable table, TimeLine? times) =>
+        feature.Kind switch
+        {
+            "value" => new ValueColumn(NumbersOf(feature, table)),
+            "cycle" => new CycleColumn(NumbersOf(feature, table), feature.Period ?? 1, feature.Offset ?? 0),
+            "lag" => new LagColumn(
+                NumbersOf(feature, table),
+                (
+                    times
+                    ?? throw SourceFile.Fault(
+                        table.Path,
+                        $"the job learns from older values of '{feature.Column:shown}'; give this dataset the same 'lags' as the others"
+                    )
+                ).Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))
+            ),
+            "compass" => new CompassColumn(table.Texts(feature.Column), PointsOf(feature.Column, table)),
+            _ => new CategoryColumn(table.Texts(feature.Column), feature.Values ?? []),
+        };
 
-    private static string[] Names(string column, string kind, IReadOnlyList<string> values) => kind switch
-    {
-        "value" or "lag" => [column],
-        "category" => [.. values.Select(value => $"{column} = {value}")],
-        _ => [$"{column} (sine)", $"{column} (cosine)"],
-    };
+    private static string[] Names(string column, string kind, IReadOnlyList<string> values) =>
+        kind switch
+        {
+            "value" or "lag" => [column],
+            "category" => [.. values.Select(value => $"{column} = {value}")],
+            _ => [$"{column} (sine)", $"{column} (cosine)"],
+        };
 
     // A column that holds something else in this file has no numbers here, as one that is not there.
     private static NumberValues? NumbersOf(DescribedFeature feature, CsvTable table) =>
@@ -57,7 +86,10 @@ internal abstract class FeatureColumn(int width)
             points[code] = Array.FindIndex(s_compass, point => point.Equals(text, StringComparison.OrdinalIgnoreCase));
             if (points[code] < 0 && text.Length > 0)
             {
-                throw SourceFile.Fault($"{table.Path}:{column.LineOf(code)}", $"column '{name:shown}': '{FaultText.Short(text)}' is not one of the 16 compass points N, NNE, NE … NNW");
+                throw SourceFile.Fault(
+                    $"{table.Path}:{column.LineOf(code)}",
+                    $"column '{name:shown}': '{FaultText.Short(text)}' is not one of the 16 compass points N, NNE, NE … NNW"
+                );
             }
         }
 
@@ -99,7 +131,9 @@ internal abstract class FeatureColumn(int width)
         {
             for (var i = 0; i < rows.Length; i++)
             {
-                (into[i * stride], into[(i * stride) + 1]) = Math.SinCos(2 * Math.PI * ((values?[rows[i]] ?? double.NaN) - offset) / period);
+                (into[i * stride], into[(i * stride) + 1]) = Math.SinCos(
+                    2 * Math.PI * ((values?[rows[i]] ?? double.NaN) - offset) / period
+                );
             }
         }
     }
@@ -111,7 +145,8 @@ internal abstract class FeatureColumn(int width)
             for (var i = 0; i < rows.Length; i++)
             {
                 var point = column is null ? -1 : points[column.Code(rows[i])];
-                (into[i * stride], into[(i * stride) + 1]) = point < 0 ? (double.NaN, double.NaN) : Math.SinCos(2 * Math.PI * point / s_compass.Length);
+                (into[i * stride], into[(i * stride) + 1]) =
+                    point < 0 ? (double.NaN, double.NaN) : Math.SinCos(2 * Math.PI * point / s_compass.Length);
             }
         }
     }

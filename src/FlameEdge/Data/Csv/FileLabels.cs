@@ -17,7 +17,9 @@ internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
         if (description.Bands is { } bands)
         {
             double[] limits = [.. bands];
-            return table.Numbers(label) is { } measured ? new([.. Enumerable.Range(0, table.Count).Select(row => BandOf(measured.Values[row], limits))], []) : null;
+            return table.Numbers(label) is { } measured
+                ? new([.. Enumerable.Range(0, table.Count).Select(row => BandOf(measured.Values[row], limits))], [])
+                : null;
         }
 
         if (table.Texts(label) is not { } column)
@@ -27,10 +29,15 @@ internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
 
         string[] names = [.. column.Distinct.Select(text => description.Labels == LabelKind.Numbers ? Whole(text) : text)];
         var places = ClassPlaces.Of(LabelKind.Names, names, description with { Labels = LabelKind.Names, Rules = DataRules.Current });
-        var known = string.Join(", ", description.Classes.Take(NamesShown).Select(Excerpt.Of))
+        var known =
+            string.Join(", ", description.Classes.Take(NamesShown).Select(Excerpt.Of))
             + (description.Classes.Count > NamesShown ? ", …" : string.Empty);
-        var unknown = names.Zip(places, column.Counts()).Where(found => found.First.Length > 0 && found.Second < 0)
-            .Select(found => $"{table.Name}: {found.Third} rows of '{FaultText.Short(found.First)}' are not scored; the model's classes are {known}.");
+        var unknown = names
+            .Zip(places, column.Counts())
+            .Where(found => found.First.Length > 0 && found.Second < 0)
+            .Select(found =>
+                $"{table.Name}: {found.Third} rows of '{FaultText.Short(found.First)}' are not scored; the model's classes are {known}."
+            );
         return new([.. Enumerable.Range(0, table.Count).Select(row => places[column.Code(row)])], [.. unknown.Take(NamesShown)]);
     }
 
@@ -38,10 +45,14 @@ internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
     private static int BandOf(double value, double[] limits)
     {
         var found = Array.BinarySearch(limits, value);
-        return double.IsNaN(value) ? -1 : found >= 0 ? found : ~found;
+        return double.IsNaN(value) ? -1
+            : found >= 0 ? found
+            : ~found;
     }
 
     // Numbered classes are called 0, 1, 2; a file may say 1.0.
     private static string Whole(string text) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) ? number.ToString(CultureInfo.InvariantCulture) : text;
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
+            ? number.ToString(CultureInfo.InvariantCulture)
+            : text;
 }

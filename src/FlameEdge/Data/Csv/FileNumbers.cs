@@ -15,7 +15,14 @@ internal static class FileNumbers
     public static MeasuredLabels? Of(CsvTable table, DataDescription description, TimeLine? times, OtherSeries others)
     {
         NumberLabel[] labels = [.. description.Measured!.Select(static label => label.Scaled)]; // The caller has looked.
-        NumberValues[] columns = [.. labels.Select(label => table.Numbers(label.Column)).OfType<NumberColumn>().Where(static column => column.IsNumeric).Select(static column => column.Values)];
+        NumberValues[] columns =
+        [
+            .. labels
+                .Select(label => table.Numbers(label.Column))
+                .OfType<NumberColumn>()
+                .Where(static column => column.IsNumeric)
+                .Select(static column => column.Values),
+        ];
         TimeSpan? ahead = description.Ahead is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
         if (columns.Length < labels.Length || (ahead is { } wanted && times?.CanShift(wanted) != true))
         {
@@ -24,12 +31,15 @@ internal static class FileNumbers
 
         var later = ahead is { } offset ? times!.Shifted(offset) : null; // Just looked at.
         var values = new double[table.Count * labels.Length];
-var last = new double[later is null ? 0 : table.Count * labels.Length];
+        var last = new double[later is null ? 0 : table.Count * labels.Length];
         for (var at = 0; at < values.Length; at++)
         {
             var row = at / labels.Length;
-var column = columns[at % labels.Length];
-            var place = times?.Twins.ContainsKey(row) == true ? -1 : later is null ? row : later[row]; // A repeated row is scored once.
+            var column = columns[at % labels.Length];
+            var place =
+                times?.Twins.ContainsKey(row) == true ? -1
+                : later is null ? row
+                : later[row]; // A repeated row is scored once.
             values[at] = place < 0 || others.Contains(row) ? double.NaN : column[place];
             if (last.Length > 0)
             {

@@ -29,7 +29,9 @@ internal static class ForeignFile
 
         if (start.StartsWith("PK\u0003\u0004"u8))
         {
-            return start.IndexOf("[Content_Types].xml"u8) >= 0 || start.IndexOf("xl/"u8) >= 0 ? "an Excel workbook (.xlsx)" : "a zip archive";
+            return start.IndexOf("[Content_Types].xml"u8) >= 0 || start.IndexOf("xl/"u8) >= 0
+                ? "an Excel workbook (.xlsx)"
+                : "a zip archive";
         }
 
         return start.Contains((byte)0) ? "a binary file, or UTF-16 without a byte-order mark," : null;

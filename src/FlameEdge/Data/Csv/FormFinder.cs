@@ -26,7 +26,12 @@ internal static class FormFinder
         var layout = (spec.Separator ?? stated) is { } separator
             ? CsvLayout.Of(start, isWhole, separator)
             : s_separators.Select(candidate => CsvLayout.Of(start, isWhole, candidate)).MaxBy(layout => layout.Fit)!; // MaxBy takes the first of equals: the comma.
-        if (layout.Width < 2 && spec.Separator is null && stated is null && CsvLayout.Of(start, isWhole, ' ') is { Width: > 1, Fit: >= 2 } spaced)
+        if (
+            layout.Width < 2
+            && spec.Separator is null
+            && stated is null
+            && CsvLayout.Of(start, isWhole, ' ') is { Width: > 1, Fit: >= 2 } spaced
+        )
         {
             layout = spaced;
         }
@@ -48,7 +53,8 @@ internal static class FormFinder
     }
 
     // Excel's own hint, in a line above the header: sep=;
-    private static char? Stated(string start) => start.StartsWith("sep=", StringComparison.OrdinalIgnoreCase) && start.Length > 5 && start[5] is '\r' or '\n' ? start[4] : null;
+    private static char? Stated(string start) =>
+        start.StartsWith("sep=", StringComparison.OrdinalIgnoreCase) && start.Length > 5 && start[5] is '\r' or '\n' ? start[4] : null;
 
     private static CsvForm Made(string path, CsvLayout layout, string[] header, int at, CsvSpec spec)
     {
@@ -63,18 +69,33 @@ internal static class FormFinder
         var row = at + 1;
         while (row - at <= MaxUnitRows && row + 1 < layout.Records.Count && IsUnits(layout, row))
         {
-            notes.Add($"{file:shown}:{layout.Records[row].Line}: this line is skipped; it seems to hold units ({FaultText.Short(string.Join(", ", layout.Records[row].Cells.Where(cell => cell.Length > 0)))}).");
+            notes.Add(
+                $"{file:shown}:{layout.Records[row].Line}: this line is skipped; it seems to hold units ({FaultText.Short(string.Join(", ", layout.Records[row].Cells.Where(cell => cell.Length > 0)))})."
+            );
             row++;
         }
 
         var firstLine = row < layout.Records.Count ? layout.Records[row].Line : layout.Records[row - 1].Line + 1;
-        return new CsvForm(layout.Separator, names, firstLine, spec.DecimalMark is { } mark ? [.. names.Select(_ => (char?)mark)] : Marks(layout, names.Length, row), [.. names.Select((_, column) => UnitOf(layout, column, row))], [.. layout.Records.Skip(Math.Max(0, at)).Take(row - Math.Max(0, at)).Select(record => record.Cells)], notes);
+        return new CsvForm(
+            layout.Separator,
+            names,
+            firstLine,
+            spec.DecimalMark is { } mark ? [.. names.Select(_ => (char?)mark)] : Marks(layout, names.Length, row),
+            [.. names.Select((_, column) => UnitOf(layout, column, row))],
+            [.. layout.Records.Skip(Math.Max(0, at)).Take(row - Math.Max(0, at)).Select(record => record.Cells)],
+            notes
+        );
     }
 
     private static string[] Names(string path, CsvLayout layout, string[] header, int at)
     {
         // Excel breaks long names into lines within their cell.
-        List<string> names = [.. header.Select(name => string.Join(' ', name.Split(['\r', '\n'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)))];
+        List<string> names =
+        [
+            .. header.Select(name =>
+                string.Join(' ', name.Split(['\r', '\n'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries))
+            ),
+        ];
         RequireSameWidth(path, layout, at);
         var rows = layout.Records.Skip(at + 1).ToList();
         if (names.Count == layout.Width - 1 && rows.Count > 0)
@@ -88,17 +109,31 @@ internal static class FormFinder
             names[0] = names[0].TrimStart('#').Trim();
         }
 
-        return names.Where(name => name.Length > 0).GroupBy(name => name, StringComparer.Ordinal).FirstOrDefault(name => name.Count() > 1) is { } twice
-            ? throw SourceFile.Fault($"{path}:{layout.Records[Math.Max(0, at)].Line}", $"column '{FaultText.Short(twice.Key)}' occurs twice in the header; rename one")
+        return
+            names.Where(name => name.Length > 0).GroupBy(name => name, StringComparer.Ordinal).FirstOrDefault(name => name.Count() > 1)
+                is { } twice
+            ? throw SourceFile.Fault(
+                $"{path}:{layout.Records[Math.Max(0, at)].Line}",
+                $"column '{FaultText.Short(twice.Key)}' occurs twice in the header; rename one"
+            )
             : [.. names];
     }
 
     // Numbers with decimal commas between commas make more fields than the header has.
     private static void RequireSameWidth(string path, CsvLayout layout, int at)
     {
-        if (at > 0 && layout.Records[at - 1].Cells is { Length: > 2 } above && above.Length + 1 < layout.Width && !Array.Exists(above, CsvLayout.IsNumber) && Array.Exists(layout.Records[at].Cells, CsvLayout.IsNumber))
+        if (
+            at > 0
+            && layout.Records[at - 1].Cells is { Length: > 2 } above
+            && above.Length + 1 < layout.Width
+            && !Array.Exists(above, CsvLayout.IsNumber)
+            && Array.Exists(layout.Records[at].Cells, CsvLayout.IsNumber)
+        )
         {
-            throw SourceFile.Fault($"{path}:{layout.Records[at].Line}", $"the line has {layout.Width} fields, the header above it has {above.Length}; where numbers have decimal commas, separate the fields with semicolons or write decimal points");
+            throw SourceFile.Fault(
+                $"{path}:{layout.Records[at].Line}",
+                $"the line has {layout.Width} fields, the header above it has {above.Length}; where numbers have decimal commas, separate the fields with semicolons or write decimal points"
+            );
         }
     }
 
@@ -107,12 +142,19 @@ internal static class FormFinder
     {
         var cells = layout.Records[row].Cells;
         var above = layout.Records[Math.Max(0, row - 1)].Cells;
-        var below = layout.Records.Skip(row + 1).Select(record => record.Cells).Where(other => !other.SequenceEqual(cells) && !other.SequenceEqual(above)).ToList(); // Joined files repeat both.
+        var below = layout
+            .Records.Skip(row + 1)
+            .Select(record => record.Cells)
+            .Where(other => !other.SequenceEqual(cells) && !other.SequenceEqual(above))
+            .ToList(); // Joined files repeat both.
         var missing = new MissingMarks([]);
         var numeric = Enumerable.Range(0, cells.Length).Where(column => IsNumeric(below, column, missing)).ToList();
         return numeric.Count > 0
             && numeric.TrueForAll(column => !CsvLayout.IsNumber(cells[column]))
-            && (numeric.Exists(column => !missing.IsNumberMissing(cells[column])) || Array.TrueForAll(cells, cell => missing.IsNumberMissing(cell)));
+            && (
+                numeric.Exists(column => !missing.IsNumberMissing(cells[column]))
+                || Array.TrueForAll(cells, cell => missing.IsNumberMissing(cell))
+            );
     }
 
     private static bool IsNumeric(List<string[]> rows, int column, MissingMarks missing)
@@ -127,13 +169,17 @@ internal static class FormFinder
         List<string> units = [];
         foreach (var (_, cells) in layout.Records.Skip(row))
         {
-            if (column < cells.Length && (NumberText.TryRead(cells[column], '.', out _, out var unit) || NumberText.TryRead(cells[column], ',', out _, out unit)))
+            if (
+                column < cells.Length
+                && (NumberText.TryRead(cells[column], '.', out _, out var unit) || NumberText.TryRead(cells[column], ',', out _, out unit))
+            )
             {
                 units.Add(unit.ToString());
             }
         }
 
-        return units.GroupBy(unit => unit, StringComparer.Ordinal).FirstOrDefault(unit => unit.Count() * 2 > units.Count)?.Key ?? string.Empty;
+        return units.GroupBy(unit => unit, StringComparer.Ordinal).FirstOrDefault(unit => unit.Count() * 2 > units.Count)?.Key
+            ?? string.Empty;
     }
 
     private static char?[] Marks(CsvLayout layout, int columns, int row)
@@ -158,6 +204,15 @@ internal static class FormFinder
     {
         var hasComma = marks.Any(column => column.Commas > column.Points);
         var hasPoint = marks.Any(column => column.Points > 0 && column.Points >= column.Commas);
-        return [.. marks.Select(column => column.Settle(hasComma == hasPoint ? null : hasComma ? ',' : '.'))];
+        return
+        [
+            .. marks.Select(column =>
+                column.Settle(
+                    hasComma == hasPoint ? null
+                    : hasComma ? ','
+                    : '.'
+                )
+            ),
+        ];
     }
 }

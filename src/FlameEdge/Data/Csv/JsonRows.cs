@@ -30,7 +30,8 @@ internal sealed class JsonRows
     public CsvForm Form => new(',', _names, 0, [.. _names.Select(_ => (char?)'.')], [.. _names.Select(_ => string.Empty)], [], []);
 
     /// <summary>The cells of each row, one for each name; empty where a row lacks the key.</summary>
-    public IEnumerable<IReadOnlyList<string>> Cells => _rows.Select(row => row.Length == _names.Count ? row : [.. row, .. Enumerable.Repeat(string.Empty, _names.Count - row.Length)]);
+    public IEnumerable<IReadOnlyList<string>> Cells =>
+        _rows.Select(row => row.Length == _names.Count ? row : [.. row, .. Enumerable.Repeat(string.Empty, _names.Count - row.Length)]);
 
     /// <summary>True for a file that is named as JSON.</summary>
     public static bool IsOne(string path)
@@ -44,7 +45,9 @@ internal sealed class JsonRows
     public static JsonRows Read(string path)
     {
         var rows = SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => Parsed(JsonFile.ToUtf8(BytesOf(stream, path)), path));
-        return rows._rows.Count > 0 ? rows : throw SourceFile.Fault(path, "the file holds no rows; write a list of objects, such as [{\"temperature\": 61.5}]");
+        return rows._rows.Count > 0
+            ? rows
+            : throw SourceFile.Fault(path, "the file holds no rows; write a list of objects, such as [{\"temperature\": 61.5}]");
     }
 
     /// <summary>The rows as records of a csv file without a header.</summary>
@@ -75,7 +78,10 @@ internal sealed class JsonRows
             content.Write(piece, 0, read);
             if (content.Length > MaxBytes)
             {
-                throw SourceFile.Fault(path, $"the file is larger than {MaxBytes >> 20} MiB; split it, or write it as csv, which has no such limit");
+                throw SourceFile.Fault(
+                    path,
+                    $"the file is larger than {MaxBytes >> 20} MiB; split it, or write it as csv, which has no such limit"
+                );
             }
         }
 
@@ -91,7 +97,7 @@ internal sealed class JsonRows
 
         var cursor = new JsonCursor(utf8, _path, hasManyValues: true);
         var budget = ReadingBudget.Current;
-var checkedCells = 0L;
+        var checkedCells = 0L;
         try
         {
             while (cursor.MoveNext())
@@ -123,7 +129,7 @@ var checkedCells = 0L;
     private void ReadRow(ref JsonCursor cursor)
     {
         var line = cursor.Position.Line;
-var cells = new List<string>(_names.Count);
+        var cells = new List<string>(_names.Count);
         while (cursor.MoveNext() && cursor.TokenType != JsonTokenType.EndObject)
         {
             var name = TextOf(ref cursor).Trim();
@@ -143,7 +149,10 @@ var cells = new List<string>(_names.Count);
             {
                 JsonTokenType.Null => string.Empty,
                 JsonTokenType.String => TextOf(ref cursor).Trim(),
-                JsonTokenType.StartObject or JsonTokenType.StartArray => throw SourceFile.Fault($"{cursor.Position}", $"'{FaultText.Short(name)}' holds further values inside; a row has numbers and texts only"),
+                JsonTokenType.StartObject or JsonTokenType.StartArray => throw SourceFile.Fault(
+                    $"{cursor.Position}",
+                    $"'{FaultText.Short(name)}' holds further values inside; a row has numbers and texts only"
+                ),
                 _ => cursor.Raw(),
             };
         }

@@ -35,16 +35,22 @@ public sealed class MeasuredFile
         _features = description.Features.ToLookup(static feature => feature.Column, StringComparer.Ordinal);
         _others = new(description, table);
         var times = TimesOf(table, description, _others, _timeNotes);
-        _older = description.Features.Where(feature => feature.Kind == "lag" && !table.Has(feature.Input)).ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
+        _older = description
+            .Features.Where(feature => feature.Kind == "lag" && !table.Has(feature.Input))
+            .ToDictionary(static feature => feature.Input, feature => (feature.Column, PlacesOf(feature, times)), StringComparer.Ordinal);
         _labels = description.Label is { } label ? FileLabels.Of(table, table.NameLike(label), description) : null;
         _windows = window is null ? null : new(table, window, description, _labels);
-        Measured = description.Measured is not { } measured ? null
+        Measured =
+            description.Measured is not { } measured ? null
             : _windows is null ? FileNumbers.Of(table, description, times, _others)
             : _windows.MeansOf(measured);
         DecimalMark = _columns.Numbers.Select(Numbers).Any(column => column?.Mark == ',') ? ',' : '.';
         if (_columns.Numbers.Select(Numbers).FirstOrDefault(column => column is { IsSettled: false }) is { } either)
         {
-            throw SourceFile.Fault($"{table.Path}:{either.Ambiguous.Line}", $"column '{either.Name:shown}' holds \"{either.Ambiguous.First}\", which can be read in two ways; say which decimal mark the file has: --decimal , or --decimal .");
+            throw SourceFile.Fault(
+                $"{table.Path}:{either.Ambiguous.Line}",
+                $"column '{either.Name:shown}' holds \"{either.Ambiguous.First}\", which can be read in two ways; say which decimal mark the file has: --decimal , or --decimal ."
+            );
         }
     }
 
@@ -67,17 +73,28 @@ public sealed class MeasuredFile
     public char DecimalMark { get; }
 
     /// <summary>What a reader should know of the file, a line each: columns that it lacks, cells that count as missing.</summary>
-    public IReadOnlyList<string> Warnings => Count == 0 ? [$"{Name}: there are no rows below the column names."] :
-    [
-        .. _table.Notes.Select(note => note.Whole),
-        .. _others.Warnings(),
-        .. _timeNotes,
-        .. _windows?.Warning is { } rest ? [rest.Whole] : Array.Empty<string>(),
-        .. _columns.Numbers.Where(column => Numbers(column) is null).Concat(_columns.Texts.Where(column => Texts(column) is null))
-            .Select(column => $"{Name}: there is no column '{FaultText.Short(column)}' with values; it counts as missing in each row."),
-        .. _columns.Numbers.Select(Numbers).OfType<NumberColumn>().SelectMany(column => CsvFaults.Warnings(_table, column)).Select(warning => warning.Whole),
-        .. _labels?.Unknown ?? [],
-    ];
+    public IReadOnlyList<string> Warnings =>
+        Count == 0
+            ? [$"{Name}: there are no rows below the column names."]
+            :
+            [
+                .. _table.Notes.Select(note => note.Whole),
+                .. _others.Warnings(),
+                .. _timeNotes,
+                .. _windows?.Warning is { } rest ? [rest.Whole] : Array.Empty<string>(),
+                .. _columns
+                    .Numbers.Where(column => Numbers(column) is null)
+                    .Concat(_columns.Texts.Where(column => Texts(column) is null))
+                    .Select(column =>
+                        $"{Name}: there is no column '{FaultText.Short(column)}' with values; it counts as missing in each row."
+                    ),
+                .. _columns
+                    .Numbers.Select(Numbers)
+                    .OfType<NumberColumn>()
+                    .SelectMany(column => CsvFaults.Warnings(_table, column))
+                    .Select(warning => warning.Whole),
+                .. _labels?.Unknown ?? [],
+            ];
 
     /// <summary>Reads a file.</summary>
     /// <param name="path">The file: csv, or JSON where its name ends in <c>.json</c>, <c>.jsonl</c> or <c>.ndjson</c>; <c>.gz</c> is unpacked.</param>
@@ -96,7 +113,14 @@ public sealed class MeasuredFile
         var columns = MeasuredColumns.Of(description);
         var asked = description.Features.Select(feature => present.Has(feature.Input) ? feature.Input : feature.Column);
         RequireMostOf([.. asked.Distinct(StringComparer.Ordinal)], form.Names, present, path);
-        List<string> numbers = [.. description.Features.Where(static feature => !MeasuredColumns.IsText(feature)).SelectMany(static feature => new[] { feature.Column, feature.Input }), .. (description.Measured ?? []).Select(static label => label.Column), .. description.Time ?? []];
+        List<string> numbers =
+        [
+            .. description
+                .Features.Where(static feature => !MeasuredColumns.IsText(feature))
+                .SelectMany(static feature => new[] { feature.Column, feature.Input }),
+            .. (description.Measured ?? []).Select(static label => label.Column),
+            .. description.Time ?? [],
+        ];
         List<string> texts = [.. columns.Texts, .. description.Time ?? [], .. description.Series ?? []];
         if (description.Label is { } label)
         {
@@ -126,7 +150,10 @@ public sealed class MeasuredFile
             var places = _older.GetValueOrDefault(name).Places;
             for (var row = 0; row < count; row++)
             {
-                var place = _others.Contains(first + row) ? -1 : places is null ? first + row : places[first + row];
+                var place =
+                    _others.Contains(first + row) ? -1
+                    : places is null ? first + row
+                    : places[first + row];
                 numbers[(row * width) + at] = (float)(place < 0 ? double.NaN : values?[place] ?? double.NaN);
             }
         }
@@ -156,7 +183,8 @@ public sealed class MeasuredFile
     // A file may also hold finished windows, with a column for each feature.
     private static ModelWindow? WindowFor(DataDescription description, ColumnNames present)
     {
-        var isRaw = description.Window?.Columns?.All(present.Has) == true
+        var isRaw =
+            description.Window?.Columns?.All(present.Has) == true
             || description.Features.Count(feature => present.Has(feature.Input)) * 2 < description.Features.Count;
         var window = isRaw ? ModelWindow.Of(description) : null;
         return description.Window is { IsOfFiles: true } || window?.Columns.Any(present.Has) == true ? window : null;
@@ -201,7 +229,10 @@ public sealed class MeasuredFile
 
         if (description.Shape is { } shape)
         {
-            throw SourceFile.Fault(path, $"the model takes {(shape.Count == 1 ? $"{shape[0]} values without names" : $"images of {string.Join(" x ", shape)}")}, not named columns; a program can give them to it with ONNX Runtime");
+            throw SourceFile.Fault(
+                path,
+                $"the model takes {(shape.Count == 1 ? $"{shape[0]} values without names" : $"images of {string.Join(" x ", shape)}")}, not named columns; a program can give them to it with ONNX Runtime"
+            );
         }
     }
 
@@ -210,7 +241,10 @@ public sealed class MeasuredFile
         string[] absent = [.. asked.Where(column => !present.Has(column))];
         if (absent.Length * 2 > asked.Length)
         {
-            throw SourceFile.Fault(path, $"it lacks {absent.Length} of the model's {asked.Length} columns; there is no '{FaultText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}");
+            throw SourceFile.Fault(
+                path,
+                $"it lacks {absent.Length} of the model's {asked.Length} columns; there is no '{FaultText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}"
+            );
         }
     }
 
@@ -225,17 +259,22 @@ public sealed class MeasuredFile
         var isCompass = _features[name].All(feature => feature.Kind == "compass");
 
         // A model of version 59fe7813 may know a text in another form than the composed one.
-        var known = _features[name].SelectMany(static feature => feature.Values ?? [])
-            .ToLookup(ComposedText.Of, StringComparer.Ordinal);
+        var known = _features[name].SelectMany(static feature => feature.Values ?? []).ToLookup(ComposedText.Of, StringComparer.Ordinal);
         string[] distinct = [.. column.Distinct.Select(text => isCompass ? text.ToUpperInvariant() : known[text].LastOrDefault(text))];
         return [.. Enumerable.Range(first, count).Select(row => _others.Contains(row) ? string.Empty : distinct[column.Code(row)])];
     }
 
-    private int[] PlacesOf(DescribedFeature feature, TimeLine? times) => times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))
-        ?? throw SourceFile.Fault(_table.Path, $"the model needs {feature.Input:shown}: add a column of this name{(_description.Time is { } columns ? $", or those that say when a row was measured ({string.Join(", ", columns)})" : string.Empty):shown}");
+    private int[] PlacesOf(DescribedFeature feature, TimeLine? times) =>
+        times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))
+        ?? throw SourceFile.Fault(
+            _table.Path,
+            $"the model needs {feature.Input:shown}: add a column of this name{(_description.Time is { } columns ? $", or those that say when a row was measured ({string.Join(", ", columns)})" : string.Empty):shown}"
+        );
 
     private NumberColumn? Numbers(string name) =>
-        _table.Numbers(_table.NameLike(_older.TryGetValue(name, out var older) ? older.Column : name)) is { IsNumeric: true } found ? found : null;
+        _table.Numbers(_table.NameLike(_older.TryGetValue(name, out var older) ? older.Column : name)) is { IsNumeric: true } found
+            ? found
+            : null;
 
     private TextColumn? Texts(string column) => _table.Texts(_table.NameLike(column));
 }

@@ -7,12 +7,65 @@ internal sealed class MissingMarks
 {
     private static readonly string[] s_numbers =
     [
-        "?", "-", "--", "---", ".", "NA", "N/A", "N.A.", "NaN", "-NaN", "null", "(null)", "nil", "none", "<NA>", "<null>", "\\N", "missing", "unknown", "undefined", "bad", "Bad Input", "No Data", "NoData",
-        "#N/A", "#NA", "#N/A N/A", "#DIV/0!", "#VALUE!", "#REF!", "#NUM!", "#NAME?", "#NULL!", "1.#QNAN", "-1.#IND", "1.#IND",
+        "?",
+        "-",
+        "--",
+        "---",
+        ".",
+        "NA",
+        "N/A",
+        "N.A.",
+        "NaN",
+        "-NaN",
+        "null",
+        "(null)",
+        "nil",
+        "none",
+        "<NA>",
+        "<null>",
+        "\\N",
+        "missing",
+        "unknown",
+        "undefined",
+        "bad",
+        "Bad Input",
+        "No Data",
+        "NoData",
+        "#N/A",
+        "#NA",
+        "#N/A N/A",
+        "#DIV/0!",
+        "#VALUE!",
+        "#REF!",
+        "#NUM!",
+        "#NAME?",
+        "#NULL!",
+        "1.#QNAN",
+        "-1.#IND",
+        "1.#IND",
     ];
 
     // Fewer than for numbers: '-' and 'none' can be names of classes.
-    private static readonly string[] s_texts = ["?", "NA", "N/A", "NaN", "null", "(null)", "<NA>", "<null>", "\\N", "#N/A", "#NA", "#DIV/0!", "#VALUE!", "#REF!", "#NUM!", "#NAME?", "#NULL!"];
+    private static readonly string[] s_texts =
+    [
+        "?",
+        "NA",
+        "N/A",
+        "NaN",
+        "null",
+        "(null)",
+        "<NA>",
+        "<null>",
+        "\\N",
+        "#N/A",
+        "#NA",
+        "#DIV/0!",
+        "#VALUE!",
+        "#REF!",
+        "#NUM!",
+        "#NAME?",
+        "#NULL!",
+    ];
 
     private readonly HashSet<string>.AlternateLookup<ReadOnlySpan<char>> _numbers;
     private readonly HashSet<string>.AlternateLookup<ReadOnlySpan<char>> _texts;
@@ -25,7 +78,12 @@ internal sealed class MissingMarks
         _numbers = Set(s_numbers, added);
         _texts = Set(s_texts, added);
         _longest = s_numbers.Concat(added).Max(mark => mark.Length);
-        _values = [.. added.Select(mark => NumberText.TryRead(mark, '.', out var value, out var unit) && unit.IsEmpty ? value : double.NaN).Where(double.IsFinite)];
+        _values =
+        [
+            .. added
+                .Select(mark => NumberText.TryRead(mark, '.', out var value, out var unit) && unit.IsEmpty ? value : double.NaN)
+                .Where(double.IsFinite),
+        ];
     }
 
     /// <summary>True where a dataset names numbers, such as -9999.</summary>
@@ -41,5 +99,7 @@ internal sealed class MissingMarks
     public bool IsTextMissing(ReadOnlySpan<char> text) => text.IsEmpty || (text.Length <= _longest && _texts.Contains(text));
 
     private static HashSet<string>.AlternateLookup<ReadOnlySpan<char>> Set(string[] usual, IReadOnlyList<string> added) =>
-        new HashSet<string>(usual.Concat(added.Select(mark => mark.Trim())), StringComparer.OrdinalIgnoreCase).GetAlternateLookup<ReadOnlySpan<char>>();
+        new HashSet<string>(usual.Concat(added.Select(mark => mark.Trim())), StringComparer.OrdinalIgnoreCase).GetAlternateLookup<
+            ReadOnlySpan<char>
+        >();
 }

@@ -31,9 +31,18 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
     public bool IsSettled { get; set; } = true;
 
     /// <summary>What its cells say of the decimal mark.</summary>
-    public DecimalMarks Marks => mark == '.'
-        ? _marks with { Points = _marks.Points + _withDecimals - _withThousandths, EitherPoint = _marks.EitherPoint + _withThousandths }
-        : _marks with { Commas = _marks.Commas + _withDecimals - _withThousandths, EitherComma = _marks.EitherComma + _withThousandths };
+    public DecimalMarks Marks =>
+        mark == '.'
+            ? _marks with
+            {
+                Points = _marks.Points + _withDecimals - _withThousandths,
+                EitherPoint = _marks.EitherPoint + _withThousandths,
+            }
+            : _marks with
+            {
+                Commas = _marks.Commas + _withDecimals - _withThousandths,
+                EitherComma = _marks.EitherComma + _withThousandths,
+            };
 
     /// <summary>The values, NaN where missing.</summary>
     public NumberValues Values => _values;
@@ -97,8 +106,8 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
             if (words.Among(_values, Numbers, isAsked) is { } values)
             {
                 _values = values;
-Odd = words.Others;
-IsYesNo = true;
+                Odd = words.Others;
+                IsYesNo = true;
                 Numbers += words.Count;
                 return;
             }

@@ -26,7 +26,10 @@ internal sealed class NumberValues
     public long Bytes => _chunks.Sum(chunk => chunk.Bytes);
 
     /// <summary>The memory that the next value allocates: the first chunk doubles, and the others are as large as it.</summary>
-    public long GrowthBytes => !GrowsAfter(Count) ? 0 : Count < ChunkRows ? 2 * _last.Bytes : _last.Bytes;
+    public long GrowthBytes =>
+        !GrowsAfter(Count) ? 0
+        : Count < ChunkRows ? 2 * _last.Bytes
+        : _last.Bytes;
 
     /// <summary>The value of a row, NaN where it is missing.</summary>
     public double this[int row] => _chunks[row >> Shift][row & (ChunkRows - 1)];
@@ -75,7 +78,7 @@ internal sealed class NumberValues
     /// <summary>Reads some rows, the n-th to <c>into[n * stride]</c>.</summary>
     public void Read(ReadOnlySpan<int> rows, Span<double> into, int stride)
     {
-        for (var (i, at) = (0, 0); i < rows.Length;)
+        for (var (i, at) = (0, 0); i < rows.Length; )
         {
             var chunk = rows[i] >> Shift;
             var end = i + 1;
@@ -111,13 +114,21 @@ internal sealed class NumberValues
 
         public long Bytes => ((_scaled?.Length ?? 0) * 4L) + ((_values?.Length ?? 0) * 8L);
 
-        public double this[int row] => _scaled is { } scaled ? Value(scaled[row]) : _values is { } values ? values[row] : double.NaN;
+        public double this[int row] =>
+            _scaled is { } scaled ? Value(scaled[row])
+            : _values is { } values ? values[row]
+            : double.NaN;
 
         // Nearly every number: it has as many decimals as those before, and there is room.
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public bool TryAdd(long digits, int decimals)
         {
-            if (_scaled is not { } scaled || decimals != _decimals || (uint)_count >= (uint)scaled.Length || digits is <= int.MinValue or > int.MaxValue)
+            if (
+                _scaled is not { } scaled
+                || decimals != _decimals
+                || (uint)_count >= (uint)scaled.Length
+                || digits is <= int.MinValue or > int.MaxValue
+            )
             {
                 return false;
             }

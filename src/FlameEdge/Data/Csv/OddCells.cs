@@ -20,7 +20,7 @@ internal sealed class OddCells
         if (Count++ == 0)
         {
             First = FaultText.Short(cell.Trim());
-Line = line;
+            Line = line;
         }
     }
 }

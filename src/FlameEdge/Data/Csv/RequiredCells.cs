@@ -35,9 +35,9 @@ internal sealed class RequiredCells(int[] columns, bool isAny, MissingMarks miss
             if (cell.IsEmpty || (!isAny && missing.IsTextMissing(cell)))
             {
                 if (!(row < _lacking.Length))
-{
-_lacking.Length = 2 * (row + 1);
-}
+                {
+                    _lacking.Length = 2 * (row + 1);
+                }
 
                 _lacking[row] = true;
                 return;

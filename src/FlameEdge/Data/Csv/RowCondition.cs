@@ -16,7 +16,12 @@ internal sealed class RowCondition
     public RowCondition(SourceSpec source, CsvTable table)
     {
         _table = table;
-        _where = [.. source.Rows.Where.Select(pair => Texts(pair.Key)).Zip(source.Rows.Where.Values, (column, text) => (column, column.Matching(text)))];
+        _where =
+        [
+            .. source
+                .Rows.Where.Select(pair => Texts(pair.Key))
+                .Zip(source.Rows.Where.Values, (column, text) => (column, column.Matching(text))),
+        ];
         _from = [.. source.Rows.From.Select(bound => (CsvFaults.RequireNumbers(table, bound.Key).Values, bound.Value))];
         _before = [.. source.Rows.Before.Select(bound => (CsvFaults.RequireNumbers(table, bound.Key).Values, bound.Value))];
         foreach (var name in source.Require.Where(name => name != "*" && !table.Has(name)))
@@ -25,7 +30,14 @@ internal sealed class RowCondition
         }
 
         // A cell such as "Bad Input" is no empty field, but no number either.
-        _required = [.. table.NumericColumns.Where(column => source.Require is ["*"] ? column.Numbers > 0 : source.Require.Any(name => table.Numbers(name) == column)).Select(column => column.Values)];
+        _required =
+        [
+            .. table
+                .NumericColumns.Where(column =>
+                    source.Require is ["*"] ? column.Numbers > 0 : source.Require.Any(name => table.Numbers(name) == column)
+                )
+                .Select(column => column.Values),
+        ];
         HoldsAlways = source.Require.Count + _where.Length + _from.Length + _before.Length == 0;
     }
 

@@ -12,7 +12,7 @@ internal sealed class SelectedRows
     private SelectedRows(int[]?[] rows, IReadOnlyList<CsvTable> tables)
     {
         _rows = rows;
-_starts = new int[rows.Length];
+        _starts = new int[rows.Length];
         for (var table = 0; table < rows.Length; table++)
         {
             _starts[table] = Count;

@@ -78,8 +78,8 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
     {
         var column = (TextColumn)MemberwiseClone();
         column._small = new byte[64];
-column._large = null;
-column._count = 0;
+        column._large = null;
+        column._count = 0;
         foreach (var row in rows)
         {
             column.Append(Code(row));
@@ -88,7 +88,8 @@ column._count = 0;
         return column;
     }
 
-    private static bool TryNumber(string text, out double value) => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out value);
+    private static bool TryNumber(string text, out double value) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out value);
 
     private int CodeOf(ReadOnlySpan<char> cell, int line)
     {

@@ -39,7 +39,7 @@ internal sealed class YesNoCells(string? letters = null)
         }
 
         _words[row] = true;
-_yes[row] = isYes;
+        _yes[row] = isYes;
         _yesCount += isYes ? 1 : 0;
         Count++;
     }
@@ -88,7 +88,9 @@ _yes[row] = isYes;
     {
         if (letters is not null)
         {
-            return Is(cell, letters.AsSpan(0, 1)) ? true : Is(cell, letters.AsSpan(1)) ? false : null;
+            return Is(cell, letters.AsSpan(0, 1)) ? true
+                : Is(cell, letters.AsSpan(1)) ? false
+                : null;
         }
 
         var isYes = Is(cell, "yes") || Is(cell, "true") || Is(cell, "on");

@@ -58,9 +58,19 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         }
 
         var report = chosen.Report(dataset);
-        if (report is { Labels: LabelKind.Numbers, ClassCount: { } stated } && Array.Exists(chosen.Rows, row => chosen.Table.Labels[row] >= stated))
+        if (
+            report is { Labels: LabelKind.Numbers, ClassCount: { } stated }
+            && Array.Exists(chosen.Rows, row => chosen.Table.Labels[row] >= stated)
+        )
         {
-            UnknownClasses.LeaveOut(dataset, chosen.Table, chosen.Table, chosen.Rows, DescriptionMerge.Of([new(dataset.Id.Value, report)]).Description, report: null); // It throws: no row may be lost.
+            UnknownClasses.LeaveOut(
+                dataset,
+                chosen.Table,
+                chosen.Table,
+                chosen.Rows,
+                DescriptionMerge.Of([new(dataset.Id.Value, report)]).Description,
+                report: null
+            ); // It throws: no row may be lost.
         }
 
         return report;
@@ -77,9 +87,10 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             throw SourceFile.Fault(
                 chosen.Table.Name,
                 $"label column '{report.Label:shown}' has {report.Classes.Count} class names, but the job says {stated} classes; "
-                + $"names are numbered in their sorted order, so every part must see them all: "
-                + $"name them (classes: [{string.Join(", ", report.Classes.Take(3).Select(found => Excerpt.Of(found.Name)))}, …]), "
-                + $"list all files, or write numbers");
+                    + $"names are numbered in their sorted order, so every part must see them all: "
+                    + $"name them (classes: [{string.Join(", ", report.Classes.Take(3).Select(found => Excerpt.Of(found.Name)))}, …]), "
+                    + $"list all files, or write numbers"
+            );
         }
 
         return Make(dataset, chosen, DescriptionMerge.Of([new SourceReport(dataset.Id.Value, report)]).Description, leftOut: null);
@@ -99,18 +110,25 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     /// <summary>The description with the mean and deviation of every feature, where the dataset is standardized by <c>pooled</c> or <c>given</c> figures.</summary>
     /// <exception cref="DatasetException">This process cannot read the whole pool, or other figures are given than the description has features.</exception>
-    public DataDescription Complete(DatasetSpec dataset, DataDescription description) => dataset.Standardize.Kind switch
-    {
-        "pooled" => DescribedFigures.Of(description) is { } sums ? Agreed(dataset, description, sums) : DescribedFigures.Put(description, Pooled(dataset, description)),
-        "given" => DescribedFigures.Put(description, Given(dataset, description.Width)),
-        _ => description,
-    };
+    public DataDescription Complete(DatasetSpec dataset, DataDescription description) =>
+        dataset.Standardize.Kind switch
+        {
+            "pooled" => DescribedFigures.Of(description) is { } sums
+                ? Agreed(dataset, description, sums)
+                : DescribedFigures.Put(description, Pooled(dataset, description)),
+            "given" => DescribedFigures.Put(description, Given(dataset, description.Width)),
+            _ => description,
+        };
 
     /// <summary>Loads a dataset by the rules of version 6f28c15, for runs that it began: strict numbers, every numeric column, classes and columns in the order of this source alone.</summary>
     /// <exception cref="DatasetException">The source is missing, broken or not what the dataset says; the message names the place and the remedy.</exception>
-    public Dataset LoadReleased(DatasetSpec dataset) => dataset.Source is { Window: not null } or { Ignore.Count: > 0 }
-        ? Load(dataset) // That version did not know these keys.
-        : Cut(dataset, OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column));
+    public Dataset LoadReleased(DatasetSpec dataset) =>
+        dataset.Source is { Window: not null } or { Ignore.Count: > 0 }
+            ? Load(dataset) // That version did not know these keys.
+            : Cut(
+                dataset,
+                OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column)
+            );
 
     /// <summary>The same of rows that are in memory already, whatever the description says of a source.</summary>
     /// <exception cref="DatasetException">The description asks of the rows what they cannot be.</exception>
@@ -185,7 +203,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     private Dataset Make(DatasetSpec dataset, ChosenRows chosen, DataDescription description, List<string>? leftOut)
     {
         var table = chosen.Table.By(description);
-var rows = chosen.Rows;
+        var rows = chosen.Rows;
         var classCount = description.Count;
         if (Array.Exists(rows, row => (uint)table.Labels[row] >= (uint)classCount))
         {
@@ -208,10 +226,19 @@ var rows = chosen.Rows;
         return Make(dataset, table, chosen.Rows, table.ClassCount, StatisticsOf(dataset, table, chosen.Learned), labels);
     }
 
-    private static Dataset Make(DatasetSpec dataset, RowTable table, int[] rows, int classCount, FeatureStatistics? statistics, IReadOnlyList<DescribedLabel>? labels = null) =>
+    private static Dataset Make(
+        DatasetSpec dataset,
+        RowTable table,
+        int[] rows,
+        int classCount,
+        FeatureStatistics? statistics,
+        IReadOnlyList<DescribedLabel>? labels = null
+    ) =>
         new(dataset.Id.Value, table.SampleShape, classCount, Features(dataset, table, rows, statistics), LabelsOf(table, rows))
         {
-            Measured = (labels is null ? table.Measured : table.Measured! with { Labels = [.. labels.Select(static label => label.Scaled)] })?.Of(rows), // A table whose labels are described has their values.
+            Measured = (
+                labels is null ? table.Measured : table.Measured! with { Labels = [.. labels.Select(static label => label.Scaled)] }
+            )?.Of(rows), // A table whose labels are described has their values.
         };
 
     // Copied only where they are not all: of millions of rows this is a tenth of the memory.
@@ -237,7 +264,8 @@ var rows = chosen.Rows;
             Checked(source),
             cuts.Column,
             (path, columns, spec) => ReadCsv(source.Folder, path, columns, spec),
-            (timed, table) => Order(timed, table, cuts.Column));
+            (timed, table) => Order(timed, table, cuts.Column)
+        );
         return source.Window is { } window ? WindowTable.Of(Windows(source, window, rows, cuts), source.Scale) : rows;
     }
 
@@ -249,7 +277,8 @@ var rows = chosen.Rows;
         var windows = _cache.Get(
             $"windows {readings} {cuts} {labels} {SourceKey.Of(source, static path => path)}",
             () => new SourceWindows(source, window, rows, cuts),
-            made => made.Bytes + ((long)rows.Count * ReadingBudget.RowBytes) + rows.Tables.Sum(static table => table.Bytes));
+            made => made.Bytes + ((long)rows.Count * ReadingBudget.RowBytes) + rows.Tables.Sum(static table => table.Bytes)
+        );
         ReadingBudget.Current.Hold(rows.Name, "windows", windows.Bytes);
         return windows;
     }
@@ -262,33 +291,45 @@ var rows = chosen.Rows;
         return Cached(key, table.Path, () => TimedFile.Of(source, table, partColumn), static file => file.Bytes, "order");
     }
 
-    private RowTable OpenReleased(SourceSpec source, string? partColumn) => Checked(source).Format switch
-    {
-        "csv" => Data.Released.CsvRows.Open(source, partColumn, (path, columns) => ReadReleasedCsv(source.Folder, path, columns)),
-        "idx" => IdxRows.Open(source, path => ReadIdx(source.Folder, path)),
-        "vibration" => VibrationRows.Open(source, GenerateSite),
-        _ when source.Own is { } own => _fetched is var (key, rows) && key == KeyOf(own, source) ? rows : ReadOwn(own, source),
-        _ => throw new DatasetException($"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, s_formats)}"),
-    };
+    private RowTable OpenReleased(SourceSpec source, string? partColumn) =>
+        Checked(source).Format switch
+        {
+            "csv" => Data.Released.CsvRows.Open(source, partColumn, (path, columns) => ReadReleasedCsv(source.Folder, path, columns)),
+            "idx" => IdxRows.Open(source, path => ReadIdx(source.Folder, path)),
+            "vibration" => VibrationRows.Open(source, GenerateSite),
+            _ when source.Own is { } own => _fetched is var (key, rows) && key == KeyOf(own, source) ? rows : ReadOwn(own, source),
+            _ => throw new DatasetException(
+                $"there is no source format '{FaultText.Short(source.Format)}'{FaultText.Hint(source.Format, s_formats)}"
+            ),
+        };
 
     private static SourceSpec Checked(SourceSpec source) =>
         double.IsFinite(source.Scale) ? source : throw new DatasetException($"the scale {source.Scale} is not valid; give a finite number");
 
     private Data.Csv.CsvTable ReadCsv(DataFolder folder, string path, Data.Csv.CsvColumns columns, CsvSpec spec) =>
-        Cached($"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}", path,
-            () => Data.Csv.CsvTable.Read(folder, path, columns, spec), table => table.Bytes);
+        Cached(
+            $"table {columns.Key} {Data.Csv.CsvTable.KeyOf(spec)} {SourceFile.Stamp(folder, path)}",
+            path,
+            () => Data.Csv.CsvTable.Read(folder, path, columns, spec),
+            table => table.Bytes
+        );
 
     private Data.Released.CsvTable ReadReleasedCsv(DataFolder folder, string path, Data.Released.CsvColumns columns) =>
-        Cached($"csv {columns.Key} {SourceFile.Stamp(folder, path)}", path, () => Data.Released.CsvTable.Read(folder, path, columns),
-            table => table.Bytes);
+        Cached(
+            $"csv {columns.Key} {SourceFile.Stamp(folder, path)}",
+            path,
+            () => Data.Released.CsvTable.Read(folder, path, columns),
+            table => table.Bytes
+        );
 
     private IdxFile ReadIdx(DataFolder folder, string path) =>
         Cached($"idx {SourceFile.Stamp(folder, path)}", path, () => IdxFile.Read(folder, path), file => file.Bytes.Length);
 
     // Parts of one dataset share one reading. A folder does not show that a file in it has changed: it is read each time.
-    private RowTable ReadOwn(OwnKind kind, SourceSpec source) => source.Paths.Append(source.LabelsPath).OfType<string>().All(File.Exists)
-        ? _cache.Get(KeyOf(kind, source), () => OwnRows.Open(kind, source), BytesOf)
-        : OwnRows.Open(kind, source);
+    private RowTable ReadOwn(OwnKind kind, SourceSpec source) =>
+        source.Paths.Append(source.LabelsPath).OfType<string>().All(File.Exists)
+            ? _cache.Get(KeyOf(kind, source), () => OwnRows.Open(kind, source), BytesOf)
+            : OwnRows.Open(kind, source);
 
     // By site, whoever asks: the pooled rows and a site's own share one making.
     private VibrationSample[] GenerateSite(VibrationSettings settings, int site) =>
@@ -296,26 +337,33 @@ var rows = chosen.Rows;
             $"vibration {settings with { Site = site, Sites = 0 }}",
             $"vibration of site {site}",
             () => VibrationGenerator.OfSite(settings, site),
-            samples => samples.Length * 8L * (VibrationFeatures.Count + 4));
+            samples => samples.Length * 8L * (VibrationFeatures.Count + 4)
+        );
 
-    private FeatureStatistics? StatisticsOf(DatasetSpec dataset, RowTable table, int[] rows) => dataset.Standardize.Kind switch
-    {
-        "none" => null,
-        "local" => FeatureStatistics.Of([(table, rows)]),
-        "pooled" => Fitting(dataset, table, Pooled(dataset, description: null)),
-        "given" => Given(dataset, table.FeatureCount),
-        _ => throw NoStandardization(dataset),
-    };
+    private FeatureStatistics? StatisticsOf(DatasetSpec dataset, RowTable table, int[] rows) =>
+        dataset.Standardize.Kind switch
+        {
+            "none" => null,
+            "local" => FeatureStatistics.Of([(table, rows)]),
+            "pooled" => Fitting(dataset, table, Pooled(dataset, description: null)),
+            "given" => Given(dataset, table.FeatureCount),
+            _ => throw NoStandardization(dataset),
+        };
 
     private static DatasetException NoStandardization(DatasetSpec dataset) =>
-        Fault(dataset, $"there is no standardization '{FaultText.Short(dataset.Standardize.Kind)}'{FaultText.Hint(dataset.Standardize.Kind, s_standardizeKinds)}");
+        Fault(
+            dataset,
+            $"there is no standardization '{FaultText.Short(dataset.Standardize.Kind)}'{FaultText.Hint(dataset.Standardize.Kind, s_standardizeKinds)}"
+        );
 
     // The devices' sums are the scale. Where this process reads the very same rows, its own figures count: they are those of version 6f28c15 to the last bit.
     private DataDescription Agreed(DatasetSpec dataset, DataDescription description, FeatureStatistics sums)
     {
         try
         {
-            return dataset.HoldOut == 0 && Pooled(dataset, description) is { } own && own.IsNear(sums) ? DescribedFigures.Put(description, own) : description;
+            return dataset.HoldOut == 0 && Pooled(dataset, description) is { } own && own.IsNear(sums)
+                ? DescribedFigures.Put(description, own)
+                : description;
         }
         catch (DatasetException)
         {
@@ -323,9 +371,13 @@ var rows = chosen.Rows;
         }
     }
 
-    private static FeatureStatistics Fitting(DatasetSpec dataset, RowTable table, FeatureStatistics statistics) => statistics.Mean.Length == table.FeatureCount
-        ? statistics
-        : throw Fault(dataset, $"it has {table.FeatureCount} features, the pool has {statistics.Mean.Length}; name the same features in both");
+    private static FeatureStatistics Fitting(DatasetSpec dataset, RowTable table, FeatureStatistics statistics) =>
+        statistics.Mean.Length == table.FeatureCount
+            ? statistics
+            : throw Fault(
+                dataset,
+                $"it has {table.FeatureCount} features, the pool has {statistics.Mean.Length}; name the same features in both"
+            );
 
     // By a description the columns of all sources are matched by name; without one by place, as the released version does.
     private FeatureStatistics Pooled(DatasetSpec dataset, DataDescription? description)
@@ -346,26 +398,32 @@ var rows = chosen.Rows;
         var cuts = new SignalCuts(partColumn);
         return _cache.Get(
             key,
-            () => description is null
-                ? Pool(pool, partColumn)
-                : Pool([.. pool.Select(source => Open(source with { HasFormerRules = isFormer }, cuts).By(description))]),
-            statistics => 16L * statistics.Mean.Length);
+            () =>
+                description is null
+                    ? Pool(pool, partColumn)
+                    : Pool([.. pool.Select(source => Open(source with { HasFormerRules = isFormer }, cuts).By(description))]),
+            statistics => 16L * statistics.Mean.Length
+        );
     }
 
     private FeatureStatistics Pool(IReadOnlyList<SourceSpec> pool, string? partColumn)
     {
         var tables = pool.Select(source => OpenReleased(source, partColumn)).ToList();
         return tables.Find(other => other.FeatureCount != tables[0].FeatureCount) is { } odd
-            ? throw SourceFile.Fault(odd.Name, $"it has {odd.FeatureCount} features, {tables[0].Name:shown} of the same pool has {tables[0].FeatureCount}; name the features")
+            ? throw SourceFile.Fault(
+                odd.Name,
+                $"it has {odd.FeatureCount} features, {tables[0].Name:shown} of the same pool has {tables[0].FeatureCount}; name the features"
+            )
             : Pool(tables);
     }
 
-    private static FeatureStatistics Pool(List<RowTable> tables) => FeatureStatistics.Of([.. tables.Select(table => (table, ChosenRows.All(table)))]);
+    private static FeatureStatistics Pool(List<RowTable> tables) =>
+        FeatureStatistics.Of([.. tables.Select(table => (table, ChosenRows.All(table)))]);
 
     private static FeatureStatistics Given(DatasetSpec dataset, int featureCount)
     {
         var mean = dataset.Standardize.Mean;
-var deviation = dataset.Standardize.Deviation;
+        var deviation = dataset.Standardize.Deviation;
         if (mean.Count != featureCount || deviation.Count != featureCount)
         {
             throw Fault(dataset, $"it has {featureCount} features, but {mean.Count} means and {deviation.Count} deviations are given");
@@ -418,9 +476,14 @@ var deviation = dataset.Standardize.Deviation;
         return features;
     }
 
-    private static DatasetException NotFinite(RowTable table, int row, int feature, bool isMissing) => SourceFile.Fault(table.Place(row), isMissing
-        ? (DataText)$"{table.FeatureName(feature):shown} is empty; name it under 'require' to drop such rows, or standardize, which makes a missing value the mean"
-        : $"{table.FeatureName(feature):shown} does not fit a float; scale it or correct the file");
+    private static DatasetException NotFinite(RowTable table, int row, int feature, bool isMissing) =>
+        SourceFile.Fault(
+            table.Place(row),
+            isMissing
+                ? (DataText)
+                    $"{table.FeatureName(feature):shown} is empty; name it under 'require' to drop such rows, or standardize, which makes a missing value the mean"
+                : $"{table.FeatureName(feature):shown} does not fit a float; scale it or correct the file"
+        );
 
     private static DatasetException Fault(DatasetSpec dataset, string message) => new($"dataset '{dataset.Id}': {message}");
 }

@@ -15,7 +15,8 @@ public sealed class FileDatasets(DatasetLoader loader) : IDescribedDatasets
         loader.ReadAsync(
             dataset,
             ready => description is null ? new DescribedRows(ready.LoadReleased(dataset), []) : ready.Load(dataset, description),
-            cancellationToken);
+            cancellationToken
+        );
 
     /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>

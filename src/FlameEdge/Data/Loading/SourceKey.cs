@@ -18,7 +18,10 @@ internal static class SourceKey
         Add(key, [.. source.Features.Select(feature => $"{feature.Kind} {feature.Period:R} {feature.Offset:R} {feature.Column}")]);
         Add(key, [.. source.Bands.Cast<object>()]);
         Add(key, [.. source.Require]);
-        Add(key, [.. source.Rows.Where.OrderBy(pair => pair.Key, StringComparer.Ordinal).SelectMany(pair => new[] { pair.Key, pair.Value })]);
+        Add(
+            key,
+            [.. source.Rows.Where.OrderBy(pair => pair.Key, StringComparer.Ordinal).SelectMany(pair => new[] { pair.Key, pair.Value })]
+        );
         Add(key, [.. source.Rows.From.Select(bound => $"{bound.Value:R} {bound.Key}")]);
         Add(key, [.. source.Rows.Before.Select(bound => $"{bound.Value:R} {bound.Key}")]);
         Add(key, [.. source.Generator.OrderBy(pair => pair.Key, StringComparer.Ordinal).Select(pair => $"{pair.Value:R} {pair.Key}")]);

@@ -105,9 +105,7 @@ internal sealed class CsvReader : IDisposable
             return false;
         }
 
-        while (ReadField())
-        {
-        }
+        while (ReadField()) { }
 
         return true;
     }
@@ -139,7 +137,9 @@ internal sealed class CsvReader : IDisposable
             case -1:
                 return false;
             default:
-                throw Fault($"field {_ends.Count} has a quote or carriage return in its middle; quote the whole field and double the quotes inside");
+                throw Fault(
+                    $"field {_ends.Count} has a quote or carriage return in its middle; quote the whole field and double the quotes inside"
+                );
         }
     }
 
@@ -220,11 +220,15 @@ internal sealed class CsvReader : IDisposable
             try
             {
                 _blockAt = 0;
-_blockLength = _reader.Read(_block);
+                _blockLength = _reader.Read(_block);
             }
             catch (DecoderFallbackException error)
             {
-                throw SourceFile.Fault(_path, $"the text after line {Line} is not UTF-8; convert the file (or name it .gz if it is packed)", error);
+                throw SourceFile.Fault(
+                    _path,
+                    $"the text after line {Line} is not UTF-8; convert the file (or name it .gz if it is packed)",
+                    error
+                );
             }
         }
 

@@ -30,7 +30,9 @@ internal sealed class CsvRows : RowTable
     {
         if (source.Paths.Count == 0 || source.LabelsPath is not null || source.Label is null)
         {
-            throw new DatasetException($"a csv source needs {(source.Paths.Count == 0 ? "at least one file under 'paths'" : source.Label is null ? "the name of its 'label' column" : "no 'labelsPath': its labels are a column")}");
+            throw new DatasetException(
+                $"a csv source needs {(source.Paths.Count == 0 ? "at least one file under 'paths'" : source.Label is null ? "the name of its 'label' column" : "no 'labelsPath': its labels are a column")}"
+            );
         }
 
         var columns = ColumnsOf(source, partColumn);
@@ -46,7 +48,10 @@ internal sealed class CsvRows : RowTable
             SampleShape = [features.Sum(feature => FeatureColumn.Names(feature).Length)],
             ClassCount = classes.Count,
             Labels = [.. rows.Select(row => classes.Of(tables[row.Table], row.Row))],
-            Measured = source.Bands.Count == 0 ? null : new MeasuredLabels(Array.ConvertAll(rows, row => tables[row.Table].Numbers(source.Label)[row.Row]), source.Bands),
+            Measured =
+                source.Bands.Count == 0
+                    ? null
+                    : new MeasuredLabels(Array.ConvertAll(rows, row => tables[row.Table].Numbers(source.Label)[row.Row]), source.Bands),
         };
     }
 
@@ -98,9 +103,11 @@ internal sealed class CsvRows : RowTable
 
     private static List<FeatureSpec> FindFeatures(SourceSpec source, string name, string? partColumn, CsvTable[] tables)
     {
-        var features = tables[0].Columns
-            .Where(column => column != source.Label && column != partColumn && !source.Rows.Where.ContainsKey(column))
-            .Where(column => Array.TrueForAll(tables, table => table.IsNumeric(column)) && Array.Exists(tables, table => table.HasNumber(column)))
+        var features = tables[0]
+            .Columns.Where(column => column != source.Label && column != partColumn && !source.Rows.Where.ContainsKey(column))
+            .Where(column =>
+                Array.TrueForAll(tables, table => table.IsNumeric(column)) && Array.Exists(tables, table => table.HasNumber(column))
+            )
             .Select(column => new FeatureSpec { Column = column })
             .ToList();
         return features.Count > 0 ? features : throw SourceFile.Fault(name, "no column holds numbers only; name the features");

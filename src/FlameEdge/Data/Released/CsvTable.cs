@@ -10,7 +10,12 @@ namespace FlameEdge.Data.Released;
 /// <param name="Texts">Columns whose texts matter: labels, conditions, compass points.</param>
 /// <param name="Required">Columns whose empty fields drop the row; <c>*</c> for any.</param>
 /// <param name="FindNumbers">True to keep every further column that turns out to hold numbers only.</param>
-internal sealed record CsvColumns(IReadOnlyList<string> Numbers, IReadOnlyList<string> Texts, IReadOnlyList<string> Required, bool FindNumbers)
+internal sealed record CsvColumns(
+    IReadOnlyList<string> Numbers,
+    IReadOnlyList<string> Texts,
+    IReadOnlyList<string> Required,
+    bool FindNumbers
+)
 {
     /// <summary>A text that differs wherever the parsed table would.</summary>
     public string Key => $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}";
@@ -51,12 +56,12 @@ internal sealed class CsvTable
     /// <summary>Reads a file once, from front to back.</summary>
     /// <exception cref="DatasetException">The file is missing, broken, or a kept column is absent or not what it should be.</exception>
     public static CsvTable Read(DataFolder folder, string path, CsvColumns columns) => SourceFile.Read(folder, path, (stream, _) =>
-    {
-        using var reader = new CsvReader(stream, path);
-        var table = new CsvTable(path) { Columns = reader.Columns };
-        table.ReadRows(reader, columns);
-        return table;
-    });
+        {
+            using var reader = new CsvReader(stream, path);
+            var table = new CsvTable(path) { Columns = reader.Columns };
+            table.ReadRows(reader, columns);
+            return table;
+        });
 
     /// <summary>A column of numbers, NaN where the field is empty: [rows].</summary>
     public double[] Numbers(string column) => _numbers[column].Values;
@@ -184,10 +189,11 @@ internal sealed class CsvTable
 
         public double[] Values { get; private set; } = [];
 
-        public void Seal() {
-Values = [.. _values];
-_values = [];
-}
+        public void Seal()
+        {
+            Values = [.. _values];
+            _values = [];
+        }
 
         public bool TryAdd(CsvReader reader, string path, string name)
         {
@@ -201,7 +207,10 @@ _values = [];
             if (!double.TryParse(field, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) || !double.IsFinite(value))
             {
                 return IsStrict
-                    ? throw SourceFile.Fault($"{path}:{reader.Line}", $"column '{name:shown}': '{FaultText.Short(field)}' is not a finite number (decimal point; an empty field is a missing value)")
+                    ? throw SourceFile.Fault(
+                        $"{path}:{reader.Line}",
+                        $"column '{name:shown}': '{FaultText.Short(field)}' is not a finite number (decimal point; an empty field is a missing value)"
+                    )
                     : false;
             }
 

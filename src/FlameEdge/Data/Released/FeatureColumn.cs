@@ -9,7 +9,25 @@ internal abstract class FeatureColumn(int width)
 {
     private static readonly string[] s_kinds = ["value", "cycle", "compass"];
 
-    private static readonly string[] s_compass = ["N", "NNE", "NE", "ENE", "E", "ESE", "SE", "SSE", "S", "SSW", "SW", "WSW", "W", "WNW", "NW", "NNW"];
+    private static readonly string[] s_compass =
+    [
+        "N",
+        "NNE",
+        "NE",
+        "ENE",
+        "E",
+        "ESE",
+        "SE",
+        "SSE",
+        "S",
+        "SSW",
+        "SW",
+        "WSW",
+        "W",
+        "WNW",
+        "NW",
+        "NNW",
+    ];
 
     /// <summary>Number of features.</summary>
     public int Width => width;
@@ -25,23 +43,28 @@ internal abstract class FeatureColumn(int width)
         feature.Kind == "value" ? [feature.Column] : [$"{feature.Column} (sine)", $"{feature.Column} (cosine)"];
 
     /// <summary>The column of a table.</summary>
-    public static FeatureColumn Of(FeatureSpec feature, CsvTable table) => feature.Kind switch
-    {
-        "value" => new ValueColumn(table.Numbers(feature.Column)),
-        "cycle" => new CycleColumn(table.Numbers(feature.Column), feature.Period, feature.Offset),
-        _ => new CompassColumn(table.Texts(feature.Column), PointsOf(feature.Column, table)),
-    };
+    public static FeatureColumn Of(FeatureSpec feature, CsvTable table) =>
+        feature.Kind switch
+        {
+            "value" => new ValueColumn(table.Numbers(feature.Column)),
+            "cycle" => new CycleColumn(table.Numbers(feature.Column), feature.Period, feature.Offset),
+            _ => new CompassColumn(table.Texts(feature.Column), PointsOf(feature.Column, table)),
+        };
 
     private static FeatureSpec Checked(FeatureSpec feature)
     {
         if (!s_kinds.Contains(feature.Kind))
         {
-            throw new DatasetException($"feature '{feature.Column}': there is no kind '{FaultText.Short(feature.Kind)}'{FaultText.Hint(feature.Kind, s_kinds)}");
+            throw new DatasetException(
+                $"feature '{feature.Column}': there is no kind '{FaultText.Short(feature.Kind)}'{FaultText.Hint(feature.Kind, s_kinds)}"
+            );
         }
 
         if (feature.Kind == "cycle" && !(double.IsFinite(feature.Period) && feature.Period > 0 && double.IsFinite(feature.Offset)))
         {
-            throw new DatasetException($"feature '{feature.Column}': a cycle needs a period above 0 and a finite offset, not {feature.Period} and {feature.Offset}");
+            throw new DatasetException(
+                $"feature '{feature.Column}': a cycle needs a period above 0 and a finite offset, not {feature.Period} and {feature.Offset}"
+            );
         }
 
         return feature;
@@ -58,7 +81,10 @@ internal abstract class FeatureColumn(int width)
             points[code] = Array.IndexOf(s_compass, text);
             if (points[code] < 0 && text.Length > 0)
             {
-                throw SourceFile.Fault(table.PlaceOf(column, code), $"column '{name:shown}': '{FaultText.Short(text)}' is not one of the 16 compass points N, NNE, NE … NNW");
+                throw SourceFile.Fault(
+                    table.PlaceOf(column, code),
+                    $"column '{name:shown}': '{FaultText.Short(text)}' is not one of the 16 compass points N, NNE, NE … NNW"
+                );
             }
         }
 

@@ -24,14 +24,26 @@ internal abstract class LabelClasses
             return Banded(source, name, label);
         }
 
-        string[] texts = [.. tables.SelectMany(table => table.Texts(label).Distinct).Where(text => text.Length > 0).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+        string[] texts =
+        [
+            .. tables
+                .SelectMany(table => table.Texts(label).Distinct)
+                .Where(text => text.Length > 0)
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal),
+        ];
         if (texts.Length is 0 or > LabelCount.Max)
         {
-            throw SourceFile.Fault(name, $"label column '{label:shown}' holds {(texts.Length == 0 ? "nothing" : $"more than {LabelCount.Max} different values"):shown}; name the column of the classes, or give bands for a measured value");
+            throw SourceFile.Fault(
+                name,
+                $"label column '{label:shown}' holds {(texts.Length == 0 ? "nothing" : $"more than {LabelCount.Max} different values"):shown}; name the column of the classes, or give bands for a measured value"
+            );
         }
 
         var numbers = texts.Select(Number).ToArray();
-        return Array.Exists(numbers, number => number is null) ? Named(source, name, label, texts) : Numbered(source, name, label, texts, numbers);
+        return Array.Exists(numbers, number => number is null)
+            ? Named(source, name, label, texts)
+            : Numbered(source, name, label, texts, numbers);
     }
 
     private static double? Number(string text) =>
@@ -50,7 +62,10 @@ internal abstract class LabelClasses
 
         if (source.Classes is { } stated && stated != limits.Length + 1)
         {
-            throw SourceFile.Fault(name, $"{limits.Length} bands make {limits.Length + 1} classes, but the job says {stated}; remove one of the two");
+            throw SourceFile.Fault(
+                name,
+                $"{limits.Length} bands make {limits.Length + 1} classes, but the job says {stated}; remove one of the two"
+            );
         }
 
         return new BandedClasses(label, limits) { Count = limits.Length + 1 };
@@ -61,10 +76,16 @@ internal abstract class LabelClasses
         var odd = Array.FindIndex(numbers, number => number != Math.Floor(number!.Value)); // The caller found no null.
         if (odd >= 0)
         {
-            throw SourceFile.Fault(name, $"label column '{label:shown}' holds {FaultText.Short(texts[odd])}, which is no class; give bands to turn a measured value into classes");
+            throw SourceFile.Fault(
+                name,
+                $"label column '{label:shown}' holds {FaultText.Short(texts[odd])}, which is no class; give bands to turn a measured value into classes"
+            );
         }
 
-        var classOf = new Dictionary<string, double>(texts.Zip(numbers, (text, number) => KeyValuePair.Create(text, number!.Value)), StringComparer.Ordinal);
+        var classOf = new Dictionary<string, double>(
+            texts.Zip(numbers, (text, number) => KeyValuePair.Create(text, number!.Value)),
+            StringComparer.Ordinal
+        );
         return new NumberedClasses(label, classOf) { Count = LabelCount.Of(source, name, classOf.Values.Max()) };
     }
 
@@ -72,7 +93,10 @@ internal abstract class LabelClasses
     {
         if (source.Classes is { } stated && stated != texts.Length)
         {
-            throw SourceFile.Fault(name, $"label column '{label:shown}' has {texts.Length} class names, but the job says {stated} classes; names are numbered in their sorted order, so every part must see them all: list all files, or write numbers");
+            throw SourceFile.Fault(
+                name,
+                $"label column '{label:shown}' has {texts.Length} class names, but the job says {stated} classes; names are numbered in their sorted order, so every part must see them all: list all files, or write numbers"
+            );
         }
 
         return new NamedClasses(label, texts) { Count = texts.Length };
@@ -111,7 +135,10 @@ internal abstract class LabelClasses
             var number = classOf[text];
             return number >= 0 && number < Count
                 ? (int)number
-                : throw SourceFile.Fault(table.Place(row), $"label {FaultText.Short(text)} is outside 0..{Count - 1}; correct the file or 'classes'");
+                : throw SourceFile.Fault(
+                    table.Place(row),
+                    $"label {FaultText.Short(text)} is outside 0..{Count - 1}; correct the file or 'classes'"
+                );
         }
     }
 

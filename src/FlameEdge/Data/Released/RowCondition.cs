@@ -6,7 +6,9 @@ namespace FlameEdge.Data.Released;
 internal sealed class RowCondition(RowsSpec rows, CsvTable table)
 {
     private readonly (TextColumn Column, int Code)[] _where =
-        [.. rows.Where.Select(pair => (table.Texts(pair.Key), table.Texts(pair.Key).CodeOf(pair.Value)))];
+    [
+        .. rows.Where.Select(pair => (table.Texts(pair.Key), table.Texts(pair.Key).CodeOf(pair.Value))),
+    ];
 
     private readonly (double[] Values, double Bound)[] _from = [.. rows.From.Select(bound => (table.Numbers(bound.Key), bound.Value))];
 

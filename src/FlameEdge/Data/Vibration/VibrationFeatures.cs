@@ -9,10 +9,26 @@ internal static class VibrationFeatures
     /// <summary>The features in order. Amplitudes in m/s², energies as log10 of (m/s²)², factors without unit.</summary>
     public static readonly IReadOnlyList<string> Names =
     [
-        "mean", "rms", "peak", "crest factor", "kurtosis", "skewness", "shape factor",
-        "order 0.5", "order 1", "order 1.5", "order 2", "order 3",
-        "energy 10-160 Hz", "energy 160-640 Hz", "energy 640-1280 Hz", "energy 1280-1920 Hz", "energy 1920-2560 Hz",
-        "envelope at bearing order", "envelope at order 1", "speed",
+        "mean",
+        "rms",
+        "peak",
+        "crest factor",
+        "kurtosis",
+        "skewness",
+        "shape factor",
+        "order 0.5",
+        "order 1",
+        "order 1.5",
+        "order 2",
+        "order 3",
+        "energy 10-160 Hz",
+        "energy 160-640 Hz",
+        "energy 640-1280 Hz",
+        "energy 1280-1920 Hz",
+        "energy 1920-2560 Hz",
+        "envelope at bearing order",
+        "envelope at order 1",
+        "speed",
     ];
 
     private static readonly double[] s_orders = [0.5, 1, 1.5, 2, 3];
@@ -47,10 +63,10 @@ internal static class VibrationFeatures
     {
         var mean = Mean(samples);
         var absolute = 0.0;
-var square = 0.0;
-var cube = 0.0;
-var fourth = 0.0;
-var peak = 0.0;
+        var square = 0.0;
+        var cube = 0.0;
+        var fourth = 0.0;
+        var peak = 0.0;
         foreach (var sample in samples)
         {
             var x = sample - mean;
@@ -124,11 +140,11 @@ var peak = 0.0;
     {
         var step = frequencyHz / VibrationSignal.RateHz;
         var stepCosine = PortableMath.CosTurns(step);
-var stepSine = PortableMath.SinTurns(step);
+        var stepSine = PortableMath.SinTurns(step);
         var cosine = 1.0;
-var sine = 0.0;
+        var sine = 0.0;
         var real = 0.0;
-var imaginary = 0.0;
+        var imaginary = 0.0;
         foreach (var sample in samples)
         {
             real += sample * cosine;

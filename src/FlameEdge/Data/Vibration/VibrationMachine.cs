@@ -12,7 +12,15 @@ namespace FlameEdge.Data.Vibration;
 /// <param name="HumLevel">Amplitude of the motor's 100 Hz hum, m/s².</param>
 /// <param name="Mix">Share of each class in the site's own windows: [classes].</param>
 internal sealed record VibrationMachine(
-    double SpeedHz, double BearingOrder, double ResonanceHz, double Gain, double Offset, double NoiseLevel, double HumLevel, double[] Mix)
+    double SpeedHz,
+    double BearingOrder,
+    double ResonanceHz,
+    double Gain,
+    double Offset,
+    double NoiseLevel,
+    double HumLevel,
+    double[] Mix
+)
 {
     private const int ClassCount = 4;
 
@@ -29,7 +37,8 @@ internal sealed record VibrationMachine(
             Offset: 0.15 * variation * random.Normal(),
             NoiseLevel: 0.5 * settings.Noise * PortableMath.Exp(0.5 * variation * random.Normal()),
             HumLevel: 0.2 * PortableMath.Exp(0.5 * variation * random.Normal()),
-            Mix: MixOf(settings.Skew, site));
+            Mix: MixOf(settings.Skew, site)
+        );
     }
 
     /// <summary>Draws the class of one of the site's own windows.</summary>

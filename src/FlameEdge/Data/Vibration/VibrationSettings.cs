@@ -14,7 +14,18 @@ namespace FlameEdge.Data.Vibration;
 /// <param name="Noise">Noise as a multiple of a usual shop floor's.</param>
 /// <param name="Severity">Size of the faults as a multiple of a usual one.</param>
 /// <param name="Drift">How far gain and noise have grown by the last window, relative to the first: wear, a loosening sensor.</param>
-internal sealed record VibrationSettings(int Site, int Sites, int Windows, ulong Seed, bool Test, double Skew, double Variation, double Noise, double Severity, double Drift)
+internal sealed record VibrationSettings(
+    int Site,
+    int Sites,
+    int Windows,
+    ulong Seed,
+    bool Test,
+    double Skew,
+    double Variation,
+    double Noise,
+    double Severity,
+    double Drift
+)
 {
     private const double MaxSeed = 1L << 53;
 
@@ -42,11 +53,14 @@ internal sealed record VibrationSettings(int Site, int Sites, int Windows, ulong
         foreach (var (name, value) in generator)
         {
             var setting = Array.Find(s_known, known => known.Name == name)
-                ?? throw new DatasetException($"the vibration generator has no setting '{FaultText.Short(name)}'{FaultText.Hint(name, [.. s_known.Select(known => known.Name)])}");
+                ?? throw new DatasetException(
+                    $"the vibration generator has no setting '{FaultText.Short(name)}'{FaultText.Hint(name, [.. s_known.Select(known => known.Name)])}"
+                );
             setting.Check(value);
         }
 
-        double Value(string name) => generator.TryGetValue(name, out var value) ? value : Array.Find(s_known, known => known.Name == name)!.Default; // The names below are all known.
+        double Value(string name) =>
+            generator.TryGetValue(name, out var value) ? value : Array.Find(s_known, known => known.Name == name)!.Default; // The names below are all known.
         var settings = new VibrationSettings(
             (int)Value("site"),
             (int)Value("sites"),
@@ -57,7 +71,8 @@ internal sealed record VibrationSettings(int Site, int Sites, int Windows, ulong
             Value("variation"),
             Value("noise"),
             Value("severity"),
-            Value("drift"));
+            Value("drift")
+        );
         settings.CheckTogether();
         return settings;
     }
@@ -81,7 +96,9 @@ internal sealed record VibrationSettings(int Site, int Sites, int Windows, ulong
         {
             if (!(value >= Low && value <= High) || (IsWhole && value != Math.Floor(value)))
             {
-                throw new DatasetException($"the vibration generator's '{Name}' of {value} is not valid; it must be a {(IsWhole ? "whole " : "")}number in {Low}..{High}, {Default} by default");
+                throw new DatasetException(
+                    $"the vibration generator's '{Name}' of {value} is not valid; it must be a {(IsWhole ? "whole " : "")}number in {Low}..{High}, {Default} by default"
+                );
             }
         }
     }

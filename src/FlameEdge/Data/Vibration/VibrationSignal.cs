@@ -42,7 +42,13 @@ internal sealed class VibrationSignal
     /// <param name="severity">How large a fault is usually.</param>
     /// <param name="wear">Relative growth of gain and noise so far.</param>
     /// <param name="random">Of this window alone.</param>
-    public static VibrationSignal Measure(VibrationMachine machine, VibrationClass state, double severity, double wear, PortableRandom random)
+    public static VibrationSignal Measure(
+        VibrationMachine machine,
+        VibrationClass state,
+        double severity,
+        double wear,
+        PortableRandom random
+    )
     {
         var signal = new VibrationSignal(machine, random);
         signal.AddRotation();
@@ -87,12 +93,12 @@ internal sealed class VibrationSignal
         var decay = PortableMath.Exp(-angle);
         var turns = _machine.ResonanceHz / RateHz;
         var cosine = decay * PortableMath.CosTurns(turns);
-var sine = decay * PortableMath.SinTurns(turns);
+        var sine = decay * PortableMath.SinTurns(turns);
         var period = RateHz / (SpeedHz * _machine.BearingOrder);
         var next = _random.Uniform(0, period);
         var phase = _random.NextDouble();
         var x = 0.0;
-var y = 0.0;
+        var y = 0.0;
         for (var i = 0; i < Length; i++)
         {
             (x, y) = ((x * cosine) - (y * sine), (x * sine) + (y * cosine));
@@ -144,9 +150,9 @@ var y = 0.0;
         // One sample turns the phasor by one step: four multiplications instead of a sine.
         var phase = _random.NextDouble();
         var x = amplitude * PortableMath.CosTurns(phase);
-var y = amplitude * PortableMath.SinTurns(phase);
+        var y = amplitude * PortableMath.SinTurns(phase);
         var cosine = PortableMath.CosTurns(frequencyHz / RateHz);
-var sine = PortableMath.SinTurns(frequencyHz / RateHz);
+        var sine = PortableMath.SinTurns(frequencyHz / RateHz);
         for (var i = 0; i < Length; i++)
         {
             Samples[i] += y;

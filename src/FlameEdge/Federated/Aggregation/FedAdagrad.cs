@@ -10,9 +10,7 @@ public sealed class FedAdagrad : AdaptiveOptimizer
     /// <inheritdoc/>
     /// <remarks>The paper's FedAdagrad has β₁ = 0.</remarks>
     public FedAdagrad(ParameterLayout layout, double eta = 0.1, double beta1 = 0, double tau = 1e-3, double? initialV = null)
-        : base(layout, eta, beta1, tau, initialV)
-    {
-    }
+        : base(layout, eta, beta1, tau, initialV) { }
 
     /// <inheritdoc/>
     protected override void AddSquares(Span<float> squares, Span<float> v) => TensorPrimitives.Add(v, squares, v);

@@ -14,5 +14,6 @@ public sealed class FedAvg : ServerOptimizer
         : base(layout) => _eta = Require(eta, eta > 0, nameof(eta), "above 0");
 
     /// <inheritdoc/>
-    protected override void StepTrained(in RoundChange round, int offset, Span<float> model) => ParameterMath.AddScaled(round.Mean, _eta, model);
+    protected override void StepTrained(in RoundChange round, int offset, Span<float> model) =>
+        ParameterMath.AddScaled(round.Mean, _eta, model);
 }

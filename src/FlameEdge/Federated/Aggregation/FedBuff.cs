@@ -27,9 +27,9 @@ public sealed class FedBuff
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(goal);
         ArgumentOutOfRangeException.ThrowIfNegative(maxStaleness ?? 0, nameof(maxStaleness));
         _layout = layout;
-_optimizer = optimizer;
-_goal = goal;
-_maxStaleness = maxStaleness ?? long.MaxValue;
+        _optimizer = optimizer;
+        _goal = goal;
+        _maxStaleness = maxStaleness ?? long.MaxValue;
         _runs = LayoutRun.Of(layout);
         _buffer = new float[layout.Length];
         State = [new StateVector("buffer", _buffer), .. optimizer.State];
@@ -51,7 +51,7 @@ _maxStaleness = maxStaleness ?? long.MaxValue;
         ArgumentOutOfRangeException.ThrowIfNegative(count);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(count, _goal);
         Version = version;
-Count = count;
+        Count = count;
     }
 
     /// <summary>How much an update of this staleness counts: 1 / √(1 + staleness).</summary>
@@ -83,7 +83,11 @@ Count = count;
         var factor = (float)Factor(staleness);
         foreach (var run in _runs)
         {
-            ParameterMath.AddScaled(change.Slice(run.Offset, run.Length), run.Kind == ParameterKind.Buffer ? 1 : factor, _buffer.AsSpan(run.Offset, run.Length));
+            ParameterMath.AddScaled(
+                change.Slice(run.Offset, run.Length),
+                run.Kind == ParameterKind.Buffer ? 1 : factor,
+                _buffer.AsSpan(run.Offset, run.Length)
+            );
         }
 
         Count++;

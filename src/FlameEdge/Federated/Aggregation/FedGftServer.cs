@@ -26,7 +26,10 @@ public sealed class FedGftServer(ParameterLayout layout, double eta = 1) : IServ
     {
         if (round.MeanBeside.Length != _terms.Length)
         {
-            throw new ArgumentException($"{round.MeanBeside.Length} values came beside the change, and FedGFT has {_terms.Length} terms", nameof(round));
+            throw new ArgumentException(
+                $"{round.MeanBeside.Length} values came beside the change, and FedGFT has {_terms.Length} terms",
+                nameof(round)
+            );
         }
 
         _average.Step(round, model);

@@ -8,5 +8,6 @@ namespace FlameEdge.Federated.Aggregation;
 public sealed class FedNovaServer(ParameterLayout layout) : ServerOptimizer(layout)
 {
     /// <inheritdoc/>
-    protected override void StepTrained(in RoundChange round, int offset, Span<float> model) => ParameterMath.AddScaled(round.Mean, (float)round.MeanWork, model);
+    protected override void StepTrained(in RoundChange round, int offset, Span<float> model) =>
+        ParameterMath.AddScaled(round.Mean, (float)round.MeanWork, model);
 }

@@ -14,7 +14,14 @@ public sealed class FedYogi : AdaptiveOptimizer
     /// <param name="beta2">β₂, in [0, 1).</param>
     /// <param name="tau">τ, above 0.</param>
     /// <param name="initialV">v at the start, at least 0; null for τ².</param>
-    public FedYogi(ParameterLayout layout, double eta = 0.1, double beta1 = 0.9, double beta2 = 0.99, double tau = 1e-3, double? initialV = null)
+    public FedYogi(
+        ParameterLayout layout,
+        double eta = 0.1,
+        double beta1 = 0.9,
+        double beta2 = 0.99,
+        double tau = 1e-3,
+        double? initialV = null
+    )
         : base(layout, eta, beta1, tau, initialV) => _beta2 = Require(beta2, beta2 is >= 0 and < 1, nameof(beta2), "in [0, 1)");
 
     /// <inheritdoc/>

@@ -11,7 +11,10 @@ internal readonly record struct LayoutRun(int Offset, int Length, ParameterKind 
     {
         if (layout is { Length: > 0, Entries.Count: 0 })
         {
-            throw new ArgumentException("the layout names no tensors; this algorithm must know which values are trained and which are buffers", nameof(layout));
+            throw new ArgumentException(
+                "the layout names no tensors; this algorithm must know which values are trained and which are buffers",
+                nameof(layout)
+            );
         }
 
         var runs = new List<LayoutRun>();

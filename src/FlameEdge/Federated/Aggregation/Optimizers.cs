@@ -12,9 +12,17 @@ internal static class Optimizers
     {
         ["fedavg"] = new(static (spec, layout) => new FedAvg(layout, spec.Rate ?? 1)) { IsMean = true },
         ["fedavgm"] = new(static (spec, layout) => new FedAvgM(layout, spec.Rate ?? 1, spec.Momentum ?? 0.9, spec.Nesterov)),
-        ["fedadagrad"] = new(static (spec, layout) => new FedAdagrad(layout, spec.Rate ?? 0.1, spec.Beta1 ?? 0, spec.Tau ?? 1e-3, spec.InitialV)),
-        ["fedadam"] = new(static (spec, layout) => new FedAdam(layout, spec.Rate ?? 0.1, spec.Beta1 ?? 0.9, spec.Beta2 ?? 0.99, spec.Tau ?? 1e-3, spec.InitialV)),
-        ["fedyogi"] = new(static (spec, layout) => new FedYogi(layout, spec.Rate ?? 0.1, spec.Beta1 ?? 0.9, spec.Beta2 ?? 0.99, spec.Tau ?? 1e-3, spec.InitialV)),
+        ["fedadagrad"] = new(
+            static (spec, layout) => new FedAdagrad(layout, spec.Rate ?? 0.1, spec.Beta1 ?? 0, spec.Tau ?? 1e-3, spec.InitialV)
+        ),
+        ["fedadam"] = new(
+            static (spec, layout) =>
+                new FedAdam(layout, spec.Rate ?? 0.1, spec.Beta1 ?? 0.9, spec.Beta2 ?? 0.99, spec.Tau ?? 1e-3, spec.InitialV)
+        ),
+        ["fedyogi"] = new(
+            static (spec, layout) =>
+                new FedYogi(layout, spec.Rate ?? 0.1, spec.Beta1 ?? 0.9, spec.Beta2 ?? 0.99, spec.Tau ?? 1e-3, spec.InitialV)
+        ),
         [OptimizerSpec.FedProx] = new(static (spec, layout) => new FedAvg(layout, spec.Rate ?? 1))
         {
             IsMean = true,
@@ -44,9 +52,11 @@ internal static class Optimizers
 
     /// <summary>The one that a job asks for.</summary>
     /// <exception cref="TopologyException">There is none of this kind.</exception>
-    public static Optimizer Of(OptimizerSpec spec) => spec.Own is { } own
-        ? new((_, layout) => new OwnOptimizer(own, layout))
-        : s_kinds.GetValueOrDefault(spec.Kind) ?? throw new TopologyException($"there is no optimizer '{spec.Kind}'; docs/algorithms.md lists them");
+    public static Optimizer Of(OptimizerSpec spec) =>
+        spec.Own is { } own
+            ? new((_, layout) => new OwnOptimizer(own, layout))
+            : s_kinds.GetValueOrDefault(spec.Kind)
+                ?? throw new TopologyException($"there is no optimizer '{spec.Kind}'; docs/algorithms.md lists them");
 }
 
 /// <summary>An optimizer's parts. What a job leaves open has the published default.</summary>

@@ -25,9 +25,10 @@ public readonly ref struct RoundChange
     public double Rows { get; init; }
 
     /// <summary>The part of the vectors in a range of the model.</summary>
-    internal RoundChange Part(int offset, int length) => this with
-    {
-        Mean = Mean.Slice(offset, length),
-        MeanSecond = MeanSecond.IsEmpty ? default : MeanSecond.Slice(offset, length),
-    };
+    internal RoundChange Part(int offset, int length) =>
+        this with
+        {
+            Mean = Mean.Slice(offset, length),
+            MeanSecond = MeanSecond.IsEmpty ? default : MeanSecond.Slice(offset, length),
+        };
 }

@@ -40,7 +40,10 @@ public abstract class ServerOptimizer : IServerOptimizer
 
         if (round.Participation is not (> 0 and <= 1) || !(round.MeanWork > 0) || !double.IsFinite(round.MeanWork))
         {
-            throw new ArgumentException($"participation {round.Participation} must be in (0, 1] and mean work {round.MeanWork} positive and finite", nameof(round));
+            throw new ArgumentException(
+                $"participation {round.Participation} must be in (0, 1] and mean work {round.MeanWork} positive and finite",
+                nameof(round)
+            );
         }
 
         foreach (var run in _runs)
@@ -78,7 +81,10 @@ public abstract class ServerOptimizer : IServerOptimizer
     {
         if (!TensorPrimitives.IsFiniteAll(values))
         {
-            throw new ArgumentException("the mean of a round holds a value that is not finite; refuse such updates before they are averaged", nameof(values));
+            throw new ArgumentException(
+                "the mean of a round holds a value that is not finite; refuse such updates before they are averaged",
+                nameof(values)
+            );
         }
     }
 }

@@ -10,12 +10,18 @@ namespace FlameEdge.Federated.Aggregation;
 internal static class TravelLayout
 {
     /// <summary>The buffer of a job's optimizer: most send the model alone.</summary>
-    public static ParameterLayout Of(OptimizerSpec optimizer, ParameterLayout model) => Extended(model, Optimizers.Of(optimizer).Beside?.Invoke(model) ?? []);
+    public static ParameterLayout Of(OptimizerSpec optimizer, ParameterLayout model) =>
+        Extended(model, Optimizers.Of(optimizer).Beside?.Invoke(model) ?? []);
 
     /// <summary>A layout with further tensors behind it; the same one where there are none.</summary>
-    public static ParameterLayout Extended(ParameterLayout model, IEnumerable<(string Name, IReadOnlyList<int> Shape, ParameterKind Kind)> further)
+    public static ParameterLayout Extended(
+        ParameterLayout model,
+        IEnumerable<(string Name, IReadOnlyList<int> Shape, ParameterKind Kind)> further
+    )
     {
         var added = further.ToList();
-        return added.Count == 0 ? model : ParameterLayout.Of([.. model.Entries.Select(entry => (entry.Name, entry.Shape, entry.Kind)), .. added]);
+        return added.Count == 0
+            ? model
+            : ParameterLayout.Of([.. model.Entries.Select(entry => (entry.Name, entry.Shape, entry.Kind)), .. added]);
     }
 }

@@ -1,7 +1,7 @@
+using System.Runtime.CompilerServices;
 using FlameEdge.Channels;
 using FlameEdge.Diagnostics;
 using FlameEdge.Topology;
-using System.Runtime.CompilerServices;
 
 namespace FlameEdge.Federated.Agreement;
 
@@ -31,13 +31,16 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
 
     public ChannelTraffic Traffic => (inner as IMeteredChannel)?.Traffic ?? default;
 
-    public Task JoinAsync(PeerCard card, CancellationToken cancellationToken) => inner.JoinAsync(card with { Data = mark }, cancellationToken);
+    public Task JoinAsync(PeerCard card, CancellationToken cancellationToken) =>
+        inner.JoinAsync(card with { Data = mark }, cancellationToken);
 
     public Task LeaveAsync(CancellationToken cancellationToken) => inner.LeaveAsync(cancellationToken);
 
-    public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) => inner.SendAsync(to, message, cancellationToken);
+    public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) =>
+        inner.SendAsync(to, message, cancellationToken);
 
-    public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) => inner.BroadcastAsync(message, quorum, cancellationToken);
+    public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) =>
+        inner.BroadcastAsync(message, quorum, cancellationToken);
 
     /// <summary>Keeps an event for the role.</summary>
     public void Hold(ChannelEvent item) => _held.Enqueue(item);
@@ -72,7 +75,10 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
 
         while (await NextAsync(Timeout.InfiniteTimeSpan, cancellationToken) is { } item)
         {
-            if (item is MessageArrived arrived && DataMessage.HeadOf(arrived.Message) is { Step: DataHead.Report or DataHead.Description } head)
+            if (
+                item is MessageArrived arrived
+                && DataMessage.HeadOf(arrived.Message) is { Step: DataHead.Report or DataHead.Description } head
+            )
             {
                 using (arrived)
                 {

@@ -10,7 +10,10 @@ internal static class BothRules
     /// <summary>What a dataset holds by both sets of rules; null if its rows need no description.</summary>
     /// <exception cref="DatasetException">Neither can read it.</exception>
     public static async Task<SourceReport?> SurveyAsync(
-        IDescribedDatasets datasets, DatasetSpec dataset, CancellationToken cancellationToken)
+        IDescribedDatasets datasets,
+        DatasetSpec dataset,
+        CancellationToken cancellationToken
+    )
     {
         var from = dataset.Id.Value;
         try
@@ -45,7 +48,10 @@ internal static class BothRules
     }
 
     private static async Task<DataReport?> FormerAsync(
-        IDescribedDatasets datasets, DatasetSpec dataset, CancellationToken cancellationToken)
+        IDescribedDatasets datasets,
+        DatasetSpec dataset,
+        CancellationToken cancellationToken
+    )
     {
         try
         {

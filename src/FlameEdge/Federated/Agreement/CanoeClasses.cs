@@ -9,8 +9,12 @@ internal static class CanoeClasses
 {
     /// <summary>The report with the job's list, where the file's classes are on it. Names that only stand beside other texts, such as translations, count in the order of the labels.</summary>
     public static DataReport AddTo(DataReport report, JobSpec job) =>
-        job.Canoe.Classes is { Count: > 0 } names && report is { Labels: LabelKind.Names, NamedClasses: null }
+        job.Canoe.Classes is { Count: > 0 } names
+        && report is { Labels: LabelKind.Names, NamedClasses: null }
         && report.Classes.All(found => names.Concat(names.Select(ComposedText.Of)).Contains(found.Name, StringComparer.OrdinalIgnoreCase))
-            ? report with { NamedClasses = names }
+            ? report with
+            {
+                NamedClasses = names,
+            }
             : report;
 }

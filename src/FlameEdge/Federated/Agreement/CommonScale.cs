@@ -9,15 +9,36 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>The mean and deviation that a job's description carries: those of the first dataset that asks for common ones. Others that ask for the same get the same; one that asks for different ones finds them alone.</summary>
 internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
 {
-    private readonly DatasetSpec? _first = plan.Workers.Select(worker => worker.Dataset).Append(plan.Job.Evaluation).OfType<DatasetId>().Select(id => plan.Job.Datasets[id]).FirstOrDefault(HasFigures);
+    private readonly DatasetSpec? _first = plan
+        .Workers.Select(worker => worker.Dataset)
+        .Append(plan.Job.Evaluation)
+        .OfType<DatasetId>()
+        .Select(id => plan.Job.Datasets[id])
+        .FirstOrDefault(HasFigures);
 
     /// <summary>The description with the common figures.</summary>
     /// <param name="description">Of all data.</param>
     /// <param name="unreadable">Files that no device can read: they have no part in it.</param>
     /// <param name="cancellationToken">Stops it.</param>
     /// <exception cref="DatasetException">The figures cannot be found.</exception>
-    public async Task<DataDescription> AddToAsync(DataDescription description, IReadOnlySet<string> unreadable, CancellationToken cancellationToken) => _first is null ? description
-        : await datasets.CompleteAsync(_first with { Standardize = _first.Standardize with { Pool = [.. _first.Standardize.Pool.Where(source => !source.Paths.Any(unreadable.Contains))] } }, description, cancellationToken);
+    public async Task<DataDescription> AddToAsync(
+        DataDescription description,
+        IReadOnlySet<string> unreadable,
+        CancellationToken cancellationToken
+    ) =>
+        _first is null
+            ? description
+            : await datasets.CompleteAsync(
+                _first with
+                {
+                    Standardize = _first.Standardize with
+                    {
+                        Pool = [.. _first.Standardize.Pool.Where(source => !source.Paths.Any(unreadable.Contains))],
+                    },
+                },
+                description,
+                cancellationToken
+            );
 
     /// <summary>Loads a dataset by the description, with the figures that the dataset asks for.</summary>
     /// <exception cref="DatasetException">It cannot be read, or its own figures cannot be found here.</exception>
@@ -30,11 +51,18 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
 
         try
         {
-            return await datasets.LoadAsync(dataset, await datasets.CompleteAsync(dataset, DescribedFigures.Without(description), cancellationToken), cancellationToken);
+            return await datasets.LoadAsync(
+                dataset,
+                await datasets.CompleteAsync(dataset, DescribedFigures.Without(description), cancellationToken),
+                cancellationToken
+            );
         }
         catch (DatasetException error)
         {
-            throw new DatasetException($"{error.Message}. Dataset '{dataset.Id}' has a scale of its own, which takes all its files in one place; to share that of '{_first.Id}', use standardize: {{ like: … }} with the name of its entry.", error);
+            throw new DatasetException(
+                $"{error.Message}. Dataset '{dataset.Id}' has a scale of its own, which takes all its files in one place; to share that of '{_first.Id}', use standardize: {{ like: … }} with the name of its entry.",
+                error
+            );
         }
     }
 

@@ -15,7 +15,16 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>
 /// One worker's part in the agreement on a job's data, before its role starts: trainers report, aggregators merge or hand on, and all load their rows by the answer.
 /// </summary>
-internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IReadOnlyDictionary<ChannelName, IChannel> channels, IDescribedDatasets datasets, IStateStore state, TimeProvider time, IJobObserver observer, ILogger logger) : IAsyncDisposable
+internal sealed partial class DataAgreement(
+    JobPlan plan,
+    WorkerPlan worker,
+    IReadOnlyDictionary<ChannelName, IChannel> channels,
+    IDescribedDatasets datasets,
+    IStateStore state,
+    TimeProvider time,
+    IJobObserver observer,
+    ILogger logger
+) : IAsyncDisposable
 {
     private static readonly Dictionary<string, string> s_nobodyRefused = new(StringComparer.Ordinal);
     private readonly Dictionary<ChannelName, IChannel> _agreed = new(channels);
@@ -70,7 +79,7 @@ internal sealed partial class DataAgreement(JobPlan plan, WorkerPlan worker, IRe
     private async Task AgreeAsync(CancellationToken cancellationToken)
     {
         var upper = ChannelOf(FunctionTags.Fetch);
-var lower = ChannelOf(FunctionTags.Distribute);
+        var lower = ChannelOf(FunctionTags.Distribute);
         var equals = ChannelOf(FunctionTags.RingAllReduce) ?? ChannelOf(FunctionTags.Exchange);
         if (!DataOpenness.MayBeOpen(plan) || (upper ?? lower ?? equals) is null)
         {
@@ -114,7 +123,9 @@ var lower = ChannelOf(FunctionTags.Distribute);
     }
 
     private IChannel? ChannelOf(string tag) =>
-        Job.Graph.Channels.FirstOrDefault(spec => spec.Has(worker.Role, tag) && _agreed.ContainsKey(spec.Name)) is { } found ? _agreed[found.Name] : null;
+        Job.Graph.Channels.FirstOrDefault(spec => spec.Has(worker.Role, tag) && _agreed.ContainsKey(spec.Name)) is { } found
+            ? _agreed[found.Name]
+            : null;
 
     private AgreeingChannel Open(IChannel channel, string mark)
     {
@@ -127,17 +138,18 @@ var lower = ChannelOf(FunctionTags.Distribute);
     {
         var found = id is { } known ? await SurveyAsync(Job.Datasets[known], cancellationToken) : null;
         if (id == worker.Dataset)
-{
-_own = found;
-}
+        {
+            _own = found;
+        }
 
         return found;
     }
 
     // No device may have all files of a pool: each brings the sums of its own.
     private async Task<SourceReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
-        (await BothRules.SurveyAsync(datasets, dataset with { ReportsSums = !dataset.IsScored && !IsSecret }, cancellationToken))
-            ?.With(report => CanoeClasses.AddTo(report, Job));
+        (await BothRules.SurveyAsync(datasets, dataset with { ReportsSums = !dataset.IsScored && !IsSecret }, cancellationToken))?.With(
+            report => CanoeClasses.AddTo(report, Job)
+        );
 
     // Its own sums would be a scale of its own.
     private async Task DescribeAloneAsync(CancellationToken cancellationToken)
@@ -158,7 +170,10 @@ _own = found;
         }
         catch (DatasetException error) when (IsSecret)
         {
-            throw new DatasetException($"{error.Message}. With privacy or secureAggregation devices report no sums of their rows: give mean and deviation, or use standardize: local.", error);
+            throw new DatasetException(
+                $"{error.Message}. With privacy or secureAggregation devices report no sums of their rows: give mean and deviation, or use standardize: local.",
+                error
+            );
         }
     }
 
@@ -206,14 +221,22 @@ _own = found;
     private async Task<DataAnswer> MergeAsync(IReadOnlyList<SourceReport> devices, CancellationToken cancellationToken)
     {
         CrashPoint.Reach("data-gathered");
-        List<SourceReport> reports = [.. devices, .. EvaluationData.SpecOf(plan) is { } scored && await SurveyAsync(scored, cancellationToken) is { } evaluation ? [evaluation] : Array.Empty<SourceReport>()];
+        List<SourceReport> reports =
+        [
+            .. devices,
+            .. EvaluationData.SpecOf(plan) is { } scored && await SurveyAsync(scored, cancellationToken) is { } evaluation
+                ? [evaluation]
+                : Array.Empty<SourceReport>(),
+        ];
         if (reports.Count == 0)
         {
             return DataAnswer.Own;
         }
 
         var merged = BothRules.Merge(reports, _group!.Rules); // Only a worker with a group merges.
-        var areAll = reports.Select(static report => report.From).ToHashSet(StringComparer.Ordinal)
+        var areAll = reports
+            .Select(static report => report.From)
+            .ToHashSet(StringComparer.Ordinal)
             .IsSupersetOf(plan.Workers.Select(static other => other.Dataset?.Value).OfType<string>());
         var unknown = IgnoredColumns.Check([.. reports.Select(report => report.By(_group.Rules).Report)], areAll);
         var description = await CompleteAsync(merged.Description, cancellationToken);
@@ -276,7 +299,8 @@ _own = found;
             new PeerCard(Job.CountsAlike ? 1 : report.Report.Rows),
             report,
             reports => above is null ? MergeAsync(reports, cancellationToken) : AskAboveAsync(above, reports, cancellationToken),
-            cancellationToken);
+            cancellationToken
+        );
         Adopt(answer);
         if (answer.Description.Length > 0)
         {
@@ -320,7 +344,9 @@ _own = found;
 
     // What this worker has to ask about; null where its own settings leave nothing open.
     private async Task<SourceReport?> OpenReportAsync(CancellationToken cancellationToken) =>
-        worker.Dataset is { } id && await SurveyAsync(id, cancellationToken) is { } found && DataOpenness.IsOpen(Job, Job.Datasets[id], found.Report)
+        worker.Dataset is { } id
+        && await SurveyAsync(id, cancellationToken) is { } found
+        && DataOpenness.IsOpen(Job, Job.Datasets[id], found.Report)
             ? found.With(report => report with { Source = $"{report.Source} on {worker.RunsOn}" })
             : null;
 
@@ -343,15 +369,22 @@ _own = found;
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Line}")]
     private static partial void LogData(ILogger logger, string line);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker}: the aggregator merges no reports on data; {What} numbered by this device's file alone")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Worker}: the aggregator merges no reports on data; {What} numbered by this device's file alone"
+    )]
     private static partial void LogAlone(ILogger logger, string worker, string what);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "{Worker} reads its files by the rules of an older version, which began this run or takes part in it. "
-            + "Columns of yes and no are left out, and rows are not sorted. Update all agents, and start a new run.")]
+            + "Columns of yes and no are left out, and rows are not sorted. Update all agents, and start a new run."
+    )]
     private static partial void LogFormer(ILogger logger, string worker);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Worker} goes on with a run that has no common data description; each device goes by its own file")]
+    [LoggerMessage(
+        Level = LogLevel.Information,
+        Message = "{Worker} goes on with a run that has no common data description; each device goes by its own file"
+    )]
     private static partial void LogOlder(ILogger logger, string worker);
 }

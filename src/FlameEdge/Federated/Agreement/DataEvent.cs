@@ -13,7 +13,14 @@ namespace FlameEdge.Federated.Agreement;
 /// <param name="Classes">Number of rows of each class.</param>
 /// <param name="Features">Columns that it learns from.</param>
 /// <param name="LeftOut">Columns that it does not learn from, with the reason.</param>
-internal sealed record DataEvent(string Event, string Worker, long Rows, IReadOnlyDictionary<string, long> Classes, IReadOnlyList<string> Features, IReadOnlyDictionary<string, string> LeftOut)
+internal sealed record DataEvent(
+    string Event,
+    string Worker,
+    long Rows,
+    IReadOnlyDictionary<string, long> Classes,
+    IReadOnlyList<string> Features,
+    IReadOnlyDictionary<string, string> LeftOut
+)
 {
     // A retained message of ours holds no more; events keep to the same bound.
     private const int MaxBytes = 4096;
@@ -21,7 +28,8 @@ internal sealed record DataEvent(string Event, string Worker, long Rows, IReadOn
     /// <summary>The event, with as many names as fit.</summary>
     public static JobEvent Of(WorkerId worker, DataReport report, DataDescription? description)
     {
-        var features = description?.Features.Select(feature => feature.Input).ToList() ?? [.. report.Columns.Select(column => column.Input)];
+        var features = description?.Features.Select(feature => feature.Input).ToList()
+            ?? [.. report.Columns.Select(column => column.Input)];
         for (var most = Math.Max(report.Classes.Count, Math.Max(features.Count, report.LeftOut.Count)); ; most /= 2)
         {
             var json = JsonSerializer.SerializeToUtf8Bytes(
@@ -31,8 +39,10 @@ internal sealed record DataEvent(string Event, string Worker, long Rows, IReadOn
                     report.Rows,
                     report.Classes.Take(most).ToDictionary(found => found.Name, found => found.Rows, StringComparer.Ordinal),
                     [.. features.Take(most)],
-                    report.LeftOut.Take(most).ToDictionary(StringComparer.Ordinal)),
-                DataEventJson.Default.DataEvent);
+                    report.LeftOut.Take(most).ToDictionary(StringComparer.Ordinal)
+                ),
+                DataEventJson.Default.DataEvent
+            );
             if (json.Length <= MaxBytes || most == 0)
             {
                 return new JobEvent(json);

@@ -22,9 +22,11 @@ internal static class DataLine
 
         if ((description?.Features ?? report.Columns) is { Count: > 0 } features)
         {
-            parts.Add((description?.Window ?? report.Window)?.Columns is { } columns
-                ? $"{features.Count} features of {Listed(columns, Excerpt.Of)}"
-                : $"features {Listed(features, feature => Excerpt.Of(feature.Input))}");
+            parts.Add(
+                (description?.Window ?? report.Window)?.Columns is { } columns
+                    ? $"{features.Count} features of {Listed(columns, Excerpt.Of)}"
+                    : $"features {Listed(features, feature => Excerpt.Of(feature.Input))}"
+            );
         }
 
         if (report.LeftOut.Count > 0)
@@ -43,6 +45,7 @@ internal static class DataLine
     private static string Listed<T>(IEnumerable<T> items, Func<T, string> text)
     {
         var all = items.ToList();
-        return string.Join(", ", all.Take(NamesShown).Select(text)) + (all.Count > NamesShown ? $" and {all.Count - NamesShown} more" : string.Empty);
+        return string.Join(", ", all.Take(NamesShown).Select(text))
+            + (all.Count > NamesShown ? $" and {all.Count - NamesShown} more" : string.Empty);
     }
 }

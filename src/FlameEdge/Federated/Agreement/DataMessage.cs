@@ -36,20 +36,25 @@ internal static class DataMessage
     public const int MaxReportBytes = 64 << 20;
 
     /// <summary>A message with reports, upwards.</summary>
-    public static Message Of(IReadOnlyList<SourceReport> reports, int rules = DataRules.Current) => new()
-    {
-        Kind = MessageKind.Data,
-        Head = JsonSerializer.SerializeToUtf8Bytes(new DataHead(DataHead.Report) { Rules = rules }, AgreementJson.Default.DataHead),
-        Body = new(JsonSerializer.SerializeToUtf8Bytes(reports, AgreementJson.Default.IReadOnlyListSourceReport)),
-    };
+    public static Message Of(IReadOnlyList<SourceReport> reports, int rules = DataRules.Current) =>
+        new()
+        {
+            Kind = MessageKind.Data,
+            Head = JsonSerializer.SerializeToUtf8Bytes(new DataHead(DataHead.Report) { Rules = rules }, AgreementJson.Default.DataHead),
+            Body = new(JsonSerializer.SerializeToUtf8Bytes(reports, AgreementJson.Default.IReadOnlyListSourceReport)),
+        };
 
     /// <summary>The answer to a report.</summary>
-    public static Message Of(byte[] description, IReadOnlyDictionary<string, string> refused) => new()
-    {
-        Kind = MessageKind.Data,
-        Head = JsonSerializer.SerializeToUtf8Bytes(new DataHead(DataHead.Description) { Own = description.Length == 0, Refused = refused.Count == 0 ? null : refused }, AgreementJson.Default.DataHead),
-        Body = new(description),
-    };
+    public static Message Of(byte[] description, IReadOnlyDictionary<string, string> refused) =>
+        new()
+        {
+            Kind = MessageKind.Data,
+            Head = JsonSerializer.SerializeToUtf8Bytes(
+                new DataHead(DataHead.Description) { Own = description.Length == 0, Refused = refused.Count == 0 ? null : refused },
+                AgreementJson.Default.DataHead
+            ),
+            Body = new(description),
+        };
 
     /// <summary>The step of a message; null where it is no message about data.</summary>
     public static DataHead? HeadOf(Message message)
@@ -75,7 +80,8 @@ internal static class DataMessage
 
         try
         {
-            var reports = JsonSerializer.Deserialize(message.Body.ToArray(), AgreementJson.Default.IReadOnlyListSourceReport) ?? throw new PayloadException("null where reports were expected");
+            var reports = JsonSerializer.Deserialize(message.Body.ToArray(), AgreementJson.Default.IReadOnlyListSourceReport)
+                ?? throw new PayloadException("null where reports were expected");
             foreach (var report in reports)
             {
                 DescriptionLimits.Check((report ?? throw new PayloadException("an empty report")).Report);
@@ -95,7 +101,12 @@ internal static class DataMessage
 }
 
 /// <summary>JSON of messages about data, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectNullableAnnotations = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true
+)]
 [JsonSerializable(typeof(DataHead))]
 [JsonSerializable(typeof(IReadOnlyList<SourceReport>))]
 internal sealed partial class AgreementJson : JsonSerializerContext;

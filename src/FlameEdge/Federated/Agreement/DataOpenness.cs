@@ -7,8 +7,7 @@ namespace FlameEdge.Federated.Agreement;
 internal static class DataOpenness
 {
     /// <summary>True where the job's text alone does not settle it: the sides that answer reports stand ready.</summary>
-    public static bool MayBeOpen(JobPlan plan) =>
-        LacksShape(plan.Job) || plan.Workers.Any(worker => MayBeOpen(plan.Job, worker));
+    public static bool MayBeOpen(JobPlan plan) => LacksShape(plan.Job) || plan.Workers.Any(worker => MayBeOpen(plan.Job, worker));
 
     /// <summary>True where the job's text does not settle what one worker learns from.</summary>
     public static bool MayBeOpen(JobSpec job, WorkerPlan worker) => worker.Dataset is { } id && MayBeOpen(job.Datasets[id]);
@@ -19,20 +18,34 @@ internal static class DataOpenness
         || (report.Shape is null && !report.HasNamedFeatures)
         || report.Window is { IsOfFiles: true }
         || report.Measured?.Any(static label => label.Mean is null) == true
-        || (report.Labels is not (LabelKind.Bands or LabelKind.Measured) && report.NamedClasses is null && (report.Labels == LabelKind.Names || report.ClassCount is null) && report.Label is not null)
+        || (
+            report.Labels is not (LabelKind.Bands or LabelKind.Measured)
+            && report.NamedClasses is null
+            && (report.Labels == LabelKind.Names || report.ClassCount is null)
+            && report.Label is not null
+        )
         || IsPooled(dataset)
         || (dataset.Source is null && report.Standardize == "pooled");
 
     // A dataset on board of a device says nothing of itself before it is read.
-    private static bool MayBeOpen(DatasetSpec dataset) => dataset.Source is not { } source || IsPooled(dataset)
+    private static bool MayBeOpen(DatasetSpec dataset) =>
+        dataset.Source is not { } source
+        || IsPooled(dataset)
         || (source.Format == "csv" && (source.Features.Count == 0 || source.Window is not null || !HasSettledLabel(source)));
 
     // Classes that are named or cut, or a scale that is given.
-    private static bool HasSettledLabel(SourceSpec source) => source.PredictsNumbers ? source.Numbers.All(static label => label.Mean is not null) : source.Bands.Count > 0 || source.ClassNames.Count > 0;
+    private static bool HasSettledLabel(SourceSpec source) =>
+        source.PredictsNumbers
+            ? source.Numbers.All(static label => label.Mean is not null)
+            : source.Bands.Count > 0 || source.ClassNames.Count > 0;
 
     // Devices may hold different files for one scale; generated data are the same everywhere, but for what is held out of them.
-    private static bool IsPooled(DatasetSpec dataset) => dataset.Standardize.Kind == "pooled" && (dataset.Source?.Format != "vibration" || dataset.HoldOut > 0);
+    private static bool IsPooled(DatasetSpec dataset) =>
+        dataset.Standardize.Kind == "pooled" && (dataset.Source?.Format != "vibration" || dataset.HoldOut > 0);
 
     // Without evaluation data the aggregator learns the model's shape from the devices.
-    private static bool LacksShape(JobSpec job) => job.Evaluation is null && !job.Graph.Roles.Any(role => role.Program == Programs.Site) && (job.Model?.Input is null || job.Model.Classes is null);
+    private static bool LacksShape(JobSpec job) =>
+        job.Evaluation is null
+        && !job.Graph.Roles.Any(role => role.Program == Programs.Site)
+        && (job.Model?.Input is null || job.Model.Classes is null);
 }

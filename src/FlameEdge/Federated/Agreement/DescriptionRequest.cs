@@ -19,12 +19,16 @@ internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec roun
     /// <returns>The answer; null where those above know no descriptions, or the job is over.</returns>
     /// <exception cref="JobFailedException">No worker is above for <see cref="RoundSpec.Patience"/>, or it stays silent.</exception>
     public async Task<DataAnswer?> AskAsync(
-        PeerCard card, IReadOnlyList<SourceReport> reports, int rules, CancellationToken cancellationToken)
+        PeerCard card,
+        IReadOnlyList<SourceReport> reports,
+        int rules,
+        CancellationToken cancellationToken
+    )
     {
         await channel.JoinAsync(card, cancellationToken);
         var message = DataMessage.Of(reports, rules);
         var start = time.GetTimestamp();
-var asked = long.MinValue;
+        var asked = long.MinValue;
         while (true)
         {
             if (channel.Peers.Count > 0 && !channel.Peers.Any(peer => peer.Card.Data == PeerCard.Agrees))
@@ -72,27 +76,43 @@ var asked = long.MinValue;
     public ValueTask DisposeAsync() => _sends.DisposeAsync();
 
     // A worker that answers later may have lost what its predecessor knew.
-    private void ReportToNewcomers(Message message) => channel.Joined = peer =>
-    {
-        if (peer.Card.Data == PeerCard.Agrees)
+    private void ReportToNewcomers(Message message) =>
+        channel.Joined = peer =>
         {
-            Send(peer, message);
-        }
-    };
+            if (peer.Card.Data == PeerCard.Agrees)
+            {
+                Send(peer, message);
+            }
+        };
 
-    private void Send(Peer peer, Message message) => _sends.Send(peer.Worker, () => message, () => channel.Peers.Any(other => other.Worker == peer.Worker && other.Incarnation == peer.Incarnation));
+    private void Send(Peer peer, Message message) =>
+        _sends.Send(
+            peer.Worker,
+            () => message,
+            () => channel.Peers.Any(other => other.Worker == peer.Worker && other.Incarnation == peer.Incarnation)
+        );
 
     private void RequirePatience(TimeSpan waited)
     {
         var silence = (rounds.Deadline * 2) + rounds.Patience;
         if (channel.Peers.Count == 0 && waited > rounds.Patience)
         {
-            throw new JobFailedException($"{channel.Endpoint.Self} found no {channel.Endpoint.OtherRole} for {rounds.Patience.TotalSeconds:0} s. Start it, or raise rounds.patience.") { IsTimeout = true };
+            throw new JobFailedException(
+                $"{channel.Endpoint.Self} found no {channel.Endpoint.OtherRole} for {rounds.Patience.TotalSeconds:0} s. Start it, or raise rounds.patience."
+            )
+            {
+                IsTimeout = true,
+            };
         }
 
         if (waited > silence)
         {
-            throw new JobFailedException($"{channel.Endpoint.Self} waited {silence.TotalSeconds:0} s for its {channel.Endpoint.OtherRole} to say which classes and features the job has") { IsTimeout = true };
+            throw new JobFailedException(
+                $"{channel.Endpoint.Self} waited {silence.TotalSeconds:0} s for its {channel.Endpoint.OtherRole} to say which classes and features the job has"
+            )
+            {
+                IsTimeout = true,
+            };
         }
     }
 }

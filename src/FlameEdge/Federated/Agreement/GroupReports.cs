@@ -18,7 +18,14 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
 
     /// <summary>What was reported, in the order of the plan's workers.</summary>
     public IReadOnlyList<SourceReport> Reports =>
-        [.. plan.Workers.Select(worker => worker.Dataset?.Value).OfType<string>().Distinct(StringComparer.Ordinal).Select(_reports.GetValueOrDefault).OfType<SourceReport>()];
+        [
+            .. plan
+                .Workers.Select(worker => worker.Dataset?.Value)
+                .OfType<string>()
+                .Distinct(StringComparer.Ordinal)
+                .Select(_reports.GetValueOrDefault)
+                .OfType<SourceReport>(),
+        ];
 
     /// <summary>Rows, or workers, that the group's members announced.</summary>
     public long Samples => _present.Values.Sum(peer => peer.Card.Samples);
@@ -27,19 +34,29 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     public IReadOnlySet<WorkerId> Missed { get; private set; } = new HashSet<WorkerId>();
 
     /// <summary>The newest <see cref="DataRules"/> that all members know, as far as they have come.</summary>
-    public int Rules { get => Silent.Any() ? DataRules.Former : field; private set; } = DataRules.Current;
+    public int Rules
+    {
+        get => Silent.Any() ? DataRules.Former : field;
+        private set;
+    } = DataRules.Current;
 
     // Members of the first release, which report nothing.
-    private IEnumerable<WorkerPlan> Silent => Cohort.Where(worker =>
-        DataOpenness.MayBeOpen(plan.Job, worker) && _present.TryGetValue(worker.Id, out var peer) && peer.Card.Data is null);
+    private IEnumerable<WorkerPlan> Silent =>
+        Cohort.Where(worker =>
+            DataOpenness.MayBeOpen(plan.Job, worker) && _present.TryGetValue(worker.Id, out var peer) && peer.Card.Data is null
+        );
 
     private RoundSpec Rounds => plan.Job.Rounds;
 
-    private IEnumerable<WorkerPlan> Cohort => plan.Members(channel.Endpoint.Channel, channel.Endpoint.Group, channel.Endpoint.OtherRole).Where(worker => worker.Id != channel.Endpoint.Self);
+    private IEnumerable<WorkerPlan> Cohort =>
+        plan.Members(channel.Endpoint.Channel, channel.Endpoint.Group, channel.Endpoint.OtherRole)
+            .Where(worker => worker.Id != channel.Endpoint.Self);
 
     // Workers that sum around a ring come up with one of them.
-    private ChannelSpec? Ring => channel.Endpoint.Role == channel.Endpoint.OtherRole ? null
-        : plan.Job.Graph.Channels.FirstOrDefault(spec => spec.Has(channel.Endpoint.OtherRole, FunctionTags.RingAllReduce));
+    private ChannelSpec? Ring =>
+        channel.Endpoint.Role == channel.Endpoint.OtherRole
+            ? null
+            : plan.Job.Graph.Channels.FirstOrDefault(spec => spec.Has(channel.Endpoint.OtherRole, FunctionTags.RingAllReduce));
 
     /// <summary>Waits for the group, and for the reports of those that have something to ask. Who is late gets the answer when it comes.</summary>
     public async Task GatherAsync(CancellationToken cancellationToken)
@@ -93,12 +110,19 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         }
 
         // Sites that borrow from each other work without the others too.
-        var isChosen = plan.Job.Graph.Channels.Any(spec => spec.Name == channel.Endpoint.Channel && (spec.Selector.Kind != SelectorSpec.All || spec.Has(channel.Endpoint.Role, FunctionTags.Exchange)));
+        var isChosen = plan.Job.Graph.Channels.Any(spec =>
+            spec.Name == channel.Endpoint.Channel
+            && (spec.Selector.Kind != SelectorSpec.All || spec.Has(channel.Endpoint.Role, FunctionTags.Exchange))
+        );
         var needed = isChosen ? 1 : Rounds.QuorumOf(expected);
-        var bound = here - silent < needed ? Rounds.Patience : silent == 0 ? Rounds.Deadline : Rounds.Deadline * 2;
+        var bound =
+            here - silent < needed ? Rounds.Patience
+            : silent == 0 ? Rounds.Deadline
+            : Rounds.Deadline * 2;
         return (bound < Rounds.Patience ? bound : Rounds.Patience) - elapsed;
 
-        int CountOf(IEnumerable<WorkerId> workers) => ring is null ? workers.Count() : workers.Select(worker => plan.Find(worker)?.Groups[ring.Name]).Distinct().Count();
+        int CountOf(IEnumerable<WorkerId> workers) =>
+            ring is null ? workers.Count() : workers.Select(worker => plan.Find(worker)?.Groups[ring.Name]).Distinct().Count();
     }
 
     /// <summary>Sends the description to all who reported, and from now on to everyone who does.</summary>
@@ -128,7 +152,8 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
     public void Add(SourceReport report) => _reports[report.From] = report;
 
     /// <summary>Sends to a member for as long as it is present.</summary>
-    public void Send(WorkerId worker, Message message) => _sends.Send(worker, () => message, () => channel.Peers.Any(peer => peer.Worker == worker));
+    public void Send(WorkerId worker, Message message) =>
+        _sends.Send(worker, () => message, () => channel.Peers.Any(peer => peer.Worker == worker));
 
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _sends.DisposeAsync();
@@ -165,12 +190,16 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker} on {Device} does not report its data: classes and columns cannot be compared. Update its agent, or name 'features' and 'classes' in the job.")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Worker} on {Device} does not report its data: classes and columns cannot be compared. Update its agent, or name 'features' and 'classes' in the job."
+    )]
     private static partial void LogSilent(ILogger logger, string worker, string device);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Device} joins late with an older version. It reads no columns of yes and no, and sorts no rows. Update its agent.")]
+        Message = "{Device} joins late with an older version. It reads no columns of yes and no, and sorts no rows. Update its agent."
+    )]
     private static partial void LogLate(ILogger logger, string device);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "the report of {Worker} on its data cannot be read: {Cause}")]

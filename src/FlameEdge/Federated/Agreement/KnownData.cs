@@ -15,9 +15,14 @@ internal static class KnownData
             return label;
         }
 
-        if (known.Label != present.Label || known.Labels != present.Labels || known.Ahead != present.Ahead
+        if (
+            known.Label != present.Label
+            || known.Labels != present.Labels
+            || known.Ahead != present.Ahead
             || !LabelsOf(known).SequenceEqual(LabelsOf(present), StringComparer.Ordinal)
-            || !AreAlike(known.Window, present.Window) || !(known.Shape ?? []).SequenceEqual(present.Shape ?? []))
+            || !AreAlike(known.Window, present.Window)
+            || !(known.Shape ?? []).SequenceEqual(present.Shape ?? [])
+        )
         {
             return "rows of this form";
         }
@@ -27,7 +32,9 @@ internal static class KnownData
             return $"the class '{name}'";
         }
 
-        return present.Features.FirstOrDefault(feature => !known.Features.Any(other => Has(other, feature))) is { } column ? $"the feature '{column.Input}'" : null;
+        return present.Features.FirstOrDefault(feature => !known.Features.Any(other => Has(other, feature))) is { } column
+            ? $"the feature '{column.Input}'"
+            : null;
     }
 
     // Columns and features are compared by their names, and the step changes only the number of windows.
@@ -35,7 +42,8 @@ internal static class KnownData
         (known?.Samples, known?.RateHz) == (present?.Samples, present?.RateHz);
 
     // Its scale is the model's: whatever the present rows would give, it goes on with the one that it has.
-    private static IEnumerable<string> LabelsOf(DataDescription description) => (description.Measured ?? []).Select(static label => $"the label '{label.Column}'{(label.Unit is null ? "" : $" in {label.Unit}")}");
+    private static IEnumerable<string> LabelsOf(DataDescription description) =>
+        (description.Measured ?? []).Select(static label => $"the label '{label.Column}'{(label.Unit is null ? "" : $" in {label.Unit}")}");
 
     private static bool Has(DescribedFeature known, DescribedFeature present) =>
         (known.Column, known.Kind, known.Period, known.Offset) == (present.Column, present.Kind, present.Period, present.Offset)

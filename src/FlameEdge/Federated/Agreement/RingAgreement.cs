@@ -15,17 +15,26 @@ internal sealed class RingAgreement(AgreeingChannel channel, GroupReports group,
 
     /// <summary>Reports, and waits for the answer or gives it.</summary>
     /// <exception cref="JobFailedException">Neither came in time.</exception>
-    public async Task<DataAnswer> AgreeAsync(PeerCard card, SourceReport own, Func<IReadOnlyList<SourceReport>, Task<DataAnswer>> decideAsync, CancellationToken cancellationToken)
+    public async Task<DataAnswer> AgreeAsync(
+        PeerCard card,
+        SourceReport own,
+        Func<IReadOnlyList<SourceReport>, Task<DataAnswer>> decideAsync,
+        CancellationToken cancellationToken
+    )
     {
         await channel.JoinAsync(card, cancellationToken);
         group.Add(own);
         var message = DataMessage.Of([own]);
         var start = time.GetTimestamp();
         WorkerId? asked = null;
-var askedAt = start;
+        var askedAt = start;
         while (true)
         {
-            var first = channel.Peers.Where(peer => peer.Card.Data == PeerCard.Open).Select(peer => peer.Worker).Append(Self).MinBy(worker => worker.Value, StringComparer.Ordinal);
+            var first = channel
+                .Peers.Where(peer => peer.Card.Data == PeerCard.Open)
+                .Select(peer => peer.Worker)
+                .Append(Self)
+                .MinBy(worker => worker.Value, StringComparer.Ordinal);
             var left = s_repeatAfter;
             if (first == Self)
             {
@@ -38,7 +47,7 @@ var askedAt = start;
             else if (first != asked || time.GetElapsedTime(askedAt) >= s_repeatAfter)
             {
                 asked = first;
-askedAt = time.GetTimestamp();
+                askedAt = time.GetTimestamp();
                 group.Send(first, message);
                 CrashPoint.Reach("data-asked");
             }
@@ -55,10 +64,10 @@ askedAt = time.GetTimestamp();
             }
 
             if (item is PeerJoined joined && joined.Worker == asked)
-{
-asked = null;
-}
- // Back from the dead, it knows of no report.
+            {
+                asked = null;
+            }
+            // Back from the dead, it knows of no report.
             group.Take(item);
         }
     }
@@ -68,7 +77,12 @@ asked = null;
         var bound = (rounds.Deadline + rounds.Patience) * 2;
         if (waited > bound)
         {
-            throw new JobFailedException($"{Self} waited {bound.TotalSeconds:0} s for the members of its ring to agree on classes and features") { IsTimeout = true };
+            throw new JobFailedException(
+                $"{Self} waited {bound.TotalSeconds:0} s for the members of its ring to agree on classes and features"
+            )
+            {
+                IsTimeout = true,
+            };
         }
     }
 }

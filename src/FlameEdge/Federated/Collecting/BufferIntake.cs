@@ -94,7 +94,11 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
     /// <param name="sinceSent">Gives the time since a worker was sent its model; null if it has none.</param>
     /// <param name="cancellationToken">Stops it.</param>
     public async Task<VerdictHead> JudgeAsync(
-        OpenStep step, MessageArrived arrived, Func<WorkerId, TimeSpan?> sinceSent, CancellationToken cancellationToken)
+        OpenStep step,
+        MessageArrived arrived,
+        Func<WorkerId, TimeSpan?> sinceSent,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
@@ -121,7 +125,8 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
     }
 
     private bool IsUncounted(OpenStep step, StoredUpdate kept) =>
-        kept.Run == step.Terms.Run && _bases.GetValueOrDefault(kept.Round) == kept.Base
+        kept.Run == step.Terms.Run
+        && _bases.GetValueOrDefault(kept.Round) == kept.Base
         && kept.Order > Taken.GetValueOrDefault(kept.Member);
 
     private void Restore(OpenStep step, StoredUpdate update, ReadOnlySequence<byte> body)
@@ -159,7 +164,12 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
     }
 
     private async Task<VerdictHead> FoldAsync(
-        OpenStep step, MessageArrived arrived, UpdateHead head, Func<WorkerId, TimeSpan?> sinceSent, CancellationToken cancellationToken)
+        OpenStep step,
+        MessageArrived arrived,
+        UpdateHead head,
+        Func<WorkerId, TimeSpan?> sinceSent,
+        CancellationToken cancellationToken
+    )
     {
         var worker = arrived.Worker;
         var number = arrived.Message.Round;

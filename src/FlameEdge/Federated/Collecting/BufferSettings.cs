@@ -23,6 +23,8 @@ internal sealed record BufferSettings(int Goal, int? MaxStaleness, int? Concurre
         int? Whole(string key, int atLeast) =>
             !role.Settings.TryGetValue(key, out var text) ? null
             : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value) && value >= atLeast ? value
-            : throw new TopologyException($"role '{role.Name}': settings.{key} is '{text}', but must be a whole number of at least {atLeast}");
+            : throw new TopologyException(
+                $"role '{role.Name}': settings.{key} is '{text}', but must be a whole number of at least {atLeast}"
+            );
     }
 }

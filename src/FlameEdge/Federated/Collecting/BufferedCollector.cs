@@ -67,7 +67,8 @@ internal sealed class BufferedCollector : IAsyncDisposable
         ParameterLayout layout,
         IReadOnlyList<WorkerId> cohort,
         CancellationToken superseded,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
         using var either = CancellationTokenSource.CreateLinkedTokenSource(superseded, cancellationToken);
         var updates = await ChooseAsync(terms, model, cohort, layout.Length, either.Token);
@@ -105,7 +106,12 @@ internal sealed class BufferedCollector : IAsyncDisposable
     }
 
     private async Task<CollectedRound> ChooseAsync(
-        RoundTerms terms, OutgoingModel model, IReadOnlyList<WorkerId> cohort, int length, CancellationToken cancellationToken)
+        RoundTerms terms,
+        OutgoingModel model,
+        IReadOnlyList<WorkerId> cohort,
+        int length,
+        CancellationToken cancellationToken
+    )
     {
         // If trainers move between replicas, each one is checked when it is sent a model.
         var choice = _participation.MovesWorkers

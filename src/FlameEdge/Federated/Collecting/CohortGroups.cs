@@ -28,7 +28,8 @@ internal sealed class CohortGroups
     public string Of(WorkerId worker) => _rings.GetValueOrDefault(worker, worker.Value);
 
     /// <summary>How many voices these have.</summary>
-    public int Count(IEnumerable<WorkerId> workers) => HasRings ? workers.Select(Of).Distinct(StringComparer.Ordinal).Count() : workers.Count();
+    public int Count(IEnumerable<WorkerId> workers) =>
+        HasRings ? workers.Select(Of).Distinct(StringComparer.Ordinal).Count() : workers.Count();
 
     /// <summary>True where a report on the group of <paramref name="leader"/> accounts for all <paramref name="samples"/> of its update, by members of that group alone and each once.</summary>
     public bool Accounts(WorkerId leader, List<WorkerVerdict>? report, long samples)

@@ -54,10 +54,17 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
         for (var cohort = All; ; cohort = All)
         {
             var present = Groups.Count(inbox.Present.Keys);
-var expected = Groups.Count(cohort);
+            var expected = Groups.Count(cohort);
             var dispensable = ReplicaSets.Of(context, inbox.Source)?.Dispensable(inbox.Present.ContainsKey) ?? 0;
             var quorum = participation.NeededOf(expected) ?? context.Job.Rounds.QuorumOf(expected - dispensable);
-            if (present >= expected || (present >= quorum && present >= Groups.Count(cohort.Where(worker => !context.Absences.ContainsKey(worker) && !context.Missed.Contains(worker)))))
+            if (
+                present >= expected
+                || (
+                    present >= quorum
+                    && present
+                        >= Groups.Count(cohort.Where(worker => !context.Absences.ContainsKey(worker) && !context.Missed.Contains(worker)))
+                )
+            )
             {
                 return;
             }
@@ -74,7 +81,12 @@ var expected = Groups.Count(cohort);
 
                 var groups = Groups;
                 var missing = cohort.Where(worker => !inbox.Present.Keys.Any(other => groups.Of(other) == groups.Of(worker))).Take(5);
-                throw new JobFailedException($"{context.Worker.Id} met {present} of {expected} {(groups.HasRings ? "groups" : "workers")} within {patience.TotalSeconds:0} s and needs {quorum}; missing: {string.Join(", ", missing)}. Start them, raise rounds.patience or lower rounds.quorum.") { IsTimeout = true };
+                throw new JobFailedException(
+                    $"{context.Worker.Id} met {present} of {expected} {(groups.HasRings ? "groups" : "workers")} within {patience.TotalSeconds:0} s and needs {quorum}; missing: {string.Join(", ", missing)}. Start them, raise rounds.patience or lower rounds.quorum."
+                )
+                {
+                    IsTimeout = true,
+                };
             }
 
             var missed = expected - present;
@@ -85,15 +97,19 @@ var expected = Groups.Count(cohort);
 
                 // Whatever it was, it will be asked for again: its sender keeps it.
                 (item as IDisposable)?.Dispose();
-            }
-            while (--missed > FewMissing && inbox.HasNext);
+            } while (--missed > FewMissing && inbox.HasNext);
 
             context.Observer.RoundProgress(context.Worker.Id, 0, Groups.Count(inbox.Present.Keys), 0, expected);
         }
     }
 
     /// <summary>Waits until so many are there, or <paramref name="patience"/> is over; who is there then.</summary>
-    public async Task<IEnumerable<WorkerId>> PresentAsync(IReadOnlyList<WorkerId> cohort, int needed, TimeSpan patience, CancellationToken cancellationToken)
+    public async Task<IEnumerable<WorkerId>> PresentAsync(
+        IReadOnlyList<WorkerId> cohort,
+        int needed,
+        TimeSpan patience,
+        CancellationToken cancellationToken
+    )
     {
         var start = context.Time.GetTimestamp();
         while (cohort.Count(inbox.Present.ContainsKey) < needed && context.Time.GetElapsedTime(start) < patience)

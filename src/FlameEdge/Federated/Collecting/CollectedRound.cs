@@ -12,6 +12,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     private readonly Dictionary<WorkerId, StoredUpdate> _last = [];
     private readonly Dictionary<WorkerId, long> _brought = [];
     private readonly List<StoredUpdate> _counted = [];
+
     // Sends that are repeated ask on threads of their own for what is resolved.
     private readonly Lock _gate = new();
     private readonly Dictionary<WorkerId, string> _refused = [];
@@ -85,7 +86,9 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     {
         lock (_gate)
         {
-            return IsCounted(worker) || _refused.ContainsKey(worker) || _abstained.ContainsKey(worker)
+            return IsCounted(worker)
+                || _refused.ContainsKey(worker)
+                || _abstained.ContainsKey(worker)
                 || (Groups.HasRings && _refused.Keys.Any(other => Groups.Of(other) == Groups.Of(worker)));
         }
     }
@@ -157,9 +160,12 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
     /// <summary>Share of the clients of this round that were counted, below aggregators in the middle as well; in (0, 1].</summary>
     public double Participation(Tasklets.RoleContext context)
     {
-        var clients = (context.LatestPlan?.Invoke() ?? context.Plan).Workers.Where(worker => worker.Dataset is not null).Select(worker => worker.Id.Value).ToHashSet(StringComparer.Ordinal);
+        var clients = (context.LatestPlan?.Invoke() ?? context.Plan)
+            .Workers.Where(worker => worker.Dataset is not null)
+            .Select(worker => worker.Id.Value)
+            .ToHashSet(StringComparer.Ordinal);
         var all = 0;
-var taken = 0;
+        var taken = 0;
         foreach (var verdict in Verdicts(new HashSet<WorkerId>(), TimeSpan.Zero).Where(verdict => clients.Contains(verdict.Worker)))
         {
             all++;
@@ -189,14 +195,22 @@ var taken = 0;
         }
 
         // Of a trainer that changed its replica in the midst of a round both may tell; counted it is by one at most.
-        return [.. verdicts.OrderBy(verdict => verdict.Worker, StringComparer.Ordinal).ThenBy(verdict => verdict.Verdict == Verdict.Counted ? 0 : 1).DistinctBy(verdict => verdict.Worker)];
+        return
+        [
+            .. verdicts
+                .OrderBy(verdict => verdict.Worker, StringComparer.Ordinal)
+                .ThenBy(verdict => verdict.Verdict == Verdict.Counted ? 0 : 1)
+                .DistinctBy(verdict => verdict.Worker),
+        ];
     }
 
     private double? MeanOf(Func<StoredUpdate, double?> of)
     {
         // Always in the same order, so that the order of arrival changes no digit.
         var reports = Counted.Where(update => of(update) is not null).OrderBy(update => update.Member, StringComparer.Ordinal).ToList();
-        return reports.Count == 0 ? null : reports.Sum(update => of(update)!.Value * update.Samples) / reports.Sum(update => update.Samples);
+        return reports.Count == 0
+            ? null
+            : reports.Sum(update => of(update)!.Value * update.Samples) / reports.Sum(update => update.Samples);
     }
 
     // What its group says of it; where the group was not counted, whoever was not there for it can say nothing.
@@ -208,25 +222,52 @@ var taken = 0;
             return _last[leader].Report?.Find(verdict => verdict.Worker == worker.Value) ?? Unheard("its group did not report it");
         }
 
-        return _seen.Contains(worker) || !_seen.Any(other => Groups.Of(other) == group) ? null : Unheard("no update of its group was counted");
+        return _seen.Contains(worker) || !_seen.Any(other => Groups.Of(other) == group)
+            ? null
+            : Unheard("no update of its group was counted");
 
-        WorkerVerdict Unheard(string why) => new() { Worker = worker.Value, Verdict = Verdict.Unheard, Reason = why };
+        WorkerVerdict Unheard(string why) =>
+            new()
+            {
+                Worker = worker.Value,
+                Verdict = Verdict.Unheard,
+                Reason = why,
+            };
     }
 
     private WorkerVerdict VerdictOn(WorkerId worker, bool isPresent, TimeSpan deadline)
     {
         if (_last.TryGetValue(worker, out var update))
         {
-            return new() { Worker = worker.Value, Verdict = Verdict.Counted, Samples = _brought[worker], Loss = update.Loss, Staleness = update.Order > 0 ? update.Staleness : null };
+            return new()
+            {
+                Worker = worker.Value,
+                Verdict = Verdict.Counted,
+                Samples = _brought[worker],
+                Loss = update.Loss,
+                Staleness = update.Order > 0 ? update.Staleness : null,
+            };
         }
 
-        var (verdict, reason) = _refused.TryGetValue(worker, out var why) ? (Verdict.Refused, why)
+        var (verdict, reason) =
+            _refused.TryGetValue(worker, out var why) ? (Verdict.Refused, why)
             : _abstained.TryGetValue(worker, out why) ? (Verdict.NotSelected, why)
             : Choice?.Has(worker) == false ? (Verdict.NotSelected, "it was not selected for this round")
             : isPresent && _counted.Count >= Goal ? (Verdict.Surplus, $"the round already had its {Goal} updates")
-            : isPresent ? (Verdict.Late, WaitsForNobody ? "its update was not there when the new model was made" : $"no complete update within {(EndedBy ?? deadline).TotalSeconds:0.###} s")
+            : isPresent
+                ? (
+                    Verdict.Late,
+                    WaitsForNobody
+                        ? "its update was not there when the new model was made"
+                        : $"no complete update within {(EndedBy ?? deadline).TotalSeconds:0.###} s"
+                )
             : _seen.Contains(worker) ? (Verdict.Left, "it left, or its device was lost, before its update was complete")
             : (Verdict.Absent, Absences.GetValueOrDefault(worker) ?? "it was offline in this round");
-        return new() { Worker = worker.Value, Verdict = verdict, Reason = reason };
+        return new()
+        {
+            Worker = worker.Value,
+            Verdict = verdict,
+            Reason = reason,
+        };
     }
 }

@@ -9,6 +9,11 @@ internal sealed class Everybody : Participation
     public override bool IsEverybody => true;
 
     /// <inheritdoc/>
-    public override Task<Participants> ChooseAsync(RoundTerms terms, CohortMembers members, OutgoingModel model, TimeSpan deadline, CancellationToken cancellationToken) =>
-        Task.FromResult(new Participants(members.All));
+    public override Task<Participants> ChooseAsync(
+        RoundTerms terms,
+        CohortMembers members,
+        OutgoingModel model,
+        TimeSpan deadline,
+        CancellationToken cancellationToken
+    ) => Task.FromResult(new Participants(members.All));
 }

@@ -13,5 +13,12 @@ internal interface IRoundCollector
     /// <param name="deadline">How long the round may take.</param>
     /// <param name="minimum">The least quorum, whatever the job says.</param>
     /// <param name="cancellationToken">Stops the round.</param>
-    Task<CollectedRound> CollectAsync(RoundTerms terms, OutgoingModel model, ParameterLayout layout, TimeSpan deadline, int minimum, CancellationToken cancellationToken);
+    Task<CollectedRound> CollectAsync(
+        RoundTerms terms,
+        OutgoingModel model,
+        ParameterLayout layout,
+        TimeSpan deadline,
+        int minimum,
+        CancellationToken cancellationToken
+    );
 }

@@ -17,10 +17,14 @@ internal sealed class MemberReports
 
     /// <exception cref="PayloadException">It cannot be read.</exception>
     public void Keep(MessageArrived arrived) =>
-        _known[arrived.Worker] = (arrived.Message.Round, FederatedJson.Read(arrived.Message.Body.ToArray(), FederatedJson.Default.ListWorkerVerdict));
+        _known[arrived.Worker] = (
+            arrived.Message.Round,
+            FederatedJson.Read(arrived.Message.Body.ToArray(), FederatedJson.Default.ListWorkerVerdict)
+        );
 
     /// <summary>The report that belongs to an update of a round, and forgets it; null where there is none.</summary>
-    public List<WorkerVerdict>? Take(WorkerId worker, int round) => _known.Remove(worker, out var kept) && kept.Round == round ? kept.Report : null;
+    public List<WorkerVerdict>? Take(WorkerId worker, int round) =>
+        _known.Remove(worker, out var kept) && kept.Round == round ? kept.Report : null;
 
     /// <summary>True where an update should come again because its report went to this worker before a restart; false where it has come so too often.</summary>
     public bool MayAskAgain(WorkerId worker) => (_requests[worker] = _requests.GetValueOrDefault(worker) + 1) <= MostRequests;

@@ -15,7 +15,14 @@ namespace FlameEdge.Federated.Collecting;
 /// <param name="clock">The round's.</param>
 /// <param name="cancellationToken">Ends what is still being sent, as the end of the round does.</param>
 internal sealed class ModelDelivery(
-    RoleContext context, ChannelInbox inbox, IdleNotices idle, IRoundPace? pace, OutgoingModel model, RoundClock clock, CancellationToken cancellationToken) : IAsyncDisposable
+    RoleContext context,
+    ChannelInbox inbox,
+    IdleNotices idle,
+    IRoundPace? pace,
+    OutgoingModel model,
+    RoundClock clock,
+    CancellationToken cancellationToken
+) : IAsyncDisposable
 {
     // The sender of an update drops a request for what it is still sending.
     private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromSeconds(1);
@@ -36,7 +43,10 @@ internal sealed class ModelDelivery(
     {
         // Counted as covered before the broadcast starts: who arrives in between is sent the model once more rather than never.
         _covered = [.. inbox.Source.Peers.Select(peer => (peer.Worker, peer.Incarnation))];
-        _sends.Broadcast(MessageOf(terms, model.Against, model.Body), Math.Min(context.Job.Rounds.QuorumOf(cohort), Math.Max(1, inbox.Present.Count)));
+        _sends.Broadcast(
+            MessageOf(terms, model.Against, model.Body),
+            Math.Min(context.Job.Rounds.QuorumOf(cohort), Math.Max(1, inbox.Present.Count))
+        );
     }
 
     /// <summary>Sends the model to everybody who is there, unless a broadcast has done so; one by one where updates are known from before.</summary>
@@ -72,7 +82,11 @@ internal sealed class ModelDelivery(
     /// <param name="isCovered">Who needs no further model when it is seen to be there.</param>
     public void SendTo(CollectedRound round, IEnumerable<WorkerId> chosen, Func<WorkerId, bool> isCovered)
     {
-        idle.Tell(inbox.Present.Keys.Where(worker => round.Choice is { IsCohort: false } && !round.Choice.Has(worker)), round.Terms.Round, VerdictHead.NotSelected);
+        idle.Tell(
+            inbox.Present.Keys.Where(worker => round.Choice is { IsCohort: false } && !round.Choice.Has(worker)),
+            round.Terms.Round,
+            VerdictHead.NotSelected
+        );
         foreach (var worker in chosen.Where(inbox.Present.ContainsKey))
         {
             round.Saw(worker);
@@ -155,7 +169,17 @@ internal sealed class ModelDelivery(
     public void SendVerdict(WorkerId worker, int number, VerdictHead verdict)
     {
         var head = FederatedJson.Write(verdict, FederatedJson.Default.VerdictHead);
-        _sends.Send(worker, () => new Message { Kind = MessageKind.Verdict, Round = number, Head = head }, () => inbox.Present.ContainsKey(worker));
+        _sends.Send(
+            worker,
+            () =>
+                new Message
+                {
+                    Kind = MessageKind.Verdict,
+                    Round = number,
+                    Head = head,
+                },
+            () => inbox.Present.ContainsKey(worker)
+        );
     }
 
     /// <inheritdoc/>
@@ -170,13 +194,21 @@ internal sealed class ModelDelivery(
         _sends.Send(
             worker,
             () => MessageOf(terms, null, model.Whole.Value),
-            () => !round.IsResolved(worker) && inbox.Source.Peers.Any(peer => peer.Worker == worker));
+            () => !round.IsResolved(worker) && inbox.Source.Peers.Any(peer => peer.Worker == worker)
+        );
     }
 
     private Message MessageOf(RoundTerms terms, string? against, ReadOnlySequence<byte> body)
     {
         var elapsed = clock.Elapsed;
         var head = FederatedJson.Write(terms.Head(clock.Deadline - elapsed, against, elapsed), FederatedJson.Default.ModelHead);
-        return new() { Kind = MessageKind.Model, Round = terms.Round, Head = head, Body = body, Until = model.Until };
+        return new()
+        {
+            Kind = MessageKind.Model,
+            Round = terms.Round,
+            Head = head,
+            Body = body,
+            Until = model.Until,
+        };
     }
 }

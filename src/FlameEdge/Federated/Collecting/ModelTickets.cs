@@ -15,8 +15,12 @@ namespace FlameEdge.Federated.Collecting;
 /// <param name="concurrency">The most tickets at a time; null for no limit.</param>
 /// <param name="cancellationToken">Ends all sends.</param>
 internal sealed class ModelTickets(
-    RoleContext context, ChannelInbox inbox, Participation participation, int? concurrency, CancellationToken cancellationToken)
-    : IAsyncDisposable
+    RoleContext context,
+    ChannelInbox inbox,
+    Participation participation,
+    int? concurrency,
+    CancellationToken cancellationToken
+) : IAsyncDisposable
 {
     private readonly BackgroundSends _sends = new(inbox.Source, context.Time, context.Logger, cancellationToken);
     private readonly Dictionary<WorkerId, (long Incarnation, int Count)> _issued = [];
@@ -47,8 +51,8 @@ internal sealed class ModelTickets(
             Close(moved);
         }
 
-        var candidates = inbox.Present.Values
-            .Where(peer => step.Updates.Choice?.Has(peer.Worker) != false && participation.Has(peer.Worker, step.Terms))
+        var candidates = inbox
+            .Present.Values.Where(peer => step.Updates.Choice?.Has(peer.Worker) != false && participation.Has(peer.Worker, step.Terms))
             .OrderBy(peer => peer.Worker.Value, StringComparer.Ordinal);
         foreach (var peer in candidates)
         {
@@ -81,7 +85,17 @@ internal sealed class ModelTickets(
     public void SendVerdict(WorkerId worker, int round, VerdictHead verdict)
     {
         var head = FederatedJson.Write(verdict, FederatedJson.Default.VerdictHead);
-        _sends.Send(worker, () => new Message { Kind = MessageKind.Verdict, Round = round, Head = head }, () => IsOnline(worker));
+        _sends.Send(
+            worker,
+            () =>
+                new Message
+                {
+                    Kind = MessageKind.Verdict,
+                    Round = round,
+                    Head = head,
+                },
+            () => IsOnline(worker)
+        );
     }
 
     /// <inheritdoc/>
@@ -111,8 +125,16 @@ internal sealed class ModelTickets(
         var head = FederatedJson.Write(terms, FederatedJson.Default.ModelHead);
         _sends.Send(
             worker,
-            () => new Message { Kind = MessageKind.Model, Round = ticket.Round, Head = head, Body = body },
-            () => _open.TryGetValue(worker, out var current) && current == ticket && IsOnline(worker));
+            () =>
+                new Message
+                {
+                    Kind = MessageKind.Model,
+                    Round = ticket.Round,
+                    Head = head,
+                    Body = body,
+                },
+            () => _open.TryGetValue(worker, out var current) && current == ticket && IsOnline(worker)
+        );
     }
 
     private readonly record struct Ticket(int Round, int Number, long Incarnation, long SentAt);

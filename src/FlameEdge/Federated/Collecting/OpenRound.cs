@@ -22,14 +22,22 @@ internal sealed class OpenRound
     /// <param name="clock">The round's.</param>
     /// <param name="updates">Its updates, none as yet.</param>
     /// <param name="minimum">The least quorum.</param>
-    public OpenRound(RoleContext context, ChannelInbox inbox, CohortMembers members, Participation participation, RoundClock clock, CollectedRound updates, int minimum)
+    public OpenRound(
+        RoleContext context,
+        ChannelInbox inbox,
+        CohortMembers members,
+        Participation participation,
+        RoundClock clock,
+        CollectedRound updates,
+        int minimum
+    )
     {
         _context = context;
-_inbox = inbox;
-_members = members;
-_participation = participation;
-_clock = clock;
-_minimum = minimum;
+        _inbox = inbox;
+        _members = members;
+        _participation = participation;
+        _clock = clock;
+        _minimum = minimum;
         Updates = updates;
         var chosen = updates.Choice?.Chosen ?? updates.Cohort;
         Required = context.Replay is { } script ? [.. chosen.Where(script.Counted(Terms.Round).Contains)] : [.. chosen];
@@ -65,7 +73,14 @@ _minimum = minimum;
     /// <summary>How long to wait for the next message at most: until something else than a message may end the round.</summary>
     public TimeSpan LongestWait()
     {
-        TimeSpan?[] bounds = [CohortMembers.PlanLook, _clock.Left, _members.Succession.Left, LeftWithoutTrainers, HasQuorum ? LeftOfPace : null];
+        TimeSpan?[] bounds =
+        [
+            CohortMembers.PlanLook,
+            _clock.Left,
+            _members.Succession.Left,
+            LeftWithoutTrainers,
+            HasQuorum ? LeftOfPace : null,
+        ];
         return bounds.Min()!.Value; // Not null: the first is none.
     }
 
@@ -97,15 +112,27 @@ _minimum = minimum;
     public void Recount()
     {
         var rounds = _context.Job.Rounds;
-var choice = Updates.Choice;
-        Updates.Dispensable = Updates.Replicas?.Dispensable(worker => Updates.IsCounted(worker) || (_inbox.Present.ContainsKey(worker) && !Updates.HasAbstained(worker))) ?? 0;
+        var choice = Updates.Choice;
+        Updates.Dispensable = Updates.Replicas?.Dispensable(worker =>
+            Updates.IsCounted(worker) || (_inbox.Present.ContainsKey(worker) && !Updates.HasAbstained(worker))
+        )
+            ?? 0;
         _quorum = choice is { IsFinal: true } ? 0 : Math.Max(_minimum, rounds.QuorumOf(Updates.Expected));
-        Updates.Goal = _context.Replay is not null || choice is { IsFinal: true } ? null : rounds.Eager ? _quorum : choice?.Goal;
+        Updates.Goal =
+            _context.Replay is not null || choice is { IsFinal: true } ? null
+            : rounds.Eager ? _quorum
+            : choice?.Goal;
     }
 
     /// <summary>Reports how many are there, how many updates are counted, and of how many.</summary>
     public void ReportProgress() =>
-        _context.Observer.RoundProgress(_context.Worker.Id, Terms.Round, Updates.Groups.Count(_inbox.Present.Keys), Updates.Counted.Count, Updates.Groups.Count(Required));
+        _context.Observer.RoundProgress(
+            _context.Worker.Id,
+            Terms.Round,
+            Updates.Groups.Count(_inbox.Present.Keys),
+            Updates.Counted.Count,
+            Updates.Groups.Count(Required)
+        );
 
     private bool IsComplete()
     {
@@ -115,11 +142,13 @@ var choice = Updates.Choice;
             return LeftWithoutTrainers <= TimeSpan.Zero;
         }
 
-        return HasReachedGoal || (Updates.MayBeResolved(Required.Count) && !Awaited.Any())
+        return HasReachedGoal
+            || (Updates.MayBeResolved(Required.Count) && !Awaited.Any())
             || (_context.Replay is null && HasQuorum && !Awaited.Any(MayStillAnswer));
     }
 
-    private bool MayStillAnswer(WorkerId worker) => _inbox.Present.ContainsKey(worker) || _members.Succession.IsAwaited(Updates.Groups, worker);
+    private bool MayStillAnswer(WorkerId worker) =>
+        _inbox.Present.ContainsKey(worker) || _members.Succession.IsAwaited(Updates.Groups, worker);
 
     // The sampler's deadline ends a round that has its quorum; without one the round goes on.
     private bool IsPaceOver()

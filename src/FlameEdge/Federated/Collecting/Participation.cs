@@ -36,7 +36,13 @@ internal abstract class Participation : IAsyncDisposable
     /// <param name="model">What the chosen ones will be sent.</param>
     /// <param name="deadline">How long the round may take.</param>
     /// <param name="cancellationToken">Stops the choice.</param>
-    public abstract Task<Participants> ChooseAsync(RoundTerms terms, CohortMembers members, OutgoingModel model, TimeSpan deadline, CancellationToken cancellationToken);
+    public abstract Task<Participants> ChooseAsync(
+        RoundTerms terms,
+        CohortMembers members,
+        OutgoingModel model,
+        TimeSpan deadline,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>True for a worker whose update of the round belongs to this aggregator, as of now.</summary>
     public virtual bool Has(WorkerId worker, RoundTerms terms) => true;

@@ -18,13 +18,21 @@ internal sealed class ReplicaSets
     public static ReplicaSets? Of(RoleContext context, IChannel channel)
     {
         var role = channel.Endpoint.OtherRole;
-        if (context.FindChannel(FunctionTags.Coordinate) is not null || context.Job.Graph.Channels.FirstOrDefault(spec => spec.Has(role, FunctionTags.Distribute)) is not { } below)
+        if (
+            context.FindChannel(FunctionTags.Coordinate) is not null
+            || context.Job.Graph.Channels.FirstOrDefault(spec => spec.Has(role, FunctionTags.Distribute)) is not { } below
+        )
         {
             return null;
         }
 
-        var sets = context.CohortOf(channel).GroupBy(worker => worker.Groups[below.Name], worker => worker.Id).Select(set => set.ToList()).Where(set => set.Count > 1);
-        var bySet = sets.SelectMany(set => set, (set, worker) => (worker, set)).ToDictionary(entry => entry.worker, entry => (IReadOnlyList<WorkerId>)entry.set);
+        var sets = context
+            .CohortOf(channel)
+            .GroupBy(worker => worker.Groups[below.Name], worker => worker.Id)
+            .Select(set => set.ToList())
+            .Where(set => set.Count > 1);
+        var bySet = sets.SelectMany(set => set, (set, worker) => (worker, set))
+            .ToDictionary(entry => entry.worker, entry => (IReadOnlyList<WorkerId>)entry.set);
         return bySet.Count > 0 ? new(bySet) : null;
     }
 

@@ -33,7 +33,14 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
     }
 
     /// <summary>Runs one round; the sum of the one before is no more.</summary>
-    public async Task<CollectedRound> CollectAsync(RoundTerms terms, OutgoingModel model, ParameterLayout layout, TimeSpan deadline, int minimum, CancellationToken cancellationToken)
+    public async Task<CollectedRound> CollectAsync(
+        RoundTerms terms,
+        OutgoingModel model,
+        ParameterLayout layout,
+        TimeSpan deadline,
+        int minimum,
+        CancellationToken cancellationToken
+    )
     {
         RestartSum(layout.Length, terms.Step);
         var clock = new RoundClock(context.Time, deadline);
@@ -132,7 +139,14 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         _pace is null || terms.Pace is not null ? terms : await _pace.PaceAsync(terms, clients, cancellationToken);
 
     // Opens the round for those who take part. Who was chosen is stored before any of them is sent the model.
-    private async Task<OpenRound> ChooseAsync(RoundTerms terms, OutgoingModel model, int length, RoundClock clock, int minimum, CancellationToken cancellationToken)
+    private async Task<OpenRound> ChooseAsync(
+        RoundTerms terms,
+        OutgoingModel model,
+        int length,
+        RoundClock clock,
+        int minimum,
+        CancellationToken cancellationToken
+    )
     {
         var groups = Members.Groups;
         var (cohort, choice) = await _participation.ChooseAsync(terms, Members, model, clock.Deadline, cancellationToken);
@@ -152,7 +166,12 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
     // Updates from before a restart. Those of a replica may come from trainers that work with another by now.
     private async Task FoldStoredAsync(OpenRound round, ParameterLayout layout, CancellationToken cancellationToken)
     {
-        await _intake.FoldStoredAsync(round.Updates, layout, !_participation.MovesWorkers || context.Replay is not null ? round.Required : [.. Members.All], cancellationToken);
+        await _intake.FoldStoredAsync(
+            round.Updates,
+            layout,
+            !_participation.MovesWorkers || context.Replay is not null ? round.Required : [.. Members.All],
+            cancellationToken
+        );
         round.Add(round.Updates.Counted.Select(update => new WorkerId(update.Member)));
         round.Recount();
     }
@@ -165,7 +184,9 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         }
         else
         {
-            delivery.SendTo(round.Updates, round.Updates.Choice?.Chosen ?? [.. round.Required], worker => !_participation.MovesWorkers || round.Required.Contains(worker));
+            delivery.SendTo(round.Updates, round.Updates.Choice?.Chosen ?? [.. round.Required], worker =>
+                !_participation.MovesWorkers || round.Required.Contains(worker)
+            );
         }
     }
 
@@ -175,7 +196,8 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         ModelDelivery delivery,
         WaitingVerdicts verdicts,
         ParameterLayout layout,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
         if (item is null)
         {
@@ -218,7 +240,8 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         ModelDelivery delivery,
         WaitingVerdicts verdicts,
         ParameterLayout layout,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
         switch (arrived.Message.Kind)
         {
@@ -230,7 +253,15 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
                 break;
             case MessageKind.Update:
                 var began = context.Time.GetTimestamp();
-                var verdict = await _intake.JudgeAsync(round.Updates, layout, round.Required, arrived, delivery.ModelBytes, _pace?.SinceSent(arrived.Worker), cancellationToken);
+                var verdict = await _intake.JudgeAsync(
+                    round.Updates,
+                    layout,
+                    round.Required,
+                    arrived,
+                    delivery.ModelBytes,
+                    _pace?.SinceSent(arrived.Worker),
+                    cancellationToken
+                );
                 round.Updates.Busy += context.Time.GetElapsedTime(began);
                 if (verdict.Answer == VerdictHead.Unreported)
                 {

@@ -23,21 +23,22 @@ internal sealed record RoundTerms(string Run, int Round, string Base, SumStep St
     public UpdateForm? Update { get; init; }
 
     /// <summary>The head of a model that goes out so long after the first.</summary>
-    public ModelHead Head(TimeSpan remaining, string? against, TimeSpan elapsed = default) => new()
-    {
-        Run = Run,
-        Base = Base,
-        Against = against,
-        Ticket = Ticket,
-        Plan = Plan,
-        Takeover = Takeover,
-        Update = Update,
-        LossThreshold = Pace?.LossThreshold,
-        PaceSeconds = Pace?.Deadline is { } pace ? Math.Max(0, (pace - elapsed).TotalSeconds) : null,
-        RemainingSeconds = Math.Max(0, remaining.TotalSeconds),
-        StepExponent = Step.Exponent,
-        WeightLimit = Step.WeightLimit,
-        LargestValue = Step.LargestValue,
-        Traceparent = Traceparent,
-    };
+    public ModelHead Head(TimeSpan remaining, string? against, TimeSpan elapsed = default) =>
+        new()
+        {
+            Run = Run,
+            Base = Base,
+            Against = against,
+            Ticket = Ticket,
+            Plan = Plan,
+            Takeover = Takeover,
+            Update = Update,
+            LossThreshold = Pace?.LossThreshold,
+            PaceSeconds = Pace?.Deadline is { } pace ? Math.Max(0, (pace - elapsed).TotalSeconds) : null,
+            RemainingSeconds = Math.Max(0, remaining.TotalSeconds),
+            StepExponent = Step.Exponent,
+            WeightLimit = Step.WeightLimit,
+            LargestValue = Step.LargestValue,
+            Traceparent = Traceparent,
+        };
 }

@@ -39,7 +39,10 @@ internal sealed class ServerStep
 
         // What is shared is in the travelling part already.
         _own = [.. _optimizer.State.Where(vector => !vector.Values.Span.Overlaps(_optimizer.Shared.Span))];
-        Kept = TravelLayout.Extended(Travel, _own.Select(vector => ($"server/{vector.Name}", (IReadOnlyList<int>)[vector.Values.Length], ParameterKind.Buffer)));
+        Kept = TravelLayout.Extended(
+            Travel,
+            _own.Select(vector => ($"server/{vector.Name}", (IReadOnlyList<int>)[vector.Values.Length], ParameterKind.Buffer))
+        );
     }
 
     /// <summary>The model and what travels with it.</summary>
@@ -110,7 +113,14 @@ internal sealed class ServerStep
     /// <param name="travel">What the round started from.</param>
     /// <param name="next">Of the same layout; its former values do not matter.</param>
     /// <param name="cancellationToken">Stops it.</param>
-    public async Task StepAsync(CollectedRound collected, UpdateRows updates, double participation, ParameterSet travel, ParameterSet next, CancellationToken cancellationToken)
+    public async Task StepAsync(
+        CollectedRound collected,
+        UpdateRows updates,
+        double participation,
+        ParameterSet travel,
+        ParameterSet next,
+        CancellationToken cancellationToken
+    )
     {
         if (_isPlain)
         {
@@ -145,7 +155,7 @@ internal sealed class ServerStep
         travel.Values.CopyTo(next.Values);
         var changeLength = Update == Travel ? _model.Length : Update.Length;
         var change = mean[..changeLength];
-var beside = mean[changeLength..];
+        var beside = mean[changeLength..];
         _optimizer.Step(
             new RoundChange(change.Span)
             {
@@ -155,7 +165,8 @@ var beside = mean[changeLength..];
                 Participation = participation,
                 Rows = rows,
             },
-            next.Values[.._model.Length]);
+            next.Values[.._model.Length]
+        );
         _optimizer.Shared.Span.CopyTo(next.Values[_model.Length..]);
     }
 
@@ -177,5 +188,6 @@ var beside = mean[changeLength..];
     }
 
     // Where the optimizer keeps what it shares.
-    private Memory<float> Shared => _optimizer.State.FirstOrDefault(vector => vector.Values.Span.Overlaps(_optimizer.Shared.Span))?.Values ?? default;
+    private Memory<float> Shared =>
+        _optimizer.State.FirstOrDefault(vector => vector.Values.Span.Overlaps(_optimizer.Shared.Span))?.Values ?? default;
 }

@@ -13,10 +13,18 @@ internal static class UnheardWorkers
         var names = heard.Select(verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
         var plan = context.LatestPlan?.Invoke() ?? context.Plan;
         var experiment = plan.Experiment(plan.Find(context.Worker.Id) ?? context.Worker);
-        var uploaders = context.Job.Graph.Roles.Where(role => context.Job.Graph.Channels.Any(edge => edge.Has(role.Name, FunctionTags.Upload))).Select(role => role.Name).ToHashSet();
-        var unheard = plan.Workers
-            .Where(worker => experiment.Contains(worker.Id) && uploaders.Contains(worker.Role) && !names.Contains(worker.Id.Value))
-            .Select(worker => new WorkerVerdict { Worker = worker.Id.Value, Verdict = Verdict.Unheard, Reason = "the aggregator above it was not counted" });
+        var uploaders = context
+            .Job.Graph.Roles.Where(role => context.Job.Graph.Channels.Any(edge => edge.Has(role.Name, FunctionTags.Upload)))
+            .Select(role => role.Name)
+            .ToHashSet();
+        var unheard = plan
+            .Workers.Where(worker => experiment.Contains(worker.Id) && uploaders.Contains(worker.Role) && !names.Contains(worker.Id.Value))
+            .Select(worker => new WorkerVerdict
+            {
+                Worker = worker.Id.Value,
+                Verdict = Verdict.Unheard,
+                Reason = "the aggregator above it was not counted",
+            });
         return [.. heard.Concat(unheard).OrderBy(verdict => verdict.Worker, StringComparer.Ordinal)];
     }
 }

@@ -32,15 +32,28 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
     public void DropWaiting() => _store.DropWaiting();
 
     /// <summary>Folds what was stored before this process began.</summary>
-    public Task FoldStoredAsync(CollectedRound round, ParameterLayout layout, HashSet<WorkerId> required, CancellationToken cancellationToken) =>
-        _store.LoadAsync(update => update.Run == round.Terms.Run && update.Round == round.Terms.Round && update.Base == round.Terms.Base && update.Plan == round.Terms.Plan, (update, body) =>
-        {
-            var member = new WorkerId(update.Member);
-            if (required.Contains(member) && _guard.Fold(_codec, body, layout, update.Samples, round.Sum!) == SumRefusal.None)
+    public Task FoldStoredAsync(
+        CollectedRound round,
+        ParameterLayout layout,
+        HashSet<WorkerId> required,
+        CancellationToken cancellationToken
+    ) =>
+        _store.LoadAsync(
+            update =>
+                update.Run == round.Terms.Run
+                && update.Round == round.Terms.Round
+                && update.Base == round.Terms.Base
+                && update.Plan == round.Terms.Plan,
+            (update, body) =>
             {
-                round.Count(member, update, body.Length);
-            }
-        }, cancellationToken);
+                var member = new WorkerId(update.Member);
+                if (required.Contains(member) && _guard.Fold(_codec, body, layout, update.Samples, round.Sum!) == SumRefusal.None)
+                {
+                    round.Count(member, update, body.Length);
+                }
+            },
+            cancellationToken
+        );
 
     /// <summary>Folds an update, unless it has no place in the round; says which.</summary>
     /// <param name="round">The round.</param>
@@ -50,7 +63,15 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
     /// <param name="modelBytes">Bytes of the model it answers.</param>
     /// <param name="sinceSent">Since a sampler's model went out to its sender; null without one.</param>
     /// <param name="cancellationToken">Stops it.</param>
-    public async Task<VerdictHead> JudgeAsync(CollectedRound round, ParameterLayout layout, HashSet<WorkerId> required, MessageArrived arrived, long modelBytes, TimeSpan? sinceSent, CancellationToken cancellationToken)
+    public async Task<VerdictHead> JudgeAsync(
+        CollectedRound round,
+        ParameterLayout layout,
+        HashSet<WorkerId> required,
+        MessageArrived arrived,
+        long modelBytes,
+        TimeSpan? sinceSent,
+        CancellationToken cancellationToken
+    )
     {
         var worker = arrived.Worker;
         if (arrived.Message.Round != round.Terms.Round)
@@ -91,12 +112,31 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
         }
     }
 
-    private async Task<VerdictHead> FoldAsync(CollectedRound round, ParameterLayout layout, HashSet<WorkerId> required, MessageArrived arrived, long modelBytes, TimeSpan? sinceSent, CancellationToken cancellationToken)
+    private async Task<VerdictHead> FoldAsync(
+        CollectedRound round,
+        ParameterLayout layout,
+        HashSet<WorkerId> required,
+        MessageArrived arrived,
+        long modelBytes,
+        TimeSpan? sinceSent,
+        CancellationToken cancellationToken
+    )
     {
         var worker = arrived.Worker;
         var head = FederatedJson.Read(arrived.Message.Head.Span, FederatedJson.Default.UpdateHead);
-        using var trace = FlameEdgeTraces.Step("update", head.Traceparent ?? round.Terms.Traceparent, context.Job.Name.Value, worker.Value, round.Terms.Round);
-        if (head.Run != round.Terms.Run || head.Base != round.Terms.Base || head.Ticket != round.Terms.Ticket || head.Plan != round.Terms.Plan)
+        using var trace = FlameEdgeTraces.Step(
+            "update",
+            head.Traceparent ?? round.Terms.Traceparent,
+            context.Job.Name.Value,
+            worker.Value,
+            round.Terms.Round
+        );
+        if (
+            head.Run != round.Terms.Run
+            || head.Base != round.Terms.Base
+            || head.Ticket != round.Terms.Ticket
+            || head.Plan != round.Terms.Plan
+        )
         {
             return new VerdictHead("late", "it starts from another model, or under another plan");
         }
@@ -114,25 +154,49 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
 
         if (head.Samples <= 0)
         {
-            return Refuse(round, worker, head.HasReport ? ReplayScript.NoQuorumBelow : "an update needs at least one sample", isHostile: !head.HasReport);
+            return Refuse(
+                round,
+                worker,
+                head.HasReport ? ReplayScript.NoQuorumBelow : "an update needs at least one sample",
+                isHostile: !head.HasReport
+            );
         }
 
         if (!required.Contains(worker))
         {
-            return Refuse(round, worker, context.Replay is null ? "it was not selected for this round" : "not counted in the run that is replayed");
+            return Refuse(
+                round,
+                worker,
+                context.Replay is null ? "it was not selected for this round" : "not counted in the run that is replayed"
+            );
         }
 
         if (round.Groups.HasRings && !round.Groups.Accounts(worker, report, head.Samples))
         {
-            return Refuse(round, worker, $"an update of a group comes with a report that accounts for its {head.Samples} samples", isHostile: true);
+            return Refuse(
+                round,
+                worker,
+                $"an update of a group comes with a report that accounts for its {head.Samples} samples",
+                isHostile: true
+            );
         }
 
         switch (_guard.Fold(_codec, arrived.Message.Body, layout, head.Samples, round.Sum!))
         {
             case SumRefusal.ValueOutOfRange:
-                return Refuse(round, worker, $"{Divergence.OutOfRange} larger than rounds.largestValue ({round.Terms.Step.LargestValue})", isHostile: true);
+                return Refuse(
+                    round,
+                    worker,
+                    $"{Divergence.OutOfRange} larger than rounds.largestValue ({round.Terms.Step.LargestValue})",
+                    isHostile: true
+                );
             case SumRefusal.WeightOutOfRange:
-                return Refuse(round, worker, $"out of range: {head.Samples} samples exceed what the round was announced for", isHostile: true);
+                return Refuse(
+                    round,
+                    worker,
+                    $"out of range: {head.Samples} samples exceed what the round was announced for",
+                    isHostile: true
+                );
         }
 
         var update = new StoredUpdate
@@ -145,7 +209,9 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             Loss = head.Loss is { } loss && double.IsFinite(loss) ? loss : null,
             SquaredLoss = head.SquaredLoss is { } squared && double.IsFinite(squared) && squared >= 0 ? squared : null,
             Sampled = sinceSent is not null && head.Sampled is { IsSound: true } sampled ? sampled : null,
-            Effort = (round.Choice?.SinceSent(worker) ?? sinceSent) is { } since ? new(since.TotalSeconds, modelBytes + arrived.Message.Body.Length, head.Trained ?? 0) : null,
+            Effort = (round.Choice?.SinceSent(worker) ?? sinceSent) is { } since
+                ? new(since.TotalSeconds, modelBytes + arrived.Message.Body.Length, head.Trained ?? 0)
+                : null,
             Plan = head.Plan,
             Blob = string.Empty,
             Report = head.HasReport ? report : null,

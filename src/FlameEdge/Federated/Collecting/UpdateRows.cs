@@ -18,7 +18,13 @@ internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec 
 {
     /// <summary>Writes the rule's mean of the updates counted, taken by name: the order they came in changes no bit.</summary>
     /// <exception cref="StateException">A stored update is gone.</exception>
-    public async Task AggregateAsync(IRobustRule rule, CollectedRound collected, ParameterLayout layout, float[] mean, CancellationToken cancellationToken)
+    public async Task AggregateAsync(
+        IRobustRule rule,
+        CollectedRound collected,
+        ParameterLayout layout,
+        float[] mean,
+        CancellationToken cancellationToken
+    )
     {
         var opened = await OpenAsync(collected, cancellationToken);
 
@@ -54,9 +60,13 @@ internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec 
         {
             foreach (var update in collected.Counted.OrderBy(update => update.Member, StringComparer.Ordinal))
             {
-                opened.Add(await store.OpenAsync(update, cancellationToken) ?? throw new StateException(
-                    $"the update of {update.Member} in round {update.Round} is gone from the state folder; "
-                    + "go on with --resume, and it is asked for again"));
+                opened.Add(
+                    await store.OpenAsync(update, cancellationToken)
+                        ?? throw new StateException(
+                            $"the update of {update.Member} in round {update.Round} is gone from the state folder; "
+                                + "go on with --resume, and it is asked for again"
+                        )
+                );
             }
 
             return opened;
@@ -76,6 +86,8 @@ internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec 
         public int Length => length;
 
         public void Read(int row, int offset, Span<float> values) =>
-            blobs[row].Bytes.Slice(PayloadHeader.Bytes + ((long)offset * sizeof(float)), (long)values.Length * sizeof(float)).CopyTo(MemoryMarshal.AsBytes(values));
+            blobs[row]
+                .Bytes.Slice(PayloadHeader.Bytes + ((long)offset * sizeof(float)), (long)values.Length * sizeof(float))
+                .CopyTo(MemoryMarshal.AsBytes(values));
     }
 }

@@ -23,13 +23,18 @@ internal sealed record AssignedTrainerLoad(WorkerId Worker, double Work, Func<Wo
 internal static class Balance
 {
     /// <summary>Every guest with one host; a host may have none.</summary>
-    public static IReadOnlyDictionary<WorkerId, List<WorkerId>> Assign(IReadOnlyCollection<AssignedTrainerLoad> guests, IReadOnlyCollection<Host> hosts)
+    public static IReadOnlyDictionary<WorkerId, List<WorkerId>> Assign(
+        IReadOnlyCollection<AssignedTrainerLoad> guests,
+        IReadOnlyCollection<Host> hosts
+    )
     {
         List<Lane> lanes = [.. hosts.OrderBy(host => host.Worker.Value, StringComparer.Ordinal).Select(host => new Lane(host))];
         var typical = lanes.Average(lane => lane.Host.Pace);
-        foreach (var guest in guests
-            .OrderByDescending(guest => (guest.Work * typical) + lanes.Min(lane => guest.ReadyAt(lane.Host.Worker)))
-            .ThenBy(guest => guest.Worker.Value, StringComparer.Ordinal))
+        foreach (
+            var guest in guests
+                .OrderByDescending(guest => (guest.Work * typical) + lanes.Min(lane => guest.ReadyAt(lane.Host.Worker)))
+                .ThenBy(guest => guest.Worker.Value, StringComparer.Ordinal)
+        )
         {
             lanes.MinBy(lane => (lane.EndWith(guest), lane.Count))!.Add(guest); // Not null: there is a host.
         }

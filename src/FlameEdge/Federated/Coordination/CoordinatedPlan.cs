@@ -32,14 +32,15 @@ internal sealed class CoordinatedPlan : Participation
     private CoordinatedPlan(RoleContext context, IChannel channel)
     {
         _context = context;
-_channel = channel;
+        _channel = channel;
         _inbox = new ChannelInbox(channel, context.Time);
         _sends = new BackgroundSends(channel, context.Time, context.Logger, CancellationToken.None);
         _isTop = !context.Job.Graph.Channels.Any(spec => spec.Has(context.Worker.Role, FunctionTags.Fetch));
     }
 
     /// <summary>The aggregator's end; null where nobody coordinates.</summary>
-    public static CoordinatedPlan? For(RoleContext context) => context.FindChannel(FunctionTags.Coordinate) is { } channel ? new(context, channel) : null;
+    public static CoordinatedPlan? For(RoleContext context) =>
+        context.FindChannel(FunctionTags.Coordinate) is { } channel ? new(context, channel) : null;
 
     /// <inheritdoc/>
     public override bool SharesWorkers => !_isTop;
@@ -50,7 +51,13 @@ _channel = channel;
     /// <summary>Who takes part in a round: aggregators for the top, trainers for one in the middle. Empty where the plan that the model goes by cannot be had.</summary>
     /// <inheritdoc cref="Participation.ChooseAsync"/>
     /// <exception cref="JobFailedException">The top has never received a plan.</exception>
-    public override async Task<Participants> ChooseAsync(RoundTerms terms, CohortMembers members, OutgoingModel model, TimeSpan deadline, CancellationToken cancellationToken)
+    public override async Task<Participants> ChooseAsync(
+        RoundTerms terms,
+        CohortMembers members,
+        OutgoingModel model,
+        TimeSpan deadline,
+        CancellationToken cancellationToken
+    )
     {
         var cohort = members.All;
         var choice = await ChooseAsync(terms, cohort, cancellationToken);
@@ -72,7 +79,9 @@ _channel = channel;
             _waiting = round.Unanswered;
 
             // Where nobody is waited for, who brought nothing yet may bring it later.
-            _seconds = choice.Chosen.Where(worker => !round.WaitsForNobody || round.IsCounted(worker)).ToDictionary(worker => worker.Value, worker => round.UpdateOf(worker)?.Effort?.Seconds, StringComparer.Ordinal);
+            _seconds = choice
+                .Chosen.Where(worker => !round.WaitsForNobody || round.IsCounted(worker))
+                .ToDictionary(worker => worker.Value, worker => round.UpdateOf(worker)?.Effort?.Seconds, StringComparer.Ordinal);
             return;
         }
 
@@ -84,11 +93,25 @@ _channel = channel;
             Number = choice.Plan,
             Busy = round.Busy.TotalSeconds,
             Took = choice.SinceChosen.TotalSeconds,
-            Updates = [.. round.Counted.Where(update => update.Effort is not null).Select(update => new MeasuredUpdate(update.Member, update.Effort!.Seconds, update.Effort.Trained, update.Effort.Bytes))], // Not null: just asked.
+            Updates =
+            [
+                .. round
+                    .Counted.Where(update => update.Effort is not null)
+                    .Select(update => new MeasuredUpdate(
+                        update.Member,
+                        update.Effort!.Seconds,
+                        update.Effort.Trained,
+                        update.Effort.Bytes
+                    )),
+            ], // Not null: just asked.
         }.ToMessage();
         foreach (var peer in _channel.Peers)
         {
-            _sends.Send(peer.Worker, () => message, () => ReferenceEquals(_told, round) && _channel.Peers.Any(present => present.Worker == peer.Worker));
+            _sends.Send(
+                peer.Worker,
+                () => message,
+                () => ReferenceEquals(_told, round) && _channel.Peers.Any(present => present.Worker == peer.Worker)
+            );
         }
     }
 
@@ -119,22 +142,53 @@ _channel = channel;
         await LoadAsync(terms.Run, cancellationToken);
         if (!_isTop)
         {
-            await HearAsync(answer => answer.Number == terms.Plan, new() { Step = CoordinationMessage.Ask, Run = terms.Run, Number = terms.Plan }, Bound(), cancellationToken);
+            await HearAsync(
+                answer => answer.Number == terms.Plan,
+                new()
+                {
+                    Step = CoordinationMessage.Ask,
+                    Run = terms.Run,
+                    Number = terms.Plan,
+                },
+                Bound(),
+                cancellationToken
+            );
             return Of(_plan?.Number == terms.Plan ? Members(cohort) : [], terms.Plan);
         }
 
         if (_plan is not { Number: > 0 } || _plan.Round != terms.Round)
         {
-            var question = new CoordinationMessage { Step = CoordinationMessage.Ask, Run = terms.Run, Round = terms.Round, Number = _plan?.Number ?? 0, Seconds = _seconds, Waiting = _waiting };
-            var isHeard = await HearAsync(answer => answer.Round == terms.Round, question, _plan is null ? _context.Job.Rounds.Patience : Bound(), cancellationToken);
+            var question = new CoordinationMessage
+            {
+                Step = CoordinationMessage.Ask,
+                Run = terms.Run,
+                Round = terms.Round,
+                Number = _plan?.Number ?? 0,
+                Seconds = _seconds,
+                Waiting = _waiting,
+            };
+            var isHeard = await HearAsync(
+                answer => answer.Round == terms.Round,
+                question,
+                _plan is null ? _context.Job.Rounds.Patience : Bound(),
+                cancellationToken
+            );
             if (_plan is null)
             {
-                throw new JobFailedException($"{_context.Worker.Id} received no plan from its {_channel.Endpoint.OtherRole} within {_context.Job.Rounds.Patience.TotalSeconds:0} s. Start it, or raise rounds.patience.") { IsTimeout = true };
+                throw new JobFailedException(
+                    $"{_context.Worker.Id} received no plan from its {_channel.Endpoint.OtherRole} within {_context.Job.Rounds.Patience.TotalSeconds:0} s. Start it, or raise rounds.patience."
+                )
+                {
+                    IsTimeout = true,
+                };
             }
 
             if (!isHeard)
             {
-                _context.Observer.Say(_context.Worker.Id, $"round {terms.Round}: its {_channel.Endpoint.OtherRole} does not answer; it goes on with plan {_plan.Number}");
+                _context.Observer.Say(
+                    _context.Worker.Id,
+                    $"round {terms.Round}: its {_channel.Endpoint.OtherRole} does not answer; it goes on with plan {_plan.Number}"
+                );
                 await KeepAsync(_plan with { Round = terms.Round }, cancellationToken);
             }
         }
@@ -142,7 +196,8 @@ _channel = channel;
         return Of(Members(cohort), _plan.Number);
     }
 
-    private Choice Of(IReadOnlyList<WorkerId> chosen, int number) => new(chosen, Math.Max(1, chosen.Count), _context.Time) { Plan = number, IsCohort = !_isTop };
+    private Choice Of(IReadOnlyList<WorkerId> chosen, int number) =>
+        new(chosen, Math.Max(1, chosen.Count), _context.Time) { Plan = number, IsCohort = !_isTop };
 
     private IReadOnlyList<WorkerId> Members(IReadOnlyList<WorkerId> cohort)
     {
@@ -152,7 +207,10 @@ _channel = channel;
 
     private IReadOnlyList<WorkerId> Former(RoundResult script, IReadOnlyList<WorkerId> cohort)
     {
-        var here = script.Verdicts.Where(verdict => _isTop ? verdict.Verdict != Verdict.NotSelected : verdict.Via == _context.Worker.Id.Value).Select(verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
+        var here = script
+            .Verdicts.Where(verdict => _isTop ? verdict.Verdict != Verdict.NotSelected : verdict.Via == _context.Worker.Id.Value)
+            .Select(verdict => verdict.Worker)
+            .ToHashSet(StringComparer.Ordinal);
         return [.. cohort.Where(worker => here.Contains(worker.Value))];
     }
 
@@ -160,10 +218,17 @@ _channel = channel;
     private TimeSpan Bound()
     {
         var quarter = _context.Job.Rounds.Deadline / 4;
-        return _isGivenUp && _channel.Peers.Count == 0 ? TimeSpan.Zero : quarter < s_longestWait ? quarter : s_longestWait;
+        return _isGivenUp && _channel.Peers.Count == 0 ? TimeSpan.Zero
+            : quarter < s_longestWait ? quarter
+            : s_longestWait;
     }
 
-    private async Task<bool> HearAsync(Func<CoordinationMessage, bool> isAnswer, CoordinationMessage question, TimeSpan bound, CancellationToken cancellationToken)
+    private async Task<bool> HearAsync(
+        Func<CoordinationMessage, bool> isAnswer,
+        CoordinationMessage question,
+        TimeSpan bound,
+        CancellationToken cancellationToken
+    )
     {
         var start = _context.Time.GetTimestamp();
         var isAsked = false;
@@ -176,7 +241,11 @@ _channel = channel;
                 var message = question.ToMessage();
                 foreach (var peer in _channel.Peers)
                 {
-                    _sends.Send(peer.Worker, () => message, () => !IsAnswered() && _channel.Peers.Any(present => present.Worker == peer.Worker));
+                    _sends.Send(
+                        peer.Worker,
+                        () => message,
+                        () => !IsAnswered() && _channel.Peers.Any(present => present.Worker == peer.Worker)
+                    );
                 }
             }
 
@@ -215,9 +284,22 @@ _channel = channel;
         try
         {
             var heard = CoordinationMessage.Read(message);
-            if (heard is { Step: CoordinationMessage.Plan, Number: > 0, Members: { } members } && heard.Run == run && heard.Number >= (_plan?.Number ?? 0))
+            if (
+                heard is { Step: CoordinationMessage.Plan, Number: > 0, Members: { } members }
+                && heard.Run == run
+                && heard.Number >= (_plan?.Number ?? 0)
+            )
             {
-                await KeepAsync(new() { Run = heard.Run, Round = heard.Round, Number = heard.Number, Members = members }, cancellationToken);
+                await KeepAsync(
+                    new()
+                    {
+                        Run = heard.Run,
+                        Round = heard.Round,
+                        Number = heard.Number,
+                        Members = members,
+                    },
+                    cancellationToken
+                );
             }
         }
         catch (PayloadException)
@@ -234,14 +316,17 @@ _channel = channel;
         }
 
         if (_plan?.Run != run)
-{
-_plan = null;
-}
+        {
+            _plan = null;
+        }
     }
 
     private async Task KeepAsync(FollowedPlan next, CancellationToken cancellationToken)
     {
-        await _context.State.CommitAsync([new StateChange(Collection, _context.Worker.Id.Value, FederatedJson.Write(next, PlanJson.Default.FollowedPlan))], cancellationToken);
+        await _context.State.CommitAsync(
+            [new StateChange(Collection, _context.Worker.Id.Value, FederatedJson.Write(next, PlanJson.Default.FollowedPlan))],
+            cancellationToken
+        );
         _plan = next;
     }
 }
@@ -259,5 +344,13 @@ internal sealed record FollowedPlan
     /// <summary>Aggregators that take part, for the top; its trainers, for one in the middle.</summary>
     public required IReadOnlyList<string> Members { get; init; }
 
-    public CoordinationMessage ToMessage() => new() { Step = CoordinationMessage.Plan, Run = Run, Round = Round, Number = Number, Members = Members };
+    public CoordinationMessage ToMessage() =>
+        new()
+        {
+            Step = CoordinationMessage.Plan,
+            Run = Run,
+            Round = Round,
+            Number = Number,
+            Members = Members,
+        };
 }

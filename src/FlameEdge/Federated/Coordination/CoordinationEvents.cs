@@ -17,9 +17,22 @@ internal static class CoordinationEvents
             var trainers = state.Assignment.GetValueOrDefault(name) ?? [];
             foreach (var page in trainers.Chunk(TrainersPerEvent).DefaultIfEmpty([]))
             {
-                var told = new AssignmentEvent("assignment", state.Round, state.Plan, name, known.Why, trainers.Count, known.Pace is { } pace ? Math.Round(pace, 4) : null,
-                    delays.TryGetValue(name, out var delay) ? Math.Round(delay, 4) : null, known.Strikes > 0 ? known.From : null, [.. page.Select(trainer => Of(trainer, state))]);
-                context.Observer.Happened(context.Worker.Id, new JobEvent(JsonSerializer.SerializeToUtf8Bytes(told, CoordinationJson.Default.AssignmentEvent)));
+                var told = new AssignmentEvent(
+                    "assignment",
+                    state.Round,
+                    state.Plan,
+                    name,
+                    known.Why,
+                    trainers.Count,
+                    known.Pace is { } pace ? Math.Round(pace, 4) : null,
+                    delays.TryGetValue(name, out var delay) ? Math.Round(delay, 4) : null,
+                    known.Strikes > 0 ? known.From : null,
+                    [.. page.Select(trainer => Of(trainer, state))]
+                );
+                context.Observer.Happened(
+                    context.Worker.Id,
+                    new JobEvent(JsonSerializer.SerializeToUtf8Bytes(told, CoordinationJson.Default.AssignmentEvent))
+                );
             }
 
             if (known.Strikes > 0)
@@ -29,9 +42,10 @@ internal static class CoordinationEvents
         }
     }
 
-    private static AssignedTrainer Of(string trainer, CoordinatorState state) => state.Trainers.GetValueOrDefault(trainer) is { } known
-        ? new(trainer, Math.Round(known.Trained, 3), Math.Round(known.BytesPerSecond))
-        : new(trainer, null, null);
+    private static AssignedTrainer Of(string trainer, CoordinatorState state) =>
+        state.Trainers.GetValueOrDefault(trainer) is { } known
+            ? new(trainer, Math.Round(known.Trained, 3), Math.Round(known.BytesPerSecond))
+            : new(trainer, null, null);
 }
 
 /// <summary>Which trainers a coordinator gives to an aggregator.</summary>
@@ -45,7 +59,18 @@ internal static class CoordinationEvents
 /// <param name="DelaySeconds">Time of a message to it and back.</param>
 /// <param name="From">First round in which an aggregator that was left out may take part again.</param>
 /// <param name="Trainers">Its trainers, at most 100 a message.</param>
-internal sealed record AssignmentEvent(string Event, int Round, int Plan, string Aggregator, string Why, int Count, double? SecondsPerUpdate, double? DelaySeconds, int? From, IReadOnlyList<AssignedTrainer> Trainers);
+internal sealed record AssignmentEvent(
+    string Event,
+    int Round,
+    int Plan,
+    string Aggregator,
+    string Why,
+    int Count,
+    double? SecondsPerUpdate,
+    double? DelaySeconds,
+    int? From,
+    IReadOnlyList<AssignedTrainer> Trainers
+);
 
 /// <summary>A trainer of an aggregator.</summary>
 /// <param name="Trainer">Name of the trainer.</param>
@@ -54,6 +79,10 @@ internal sealed record AssignmentEvent(string Event, int Round, int Plan, string
 internal sealed record AssignedTrainer(string Trainer, double? TrainsSeconds, double? BytesPerSecond);
 
 /// <summary>JSON of a coordinator's events, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(AssignmentEvent))]
 internal sealed partial class CoordinationJson : JsonSerializerContext;

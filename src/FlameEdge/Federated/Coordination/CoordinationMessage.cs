@@ -9,7 +9,9 @@ namespace FlameEdge.Federated.Coordination;
 internal sealed record CoordinationMessage
 {
     /// <summary>An aggregator asks who is whose; the coordinator says it; an aggregator tells what a round took.</summary>
-    public const string Ask = "ask", Plan = "plan", Measured = "measured";
+    public const string Ask = "ask",
+        Plan = "plan",
+        Measured = "measured";
 
     private const int LargestBytes = 8 << 20;
 
@@ -41,17 +43,19 @@ internal sealed record CoordinationMessage
     /// <summary>Of what was measured: each update that was counted.</summary>
     public IReadOnlyList<MeasuredUpdate>? Updates { get; init; }
 
-    public Message ToMessage() => new()
-    {
-        Kind = MessageKind.Plan,
-        Round = Round,
-        Body = new ReadOnlySequence<byte>(FederatedJson.Write(this, PlanJson.Default.CoordinationMessage)),
-    };
+    public Message ToMessage() =>
+        new()
+        {
+            Kind = MessageKind.Plan,
+            Round = Round,
+            Body = new ReadOnlySequence<byte>(FederatedJson.Write(this, PlanJson.Default.CoordinationMessage)),
+        };
 
     /// <exception cref="PayloadException">It is none.</exception>
-    public static CoordinationMessage Read(Message message) => message.Body.Length <= LargestBytes
-        ? FederatedJson.Read(message.Body.ToArray(), PlanJson.Default.CoordinationMessage)
-        : throw new PayloadException($"a coordination message has {message.Body.Length} bytes, at most {LargestBytes} are read");
+    public static CoordinationMessage Read(Message message) =>
+        message.Body.Length <= LargestBytes
+            ? FederatedJson.Read(message.Body.ToArray(), PlanJson.Default.CoordinationMessage)
+            : throw new PayloadException($"a coordination message has {message.Body.Length} bytes, at most {LargestBytes} are read");
 }
 
 /// <summary>What a trainer's part in a round took, as its aggregator saw it.</summary>

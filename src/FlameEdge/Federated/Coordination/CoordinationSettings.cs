@@ -18,12 +18,18 @@ internal sealed record CoordinationSettings(double StragglerFactor = 2, int Long
     public static CoordinationSettings Of(RoleSpec role, bool isAsynchronous)
     {
         var usual = new CoordinationSettings();
-        return new(Factor() ?? usual.StragglerFactor, Whole("longestBackOff") ?? usual.LongestBackOff, Whole("every") ?? (isAsynchronous ? EveryStep : usual.Every));
+        return new(
+            Factor() ?? usual.StragglerFactor,
+            Whole("longestBackOff") ?? usual.LongestBackOff,
+            Whole("every") ?? (isAsynchronous ? EveryStep : usual.Every)
+        );
 
         double? Factor() =>
             !role.Settings.TryGetValue("stragglerFactor", out var text) ? null
             : double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && value is > 1 and <= 1000 ? value
-            : throw new TopologyException($"role '{role.Name}': settings.stragglerFactor is '{text}', but must be a number above 1, at most 1000");
+            : throw new TopologyException(
+                $"role '{role.Name}': settings.stragglerFactor is '{text}', but must be a number above 1, at most 1000"
+            );
 
         int? Whole(string key) =>
             !role.Settings.TryGetValue(key, out var text) ? null

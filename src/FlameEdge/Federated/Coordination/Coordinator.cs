@@ -90,8 +90,14 @@ public sealed class Coordinator(RoleContext context) : IRole
     {
         var bound = _seats.Top.Peers.Count > 0 ? (Rounds.Deadline * 2) + Rounds.Patience : Rounds.Patience;
         var left = bound - context.Time.GetElapsedTime(_heard);
-        return left > TimeSpan.Zero ? left
-            : throw new JobFailedException($"{Self} received nothing from {_seats.Top.Endpoint.OtherRole} for {bound.TotalSeconds:0} s. Start it, or raise rounds.patience.") { IsTimeout = true };
+        return left > TimeSpan.Zero
+            ? left
+            : throw new JobFailedException(
+                $"{Self} received nothing from {_seats.Top.Endpoint.OtherRole} for {bound.TotalSeconds:0} s. Start it, or raise rounds.patience."
+            )
+            {
+                IsTimeout = true,
+            };
     }
 
     private async Task TakeAsync(IChannel channel, MessageArrived arrived, CancellationToken cancellationToken)
@@ -146,8 +152,21 @@ public sealed class Coordinator(RoleContext context) : IRole
             }
 
             var before = _state;
-            var next = _planner!.Decide(_planner.Learn(_state, question.Seconds ?? new Dictionary<string, double?>(StringComparer.Ordinal), _measured, question.Waiting), question.Round, _seats.Groups(), _seats.Present());
-            await context.State.CommitAsync([new StateChange(Collection, Self.Value, FederatedJson.Write(next, PlanJson.Default.CoordinatorState), IsManifest: true)], cancellationToken);
+            var next = _planner!.Decide(
+                _planner.Learn(
+                    _state,
+                    question.Seconds ?? new Dictionary<string, double?>(StringComparer.Ordinal),
+                    _measured,
+                    question.Waiting
+                ),
+                question.Round,
+                _seats.Groups(),
+                _seats.Present()
+            );
+            await context.State.CommitAsync(
+                [new StateChange(Collection, Self.Value, FederatedJson.Write(next, PlanJson.Default.CoordinatorState), IsManifest: true)],
+                cancellationToken
+            );
             CrashPoint.Reach("plan-kept");
             _state = next;
             if (_state.Plan != before.Plan)
@@ -164,14 +183,26 @@ public sealed class Coordinator(RoleContext context) : IRole
         }
 
         var current = _state;
-        var answer = new CoordinationMessage { Step = CoordinationMessage.Plan, Run = current.Run, Round = current.Round, Number = current.Plan, Members = [.. current.Assignment.Keys] }.ToMessage();
+        var answer = new CoordinationMessage
+        {
+            Step = CoordinationMessage.Plan,
+            Run = current.Run,
+            Round = current.Round,
+            Number = current.Plan,
+            Members = [.. current.Assignment.Keys],
+        }.ToMessage();
         _answers!.Send(top, () => answer, () => ReferenceEquals(_state, current) && _seats.Top.Peers.Any(peer => peer.Worker == top));
         CrashPoint.Reach("plan-answered");
     }
 
     // Before the top acts on it, each aggregator of the plan has its part: a coordinator that dies then holds nobody up. The time it takes is the delay to it and back.
     private Task DeliverAsync(CancellationToken cancellationToken) =>
-        Task.WhenAll(_state!.Assignment.Keys.Where(name => !_delivered.Contains(name)).ToList().Select(name => DeliverAsync(new WorkerId(name), cancellationToken)));
+        Task.WhenAll(
+            _state!
+                .Assignment.Keys.Where(name => !_delivered.Contains(name))
+                .ToList()
+                .Select(name => DeliverAsync(new WorkerId(name), cancellationToken))
+        );
 
     private async Task DeliverAsync(WorkerId aggregator, CancellationToken cancellationToken)
     {
@@ -186,7 +217,8 @@ public sealed class Coordinator(RoleContext context) : IRole
                 _delays[aggregator.Value] = context.Time.GetElapsedTime(start).TotalSeconds;
             }
         }
-        catch (Exception error) when (error is ChannelException || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))
+        catch (Exception error)
+            when (error is ChannelException || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))
         {
             // It is away: it asks when it is back and a model names this plan.
         }
@@ -194,19 +226,33 @@ public sealed class Coordinator(RoleContext context) : IRole
 
     private async Task RepeatAsync(WorkerId aggregator, CoordinationMessage question, CancellationToken cancellationToken)
     {
-        if (_state is not null && _state.Run == question.Run && _state.Plan == question.Number && _state.Assignment.ContainsKey(aggregator.Value))
+        if (
+            _state is not null
+            && _state.Run == question.Run
+            && _state.Plan == question.Number
+            && _state.Assignment.ContainsKey(aggregator.Value)
+        )
         {
             await DeliverAsync(aggregator, cancellationToken);
         }
     }
 
     private Message PartOf(WorkerId aggregator) =>
-        new CoordinationMessage { Step = CoordinationMessage.Plan, Run = _state!.Run, Round = _state.Round, Number = _state.Plan, Members = _state.Assignment[aggregator.Value] }.ToMessage();
+        new CoordinationMessage
+        {
+            Step = CoordinationMessage.Plan,
+            Run = _state!.Run,
+            Round = _state.Round,
+            Number = _state.Plan,
+            Members = _state.Assignment[aggregator.Value],
+        }.ToMessage();
 
-    private Task LeaveAsync(CancellationToken cancellationToken) => Farewell.SendAsync(
-        Farewell.Short,
-        context.Time,
-        _seats.LeaveAsync,
-        cause => context.Observer.Say(Self, $"could not tell the others that it leaves: {cause}"),
-        cancellationToken);
+    private Task LeaveAsync(CancellationToken cancellationToken) =>
+        Farewell.SendAsync(
+            Farewell.Short,
+            context.Time,
+            _seats.LeaveAsync,
+            cause => context.Observer.Say(Self, $"could not tell the others that it leaves: {cause}"),
+            cancellationToken
+        );
 }

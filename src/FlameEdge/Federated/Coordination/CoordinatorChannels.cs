@@ -17,7 +17,8 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
     {
         _context = context;
         (Top, Middle, Trainers) = (Towards(Seat.Top), Towards(Seat.Middle), Towards(Seat.Trainer));
-        IsAsynchronous = context.Job.Graph.Roles.First(role => role.Name == Top.Endpoint.OtherRole).Program == Programs.AsynchronousAggregator;
+        IsAsynchronous =
+            context.Job.Graph.Roles.First(role => role.Name == Top.Endpoint.OtherRole).Program == Programs.AsynchronousAggregator;
         _inboxes = [.. new[] { Top, Middle, Trainers }.Select(channel => new ChannelInbox(channel, context.Time))];
     }
 
@@ -58,7 +59,9 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
     {
         await Signal.AnyAsync(wait.Bounded(), _context.Time, cancellationToken, [.. _inboxes.Select(inbox => inbox.Arrival)]);
         cancellationToken.ThrowIfCancellationRequested();
-        return _inboxes.Find(inbox => inbox.HasNext) is { } ready ? (ready.Source, await ready.NextAsync(null, cancellationToken)) : default;
+        return _inboxes.Find(inbox => inbox.HasNext) is { } ready
+            ? (ready.Source, await ready.NextAsync(null, cancellationToken))
+            : default;
     }
 
     /// <summary>Waits until everybody of the plan is there, at most <paramref name="bound"/>: the first plan is made for all where that costs little.</summary>
@@ -79,10 +82,18 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
     public IReadOnlyList<PlannedGroup> Groups()
     {
         var middle = Middle.Endpoint.OtherRole;
-var trainer = Trainers.Endpoint.OtherRole;
-        var between = _context.Job.Graph.Channels.First(channel => channel.Has(middle, FunctionTags.Distribute) && channel.Has(trainer, FunctionTags.Fetch)).Name;
+        var trainer = Trainers.Endpoint.OtherRole;
+        var between = _context
+            .Job.Graph.Channels.First(channel => channel.Has(middle, FunctionTags.Distribute) && channel.Has(trainer, FunctionTags.Fetch))
+            .Name;
         var trainers = _context.CohortOf(Trainers).ToLookup(worker => worker.Groups[between], worker => worker.Id);
-        return [.. _context.CohortOf(Middle).GroupBy(worker => worker.Groups[between]).Select(group => new PlannedGroup([.. group.Select(worker => worker.Id)], [.. trainers[group.Key]]))];
+        return
+        [
+            .. _context
+                .CohortOf(Middle)
+                .GroupBy(worker => worker.Groups[between])
+                .Select(group => new PlannedGroup([.. group.Select(worker => worker.Id)], [.. trainers[group.Key]])),
+        ];
     }
 
     public async ValueTask DisposeAsync()
@@ -96,10 +107,17 @@ var trainer = Trainers.Endpoint.OtherRole;
     private IChannel Towards(Seat seat)
     {
         var graph = _context.Job.Graph;
-        ChannelSpec[] found = [.. graph.Channels.Where(channel => _context.Channels.ContainsKey(channel.Name) && SeatOf(channel.OtherThan(_context.Worker.Role)) == seat)];
+        ChannelSpec[] found =
+        [
+            .. graph.Channels.Where(channel =>
+                _context.Channels.ContainsKey(channel.Name) && SeatOf(channel.OtherThan(_context.Worker.Role)) == seat
+            ),
+        ];
         return found is [var only]
             ? _context.Channels[only.Name]
-            : throw new TopologyException($"role '{_context.Worker.Role}' coordinates and needs one channel each to the top aggregator, the aggregators in the middle and the trainers; it has {found.Length} of the {(seat == Seat.Top ? "first" : seat == Seat.Middle ? "second" : "third")} kind");
+            : throw new TopologyException(
+                $"role '{_context.Worker.Role}' coordinates and needs one channel each to the top aggregator, the aggregators in the middle and the trainers; it has {found.Length} of the {(seat == Seat.Top ? "first" : seat == Seat.Middle ? "second" : "third")} kind"
+            );
 
         Seat SeatOf(RoleName role) =>
             !graph.Channels.Any(channel => channel.Has(role, FunctionTags.Distribute)) ? Seat.Trainer

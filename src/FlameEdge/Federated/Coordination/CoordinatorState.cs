@@ -16,10 +16,12 @@ internal sealed record CoordinatorState
     public int Plan { get; init; }
 
     /// <summary>Trainers of each aggregator that takes part.</summary>
-    public IReadOnlyDictionary<string, List<string>> Assignment { get; init; } = new Dictionary<string, List<string>>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, List<string>> Assignment { get; init; } =
+        new Dictionary<string, List<string>>(StringComparer.Ordinal);
 
     /// <summary>By aggregator.</summary>
-    public IReadOnlyDictionary<string, KnownAggregator> Aggregators { get; init; } = new Dictionary<string, KnownAggregator>(StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, KnownAggregator> Aggregators { get; init; } =
+        new Dictionary<string, KnownAggregator>(StringComparer.Ordinal);
 
     /// <summary>By trainer.</summary>
     public IReadOnlyDictionary<string, KnownTrainer> Trainers { get; init; } = new Dictionary<string, KnownTrainer>(StringComparer.Ordinal);
@@ -60,5 +62,6 @@ internal sealed record KnownTrainer
     public IReadOnlyDictionary<string, double> Excess { get; init; } = new Dictionary<string, double>(StringComparer.Ordinal);
 
     /// <summary>Seconds into a round at which its update could be with an aggregator. One it was never with is expected to be as near as the nearest.</summary>
-    public double ReadyAt(string aggregator) => Trained + (Excess.TryGetValue(aggregator, out var excess) ? excess : Excess.Values.DefaultIfEmpty().Min());
+    public double ReadyAt(string aggregator) =>
+        Trained + (Excess.TryGetValue(aggregator, out var excess) ? excess : Excess.Values.DefaultIfEmpty().Min());
 }

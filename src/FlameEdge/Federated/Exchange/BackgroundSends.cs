@@ -30,17 +30,18 @@ internal sealed partial class BackgroundSends : IAsyncDisposable
         _sends.Add(stopping => _retry.ExecuteAsync(token => SendOnceAsync(to, message, isWanted, token), stopping).AsTask());
 
     /// <summary>Broadcasts once. The channel serves workers that lag.</summary>
-    public void Broadcast(Message message, int quorum) => _sends.Add(async stopping =>
-    {
-        try
+    public void Broadcast(Message message, int quorum) =>
+        _sends.Add(async stopping =>
         {
-            await _channel.BroadcastAsync(message, quorum, stopping);
-        }
-        catch (ChannelException error)
-        {
-            LogRepeated(_logger, new WorkerId("everyone"), error.Message);
-        }
-    });
+            try
+            {
+                await _channel.BroadcastAsync(message, quorum, stopping);
+            }
+            catch (ChannelException error)
+            {
+                LogRepeated(_logger, new WorkerId("everyone"), error.Message);
+            }
+        });
 
     /// <summary>Cancels the remaining sends and waits for them. Throws the first failure that was not a channel's.</summary>
     public async ValueTask DisposeAsync()

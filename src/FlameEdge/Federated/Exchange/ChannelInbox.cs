@@ -12,9 +12,12 @@ internal sealed class ChannelInbox : IAsyncDisposable
 {
     // Events carry buffers: a slow role must slow its channel, not fill memory.
     private const int Capacity = 64;
-    private readonly Channel<ChannelEvent> _queue = Channel.CreateBounded<ChannelEvent>(new BoundedChannelOptions(Capacity) { SingleReader = true, SingleWriter = true });
+    private readonly Channel<ChannelEvent> _queue = Channel.CreateBounded<ChannelEvent>(
+        new BoundedChannelOptions(Capacity) { SingleReader = true, SingleWriter = true }
+    );
     private readonly Lock _gate = new();
     private readonly Dictionary<WorkerId, Peer> _present = [];
+
     // Never changed, only replaced: sends that are repeated ask who is there on threads of their own.
     private Dictionary<WorkerId, Peer>? _copy;
     private readonly Signal _arrived = new();
@@ -29,7 +32,7 @@ internal sealed class ChannelInbox : IAsyncDisposable
     {
         Source = channel;
         _time = time;
-_scores = scores;
+        _scores = scores;
         _pump = new TaskGroup(Close);
         _pump.AddOnPool(PumpAsync);
     }
@@ -82,7 +85,10 @@ _scores = scores;
             }
             catch (ChannelClosedException closed) when (closed.InnerException is { } cause)
             {
-                throw new Diagnostics.ChannelException($"channel '{Source.Endpoint.Channel}' of {Source.Endpoint.Self} ended: {cause.Message}", cause);
+                throw new Diagnostics.ChannelException(
+                    $"channel '{Source.Endpoint.Channel}' of {Source.Endpoint.Self} ended: {cause.Message}",
+                    cause
+                );
             }
         }
 
@@ -100,7 +106,12 @@ _scores = scores;
             var left = patience - _time.GetElapsedTime(start);
             if (left <= TimeSpan.Zero)
             {
-                throw new Diagnostics.JobFailedException($"no worker joined {Source.Endpoint.Self} within {patience.TotalSeconds:0} s. Start its workers, or raise rounds.patience.") { IsTimeout = true };
+                throw new Diagnostics.JobFailedException(
+                    $"no worker joined {Source.Endpoint.Self} within {patience.TotalSeconds:0} s. Start its workers, or raise rounds.patience."
+                )
+                {
+                    IsTimeout = true,
+                };
             }
 
             (await NextAsync(left, cancellationToken) as IDisposable)?.Dispose();
@@ -125,7 +136,7 @@ _scores = scores;
             {
                 case PeerJoined joined:
                     _present[joined.Worker] = joined.Peer;
-_copy = null;
+                    _copy = null;
                     break;
                 case PeerLeft left:
                     _present.Remove(left.Worker);

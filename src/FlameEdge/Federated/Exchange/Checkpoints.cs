@@ -72,11 +72,30 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
             {
                 // Without the file of what they hold, the workers are sent the whole model once more.
                 var beneath = checkpoint.Held is { } blob ? await ReadAsync(blob, held) : null;
-                return new(checkpoint, model, beneath, [.. (await RoundsAsync(checkpoint.Round, cancellationToken)).Select(round => round.Round == checkpoint.Round ? round with { Matrix = checkpoint.Matrix, Numbers = checkpoint.Numbers ?? round.Numbers } : round)]);
+                return new(
+                    checkpoint,
+                    model,
+                    beneath,
+                    [
+                        .. (await RoundsAsync(checkpoint.Round, cancellationToken)).Select(round =>
+                            round.Round == checkpoint.Round
+                                ? round with
+                                {
+                                    Matrix = checkpoint.Matrix,
+                                    Numbers = checkpoint.Numbers ?? round.Numbers,
+                                }
+                                : round
+                        ),
+                    ]
+                );
             }
         }
 
-        return found.Count == 0 ? null : throw new StateException("the model files of all checkpoints are damaged; start again without --resume in another --out folder");
+        return found.Count == 0
+            ? null
+            : throw new StateException(
+                "the model files of all checkpoints are damaged; start again without --resume in another --out folder"
+            );
 
         async Task<ParameterSet?> ReadAsync(string blob, ParameterLayout layout)
         {
@@ -97,11 +116,21 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
         (await state.ListAsync(Collection, cancellationToken)).Any(document => document.Key.StartsWith(Prefix, StringComparison.Ordinal));
 
     /// <summary>Makes a round durable: model, record and checkpoint, together with <paramref name="also"/>.</summary>
-    public async Task SaveAsync(Checkpoint checkpoint, RoundResult? round, IEnumerable<StateChange> also, CancellationToken cancellationToken)
+    public async Task SaveAsync(
+        Checkpoint checkpoint,
+        RoundResult? round,
+        IEnumerable<StateChange> also,
+        CancellationToken cancellationToken
+    )
     {
         var changes = new List<StateChange>(also)
         {
-            new(Collection, KeyOf(checkpoint.Round), FederatedJson.Write(checkpoint with { Matrix = round?.Matrix, Numbers = round?.Numbers }, FederatedJson.Default.Checkpoint), IsManifest: true),
+            new(
+                Collection,
+                KeyOf(checkpoint.Round),
+                FederatedJson.Write(checkpoint with { Matrix = round?.Matrix, Numbers = round?.Numbers }, FederatedJson.Default.Checkpoint),
+                IsManifest: true
+            ),
         };
         if (round is not null)
         {
@@ -119,14 +148,24 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
     }
 
     /// <summary>The change that writes a former round's record anew, to be saved with a later round.</summary>
-    public StateChange Again(RoundResult round) => new(RoundsCollection, KeyOf(round.Round), FederatedJson.Write(round.AsFormer(), FederatedJson.Default.RoundResult), IsManifest: true);
+    public StateChange Again(RoundResult round) =>
+        new(
+            RoundsCollection,
+            KeyOf(round.Round),
+            FederatedJson.Write(round.AsFormer(), FederatedJson.Default.RoundResult),
+            IsManifest: true
+        );
 
     /// <summary>The changes that put the history of another member in place of this one's, which stood at <paramref name="former"/>; to be saved with its checkpoint and the last of <paramref name="rounds"/>.</summary>
     public IEnumerable<StateChange> Replace(int former, IReadOnlyList<RoundResult> rounds) =>
-    [
-        .. Enumerable.Range(0, Kept).Select(back => former - back).Where(round => round >= 0 && round != rounds.Count).Select(round => new StateChange(Collection, KeyOf(round), null, IsManifest: true)),
-        .. rounds.SkipLast(1).Select(Again),
-    ];
+        [
+            .. Enumerable
+                .Range(0, Kept)
+                .Select(back => former - back)
+                .Where(round => round >= 0 && round != rounds.Count)
+                .Select(round => new StateChange(Collection, KeyOf(round), null, IsManifest: true)),
+            .. rounds.SkipLast(1).Select(Again),
+        ];
 
     /// <summary>The records up to a round, in order.</summary>
     public async Task<IEnumerable<RoundResult>> RoundsAsync(int last, CancellationToken cancellationToken) =>

@@ -23,7 +23,8 @@ internal static class Farewell
         TimeProvider time,
         Func<CancellationToken, Task> leave,
         Action<string> onFailure,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
         using var deadline = new Deadline(limit, time, cancellationToken);
         try

@@ -105,7 +105,8 @@ internal sealed record UpdateHead
 internal sealed record VerdictHead(string Answer, string? Reason)
 {
     /// <summary>Answers to a worker that sent nothing: it takes no part in this round; or others were faster, and its work on the round is pointless.</summary>
-    public const string NotSelected = "not selected", NotNeeded = "not needed";
+    public const string NotSelected = "not selected",
+        NotNeeded = "not needed";
 
     /// <summary>Answer to an update whose report went to its receiver before a restart: both are asked for again.</summary>
     public const string Unreported = "without its report";
@@ -118,7 +119,11 @@ internal sealed record VerdictHead(string Answer, string? Reason)
 internal sealed record EndHead(string Run, string State, string? Reason);
 
 /// <summary>JSON of the heads, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(ModelHead))]
 [JsonSerializable(typeof(UpdateHead))]
 [JsonSerializable(typeof(VerdictHead))]

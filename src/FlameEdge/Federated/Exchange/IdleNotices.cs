@@ -23,7 +23,17 @@ internal sealed class IdleNotices(RoleContext context, IChannel channel) : IAsyn
             _newest = round;
             foreach (var worker in workers)
             {
-                _sends.Send(worker, () => new Message { Kind = MessageKind.Verdict, Round = round, Head = head }, () => _newest == round && channel.Peers.Any(peer => peer.Worker == worker));
+                _sends.Send(
+                    worker,
+                    () =>
+                        new Message
+                        {
+                            Kind = MessageKind.Verdict,
+                            Round = round,
+                            Head = head,
+                        },
+                    () => _newest == round && channel.Peers.Any(peer => peer.Worker == worker)
+                );
             }
         }
     }

@@ -9,14 +9,20 @@ namespace FlameEdge.Federated.Exchange;
 internal sealed record ModelRequest(WorkerId From, int Round, ModelHead Head, MessageArrived Arrived, long ArrivedAt) : IDisposable
 {
     /// <summary>True for a request for the same update.</summary>
-    public bool Asks(ModelRequest other) => Round == other.Round && Head.Run == other.Head.Run && Head.Base == other.Head.Base && Head.Ticket == other.Head.Ticket && Head.Plan == other.Head.Plan;
+    public bool Asks(ModelRequest other) =>
+        Round == other.Round
+        && Head.Run == other.Head.Run
+        && Head.Base == other.Head.Base
+        && Head.Ticket == other.Head.Ticket
+        && Head.Plan == other.Head.Plan;
 
     /// <summary>True if this asks for the same update as <paramref name="former"/>, in a new takeover by a replica.</summary>
     public bool TakesOver(ModelRequest former) =>
         Asks(former) && Head.Takeover is { } takeover && takeover.Number != former.Head.Takeover?.Number;
 
     /// <summary>True where an aggregator this worker belonged to before is the one that asks now, late.</summary>
-    public bool IsAfter(ModelRequest other) => Head.Ticket == 0 && From != other.From && Head.Run == other.Head.Run && (Round > other.Round || Head.Plan > other.Head.Plan);
+    public bool IsAfter(ModelRequest other) =>
+        Head.Ticket == 0 && From != other.From && Head.Run == other.Head.Run && (Round > other.Round || Head.Plan > other.Head.Plan);
 
     public void Dispose() => Arrived.Dispose();
 }
@@ -47,10 +53,16 @@ internal sealed class ModelFeed : IAsyncDisposable
     /// <param name="onVerdict">Hears what became of updates; quick.</param>
     /// <param name="onMessage">Hears every message before it is read here; quick. Null where nobody has to.</param>
     /// <param name="onPeers">Hears that an upper side came or left; quick. Null where that does not matter.</param>
-    public ModelFeed(IChannel channel, TimeProvider time, Action<WorkerId, int, VerdictHead> onVerdict, Action<MessageArrived>? onMessage = null, Action? onPeers = null)
+    public ModelFeed(
+        IChannel channel,
+        TimeProvider time,
+        Action<WorkerId, int, VerdictHead> onVerdict,
+        Action<MessageArrived>? onMessage = null,
+        Action? onPeers = null
+    )
     {
         _onMessage = onMessage;
-_onPeers = onPeers;
+        _onPeers = onPeers;
         _channel = channel;
         _time = time;
         _onVerdict = onVerdict;
@@ -86,7 +98,10 @@ _onPeers = onPeers;
             {
                 if (_fault is not null)
                 {
-                    throw new ChannelException($"channel '{_channel.Endpoint.Channel}' of {_channel.Endpoint.Self} ended: {_fault.Message}", _fault);
+                    throw new ChannelException(
+                        $"channel '{_channel.Endpoint.Channel}' of {_channel.Endpoint.Self} ended: {_fault.Message}",
+                        _fault
+                    );
                 }
 
                 if (End is not null)
@@ -106,12 +121,19 @@ _onPeers = onPeers;
             }
 
             alone = _channel.Peers.Count > 0 ? null : alone ?? _time.GetTimestamp();
-            var left = alone is { } since ? patience - _time.GetElapsedTime(since) : silence - _time.GetElapsedTime(Math.Max(start, Volatile.Read(ref _heard)));
+            var left = alone is { } since
+                ? patience - _time.GetElapsedTime(since)
+                : silence - _time.GetElapsedTime(Math.Max(start, Volatile.Read(ref _heard)));
             if (left <= TimeSpan.Zero)
             {
-                throw new JobFailedException(alone is null
-                    ? $"{_channel.Endpoint.Self} received nothing from its {_channel.Endpoint.OtherRole} for {silence.TotalSeconds:0} s, although that is online"
-                    : $"{_channel.Endpoint.Self} found no {_channel.Endpoint.OtherRole} for {patience.TotalSeconds:0} s. Start it, or raise rounds.patience.") { IsTimeout = true };
+                throw new JobFailedException(
+                    alone is null
+                        ? $"{_channel.Endpoint.Self} received nothing from its {_channel.Endpoint.OtherRole} for {silence.TotalSeconds:0} s, although that is online"
+                        : $"{_channel.Endpoint.Self} found no {_channel.Endpoint.OtherRole} for {patience.TotalSeconds:0} s. Start it, or raise rounds.patience."
+                )
+                {
+                    IsTimeout = true,
+                };
             }
 
             await _changed.WaitAsync((left < patience ? left : patience).Bounded(), _time, cancellationToken);
@@ -228,7 +250,15 @@ _onPeers = onPeers;
         switch (arrived.Message.Kind)
         {
             case MessageKind.Model:
-                return Offer(new ModelRequest(arrived.Worker, arrived.Message.Round, FederatedJson.Read(head, FederatedJson.Default.ModelHead), arrived, _time.GetTimestamp()));
+                return Offer(
+                    new ModelRequest(
+                        arrived.Worker,
+                        arrived.Message.Round,
+                        FederatedJson.Read(head, FederatedJson.Default.ModelHead),
+                        arrived,
+                        _time.GetTimestamp()
+                    )
+                );
             case MessageKind.Verdict:
                 var verdict = FederatedJson.Read(head, FederatedJson.Default.VerdictHead);
                 if (IdleNotices.Is(verdict))

@@ -46,7 +46,7 @@ internal sealed class ModelReader(UpdateCodec codec)
 
         // What is half added is no version of anything: it is held again only when its hash is right.
         var changed = _held;
-_held = null;
+        _held = null;
         codec.DecodeAndAdd(body, layout, changed.Values);
         return Hold(head, changed);
     }
@@ -68,11 +68,13 @@ _held = null;
         var hash = read.ContentHash();
         if (hash != head.Base)
         {
-            throw new PayloadException($"the model has the hash {hash[..12]}, but its head names {head.Base[..Math.Min(12, head.Base.Length)]}");
+            throw new PayloadException(
+                $"the model has the hash {hash[..12]}, but its head names {head.Base[..Math.Min(12, head.Base.Length)]}"
+            );
         }
 
         _held = read;
-_heldHash = hash;
+        _heldHash = hash;
         return read;
     }
 }

@@ -34,7 +34,9 @@ internal sealed class ModelWriter(UpdateCodec codec)
         }
         catch (PayloadException error)
         {
-            throw new JobFailedException($"the model cannot be sent to the clients in codec {codec.Name}: {error.Message}. Choose bfloat16 or float32 for this channel.");
+            throw new JobFailedException(
+                $"the model cannot be sent to the clients in codec {codec.Name}: {error.Message}. Choose bfloat16 or float32 for this channel."
+            );
         }
     }
 
@@ -63,7 +65,7 @@ internal sealed class ModelWriter(UpdateCodec codec)
     private OutgoingModel First(ParameterSet model, string hash)
     {
         Held = model.Clone();
-_heldHash = hash;
+        _heldHash = hash;
         return OutgoingModel.Complete(_heldHash, Encode(UpdateCodec.Plain, Held));
     }
 

@@ -47,10 +47,20 @@ internal sealed class Outbox(IStateStore state, WorkerId owner)
     private string? _ownFile;
 
     /// <summary>The kept update with its bytes, if it answers exactly this request.</summary>
-    public async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> FindAsync(ModelHead request, int round, CancellationToken cancellationToken)
+    public async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> FindAsync(
+        ModelHead request,
+        int round,
+        CancellationToken cancellationToken
+    )
     {
         var entry = await LastAsync(cancellationToken);
-        return entry is not null && entry.Round == round && entry.Head.Base == request.Base && entry.Head.Run == request.Run && entry.Head.Ticket == request.Ticket && entry.Head.Plan == request.Plan
+        return
+            entry is not null
+            && entry.Round == round
+            && entry.Head.Base == request.Base
+            && entry.Head.Run == request.Run
+            && entry.Head.Ticket == request.Ticket
+            && entry.Head.Plan == request.Plan
             && (entry.Body ?? await state.BlobsOf(owner).ReadAsync(entry.Blob, cancellationToken)) is { } body
             ? (entry, new ReadOnlySequence<byte>(body))
             : null;
@@ -58,10 +68,20 @@ internal sealed class Outbox(IStateStore state, WorkerId owner)
 
     /// <summary>The kept update, whatever it answers.</summary>
     public async Task<OutboxEntry?> LastAsync(CancellationToken cancellationToken) =>
-        await state.ReadAsync(Collection, owner.Value, cancellationToken) is { } json ? FederatedJson.Read(json, FederatedJson.Default.OutboxEntry) : null;
+        await state.ReadAsync(Collection, owner.Value, cancellationToken) is { } json
+            ? FederatedJson.Read(json, FederatedJson.Default.OutboxEntry)
+            : null;
 
     /// <summary>Keeps an update in place of the former one, together with <paramref name="also"/>.</summary>
-    public async Task<OutboxEntry> SaveAsync(int round, UpdateHead head, ReadOnlySequence<byte> body, List<Rounds.WorkerVerdict>? report, CarriedState? carry, IReadOnlyList<StateChange> also, CancellationToken cancellationToken)
+    public async Task<OutboxEntry> SaveAsync(
+        int round,
+        UpdateHead head,
+        ReadOnlySequence<byte> body,
+        List<Rounds.WorkerVerdict>? report,
+        CarriedState? carry,
+        IReadOnlyList<StateChange> also,
+        CancellationToken cancellationToken
+    )
     {
         var (blob, inRow) = await UpdateBody.PlaceAsync(state, owner, body, cancellationToken);
         var entry = new OutboxEntry
@@ -74,7 +94,10 @@ internal sealed class Outbox(IStateStore state, WorkerId owner)
             Carried = carry?.Carried,
             Report = report,
         };
-        await state.CommitAsync([new StateChange(Collection, owner.Value, FederatedJson.Write(entry, FederatedJson.Default.OutboxEntry)), .. also], cancellationToken);
+        await state.CommitAsync(
+            [new StateChange(Collection, owner.Value, FederatedJson.Write(entry, FederatedJson.Default.OutboxEntry)), .. also],
+            cancellationToken
+        );
         await DeleteFormerAsync(entry, cancellationToken);
         return entry;
     }

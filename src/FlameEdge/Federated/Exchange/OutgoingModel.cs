@@ -16,5 +16,6 @@ internal sealed record OutgoingModel(string Base, string? Against, ReadOnlySeque
     public Task Until { get; init; } = Task.CompletedTask;
 
     /// <summary>A model whose body says everything.</summary>
-    public static OutgoingModel Complete(string hash, ReadOnlySequence<byte> body) => new(hash, null, body, new Lazy<ReadOnlySequence<byte>>(body));
+    public static OutgoingModel Complete(string hash, ReadOnlySequence<byte> body) =>
+        new(hash, null, body, new Lazy<ReadOnlySequence<byte>>(body));
 }

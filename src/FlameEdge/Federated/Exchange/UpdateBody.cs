@@ -14,7 +14,11 @@ internal readonly record struct UpdateBody(string Blob, byte[]? InRow)
 
     /// <summary>Writes a large update to its file, and copies a small one.</summary>
     public static async Task<UpdateBody> PlaceAsync(
-        IStateStore state, WorkerId owner, ReadOnlySequence<byte> body, CancellationToken cancellationToken) =>
+        IStateStore state,
+        WorkerId owner,
+        ReadOnlySequence<byte> body,
+        CancellationToken cancellationToken
+    ) =>
         body.Length <= MostBytesInRow
             ? new(FileBlobStore.HashOf(body), body.ToArray())
             : new(await IChecksumBlobStore.PutAsync(state.BlobsOf(owner), body, cancellationToken), null);

@@ -19,8 +19,10 @@ internal sealed record UpdateForm(int Length, string Signature)
     /// <summary>The layout that a received form describes.</summary>
     /// <exception cref="PayloadException">No update of this model can have it.</exception>
     public ParameterLayout LayoutFor(ParameterLayout model) =>
-        Length > 0 && Length <= (long)model.Length * MostPerModelValue
-        && Signature is { Length: SignatureLength } && Signature.All(char.IsAsciiHexDigitLower)
+        Length > 0
+        && Length <= (long)model.Length * MostPerModelValue
+        && Signature is { Length: SignatureLength }
+        && Signature.All(char.IsAsciiHexDigitLower)
             ? ParameterLayout.Opaque(new(Signature), Length)
             : throw new PayloadException($"the head of a model of {model.Length} values describes impossible updates of {Length} values");
 }

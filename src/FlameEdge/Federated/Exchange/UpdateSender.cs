@@ -14,7 +14,16 @@ internal sealed class UpdateSender(RoleContext context, IChannel channel)
     private readonly ResiliencePipeline _retry = ChannelRetry.On(context.Time);
 
     /// <summary>True when the update was handed over, which it is only once it is <paramref name="kept"/>; false when <paramref name="superseded"/> came first.</summary>
-    public async Task<bool> SendAsync(WorkerId to, int round, UpdateHead head, ReadOnlySequence<byte> body, List<WorkerVerdict>? report, Task kept, CancellationToken superseded, CancellationToken cancellationToken)
+    public async Task<bool> SendAsync(
+        WorkerId to,
+        int round,
+        UpdateHead head,
+        ReadOnlySequence<byte> body,
+        List<WorkerVerdict>? report,
+        Task kept,
+        CancellationToken superseded,
+        CancellationToken cancellationToken
+    )
     {
         using var both = CancellationTokenSource.CreateLinkedTokenSource(superseded, cancellationToken);
         try
@@ -65,19 +74,21 @@ internal sealed class UpdateSender(RoleContext context, IChannel channel)
         }
     }
 
-    private static Message Update(int round, UpdateHead head, ReadOnlySequence<byte> body, Task kept) => new()
-    {
-        Kind = MessageKind.Update,
-        Round = round,
-        Head = FederatedJson.Write(head, FederatedJson.Default.UpdateHead),
-        Body = body,
-        Until = kept,
-    };
+    private static Message Update(int round, UpdateHead head, ReadOnlySequence<byte> body, Task kept) =>
+        new()
+        {
+            Kind = MessageKind.Update,
+            Round = round,
+            Head = FederatedJson.Write(head, FederatedJson.Default.UpdateHead),
+            Body = body,
+            Until = kept,
+        };
 
-    private static Message Report(int round, List<WorkerVerdict> report) => new()
-    {
-        Kind = MessageKind.Report,
-        Round = round,
-        Body = new ReadOnlySequence<byte>(FederatedJson.Write(report, FederatedJson.Default.ListWorkerVerdict)),
-    };
+    private static Message Report(int round, List<WorkerVerdict> report) =>
+        new()
+        {
+            Kind = MessageKind.Report,
+            Round = round,
+            Body = new ReadOnlySequence<byte>(FederatedJson.Write(report, FederatedJson.Default.ListWorkerVerdict)),
+        };
 }

@@ -61,7 +61,11 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
     private readonly List<StateChange> _waiting = [];
 
     /// <summary>Tells updates that are wanted and whose bytes are still whole, one after the other; all others are forgotten.</summary>
-    public async Task LoadAsync(Func<StoredUpdate, bool> isWanted, Action<StoredUpdate, ReadOnlySequence<byte>> take, CancellationToken cancellationToken)
+    public async Task LoadAsync(
+        Func<StoredUpdate, bool> isWanted,
+        Action<StoredUpdate, ReadOnlySequence<byte>> take,
+        CancellationToken cancellationToken
+    )
     {
         var stale = new List<StateChange>();
         foreach (var (key, json) in await state.ListAsync(Collection, cancellationToken))
@@ -128,5 +132,6 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
 
     private string Prefix => $"{owner}.";
 
-    private string KeyOf(StoredUpdate update) => update.Order == 0 ? $"{Prefix}{update.Member}" : $"{Prefix}{update.Member}.{update.Order:D19}";
+    private string KeyOf(StoredUpdate update) =>
+        update.Order == 0 ? $"{Prefix}{update.Member}" : $"{Prefix}{update.Member}.{update.Order:D19}";
 }

@@ -36,20 +36,28 @@ internal sealed class FairTraining : IDisposable
     {
         if (spec.Positive >= data.ClassCount)
         {
-            throw new TopologyException($"optimizer: fedgft: positive is {spec.Positive}, and dataset '{data.Name}' has the classes 0 to {data.ClassCount - 1}; name one of them");
+            throw new TopologyException(
+                $"optimizer: fedgft: positive is {spec.Positive}, and dataset '{data.Name}' has the classes 0 to {data.ClassCount - 1}; name one of them"
+            );
         }
 
         _spec = spec;
-_training = training;
-_data = data;
-        _pass = (trainer as IGradientSource)?.OpenPass([]) ?? throw new TopologyException("optimizer: fedgft adds to the loss of single rows, which the engine cannot; set training.runtime to onnx or torch");
+        _training = training;
+        _data = data;
+        _pass = (trainer as IGradientSource)?.OpenPass([])
+            ?? throw new TopologyException(
+                "optimizer: fedgft adds to the loss of single rows, which the engine cannot; set training.runtime to onnx or torch"
+            );
         _order = new BatchOrder(data.Count, training.BatchSize);
         _isPositive = [.. data.Labels.ToArray().Select(label => label == spec.Positive)];
-        _isInGroup = [.. Enumerable.Range(0, data.Count).Select(row => data.Features.Span[(row * data.FeatureCount) + column] > spec.Above)];
+        _isInGroup =
+        [
+            .. Enumerable.Range(0, data.Count).Select(row => data.Features.Span[(row * data.FeatureCount) + column] > spec.Above),
+        ];
         _features = new float[_order.Size * data.FeatureCount];
         var rows = Math.Max(_order.Size, Math.Min(RowsAtOnce, data.Count));
         _logits = new float[rows * data.ClassCount];
-_slopes = new float[_order.Size * data.ClassCount];
+        _slopes = new float[_order.Size * data.ClassCount];
     }
 
     /// <summary>Of this client's rows under the model the last training began with: what it sends beside its change.</summary>
@@ -59,14 +67,19 @@ _slopes = new float[_order.Size * data.ClassCount];
     /// <exception cref="TopologyException">The dataset does not say, or has not got it.</exception>
     public static int ColumnOf(FairnessSpec spec, DatasetSpec dataset)
     {
-        List<string> names = dataset.Source is { Format: "vibration" } ? [.. VibrationFeatures.Names] : [.. (dataset.Source?.Features ?? []).SelectMany(FeatureColumn.Names)];
+        List<string> names = dataset.Source is { Format: "vibration" }
+            ? [.. VibrationFeatures.Names]
+            : [.. (dataset.Source?.Features ?? []).SelectMany(FeatureColumn.Names)];
         if (dataset.Source?.Window is { } window)
-{
-names = [.. names.SelectMany(name => WindowNames.Of(name, window.UsedFeatures, []))];
-}
+        {
+            names = [.. names.SelectMany(name => WindowNames.Of(name, window.UsedFeatures, []))];
+        }
 
-        return names.IndexOf(spec.Feature) is var column and >= 0 ? column
-            : throw new TopologyException($"optimizer: fedgft: dataset '{dataset.Id}' names no feature '{spec.Feature}'; {(names.Count == 0 ? "list its features" : $"it has {string.Join(", ", names)}")}");
+        return names.IndexOf(spec.Feature) is var column and >= 0
+            ? column
+            : throw new TopologyException(
+                $"optimizer: fedgft: dataset '{dataset.Id}' names no feature '{spec.Feature}'; {(names.Count == 0 ? "list its features" : $"it has {string.Join(", ", names)}")}"
+            );
     }
 
     /// <summary>Measures the terms, then trains as the job's training section says.</summary>
@@ -85,7 +98,9 @@ names = [.. names.SelectMany(name => WindowNames.Of(name, window.UsedFeatures, [
             var rows = _order.Next();
             for (var i = 0; i < rows.Length; i++)
             {
-                _data.Features.Span.Slice(rows[i] * _data.FeatureCount, _data.FeatureCount).CopyTo(_features.AsSpan(i * _data.FeatureCount));
+                _data
+                    .Features.Span.Slice(rows[i] * _data.FeatureCount, _data.FeatureCount)
+                    .CopyTo(_features.AsSpan(i * _data.FeatureCount));
             }
 
             var outputs = _logits.AsSpan(0, rows.Length * _data.ClassCount);
@@ -105,8 +120,8 @@ names = [.. names.SelectMany(name => WindowNames.Of(name, window.UsedFeatures, [
     internal double Slopes(FairnessTerms known, ReadOnlySpan<int> rows, ReadOnlySpan<float> outputs, Span<float> gradient)
     {
         var loss = 0.0;
-var penalty = known.PenaltySlope(_spec);
-var classes = _data.ClassCount;
+        var penalty = known.PenaltySlope(_spec);
+        var classes = _data.ClassCount;
         Span<double> shares = classes <= 64 ? stackalloc double[classes] : new double[classes];
         for (var i = 0; i < rows.Length; i++)
         {
@@ -130,7 +145,7 @@ var classes = _data.ClassCount;
     private static void Softmax(ReadOnlySpan<float> outputs, Span<double> shares)
     {
         var largest = (double)outputs[Scoring.ArgMax(outputs)];
-var sum = 0.0;
+        var sum = 0.0;
         for (var k = 0; k < outputs.Length; k++)
         {
             shares[k] = Math.Exp(outputs[k] - largest);
@@ -146,7 +161,7 @@ var sum = 0.0;
     private void Measure(CancellationToken cancellationToken)
     {
         var scores = new double[_data.Count];
-var shares = new double[_data.ClassCount];
+        var shares = new double[_data.ClassCount];
         for (var start = 0; start < _data.Count; start += RowsAtOnce)
         {
             cancellationToken.ThrowIfCancellationRequested();

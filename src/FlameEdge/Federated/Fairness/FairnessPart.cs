@@ -12,9 +12,17 @@ internal sealed class FairnessPart(FairTraining training) : TrainerPart
     public static FairnessPart? For(LocalModel local)
     {
         var job = local.Context.Job;
-var worker = local.Context.Worker;
+        var worker = local.Context.Worker;
         return job.Optimizer.Fairness is { } spec
-            ? new(new FairTraining(spec, local.Trainer, local.Rows, FairTraining.ColumnOf(spec, job.Datasets[worker.Dataset!.Value]), local.Context.Training)) // A trainer has one.
+            ? new(
+                new FairTraining(
+                    spec,
+                    local.Trainer,
+                    local.Rows,
+                    FairTraining.ColumnOf(spec, job.Datasets[worker.Dataset!.Value]),
+                    local.Context.Training
+                )
+            ) // A trainer has one.
             : null;
     }
 

@@ -20,7 +20,8 @@ public readonly record struct FairnessTerms(double A, double B, double C, double
     public double Bias => B > 0 && D > 0 ? (A / B) - (C / D) : 0;
 
     /// <summary>The terms as they travel; of other values none are known.</summary>
-    public static FairnessTerms Of(ReadOnlySpan<float> values) => values.Length == Count ? new(values[0], values[1], values[2], values[3]) : default;
+    public static FairnessTerms Of(ReadOnlySpan<float> values) =>
+        values.Length == Count ? new(values[0], values[1], values[2], values[3]) : default;
 
     /// <summary>The terms of some rows.</summary>
     /// <param name="fair">The measure.</param>
@@ -30,9 +31,9 @@ public readonly record struct FairnessTerms(double A, double B, double C, double
     public static FairnessTerms Of(string fair, ReadOnlySpan<double> scores, ReadOnlySpan<bool> isPositive, ReadOnlySpan<bool> isInGroup)
     {
         var a = 0.0;
-var b = 0.0;
-var c = 0.0;
-var d = 0.0;
+        var b = 0.0;
+        var c = 0.0;
+        var d = 0.0;
         for (var row = 0; row < scores.Length; row++)
         {
             var (above, below) = fair switch
@@ -42,14 +43,14 @@ var d = 0.0;
                 _ => (scores[row], 1),
             };
             if (isInGroup[row])
-{
-(a, b) = (a + above, b + below);
-}
+            {
+                (a, b) = (a + above, b + below);
+            }
 
             if (!isInGroup[row])
-{
-(c, d) = (c + above, d + below);
-}
+            {
+                (c, d) = (c + above, d + below);
+            }
         }
 
         return new(a / scores.Length, b / scores.Length, c / scores.Length, d / scores.Length);

@@ -48,7 +48,7 @@ internal static class ClassDoubts
         }
 
         var recall = recalls.Average();
-var chance = 1.0 / recalls.Length;
+        var chance = 1.0 / recalls.Length;
         if (recall > chance + Margin + Rounding)
         {
             return null;

@@ -16,8 +16,13 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
     {
         var context = local.Context;
         var dataset = context.Job.Datasets[context.Worker.Dataset!.Value]; // A trainer has one.
-        return dataset.HoldOut > 0 && context.Job.Evaluation is null && !context.HasAllData
-            && await context.LoadRowsAsync(dataset with { IsScored = true }, cancellationToken) is { Count: > 0 } held ? new(local, new UpdateSender(context, channel), held) : null;
+        return
+            dataset.HoldOut > 0
+            && context.Job.Evaluation is null
+            && !context.HasAllData
+            && await context.LoadRowsAsync(dataset with { IsScored = true }, cancellationToken) is { Count: > 0 } held
+            ? new(local, new UpdateSender(context, channel), held)
+            : null;
     }
 
     /// <summary>Scores the model and sends the counts to the worker that asked. A score that is lost makes the sum smaller, never wrong.</summary>
@@ -26,10 +31,17 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
         using var both = CancellationTokenSource.CreateLinkedTokenSource(round.Superseded, cancellationToken);
         try
         {
-            var score = await _context.Compute.RunAsync(_context.Training.Threads, () => Score(round.Received.Span, both.Token), both.Token);
+            var score = await _context.Compute.RunAsync(
+                _context.Training.Threads,
+                () => Score(round.Received.Span, both.Token),
+                both.Token
+            );
             if (HeldScores.IsSecret(_context.Job))
             {
-                _context.Observer.Say(_context.Worker.Id, $"{(score.Numbers is { } numbers ? string.Join(", ", numbers) : $"accuracy {score.Accuracy:0.0000}")} on the {score.Samples} rows that it holds out");
+                _context.Observer.Say(
+                    _context.Worker.Id,
+                    $"{(score.Numbers is { } numbers ? string.Join(", ", numbers) : $"accuracy {score.Accuracy:0.0000}")} on the {score.Samples} rows that it holds out"
+                );
                 return;
             }
 

@@ -44,10 +44,17 @@ internal static class EvaluationData
     /// <summary>Why the job's scores say little, and what to do; null where they are measured on rows that are not learned from.</summary>
     public static string? Doubt(JobPlan plan)
     {
-        var learned = plan.Workers.Select(worker => worker.Dataset).OfType<DatasetId>().Distinct().Select(id => plan.Job.Datasets[id]).ToList();
+        var learned = plan
+            .Workers.Select(worker => worker.Dataset)
+            .OfType<DatasetId>()
+            .Distinct()
+            .Select(id => plan.Job.Datasets[id])
+            .ToList();
         if (SpecOf(plan) is not { } scored)
         {
-            return learned.Exists(dataset => dataset.HoldOut > 0) ? null : "nothing scores the model: write holdOut: 20% in a dataset, or name a dataset of other rows as 'evaluation'";
+            return learned.Exists(dataset => dataset.HoldOut > 0)
+                ? null
+                : "nothing scores the model: write holdOut: 20% in a dataset, or name a dataset of other rows as 'evaluation'";
         }
 
         return scored.HoldOut == 0 && learned.Exists(dataset => Shares(scored, dataset))
@@ -75,14 +82,22 @@ internal static class EvaluationData
         }
 
         var experiment = context.Plan.Servers.Contains(context.Worker) ? context.Plan.Experiment(context.Worker) : null;
-        return context.Plan.Workers.Where(worker => experiment?.Contains(worker.Id) != false && !context.Absences.ContainsKey(worker.Id)).Select(worker => worker.Dataset).OfType<DatasetId>();
+        return context
+            .Plan.Workers.Where(worker => experiment?.Contains(worker.Id) != false && !context.Absences.ContainsKey(worker.Id))
+            .Select(worker => worker.Dataset)
+            .OfType<DatasetId>();
     }
 
     // Other conditions on the rows of one file may choose others: only what is sure is said.
-    private static bool Shares(DatasetSpec scored, DatasetSpec learned) => scored.Id == learned.Id
-        || (scored.Source is { } source && learned.Source is { } other && source.Paths.Intersect(other.Paths).Any()
+    private static bool Shares(DatasetSpec scored, DatasetSpec learned) =>
+        scored.Id == learned.Id
+        || (
+            scored.Source is { } source
+            && learned.Source is { } other
+            && source.Paths.Intersect(other.Paths).Any()
             && (scored.Part is null || scored.Part == learned.Part)
-            && (TextOf(source.Rows) == TextOf(new()) || TextOf(source.Rows) == TextOf(other.Rows)));
+            && (TextOf(source.Rows) == TextOf(new()) || TextOf(source.Rows) == TextOf(other.Rows))
+        );
 
     private static string TextOf(RowsSpec rows) =>
         $"{rows.First} {rows.Count} {rows.Every} {string.Join(',', rows.Where)} {string.Join(',', rows.From)} {string.Join(',', rows.Before)}";

@@ -29,27 +29,33 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
 
     /// <summary>One device's score.</summary>
     public static HeldScore Of(string run, EvaluationResult score) =>
-        new(run, score.Samples, (long)Math.Round(score.Accuracy * score.Samples), Finite(score.Loss * score.Samples), score.Matrix) { Numbers = score.Sums };
+        new(run, score.Samples, (long)Math.Round(score.Accuracy * score.Samples), Finite(score.Loss * score.Samples), score.Matrix)
+        {
+            Numbers = score.Sums,
+        };
 
     /// <summary>The score of both devices' rows together.</summary>
-    public HeldScore Plus(HeldScore other) => new(
-        Run,
-        Rows + other.Rows,
-        Right + other.Right,
-        Loss + other.Loss,
-        Matrix?.Classes.Count == other.Matrix?.Classes.Count ? Matrix?.Plus(other.Matrix!) : null) // Equally many classes: both have one, or none has.
-    {
-        Numbers = Numbers?.Count == other.Numbers?.Count ? Numbers?.Zip(other.Numbers!, static (a, b) => a.Plus(b)).ToList() : [],
-    };
+    public HeldScore Plus(HeldScore other) =>
+        new(
+            Run,
+            Rows + other.Rows,
+            Right + other.Right,
+            Loss + other.Loss,
+            Matrix?.Classes.Count == other.Matrix?.Classes.Count ? Matrix?.Plus(other.Matrix!) : null
+        ) // Equally many classes: both have one, or none has.
+        {
+            Numbers = Numbers?.Count == other.Numbers?.Count ? Numbers?.Zip(other.Numbers!, static (a, b) => a.Plus(b)).ToList() : [],
+        };
 
     /// <summary>A message with the score of the model that came in a round.</summary>
-    public Message ToMessage(int round) => new()
-    {
-        Kind = MessageKind.Data,
-        Round = round,
-        Head = JsonSerializer.SerializeToUtf8Bytes(new DataHead(Step), AgreementJson.Default.DataHead),
-        Body = new(JsonSerializer.SerializeToUtf8Bytes(this, HeldScoreJson.Default.HeldScore)),
-    };
+    public Message ToMessage(int round) =>
+        new()
+        {
+            Kind = MessageKind.Data,
+            Round = round,
+            Head = JsonSerializer.SerializeToUtf8Bytes(new DataHead(Step), AgreementJson.Default.DataHead),
+            Body = new(JsonSerializer.SerializeToUtf8Bytes(this, HeldScoreJson.Default.HeldScore)),
+        };
 
     /// <summary>The loss, or null where JSON has no word for it.</summary>
     public static double? Finite(double? loss) => loss is { } value && double.IsFinite(value) ? loss : null;
@@ -63,9 +69,16 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     {
         try
         {
-            return message.Body.Length <= MaxBytes && JsonSerializer.Deserialize(message.Body.ToArray(), HeldScoreJson.Default.HeldScore) is { Rows: > 0 and <= MostRows, Right: >= 0 } score
-                && score.Right <= score.Rows && (score.Matrix is null || score.Matrix.Rows == score.Rows)
-                && (score.Numbers is null || (score.Numbers.Count <= MostLabels && score.Numbers.All(sums => sums?.AreOf(score.Rows) == true)))
+            return
+                message.Body.Length <= MaxBytes
+                && JsonSerializer.Deserialize(message.Body.ToArray(), HeldScoreJson.Default.HeldScore)
+                    is { Rows: > 0 and <= MostRows, Right: >= 0 } score
+                && score.Right <= score.Rows
+                && (score.Matrix is null || score.Matrix.Rows == score.Rows)
+                && (
+                    score.Numbers is null
+                    || (score.Numbers.Count <= MostLabels && score.Numbers.All(sums => sums?.AreOf(score.Rows) == true))
+                )
                 ? score
                 : throw new PayloadException("its counts are none of a score");
         }
@@ -77,6 +90,11 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
 }
 
 /// <summary>JSON of scores, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectNullableAnnotations = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true
+)]
 [JsonSerializable(typeof(HeldScore))]
 internal sealed partial class HeldScoreJson : JsonSerializerContext;

@@ -18,7 +18,12 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
 
     /// <summary>For a worker above trainers on other devices; null where they hold nothing out, or where others score.</summary>
     public static HeldScores? For(RoleContext context, IChannel channel) =>
-        context.Job.Evaluation is null && !context.HasAllData && !IsSecret(context.Job) && context.Job.Datasets.Values.Any(dataset => dataset.HoldOut > 0) ? new(context, channel) : null;
+        context.Job.Evaluation is null
+        && !context.HasAllData
+        && !IsSecret(context.Job)
+        && context.Job.Datasets.Values.Any(dataset => dataset.HoldOut > 0)
+            ? new(context, channel)
+            : null;
 
     /// <summary>True where devices send nothing about their data, so that each tells its score to its own people only.</summary>
     public static bool IsSecret(JobSpec job) => job.Privacy is not null || job.SecureAggregation is not null;
@@ -53,10 +58,19 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
 
     /// <summary>The sum for the model that is about to go out in a round, as soon as all below have sent theirs, else of those who have when <paramref name="until"/> is cancelled; null of none.</summary>
     public Task<HeldScore?> GatherAsync(string run, int round, CancellationToken until) =>
-        EndAsync(Begin(run, round, context.CohortOf(channel).Select(worker => worker.Id).Where(worker => !context.Absences.ContainsKey(worker))), until);
+        EndAsync(
+            Begin(run, round, context.CohortOf(channel).Select(worker => worker.Id).Where(worker => !context.Absences.ContainsKey(worker))),
+            until
+        );
 
     /// <summary>Sends a model to be scored only, to those present who have sent scores before, and adds up what they count within a time.</summary>
-    public async Task<HeldScore?> AskAsync(ModelHead head, int round, ReadOnlySequence<byte> model, TimeSpan wait, CancellationToken cancellationToken)
+    public async Task<HeldScore?> AskAsync(
+        ModelHead head,
+        int round,
+        ReadOnlySequence<byte> model,
+        TimeSpan wait,
+        CancellationToken cancellationToken
+    )
     {
         List<WorkerId> asked;
         lock (_gate)
@@ -70,7 +84,13 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
         }
 
         using var until = new Deadline(wait, context.Time, cancellationToken);
-        var message = new Message { Kind = MessageKind.Model, Round = round, Head = FederatedJson.Write(head with { ScoreOnly = true }, FederatedJson.Default.ModelHead), Body = model };
+        var message = new Message
+        {
+            Kind = MessageKind.Model,
+            Round = round,
+            Head = FederatedJson.Write(head with { ScoreOnly = true }, FederatedJson.Default.ModelHead),
+            Body = model,
+        };
         var begun = Begin(head.Run, round, asked);
         await using var sends = new BackgroundSends(channel, context.Time, context.Logger, until.Token);
         asked.ForEach(worker => sends.Send(worker, () => message, () => channel.Peers.Any(peer => peer.Worker == worker)));

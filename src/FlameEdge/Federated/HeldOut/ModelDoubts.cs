@@ -32,7 +32,8 @@ internal static class ModelDoubts
             return [ofPlan ?? (HeldScores.IsSecret(context.Job) && !context.HasAllData ? OnlyOnDevices : NoneArrived)];
         }
 
-        var mayBeSamples = context.Description is { Window: null, Shape: null }
+        var mayBeSamples =
+            context.Description is { Window: null, Shape: null }
             && context.Job.Datasets.Values.All(static dataset => dataset.Source is null or { Format: "csv" });
         var ofScores = Of(last.EvaluationRows, last.Matrix, last.Numbers, context.Data, mayBeSamples);
         return ofPlan is null ? ofScores : [ofPlan, .. ofScores];
@@ -45,7 +46,12 @@ internal static class ModelDoubts
     /// <param name="data">What was learned from, if that is known.</param>
     /// <param name="mayBeSamples">True if windows could be made of the rows.</param>
     public static IReadOnlyList<string> Of(
-        int? rows, ConfusionMatrix? matrix, IReadOnlyList<NumberScore>? numbers, DescribedData? data = null, bool mayBeSamples = false)
+        int? rows,
+        ConfusionMatrix? matrix,
+        IReadOnlyList<NumberScore>? numbers,
+        DescribedData? data = null,
+        bool mayBeSamples = false
+    )
     {
         List<string?> doubts = [.. (numbers ?? []).Select(static number => number.Doubt)];
         if (rows < LeastRows)

@@ -17,7 +17,8 @@ internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> ex
     public Task Whole => _whole.Task;
 
     /// <summary>The sum so far; null of none. Losses are added in the order of names, so that the order of arrival changes no digit.</summary>
-    public HeldScore? Sum => _sum is null ? null : _sum with { Loss = HeldScore.Finite(_losses.Values.Aggregate((total, loss) => total + loss)) };
+    public HeldScore? Sum =>
+        _sum is null ? null : _sum with { Loss = HeldScore.Finite(_losses.Values.Aggregate((total, loss) => total + loss)) };
 
     /// <summary>Adds a worker's score, unless it is of another model.</summary>
     public void Add(WorkerId worker, int scored, HeldScore score)

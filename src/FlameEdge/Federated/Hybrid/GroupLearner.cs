@@ -26,8 +26,8 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     private GroupLearner(RoleContext context, LocalTraining training, GroupUplink uplink)
     {
         _context = context;
-_training = training;
-_uplink = uplink;
+        _training = training;
+        _uplink = uplink;
         _values = new ParameterSet(training.Layout);
     }
 
@@ -41,8 +41,11 @@ _uplink = uplink;
     public bool CanTrain => _holding is { Part: null };
 
     /// <inheritdoc/>
-    public TimeSpan Deadline => _holding is null ? _context.Job.Rounds.Deadline
-        : TimeSpan.FromSeconds(Math.Clamp(_holding.Terms.RemainingSeconds, 0, _context.Job.Rounds.Deadline.TotalSeconds)) * ShareOfDeadline;
+    public TimeSpan Deadline =>
+        _holding is null
+            ? _context.Job.Rounds.Deadline
+            : TimeSpan.FromSeconds(Math.Clamp(_holding.Terms.RemainingSeconds, 0, _context.Job.Rounds.Deadline.TotalSeconds))
+                * ShareOfDeadline;
 
     /// <inheritdoc/>
     public bool IsLed => _uplink.IsJoined;
@@ -66,7 +69,8 @@ _uplink = uplink;
     }
 
     /// <inheritdoc/>
-    public Task<RingChange> TrainAsync(CancellationToken cancellationToken) => _training.TrainAsync(_values, _holding!.Round, cancellationToken); // not null: it can train.
+    public Task<RingChange> TrainAsync(CancellationToken cancellationToken) =>
+        _training.TrainAsync(_values, _holding!.Round, cancellationToken); // not null: it can train.
 
     /// <inheritdoc/>
     public ReadOnlySequence<byte> Snapshot() => _holding is null ? default : GroupSnapshot.Write(_holding, _values);
@@ -117,7 +121,15 @@ _uplink = uplink;
     public async Task<(string Hash, byte[] Body)> AgreeAsync(RingOutcome outcome, CancellationToken cancellationToken)
     {
         var terms = _holding!.Terms; // not null: the sum is of changes of its model.
-        var head = new UpdateHead { Run = terms.Run, Base = terms.Base, Ticket = terms.Ticket, Samples = outcome.Attempt.Total, Loss = outcome.Loss, HasReport = true };
+        var head = new UpdateHead
+        {
+            Run = terms.Run,
+            Base = terms.Base,
+            Ticket = terms.Ticket,
+            Samples = outcome.Attempt.Total,
+            Loss = outcome.Loss,
+            HasReport = true,
+        };
         var part = new GroupPart(head, [.. outcome.Verdicts]);
         await DoneAsync(outcome, part, cancellationToken);
         return (Standing.Base, FederatedJson.Write(part, HybridJson.Default.GroupPart));
@@ -128,16 +140,25 @@ _uplink = uplink;
     {
         var part = FederatedJson.Read(body.ToArray(), HybridJson.Default.GroupPart);
         var terms = _holding!.Terms; // not null: the sum is of changes of its model.
-        if (hash != outcome.Attempt.Hash() || part.Head.Run != terms.Run || part.Head.Base != terms.Base || part.Head.Ticket != terms.Ticket || part.Head.Samples != outcome.Attempt.Total)
+        if (
+            hash != outcome.Attempt.Hash()
+            || part.Head.Run != terms.Run
+            || part.Head.Base != terms.Base
+            || part.Head.Ticket != terms.Ticket
+            || part.Head.Samples != outcome.Attempt.Total
+        )
         {
-            throw new PayloadException($"{outcome.Attempt.Coordinator} makes another part of round {_holding.Round} of the sum than {_context.Worker.Id}");
+            throw new PayloadException(
+                $"{outcome.Attempt.Coordinator} makes another part of round {_holding.Round} of the sum than {_context.Worker.Id}"
+            );
         }
 
         await DoneAsync(outcome, part, cancellationToken);
     }
 
     /// <summary>Leaves the channel above.</summary>
-    public Task LeaveAsync(CancellationToken cancellationToken) => _uplink.IsJoined ? _uplink.LeaveAsync(cancellationToken) : Task.CompletedTask;
+    public Task LeaveAsync(CancellationToken cancellationToken) =>
+        _uplink.IsJoined ? _uplink.LeaveAsync(cancellationToken) : Task.CompletedTask;
 
     public async ValueTask DisposeAsync()
     {
@@ -154,28 +175,58 @@ _uplink = uplink;
 
         var terms = request.Head with { Against = null };
         var name = $"{request.Round}.{terms.Ticket}.{terms.Base}";
-        await StandAsync(new() { Standing = new(terms.Run, Standing.Round + 1, name), Round = request.Round, Terms = terms }, model, cancellationToken);
+        await StandAsync(
+            new()
+            {
+                Standing = new(terms.Run, Standing.Round + 1, name),
+                Round = request.Round,
+                Terms = terms,
+            },
+            model,
+            cancellationToken
+        );
         CrashPoint.Reach("group-model");
     }
 
-    private Task DoneAsync(RingOutcome outcome, GroupPart part, CancellationToken cancellationToken) => StandAsync(
-        _holding! with { Standing = Standing with { Round = outcome.Round, Base = outcome.Attempt.Hash() }, Part = part.Head, Report = part.Report }, // not null: it was summed.
-        new ParameterSet(_training.Layout, outcome.Attempt.Mean.ToArray()),
-        cancellationToken);
+    private Task DoneAsync(RingOutcome outcome, GroupPart part, CancellationToken cancellationToken) =>
+        StandAsync(
+            _holding! with
+            {
+                Standing = Standing with { Round = outcome.Round, Base = outcome.Attempt.Hash() },
+                Part = part.Head,
+                Report = part.Report,
+            }, // not null: it was summed.
+            new ParameterSet(_training.Layout, outcome.Attempt.Mean.ToArray()),
+            cancellationToken
+        );
 
     // A model is had again from any member, or from above; what a group has come to must outlive its members.
     private async Task StandAsync(GroupMemberState next, ParameterSet of, CancellationToken cancellationToken)
     {
         if (next.Part is not null)
         {
-            next = next with { Blob = await _context.State.BlobsOf(_context.Worker.Id).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, of), cancellationToken) };
+            next = next with
+            {
+                Blob = await _context
+                    .State.BlobsOf(_context.Worker.Id)
+                    .PutAsync(ModelWriter.Encode(UpdateCodec.Plain, of), cancellationToken),
+            };
             CrashPoint.Reach("group-stored");
-            await _context.State.CommitAsync([new StateChange(GroupMemberState.Collection, _context.Worker.Id.Value, FederatedJson.Write(next, HybridJson.Default.GroupMemberState))], cancellationToken);
+            await _context.State.CommitAsync(
+                [
+                    new StateChange(
+                        GroupMemberState.Collection,
+                        _context.Worker.Id.Value,
+                        FederatedJson.Write(next, HybridJson.Default.GroupMemberState)
+                    ),
+                ],
+                cancellationToken
+            );
             await BlobSweep.RunAsync(_context.State, _context.Worker.Id, cancellationToken);
         }
 
         _holding = next;
-_values = of;
+        _values = of;
     }
 
     private async Task ResumeAsync(CancellationToken cancellationToken)
@@ -186,7 +237,9 @@ _values = of;
         }
 
         var kept = FederatedJson.Read(json, HybridJson.Default.GroupMemberState);
-        using var content = kept.Blob is { } blob ? await _context.State.BlobsOf(_context.Worker.Id).OpenAsync(blob, cancellationToken) : null;
+        using var content = kept.Blob is { } blob
+            ? await _context.State.BlobsOf(_context.Worker.Id).OpenAsync(blob, cancellationToken)
+            : null;
         if (content is not null)
         {
             UpdateCodec.Plain.Decode(content.Bytes, _training.Layout, _values.Values);

@@ -29,14 +29,21 @@ internal sealed record GroupMemberState
     public string? Blob { get; init; }
 
     /// <summary>True for what answers this request.</summary>
-    public bool Answers(ModelRequest request) => Round == request.Round && Terms.Run == request.Head.Run && Terms.Base == request.Head.Base && Terms.Ticket == request.Head.Ticket;
+    public bool Answers(ModelRequest request) =>
+        Round == request.Round && Terms.Run == request.Head.Run && Terms.Base == request.Head.Base && Terms.Ticket == request.Head.Ticket;
 }
 
 /// <summary>What the leader tells with a whole sum.</summary>
 internal sealed record GroupPart(UpdateHead Head, List<WorkerVerdict> Report);
 
 /// <summary>JSON of a group's holdings, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectNullableAnnotations = true, RespectRequiredConstructorParameters = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true,
+    RespectRequiredConstructorParameters = true
+)]
 [JsonSerializable(typeof(GroupMemberState))]
 [JsonSerializable(typeof(GroupPart))]
 internal sealed partial class HybridJson : JsonSerializerContext;

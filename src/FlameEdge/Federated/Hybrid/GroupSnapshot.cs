@@ -42,8 +42,12 @@ internal static class GroupSnapshot
             throw new PayloadException(error.Message, error);
         }
 
-        var isWhole = holding.Part is { } part ? holding.Report is not null && part.Run == holding.Terms.Run && part.Base == holding.Terms.Base && part.Samples > 0 : values.ContentHash() == holding.Terms.Base;
-        return isWhole && float.IsFinite(ParameterMath.LargestMagnitude(values.Values)) ? (holding, values) : throw new PayloadException($"the received state is not its group's of round {holding.Round}");
+        var isWhole = holding.Part is { } part
+            ? holding.Report is not null && part.Run == holding.Terms.Run && part.Base == holding.Terms.Base && part.Samples > 0
+            : values.ContentHash() == holding.Terms.Base;
+        return isWhole && float.IsFinite(ParameterMath.LargestMagnitude(values.Values))
+            ? (holding, values)
+            : throw new PayloadException($"the received state is not its group's of round {holding.Round}");
     }
 
     private static int ReadLength(ReadOnlySequence<byte> snapshot)
@@ -52,7 +56,10 @@ internal static class GroupSnapshot
         if (snapshot.Length >= PrefixBytes)
         {
             snapshot.Slice(0, PrefixBytes).CopyTo(prefix);
-            if (BinaryPrimitives.ReadInt32LittleEndian(prefix) is > 0 and <= LargestHead and var length && length <= snapshot.Length - PrefixBytes)
+            if (
+                BinaryPrimitives.ReadInt32LittleEndian(prefix) is > 0 and <= LargestHead and var length
+                && length <= snapshot.Length - PrefixBytes
+            )
             {
                 return length;
             }

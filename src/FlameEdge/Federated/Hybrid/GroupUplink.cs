@@ -27,8 +27,10 @@ internal sealed partial class GroupUplink : IAsyncDisposable
     public GroupUplink(RoleContext context, IChannel channel)
     {
         _context = context;
-_channel = channel;
-        _feed = new ModelFeed(channel, context.Time, (_, round, verdict) => LogVerdict(context.Logger, context.Worker.Id.Value, round, verdict.Answer, verdict.Reason ?? string.Empty));
+        _channel = channel;
+        _feed = new ModelFeed(channel, context.Time, (_, round, verdict) =>
+            LogVerdict(context.Logger, context.Worker.Id.Value, round, verdict.Answer, verdict.Reason ?? string.Empty)
+        );
         _reader = new ModelReader(context.DownCodecOf(channel));
         _writer = new UpdateWriter(context.UpCodecOf(channel), context.State, context.Worker.Id);
         _sender = new UpdateSender(context, channel);
@@ -68,7 +70,8 @@ _channel = channel;
             _context.Time,
             _channel.LeaveAsync,
             cause => _context.Observer.Say(_context.Worker.Id, $"could not tell the aggregator that it leaves: {cause}"),
-            cancellationToken);
+            cancellationToken
+        );
     }
 
     /// <summary>The model the group is asked to work on as of now; null while nobody asks, or its answer is on its way.</summary>
@@ -135,7 +138,16 @@ _channel = channel;
             // What a codec leaves out takes the place of what it is given.
             var (entry, body) = await _writer.KeepAsync(asked.Round, head, mean.Clone(), report, cancellationToken);
             CrashPoint.Reach("group-kept");
-            var isSent = await _sender.SendAsync(asked.From, asked.Round, entry.Head, body, entry.Report, Task.CompletedTask, _feed.Superseded, cancellationToken);
+            var isSent = await _sender.SendAsync(
+                asked.From,
+                asked.Round,
+                entry.Head,
+                body,
+                entry.Report,
+                Task.CompletedTask,
+                _feed.Superseded,
+                cancellationToken
+            );
             CrashPoint.Reach("group-sent");
             return isSent;
         }

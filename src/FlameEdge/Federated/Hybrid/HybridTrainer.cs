@@ -40,7 +40,9 @@ public sealed class HybridTrainer(RoleContext context) : IRole
     {
         if (context.Replay is not null)
         {
-            throw new TopologyException("a job with rings cannot be replayed: their sums are rounded in the order of the members. Run it without --replay");
+            throw new TopologyException(
+                "a job with rings cannot be replayed: their sums are rounded in the order of the members. Run it without --replay"
+            );
         }
 
         _learner = await GroupLearner.OpenAsync(context, context.ChannelOf(FunctionTags.Fetch), cancellationToken);

@@ -36,7 +36,13 @@ public sealed class AgreementKey : IDisposable
         using var other = Import(otherPublic, isPrivate: false);
         using var otherKey = other.PublicKey;
         var secret = _pair.DeriveRawSecretAgreement(otherKey);
-        var key = HKDF.DeriveKey(HashAlgorithmName.SHA256, secret, MaskStream.KeyBytes, Encoding.UTF8.GetBytes(context), Encoding.UTF8.GetBytes(purpose));
+        var key = HKDF.DeriveKey(
+            HashAlgorithmName.SHA256,
+            secret,
+            MaskStream.KeyBytes,
+            Encoding.UTF8.GetBytes(context),
+            Encoding.UTF8.GetBytes(purpose)
+        );
         CryptographicOperations.ZeroMemory(secret);
         return key;
     }
@@ -59,7 +65,10 @@ public sealed class AgreementKey : IDisposable
                 pair.ImportSubjectPublicKeyInfo(bytes, out read);
             }
 
-            if (read == bytes.Length && pair.ExportParameters(includePrivateParameters: false).Curve.Oid.Value == ECCurve.NamedCurves.nistP256.Oid.Value)
+            if (
+                read == bytes.Length
+                && pair.ExportParameters(includePrivateParameters: false).Curve.Oid.Value == ECCurve.NamedCurves.nistP256.Oid.Value
+            )
             {
                 return pair;
             }

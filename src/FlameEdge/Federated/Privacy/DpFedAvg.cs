@@ -21,7 +21,7 @@ public sealed class DpFedAvg
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(clip);
         ArgumentOutOfRangeException.ThrowIfNegative(noiseMultiplier);
         ClipNorm = clip;
-NoiseMultiplier = noiseMultiplier;
+        NoiseMultiplier = noiseMultiplier;
     }
 
     /// <summary>S.</summary>

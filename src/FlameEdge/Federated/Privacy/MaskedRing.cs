@@ -19,7 +19,7 @@ public sealed class MaskedRing
         }
 
         ModulusBits = modulusBits;
-FractionBits = fractionBits;
+        FractionBits = fractionBits;
     }
 
     /// <summary>32 or 64.</summary>
@@ -50,7 +50,10 @@ FractionBits = fractionBits;
         var limit = LargestValue(clients);
         if (!(Parameters.ParameterMath.LargestMagnitude(values) <= limit))
         {
-            throw new ArgumentException($"a value is not finite or beyond ±{limit:G4}, the largest that {clients} clients can add with {FractionBits} fraction bits; clip it, or use fewer bits", nameof(values));
+            throw new ArgumentException(
+                $"a value is not finite or beyond ±{limit:G4}, the largest that {clients} clients can add with {FractionBits} fraction bits; clip it, or use fewer bits",
+                nameof(values)
+            );
         }
 
         for (var i = 0; i < values.Length; i++)

@@ -26,7 +26,9 @@ public sealed class PrivacyBudget
     public static double? SamplingRateOf(JobSpec job)
     {
         ArgumentNullException.ThrowIfNull(job);
-        return job.Privacy is { Kind: PrivacySpec.Server } ? job.Graph.Channels.FirstOrDefault(channel => channel.Selector.Kind == SelectorSpec.Poisson)?.Selector.Rate : null;
+        return job.Privacy is { Kind: PrivacySpec.Server }
+            ? job.Graph.Channels.FirstOrDefault(channel => channel.Selector.Kind == SelectorSpec.Poisson)?.Selector.Rate
+            : null;
     }
 
     /// <summary>Releases the budget allows.</summary>
@@ -36,7 +38,8 @@ public sealed class PrivacyBudget
     public double EpsilonOf(long releases) => _accountant.Epsilon(releases, _spec.Delta).Epsilon;
 
     /// <summary>Releases of these rounds.</summary>
-    public int ReleasesOf(IEnumerable<RoundResult> rounds) => rounds.Count(round => _spec.Kind == PrivacySpec.Client || round.Outcome == RoundOutcome.Completed);
+    public int ReleasesOf(IEnumerable<RoundResult> rounds) =>
+        rounds.Count(round => _spec.Kind == PrivacySpec.Client || round.Outcome == RoundOutcome.Completed);
 
     /// <summary>True where a further round would spend more than is allowed.</summary>
     public bool IsSpent(IEnumerable<RoundResult> rounds) => LargestReleases < long.MaxValue && ReleasesOf(rounds) >= LargestReleases;

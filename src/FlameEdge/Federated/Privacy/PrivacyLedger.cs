@@ -14,7 +14,9 @@ internal sealed class PrivacyLedger(IStateStore state, WorkerId owner, PrivacyBu
     /// <returns>False where the budget does not allow it; then nothing may be released.</returns>
     public async Task<bool> TrySpendAsync(string release, CancellationToken cancellationToken)
     {
-        var spent = await state.ReadAsync(Collection, owner.Value, cancellationToken) is { } json ? FederatedJson.Read(json, PrivacyJson.Default.PrivacySpent) : new PrivacySpent(0, "");
+        var spent = await state.ReadAsync(Collection, owner.Value, cancellationToken) is { } json
+            ? FederatedJson.Read(json, PrivacyJson.Default.PrivacySpent)
+            : new PrivacySpent(0, "");
         if (spent.Last == release)
         {
             return true;
@@ -25,7 +27,16 @@ internal sealed class PrivacyLedger(IStateStore state, WorkerId owner, PrivacyBu
             return false;
         }
 
-        await state.CommitAsync([new StateChange(Collection, owner.Value, FederatedJson.Write(new PrivacySpent(spent.Releases + 1, release), PrivacyJson.Default.PrivacySpent))], cancellationToken);
+        await state.CommitAsync(
+            [
+                new StateChange(
+                    Collection,
+                    owner.Value,
+                    FederatedJson.Write(new PrivacySpent(spent.Releases + 1, release), PrivacyJson.Default.PrivacySpent)
+                ),
+            ],
+            cancellationToken
+        );
         CrashPoint.Reach("privacy-spent");
         return true;
     }

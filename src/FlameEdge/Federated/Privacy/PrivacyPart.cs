@@ -8,7 +8,8 @@ namespace FlameEdge.Federated.Privacy;
 internal sealed class PrivacyPart(RoleContext context, PrivacySpec spec) : TrainerPart
 {
     private readonly UpdateGuard _guard = new(spec);
-    private readonly PrivacyLedger? _ledger = spec.Kind == PrivacySpec.Client ? new(context.State, context.Worker.Id, new PrivacyBudget(spec)) : null;
+    private readonly PrivacyLedger? _ledger =
+        spec.Kind == PrivacySpec.Client ? new(context.State, context.Worker.Id, new PrivacyBudget(spec)) : null;
 
     /// <summary>The part of a job with privacy; null in another.</summary>
     public static PrivacyPart? For(RoleContext context) => context.Job.Privacy is { } spec ? new(context, spec) : null;

@@ -25,7 +25,18 @@ public sealed class RdpAccountant
 
     /// <summary>1.1 to 10.9 by tenths, 11 to 64 by ones, and some up to 1024.</summary>
     public static IReadOnlyList<double> DefaultOrders { get; } =
-        [.. Enumerable.Range(11, 99).Select(tenths => tenths / 10.0), .. Enumerable.Range(11, 54).Select(order => (double)order), 80, 96, 128, 192, 256, 384, 512, 1024];
+    [
+        .. Enumerable.Range(11, 99).Select(tenths => tenths / 10.0),
+        .. Enumerable.Range(11, 54).Select(order => (double)order),
+        80,
+        96,
+        128,
+        192,
+        256,
+        384,
+        512,
+        1024,
+    ];
 
     /// <summary>The Rényi divergence of order α of one step: ln A / (α − 1); below a noise of 0.05 that of q = 1, which is not less.</summary>
     /// <exception cref="ArgumentOutOfRangeException">q is not in [0, 1], σ not above 0, or α not above 1.</exception>
@@ -73,14 +84,15 @@ public sealed class RdpAccountant
         for (var i = 0; i < _orders.Length; i++)
         {
             var order = _orders[i];
-var divergence = steps * _perStep[i];
-            var epsilon = conversion == RdpConversion.Classic
-                ? divergence - (Math.Log(delta) / (order - 1))
-                : divergence + Math.Log((order - 1) / order) - ((Math.Log(delta) + Math.Log(order)) / (order - 1));
+            var divergence = steps * _perStep[i];
+            var epsilon =
+                conversion == RdpConversion.Classic
+                    ? divergence - (Math.Log(delta) / (order - 1))
+                    : divergence + Math.Log((order - 1) / order) - ((Math.Log(delta) + Math.Log(order)) / (order - 1));
             if (epsilon < best.Epsilon)
-{
-best = (epsilon, order);
-}
+            {
+                best = (epsilon, order);
+            }
         }
 
         // Nothing was released: nothing is spent, whatever the conversion's slack.
@@ -95,7 +107,7 @@ best = (epsilon, order);
     {
         ArgumentOutOfRangeException.ThrowIfNegative(epsilon);
         var fits = 0L;
-var fails = 1L;
+        var fails = 1L;
         while (Epsilon(fails, delta, conversion).Epsilon <= epsilon)
         {
             if (fails >= long.MaxValue / 4)
@@ -104,7 +116,7 @@ var fails = 1L;
             }
 
             fits = fails;
-fails = fails * 2;
+            fails = fails * 2;
         }
 
         while (fails - fits > 1)

@@ -17,10 +17,10 @@ internal static class SampledGaussian
         // The integrand's nearest singularities lie πσ² off the real line, and its Gaussians are σ wide: with this step the rule's error is below 1e-16.
         var step = Math.Min(sigma / 6, sigma * sigma / 2.2);
         var from = -Tails * sigma;
-var to = order + (Tails * sigma);
+        var to = order + (Tails * sigma);
         var count = (int)Math.Ceiling((to - from) / step);
         var largest = double.NegativeInfinity;
-var sum = 0.0;
+        var sum = 0.0;
         for (var i = 0; i <= count; i++)
         {
             var z = from + (i * step);
@@ -28,7 +28,7 @@ var sum = 0.0;
             if (log > largest)
             {
                 sum = (sum * Math.Exp(largest - log)) + 1;
-largest = log;
+                largest = log;
             }
             else if (log > double.NegativeInfinity)
             {
@@ -65,7 +65,7 @@ largest = log;
     private static double Series(double x, double order)
     {
         var term = order * x;
-var sum = 0.0;
+        var sum = 0.0;
         for (var k = 2; k < 60; k++)
         {
             term *= (order - k + 1) / k * x;
@@ -83,7 +83,9 @@ var sum = 0.0;
     private static double LogOnePlus(double x)
     {
         var one = 1 + x;
-        return one == 1 ? x : Math.Abs(x) > 0.5 ? Math.Log(one) : Math.Log(one) * x / (one - 1);
+        return one == 1 ? x
+            : Math.Abs(x) > 0.5 ? Math.Log(one)
+            : Math.Log(one) * x / (one - 1);
     }
 
     private static double ExpMinusOne(double x) => Math.Abs(x) > 1 ? Math.Exp(x) - 1 : Math.Tanh(x / 2) * (Math.Exp(x) + 1);

@@ -19,14 +19,19 @@ internal static class SealedShares
     public static byte[] Seal(MemberShares shares, byte[] key)
     {
         var seed = shares.Seed.Values;
-var secret = shares.Key.Values;
+        var secret = shares.Key.Values;
         var plain = new byte[LengthBytes + seed.Length + secret.Length];
         BinaryPrimitives.WriteInt32LittleEndian(plain, seed.Length);
         seed.CopyTo(plain.AsSpan(LengthBytes));
         secret.CopyTo(plain.AsSpan(LengthBytes + seed.Length));
         var content = new byte[plain.Length + TagBytes];
         using var cipher = new AesGcm(key, TagBytes);
-        cipher.Encrypt(stackalloc byte[AesGcm.NonceByteSizes.MaxSize], plain, content.AsSpan(0, plain.Length), content.AsSpan(plain.Length));
+        cipher.Encrypt(
+            stackalloc byte[AesGcm.NonceByteSizes.MaxSize],
+            plain,
+            content.AsSpan(0, plain.Length),
+            content.AsSpan(plain.Length)
+        );
         CryptographicOperations.ZeroMemory(plain);
         return content;
     }
@@ -56,6 +61,9 @@ var secret = shares.Key.Values;
             throw new PayloadException($"a share of {length} bytes does not fit what was sealed");
         }
 
-        return new MemberShares(new SecretShare(index, plain[LengthBytes..(LengthBytes + length)]), new SecretShare(index, plain[(LengthBytes + length)..]));
+        return new MemberShares(
+            new SecretShare(index, plain[LengthBytes..(LengthBytes + length)]),
+            new SecretShare(index, plain[(LengthBytes + length)..])
+        );
     }
 }

@@ -53,7 +53,10 @@ public static class SecretShares
         }
 
         SecretShare[] used = [.. shares.Take(threshold)];
-        if (used.Any(share => share.Index == 0 || share.Values.Length != used[0].Values.Length) || used.DistinctBy(share => share.Index).Count() < used.Length)
+        if (
+            used.Any(share => share.Index == 0 || share.Values.Length != used[0].Values.Length)
+            || used.DistinctBy(share => share.Index).Count() < used.Length
+        )
         {
             throw new PayloadException("shares have an index of 0, the same index twice, or unequal lengths");
         }
@@ -91,7 +94,8 @@ public static class SecretShares
     // Modulo x⁸ + x⁴ + x³ + x + 1, without tables or branches on the data: secrets must not show in timing.
     private static byte Multiply(byte a, byte b)
     {
-        int left = a, product = 0;
+        int left = a,
+            product = 0;
         for (var bit = 0; bit < 8; bit++)
         {
             product ^= left & -((b >> bit) & 1);
@@ -109,9 +113,9 @@ public static class SecretShares
         {
             result = Multiply(result, result);
             if (((254 >> (7 - bit)) & 1) == 1)
-{
-result = Multiply(result, a);
-}
+            {
+                result = Multiply(result, a);
+            }
         }
 
         return result;

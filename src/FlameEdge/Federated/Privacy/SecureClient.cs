@@ -34,9 +34,9 @@ public sealed class SecureClient : IDisposable
         ArgumentOutOfRangeException.ThrowIfZero(index);
         ArgumentOutOfRangeException.ThrowIfLessThan(threshold, 2);
         _index = index;
-_ring = ring;
-_threshold = threshold;
-_context = context;
+        _ring = ring;
+        _threshold = threshold;
+        _context = context;
         Member = new SecureMember(index, _maskKey.Public(), _shareKey.Public());
     }
 
@@ -47,10 +47,16 @@ _context = context;
     /// <exception cref="PayloadException">There are fewer members than the threshold, an index or key occurs twice, this one is not among them, or a key is none.</exception>
     public IReadOnlyDictionary<byte, byte[]> Share(IReadOnlyCollection<SecureMember> members)
     {
-        if (members.Count < _threshold || members.DistinctBy(member => member.Index).Count() < members.Count || members.DistinctBy(member => Convert.ToHexString(member.MaskKey)).Count() < members.Count
-            || !members.Any(member => member.Index == _index && member.MaskKey.AsSpan().SequenceEqual(Member.MaskKey)))
+        if (
+            members.Count < _threshold
+            || members.DistinctBy(member => member.Index).Count() < members.Count
+            || members.DistinctBy(member => Convert.ToHexString(member.MaskKey)).Count() < members.Count
+            || !members.Any(member => member.Index == _index && member.MaskKey.AsSpan().SequenceEqual(Member.MaskKey))
+        )
         {
-            throw new PayloadException($"a secure sum needs {_threshold} members or more, each once, and member {_index} with its own key among them");
+            throw new PayloadException(
+                $"a secure sum needs {_threshold} members or more, each once, and member {_index} with its own key among them"
+            );
         }
 
         var last = members.Max(member => member.Index);
@@ -67,7 +73,10 @@ _context = context;
             }
             else
             {
-                sealedShares[member.Index] = SealedShares.Seal(shares, _shareKey.Agree(member.ShareKey, _context, SealedShares.Purpose(_index, member.Index)));
+                sealedShares[member.Index] = SealedShares.Seal(
+                    shares,
+                    _shareKey.Agree(member.ShareKey, _context, SealedShares.Purpose(_index, member.Index))
+                );
             }
         }
 
@@ -83,7 +92,11 @@ _context = context;
             throw new PayloadException($"shares came from {from}, which is no other member");
         }
 
-        _shares[from] = SealedShares.Open(sealedShares, _index, _shareKey.Agree(member.ShareKey, _context, SealedShares.Purpose(from, _index)));
+        _shares[from] = SealedShares.Open(
+            sealedShares,
+            _index,
+            _shareKey.Agree(member.ShareKey, _context, SealedShares.Purpose(from, _index))
+        );
     }
 
     /// <summary>The masked update: what travels. Masks are those with every member whose shares arrived, as the server then lists them.</summary>
@@ -93,13 +106,17 @@ _context = context;
     /// <exception cref="PayloadException">Too few, or shares of one of them never came.</exception>
     public ulong[] Mask(ReadOnlySpan<float> values, IReadOnlyCollection<byte> partners)
     {
-        if (partners.Distinct().Count() < _threshold || !partners.Contains(_index) || partners.Any(partner => !_shares.ContainsKey(partner)))
+        if (
+            partners.Distinct().Count() < _threshold
+            || !partners.Contains(_index)
+            || partners.Any(partner => !_shares.ContainsKey(partner))
+        )
         {
             throw new PayloadException($"member {_index} cannot mask: fewer than {_threshold} partners, or without shares of one of them");
         }
 
         var masked = new ulong[values.Length];
-var mask = new ulong[values.Length];
+        var mask = new ulong[values.Length];
         _ring.Encode(values, partners.Count, masked);
         MaskStream.Fill(_seed, mask);
         _ring.Add(mask, masked);
@@ -116,13 +133,24 @@ var mask = new ulong[values.Length];
     /// <exception cref="PayloadException">Asked a second time, for fewer than the threshold, or for both secrets of one member: an honest server does none of it.</exception>
     public SecureReveal Reveal(IReadOnlyCollection<byte> counted, IReadOnlyCollection<byte> dropped)
     {
-        if (_revealed || counted.Distinct().Count() < _threshold || counted.Intersect(dropped).Any() || counted.Concat(dropped).Any(index => !_shares.ContainsKey(index)) || dropped.Contains(_index))
+        if (
+            _revealed
+            || counted.Distinct().Count() < _threshold
+            || counted.Intersect(dropped).Any()
+            || counted.Concat(dropped).Any(index => !_shares.ContainsKey(index))
+            || dropped.Contains(_index)
+        )
         {
-            throw new PayloadException($"member {_index} refuses to reveal: asked twice, below the threshold, or for both secrets of one member");
+            throw new PayloadException(
+                $"member {_index} refuses to reveal: asked twice, below the threshold, or for both secrets of one member"
+            );
         }
 
         _revealed = true;
-        return new SecureReveal(counted.ToDictionary(index => index, index => _shares[index].Seed), dropped.ToDictionary(index => index, index => _shares[index].Key));
+        return new SecureReveal(
+            counted.ToDictionary(index => index, index => _shares[index].Seed),
+            dropped.ToDictionary(index => index, index => _shares[index].Key)
+        );
     }
 
     /// <summary>The key of the mask of two members; either side computes the same.</summary>

@@ -25,9 +25,9 @@ public sealed class SecureSum
     public SecureSum(MaskedRing ring, int length, IEnumerable<SecureMember> partners, int threshold, string context)
     {
         _ring = ring;
-_sum = new ulong[length];
-_threshold = threshold;
-_context = context;
+        _sum = new ulong[length];
+        _threshold = threshold;
+        _context = context;
         _partners = partners.ToDictionary(member => member.Index);
     }
 
@@ -43,7 +43,9 @@ _context = context;
     {
         if (!_partners.ContainsKey(index) || masked.Length != _sum.Length || !_counted.Add(index))
         {
-            throw new PayloadException($"a masked update of {masked.Length} values from member {index}: no partner, counted already, or not of {_sum.Length} values");
+            throw new PayloadException(
+                $"a masked update of {masked.Length} values from member {index}: no partner, counted already, or not of {_sum.Length} values"
+            );
         }
 
         _ring.Add(masked, _sum);
@@ -55,7 +57,7 @@ _context = context;
     public double[] Finish(IReadOnlyDictionary<byte, SecureReveal> reveals)
     {
         var sum = _sum.ToArray();
-var mask = new ulong[_sum.Length];
+        var mask = new ulong[_sum.Length];
         foreach (var index in _counted)
         {
             MaskStream.Fill(Secret(reveals, reveal => reveal.Seeds, index, MaskStream.KeyBytes), mask);
@@ -67,7 +69,9 @@ var mask = new ulong[_sum.Length];
             using var key = AgreementKey.Recover(Secret(reveals, reveal => reveal.Keys, index, null));
             if (!key.Public().AsSpan().SequenceEqual(_partners[index].MaskKey))
             {
-                throw new PayloadException($"the shares of member {index} give another key than it announced: a member revealed a false share");
+                throw new PayloadException(
+                    $"the shares of member {index} give another key than it announced: a member revealed a false share"
+                );
             }
 
             foreach (var partner in _counted)
@@ -83,7 +87,12 @@ var mask = new ulong[_sum.Length];
         return values;
     }
 
-    private byte[] Secret(IReadOnlyDictionary<byte, SecureReveal> reveals, Func<SecureReveal, IReadOnlyDictionary<byte, SecretShare>> kind, byte index, int? length)
+    private byte[] Secret(
+        IReadOnlyDictionary<byte, SecureReveal> reveals,
+        Func<SecureReveal, IReadOnlyDictionary<byte, SecretShare>> kind,
+        byte index,
+        int? length
+    )
     {
         var shares = new List<SecretShare>();
         foreach (var (member, reveal) in reveals)
@@ -95,6 +104,8 @@ var mask = new ulong[_sum.Length];
         }
 
         var secret = SecretShares.Combine(shares, _threshold);
-        return length is null || secret.Length == length ? secret : throw new PayloadException($"the shares of member {index} give {secret.Length} bytes, not {length}");
+        return length is null || secret.Length == length
+            ? secret
+            : throw new PayloadException($"the shares of member {index} give {secret.Length} bytes, not {length}");
     }
 }

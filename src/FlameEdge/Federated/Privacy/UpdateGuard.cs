@@ -43,9 +43,9 @@ internal sealed class UpdateGuard(PrivacySpec? spec)
         }
 
         if (_taken?.Length != layout.Length)
-{
-_taken = new float[layout.Length];
-}
+        {
+            _taken = new float[layout.Length];
+        }
 
         codec.Decode(body, layout, _taken);
         if (float.IsFinite(ParameterMath.LargestMagnitude(_taken)))
@@ -69,9 +69,9 @@ _taken = new float[layout.Length];
     private double[] Normals(int count)
     {
         if (_normals?.Length != count)
-{
-_normals = new double[count];
-}
+        {
+            _normals = new double[count];
+        }
 
         SecretNormals.Fill(_normals);
         return _normals;

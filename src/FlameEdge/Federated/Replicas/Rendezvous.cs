@@ -23,7 +23,7 @@ internal static class Rendezvous
             if (best is not { } leader || weight > most || (weight == most && string.CompareOrdinal(replica.Value, leader.Value) < 0))
             {
                 best = replica;
-most = weight;
+                most = weight;
             }
         }
 

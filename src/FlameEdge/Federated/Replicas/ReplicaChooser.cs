@@ -157,7 +157,10 @@ internal sealed class ReplicaChooser : AggregatorChoice
             }
 
             // One that has just started may not be ready yet; it says when it is.
-            _with = Rendezvous.Of(_context.Worker.Id, present.Where(peer => peer.Card.Replica?.With == peer.Worker.Value).Select(peer => peer.Worker)) ?? _with;
+            _with = Rendezvous.Of(
+                _context.Worker.Id,
+                present.Where(peer => peer.Card.Replica?.With == peer.Worker.Value).Select(peer => peer.Worker)
+            ) ?? _with;
         }
     }
 
@@ -167,10 +170,17 @@ internal sealed class ReplicaChooser : AggregatorChoice
         lock (_gate)
         {
             // A lost replica that comes back must see that the update has moved, or it would wait for it.
-            var isRebound = _card.Replica?.Given is { } shown && _given is { } last && shown.Run == last.Run && shown.Round == last.Round
+            var isRebound =
+                _card.Replica?.Given is { } shown
+                && _given is { } last
+                && shown.Run == last.Run
+                && shown.Round == last.Round
                 && shown.To != last.To;
             return _with is { } chosen && (_card.Replica?.With != chosen.Value || isRebound)
-                ? _card with { Replica = new(chosen.Value, _given) }
+                ? _card with
+                {
+                    Replica = new(chosen.Value, _given),
+                }
                 : null;
         }
     }

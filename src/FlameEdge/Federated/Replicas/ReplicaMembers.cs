@@ -21,10 +21,11 @@ internal sealed class ReplicaMembers : Participation
     private HashSet<(WorkerId Worker, long Incarnation)> _awaitedInVain = [];
     private (string Run, int Round, int Ticket, int Times) _behind;
 
-    private ReplicaMembers(RoleContext context, ChannelInbox inbox) {
-_context = context;
-_inbox = inbox;
-}
+    private ReplicaMembers(RoleContext context, ChannelInbox inbox)
+    {
+        _context = context;
+        _inbox = inbox;
+    }
 
     /// <inheritdoc/>
     public override bool SharesWorkers => true;
@@ -38,21 +39,36 @@ _inbox = inbox;
     public static ReplicaMembers? For(RoleContext context, ChannelInbox inbox)
     {
         var end = inbox.Source.Endpoint;
-        return context.FindChannel(FunctionTags.Coordinate) is null && (context.LatestPlan?.Invoke() ?? context.Plan).Members(end.Channel, end.Group, end.Role).Count > 1 ? new(context, inbox) : null;
+        return
+            context.FindChannel(FunctionTags.Coordinate) is null
+            && (context.LatestPlan?.Invoke() ?? context.Plan).Members(end.Channel, end.Group, end.Role).Count > 1
+            ? new(context, inbox)
+            : null;
     }
 
     /// <summary>Shows trainers that it takes them: it is ready. Those of a replica that was away come back only now.</summary>
-    public override Task OpenAsync(CancellationToken cancellationToken) => _inbox.Source.JoinAsync(new PeerCard(0) { Replica = new(Self.Value) }, cancellationToken);
+    public override Task OpenAsync(CancellationToken cancellationToken) =>
+        _inbox.Source.JoinAsync(new PeerCard(0) { Replica = new(Self.Value) }, cancellationToken);
 
     /// <inheritdoc/>
-    public override async Task<Participants> ChooseAsync(RoundTerms terms, CohortMembers members, OutgoingModel model, TimeSpan deadline, CancellationToken cancellationToken) =>
-        new(await MembersAsync(terms, members.All, members.Note, cancellationToken));
+    public override async Task<Participants> ChooseAsync(
+        RoundTerms terms,
+        CohortMembers members,
+        OutgoingModel model,
+        TimeSpan deadline,
+        CancellationToken cancellationToken
+    ) => new(await MembersAsync(terms, members.All, members.Note, cancellationToken));
 
     /// <summary>
     /// Its part as a round begins, which is empty where nobody chose it. Waits a moment for those who are there and have not chosen yet, or would choose this one and may not have heard of it:
     /// they are on their way, or at work with another.
     /// </summary>
-    public async Task<List<WorkerId>> MembersAsync(RoundTerms terms, IReadOnlyList<WorkerId> group, Action<ChannelEvent?> note, CancellationToken cancellationToken)
+    public async Task<List<WorkerId>> MembersAsync(
+        RoundTerms terms,
+        IReadOnlyList<WorkerId> group,
+        Action<ChannelEvent?> note,
+        CancellationToken cancellationToken
+    )
     {
         if (_context.Replay is not null)
         {
@@ -66,20 +82,28 @@ _inbox = inbox;
         do
         {
             // What came since the last round, for choices are among it; then, where somebody is lacking, what comes.
-            item = await _inbox.NextAsync(TimeSpan.Zero, cancellationToken) ?? await _inbox.NextAsync(WaitFor() - _context.Time.GetElapsedTime(start), cancellationToken);
+            item = await _inbox.NextAsync(TimeSpan.Zero, cancellationToken)
+                ?? await _inbox.NextAsync(WaitFor() - _context.Time.GetElapsedTime(start), cancellationToken);
 
             // Whatever it was, it will be asked for again: its sender keeps it.
             note(item);
             (item as IDisposable)?.Dispose();
-        }
-        while (item is not null);
+        } while (item is not null);
 
         // Nobody is waited for twice: who is long at work with another would hold up every round.
         _awaitedInVain = [.. Coming(terms).Select(peer => (peer.Worker, peer.Incarnation))];
         var chosen = _inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().ToHashSet();
-        return chosen.Contains(Self) ? [.. group.Where(worker => (_inbox.Present.TryGetValue(worker, out var peer) ? SeatOf(peer, terms) : Rendezvous.Of(worker, chosen)) == Self)] : [];
+        return chosen.Contains(Self)
+            ?
+            [
+                .. group.Where(worker =>
+                    (_inbox.Present.TryGetValue(worker, out var peer) ? SeatOf(peer, terms) : Rendezvous.Of(worker, chosen)) == Self
+                ),
+            ]
+            : [];
 
-        TimeSpan WaitFor() => _inbox.Present.Values.Any(peer => HasToChoose(peer, terms)) ? bound
+        TimeSpan WaitFor() =>
+            _inbox.Present.Values.Any(peer => HasToChoose(peer, terms)) ? bound
             : Coming(terms).Any(peer => !_awaitedInVain.Contains((peer.Worker, peer.Incarnation))) ? Sooner(Moment, bound)
             : TimeSpan.Zero;
     }
@@ -90,7 +114,10 @@ _inbox = inbox;
     /// </summary>
     public override TimeSpan? PatienceBehind(RoundTerms terms)
     {
-        if (_context.Replay is not null || !_inbox.Present.Values.Any(peer => peer.Card.Replica?.With == Self.Value && SeatOf(peer, terms) != Self))
+        if (
+            _context.Replay is not null
+            || !_inbox.Present.Values.Any(peer => peer.Card.Replica?.With == Self.Value && SeatOf(peer, terms) != Self)
+        )
         {
             return null;
         }
@@ -109,21 +136,32 @@ _inbox = inbox;
 
     /// <summary>True for a trainer that is there and is its own in this round.</summary>
     public override bool Has(WorkerId worker, RoundTerms terms) =>
-        _context.Replay is not null ? Had(worker, terms.Round) : _inbox.Present.TryGetValue(worker, out var peer) && SeatOf(peer, terms) == Self;
+        _context.Replay is not null
+            ? Had(worker, terms.Round)
+            : _inbox.Present.TryGetValue(worker, out var peer) && SeatOf(peer, terms) == Self;
 
     // Who works with another and, by all that is known here, would work with this one.
     private List<Peer> Coming(RoundTerms terms)
     {
         var replicas = _inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().Append(Self).ToHashSet();
-        return [.. _inbox.Present.Values.Where(peer => peer.Card.Replica is { } choice && choice.With != Self.Value && !IsGiven(choice, terms) && Rendezvous.Of(peer.Worker, replicas) == Self)];
+        return
+        [
+            .. _inbox.Present.Values.Where(peer =>
+                peer.Card.Replica is { } choice
+                && choice.With != Self.Value
+                && !IsGiven(choice, terms)
+                && Rendezvous.Of(peer.Worker, replicas) == Self
+            ),
+        ];
     }
 
     // In the run that is replayed.
-    private bool Had(WorkerId worker, int round) => _context.Replay?.Round(round)?.Verdicts.Any(verdict => verdict.Worker == worker.Value && verdict.Via == Self.Value) == true;
+    private bool Had(WorkerId worker, int round) =>
+        _context.Replay?.Round(round)?.Verdicts.Any(verdict => verdict.Worker == worker.Value && verdict.Via == Self.Value) == true;
 
     // Who has given its update of the round away stays with whoever has it.
-    private static WorkerId? SeatOf(Peer peer, RoundTerms terms) => peer.Card.Replica is not { } choice ? null
-        : new(IsGiven(choice, terms) ? choice.Given!.To : choice.With);
+    private static WorkerId? SeatOf(Peer peer, RoundTerms terms) =>
+        peer.Card.Replica is not { } choice ? null : new(IsGiven(choice, terms) ? choice.Given!.To : choice.With);
 
     // An update that went to a lost replica is free again in a takeover.
     private static bool IsGiven(ReplicaChoice choice, RoundTerms terms) =>

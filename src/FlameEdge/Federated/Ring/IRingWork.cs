@@ -49,7 +49,9 @@ internal sealed record RingOutcome(string Run, RingAttempt Attempt, IReadOnlyLis
         get
         {
             var said = Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Loss: not null }).ToList();
-            return said.Count == 0 ? null : said.Sum(verdict => verdict.Loss!.Value * verdict.Samples) / said.Sum(verdict => verdict.Samples);
+            return said.Count == 0
+                ? null
+                : said.Sum(verdict => verdict.Loss!.Value * verdict.Samples) / said.Sum(verdict => verdict.Samples);
         }
     }
 }

@@ -16,7 +16,9 @@ internal sealed class LocalTraining : IDisposable
         _local = local;
         if (local.Step.Travel != Layout || local.Step.State.Count > 0)
         {
-            throw new TopologyException($"optimizer '{local.Context.Job.Optimizer.Kind}' sends more than a change, which is not possible in a ring; use fedavg, fedavgm, fedadagrad, fedadam, fedyogi or fedprox");
+            throw new TopologyException(
+                $"optimizer '{local.Context.Job.Optimizer.Kind}' sends more than a change, which is not possible in a ring; use fedavg, fedavgm, fedadagrad, fedadam, fedyogi or fedprox"
+            );
         }
     }
 
@@ -31,7 +33,8 @@ internal sealed class LocalTraining : IDisposable
 
     /// <summary>Loads what it learns from.</summary>
     /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
-    public static async Task<LocalTraining> OpenAsync(RoleContext context, CancellationToken cancellationToken) => new(await LocalModel.OpenAsync(context, cancellationToken));
+    public static async Task<LocalTraining> OpenAsync(RoleContext context, CancellationToken cancellationToken) =>
+        new(await LocalModel.OpenAsync(context, cancellationToken));
 
     /// <summary>Trains as a trainer below an aggregator does: the same draws for the same worker and round.</summary>
     public async Task<RingChange> TrainAsync(ParameterSet from, int round, CancellationToken cancellationToken)
@@ -41,7 +44,10 @@ internal sealed class LocalTraining : IDisposable
         var change = new float[Layout.Length];
         var began = context.Time.GetTimestamp();
         var result = await context.Compute.RunAsync(
-            context.Training.Threads, () => _local.Step.Train(from.Values, default, change, () => Trainer.Train(_local.Rows, seed, cancellationToken)), cancellationToken);
+            context.Training.Threads,
+            () => _local.Step.Train(from.Values, default, change, () => Trainer.Train(_local.Rows, seed, cancellationToken)),
+            cancellationToken
+        );
         TrainingMetrics.Record(context, context.Time.GetElapsedTime(began));
         return new(change, _local.WeightOf(result.Samples), double.IsFinite(result.Loss) ? result.Loss : null);
     }

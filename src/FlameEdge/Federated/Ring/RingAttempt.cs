@@ -21,7 +21,13 @@ internal sealed class RingAttempt
     /// <param name="weights">The members, each with its weight.</param>
     /// <param name="self">This member, one of them.</param>
     /// <param name="change">What it brings.</param>
-    public RingAttempt(int order, WorkerId coordinator, IReadOnlyDictionary<string, long> weights, WorkerId self, ReadOnlySpan<float> change)
+    public RingAttempt(
+        int order,
+        WorkerId coordinator,
+        IReadOnlyDictionary<string, long> weights,
+        WorkerId self,
+        ReadOnlySpan<float> change
+    )
     {
         Order = order;
         Coordinator = coordinator;

@@ -102,9 +102,9 @@ internal sealed class RingCircle : IAsyncDisposable
                 own = reportEnd();
                 await WaitForOthersAsync(cancellationToken);
                 if (!IsCoordinator)
-{
-own = null;
-}
+                {
+                    own = null;
+                }
             }
             else if (_round.Age > LongestSilence)
             {
@@ -157,7 +157,8 @@ own = null;
         {
             throw new JobFailedException(
                 $"{_link.Self} received nothing from {_link.Coordinator}, which coordinates its ring, "
-                + $"for {LongestSilence.TotalSeconds:0} s, although that is online")
+                    + $"for {LongestSilence.TotalSeconds:0} s, although that is online"
+            )
             {
                 IsTimeout = true,
             };
@@ -241,7 +242,8 @@ own = null;
 
     private TimeSpan LongestWait()
     {
-        var wait = _sum.Own is not null ? _coordinator.TimeLeft
+        var wait =
+            _sum.Own is not null ? _coordinator.TimeLeft
             : _round.Age < _round.Deadline ? _round.Deadline - _round.Age
             : s_overdueWait;
         return TimeSpan.FromTicks(Math.Clamp(wait.Ticks, s_shortestWait.Ticks, s_longestWait.Ticks));

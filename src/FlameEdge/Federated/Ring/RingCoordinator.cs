@@ -9,7 +9,14 @@ namespace FlameEdge.Federated.Ring;
 
 /// <summary>What only the coordinator of a ring does: it begins a sum, gives it up when it takes too long, or commits it.</summary>
 internal sealed class RingCoordinator(
-    RoleContext context, RingLink link, IRingWork work, RingTable table, RingRound round, RingHandover handover, RingSum sum)
+    RoleContext context,
+    RingLink link,
+    IRingWork work,
+    RingTable table,
+    RingRound round,
+    RingHandover handover,
+    RingSum sum
+)
 {
     private int _failures;
     private long _begunAt;
@@ -34,7 +41,8 @@ internal sealed class RingCoordinator(
         {
             throw new JobFailedException(
                 $"{link.Self} has {ReadyCount} of {link.Size} members of its ring ready after {round.Age.TotalSeconds:0} s "
-                + $"and needs {Quorum}. Start them, raise rounds.patience or lower rounds.quorum, and go on with --resume.")
+                    + $"and needs {Quorum}. Start them, raise rounds.patience or lower rounds.quorum, and go on with --resume."
+            )
             {
                 IsTimeout = true,
             };
@@ -106,7 +114,8 @@ internal sealed class RingCoordinator(
         {
             throw new JobFailedException(
                 $"{_failures} sums in a row were not complete within {round.Deadline.TotalSeconds:0.#} s; the last waited for "
-                + $"{string.Join(", ", missing.Take(5))}. Raise rounds.deadline or repair the workers, and go on with --resume.")
+                    + $"{string.Join(", ", missing.Take(5))}. Raise rounds.deadline or repair the workers, and go on with --resume."
+            )
             {
                 IsTimeout = true,
             };
@@ -128,8 +137,11 @@ internal sealed class RingCoordinator(
     private Dictionary<string, long>? ChooseWeights(bool hasGathered)
     {
         var level = table.All.Where(member => member.Place.Standing == work.Standing).ToList();
-        var ready = level.FindAll(member => member.Place.IsReady && !round.Refused.ContainsKey(member.Worker)
-            && (member.Worker == link.Self || link.Present.ContainsKey(member.Worker)));
+        var ready = level.FindAll(member =>
+            member.Place.IsReady
+            && !round.Refused.ContainsKey(member.Worker)
+            && (member.Worker == link.Self || link.Present.ContainsKey(member.Worker))
+        );
         var resolved = ready.Count + level.Count(member => member.Place.Refusal is not null) + round.Refused.Count;
         var isRestOffline = hasGathered && resolved >= link.Present.Count + 1;
         if (ready.Count < Quorum || !(resolved >= link.Size || isRestOffline || round.Age >= round.Deadline))

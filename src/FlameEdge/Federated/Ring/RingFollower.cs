@@ -6,7 +6,14 @@ namespace FlameEdge.Federated.Ring;
 
 /// <summary>Follows the coordinator of a ring. If a request does not fit this member, it reports its place instead.</summary>
 internal sealed class RingFollower(
-    RingLink link, IRingWork work, RingRound round, RingReports reports, RingTraining training, RingHandover handover, RingSum sum)
+    RingLink link,
+    IRingWork work,
+    RingRound round,
+    RingReports reports,
+    RingTraining training,
+    RingHandover handover,
+    RingSum sum
+)
 {
     /// <summary>Adopts another member's snapshot if it is ahead, and passes on a model that goes through the ring.</summary>
     public async Task AdoptAsync(WorkerId from, RingHead head, ReadOnlySequence<byte> snapshot, CancellationToken cancellationToken)
@@ -47,8 +54,14 @@ internal sealed class RingFollower(
     /// <summary>Applies the sum that the coordinator has committed.</summary>
     public async Task CommitAsync(WorkerId from, RingHead head, ReadOnlySequence<byte> body, CancellationToken cancellationToken)
     {
-        if (!sum.IsCurrent(head) || sum.Attempt is not { IsComplete: true } whole || whole.Coordinator != from
-            || head.Hash is null || head.Run is null || head.Standing != work.Standing)
+        if (
+            !sum.IsCurrent(head)
+            || sum.Attempt is not { IsComplete: true } whole
+            || whole.Coordinator != from
+            || head.Hash is null
+            || head.Run is null
+            || head.Standing != work.Standing
+        )
         {
             reports.ReportTo(from);
             return;

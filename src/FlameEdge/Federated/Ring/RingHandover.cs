@@ -13,11 +13,12 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
     private bool IsPassing =>
         _passingSince is { } since && time.GetElapsedTime(since) < round.Deadline / 4 && time.GetElapsedTime(since) < RingReports.Repeat;
 
-    private WorkerId? Next => link.Present.Keys
-        .Where(member => string.CompareOrdinal(member.Value, link.Self.Value) > 0)
-        .OrderBy(member => member.Value, StringComparer.Ordinal)
-        .Select(member => (WorkerId?)member)
-        .FirstOrDefault();
+    private WorkerId? Next =>
+        link
+            .Present.Keys.Where(member => string.CompareOrdinal(member.Value, link.Self.Value) > 0)
+            .OrderBy(member => member.Value, StringComparer.Ordinal)
+            .Select(member => (WorkerId?)member)
+            .FirstOrDefault();
 
     /// <summary>Begins a round.</summary>
     public void Open()

@@ -35,9 +35,9 @@ internal sealed class RingLearner : IRingWork, IDisposable
     private RingLearner(RoleContext context, IChannel channel, LocalTraining training, Dataset? evaluation)
     {
         _context = context;
-_channel = channel;
-_training = training;
-_evaluation = evaluation;
+        _channel = channel;
+        _training = training;
+        _evaluation = evaluation;
         _checkpoints = new Checkpoints(context.State, context.Worker.Id);
         _step = new ServerStep(context.Job, training.Layout);
         _model = new ParameterSet(training.Layout);
@@ -64,11 +64,16 @@ _evaluation = evaluation;
     /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
     public static async Task<RingLearner> OpenAsync(RoleContext context, IChannel channel, CancellationToken cancellationToken)
     {
-        var learner = new RingLearner(context, channel, await LocalTraining.OpenAsync(context, cancellationToken), await EvaluationData.LoadAsync(context, cancellationToken));
+        var learner = new RingLearner(
+            context,
+            channel,
+            await LocalTraining.OpenAsync(context, cancellationToken),
+            await EvaluationData.LoadAsync(context, cancellationToken)
+        );
         if (await learner._checkpoints.LoadAsync(learner._step.Kept, learner._step.Travel, cancellationToken) is { } stored)
         {
             learner._run = stored.Checkpoint.Run;
-learner._rounds = stored.Rounds;
+            learner._rounds = stored.Rounds;
             learner.Standing = new(learner._run, stored.Checkpoint.Round, stored.Model.ContentHash());
             learner._model = learner._step.Resume(stored.Model);
             context.Observer.Say(context.Worker.Id, $"resuming after round {learner._rounds.Count} of {context.Job.Rounds.Count}");
@@ -105,14 +110,18 @@ learner._rounds = stored.Rounds;
         var history = FederatedJson.Read(snapshot.Slice(PrefixBytes, length).ToArray(), RingJson.Default.ListRoundResult);
         var kept = new ParameterSet(_step.Kept);
         UpdateCodec.Plain.Decode(snapshot.Slice(PrefixBytes + length), kept.Layout, kept.Values);
-        if (kept.ContentHash() != standing.Base || history.Count != standing.Round || history.Where((round, index) => round?.Round != index + 1).Any())
+        if (
+            kept.ContentHash() != standing.Base
+            || history.Count != standing.Round
+            || history.Where((round, index) => round?.Round != index + 1).Any()
+        )
         {
             throw new PayloadException($"the received state is not the one after round {standing.Round}");
         }
 
         var former = Standing.Round;
         _run = standing.Run;
-_rounds = history;
+        _rounds = history;
         _model = _step.Resume(kept);
         await SaveAsync(kept, _checkpoints.Replace(former, history), cancellationToken);
         Standing = standing;
@@ -142,7 +151,11 @@ _rounds = history;
         if (_evaluation is not null)
         {
             Trainer.Load(next.Values);
-            var score = await _context.Compute.RunAsync(_context.Training.Threads, () => Trainer.Evaluate(_evaluation, cancellationToken), cancellationToken);
+            var score = await _context.Compute.RunAsync(
+                _context.Training.Threads,
+                () => Trainer.Evaluate(_evaluation, cancellationToken),
+                cancellationToken
+            );
             result = result.With(score, _context.Description);
         }
 
@@ -159,7 +172,9 @@ _rounds = history;
         if (own != hash || result.Round != outcome.Round)
         {
             // An optimizer that has taken its step cannot take it back: it goes on from what is durable.
-            throw new ModelMismatchException($"{_context.Worker.Id} makes another model of round {outcome.Round}'s mean than {outcome.Attempt.Coordinator}: run the same version on the same kind of processor in the whole ring");
+            throw new ModelMismatchException(
+                $"{_context.Worker.Id} makes another model of round {outcome.Round}'s mean than {outcome.Attempt.Coordinator}: run the same version on the same kind of processor in the whole ring"
+            );
         }
 
         await CommitAsync(outcome.Run, next, kept, hash, result, cancellationToken);
@@ -172,7 +187,15 @@ _rounds = history;
         Trainer.Load(_model.Values);
         var doubts = reason is null ? ModelDoubts.Of(_context, _rounds.LastOrDefault()) : [];
         var end = new JobEnd(_run, state, ModelDoubts.After(reason, doubts), _rounds, _model, Trainer as IModelExporter);
-        _context.Observer.JobEnded(_context.Worker.Id, end with { Description = _context.Description, Data = _context.Data, Doubts = doubts });
+        _context.Observer.JobEnded(
+            _context.Worker.Id,
+            end with
+            {
+                Description = _context.Description,
+                Data = _context.Data,
+                Doubts = doubts,
+            }
+        );
         CrashPoint.Reach("job-ended");
         return new EndHead(_run, state, reason);
     }
@@ -185,7 +208,10 @@ _rounds = history;
         if (snapshot.Length >= PrefixBytes)
         {
             snapshot.Slice(0, PrefixBytes).CopyTo(prefix);
-            if (BinaryPrimitives.ReadInt32LittleEndian(prefix) is > 0 and <= LargestHistory and var length && length <= snapshot.Length - PrefixBytes)
+            if (
+                BinaryPrimitives.ReadInt32LittleEndian(prefix) is > 0 and <= LargestHistory and var length
+                && length <= snapshot.Length - PrefixBytes
+            )
             {
                 return length;
             }
@@ -203,10 +229,17 @@ _rounds = history;
         return (next, kept, kept.ContentHash());
     }
 
-    private async Task CommitAsync(string run, ParameterSet next, ParameterSet kept, string hash, RoundResult result, CancellationToken cancellationToken)
+    private async Task CommitAsync(
+        string run,
+        ParameterSet next,
+        ParameterSet kept,
+        string hash,
+        RoundResult result,
+        CancellationToken cancellationToken
+    )
     {
         _run = run;
-_model = next;
+        _model = next;
         _rounds = [.. _rounds.Select(round => round.AsFormer()), result];
         await SaveAsync(kept, [], cancellationToken);
         Standing = new(run, result.Round, hash);
@@ -214,9 +247,17 @@ _model = next;
 
     private async Task SaveAsync(ParameterSet kept, IEnumerable<StateChange> also, CancellationToken cancellationToken)
     {
-        var blob = await _context.State.BlobsOf(_context.Worker.Id).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, kept), cancellationToken);
+        var blob = await _context
+            .State.BlobsOf(_context.Worker.Id)
+            .PutAsync(ModelWriter.Encode(UpdateCodec.Plain, kept), cancellationToken);
         CrashPoint.Reach("model-stored");
-        var checkpoint = new Checkpoint { Run = _run, Round = _rounds.Count, Blob = blob, Samples = [] };
+        var checkpoint = new Checkpoint
+        {
+            Run = _run,
+            Round = _rounds.Count,
+            Blob = blob,
+            Samples = [],
+        };
         await _checkpoints.SaveAsync(checkpoint, _rounds.Count > 0 ? _rounds[^1] : null, also, cancellationToken);
     }
 }

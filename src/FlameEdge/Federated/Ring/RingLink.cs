@@ -74,21 +74,23 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
     public void Call(WorkerId member) => Send(member, Head(RingHead.Call), default, () => IsCoordinator);
 
     /// <summary>Leaves the ring. If <paramref name="end"/> is not null, it is sent to all members first.</summary>
-    public Task LeaveAsync(EndHead? end, CancellationToken cancellationToken) => Farewell.SendAsync(
-        Farewell.Long,
-        context.Time,
-        async token =>
-        {
-            if (end is not null)
+    public Task LeaveAsync(EndHead? end, CancellationToken cancellationToken) =>
+        Farewell.SendAsync(
+            Farewell.Long,
+            context.Time,
+            async token =>
             {
-                var message = new Message { Kind = MessageKind.End, Head = FederatedJson.Write(end, FederatedJson.Default.EndHead) };
-                await channel.BroadcastAsync(message, Present.Count, token);
-            }
+                if (end is not null)
+                {
+                    var message = new Message { Kind = MessageKind.End, Head = FederatedJson.Write(end, FederatedJson.Default.EndHead) };
+                    await channel.BroadcastAsync(message, Present.Count, token);
+                }
 
-            await channel.LeaveAsync(token);
-        },
-        cause => context.Observer.Say(Self, $"some members of the ring may not have heard that the job is over: {cause}"),
-        cancellationToken);
+                await channel.LeaveAsync(token);
+            },
+            cause => context.Observer.Say(Self, $"some members of the ring may not have heard that the job is over: {cause}"),
+            cancellationToken
+        );
 
     /// <inheritdoc/>
     public async ValueTask DisposeAsync()

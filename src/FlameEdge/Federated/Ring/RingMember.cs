@@ -31,8 +31,8 @@ public sealed class RingMember
         ArgumentOutOfRangeException.ThrowIfGreaterThan(weight, total);
         RequireFinite(values);
         _schedule = schedule;
-_position = position;
-_values = values.ToArray();
+        _position = position;
+        _values = values.ToArray();
         if (weight != total)
         {
             TensorPrimitives.Multiply(_values, (float)((double)weight / total), _values);

@@ -9,4 +9,13 @@ namespace FlameEdge.Federated.Ring;
 /// <param name="Loss">Mean training loss, nats.</param>
 /// <param name="Number">Which of its words said so.</param>
 /// <param name="IsSaid">True where it said so itself; false where a commit should have brought it there.</param>
-internal sealed record RingPlace(RingStanding Standing, long Incarnation, long Samples, bool IsReady, string? Refusal, double? Loss, int Number = 0, bool IsSaid = true);
+internal sealed record RingPlace(
+    RingStanding Standing,
+    long Incarnation,
+    long Samples,
+    bool IsReady,
+    string? Refusal,
+    double? Loss,
+    int Number = 0,
+    bool IsSaid = true
+);

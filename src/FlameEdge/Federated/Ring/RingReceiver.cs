@@ -17,7 +17,8 @@ internal sealed partial class RingReceiver(
     RingHandover handover,
     RingSum sum,
     RingCoordinator coordinator,
-    RingFollower follower)
+    RingFollower follower
+)
 {
     /// <summary>The end of the job that another member has sent; null until then.</summary>
     public EndHead? End { get; private set; }

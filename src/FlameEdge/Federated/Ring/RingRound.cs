@@ -41,23 +41,37 @@ internal sealed class RingRound(RoleContext context, RingLink link, ILedWork? le
 
     /// <summary>A verdict for each member after a complete sum, sorted by name.</summary>
     public List<WorkerVerdict> Verdicts(RingAttempt sum, RingTable table) =>
-    [
-        .. link.Others.Append(link.Self).OrderBy(member => member.Value, StringComparer.Ordinal)
-            .Select(member => VerdictOn(member, sum.Weights.GetValueOrDefault(member.Value), table[member])),
-    ];
+        [
+            .. link
+                .Others.Append(link.Self)
+                .OrderBy(member => member.Value, StringComparer.Ordinal)
+                .Select(member => VerdictOn(member, sum.Weights.GetValueOrDefault(member.Value), table[member])),
+        ];
 
     private WorkerVerdict VerdictOn(WorkerId member, long samples, RingPlace? place)
     {
         if (samples > 0)
         {
-            return new() { Worker = member.Value, Verdict = Verdict.Counted, Samples = samples, Loss = place?.Loss };
+            return new()
+            {
+                Worker = member.Value,
+                Verdict = Verdict.Counted,
+                Samples = samples,
+                Loss = place?.Loss,
+            };
         }
 
         var isOnline = member == link.Self || link.Present.ContainsKey(member);
-        var (verdict, reason) = (_refused.GetValueOrDefault(member) ?? place?.Refusal) is { } why ? (Verdict.Refused, why)
+        var (verdict, reason) =
+            (_refused.GetValueOrDefault(member) ?? place?.Refusal) is { } why ? (Verdict.Refused, why)
             : isOnline ? (Verdict.Late, $"no change from it within {Deadline.TotalSeconds:0.#} s")
             : _seen.Contains(member) ? (Verdict.Left, "it left, or its device was lost, before the sum was complete")
             : (Verdict.Absent, "it was offline in this round");
-        return new() { Worker = member.Value, Verdict = verdict, Reason = reason };
+        return new()
+        {
+            Worker = member.Value,
+            Verdict = verdict,
+            Reason = reason,
+        };
     }
 }

@@ -14,7 +14,7 @@ public sealed class RingSchedule
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(members);
         ArgumentOutOfRangeException.ThrowIfNegative(length);
         Members = members;
-Length = length;
+        Length = length;
     }
 
     /// <summary>n.</summary>

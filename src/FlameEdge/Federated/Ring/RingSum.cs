@@ -22,7 +22,9 @@ internal sealed class RingSum(RingLink link, IRingWork work, RingRound round) : 
         Attempt is { } attempt && head.Order == attempt.Order && head.Coordinator == attempt.Coordinator.Value;
 
     /// <summary>True if a sum replaces the current one. Of two with the same number, the lower coordinator's wins.</summary>
-    public bool IsNewer(int order, WorkerId coordinator) => Attempt is not { } attempt || order > attempt.Order
+    public bool IsNewer(int order, WorkerId coordinator) =>
+        Attempt is not { } attempt
+        || order > attempt.Order
         || (order == attempt.Order && string.CompareOrdinal(coordinator.Value, attempt.Coordinator.Value) < 0);
 
     /// <summary>Makes a sum the current one. <see cref="Start"/> follows.</summary>

@@ -5,7 +5,9 @@ namespace FlameEdge.Federated.Ring;
 /// <summary>Where the members stand, as a coordinator knows it.</summary>
 internal sealed class RingTable
 {
-    private static readonly Comparer<WorkerId> s_byName = Comparer<WorkerId>.Create(static (left, right) => string.CompareOrdinal(left.Value, right.Value));
+    private static readonly Comparer<WorkerId> s_byName = Comparer<WorkerId>.Create(
+        static (left, right) => string.CompareOrdinal(left.Value, right.Value)
+    );
 
     // Never changed, only replaced: sends that are repeated ask on threads of their own where a member stands.
     private volatile SortedDictionary<WorkerId, RingPlace> _places = new(s_byName);
@@ -37,8 +39,13 @@ internal sealed class RingTable
     public RingStanding Target()
     {
         var furthest = _places.Values.Max(place => place.Standing.Round);
-        return _places.Where(pair => pair.Value.Standing.Round == furthest).GroupBy(pair => pair.Value.Standing)
-            .OrderByDescending(group => group.Count()).ThenBy(group => group.First().Key.Value, StringComparer.Ordinal).First().Key;
+        return _places
+            .Where(pair => pair.Value.Standing.Round == furthest)
+            .GroupBy(pair => pair.Value.Standing)
+            .OrderByDescending(group => group.Count())
+            .ThenBy(group => group.First().Key.Value, StringComparer.Ordinal)
+            .First()
+            .Key;
     }
 
     /// <summary>Somebody who stands there.</summary>

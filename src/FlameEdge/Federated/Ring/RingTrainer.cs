@@ -36,7 +36,9 @@ public sealed class RingTrainer(RoleContext context) : IRole
     {
         if (context.Replay is not null)
         {
-            throw new TopologyException("a job without an aggregator cannot be replayed: its sums are rounded in the order of the ring. Run it without --replay");
+            throw new TopologyException(
+                "a job without an aggregator cannot be replayed: its sums are rounded in the order of the ring. Run it without --replay"
+            );
         }
 
         var channel = context.ChannelOf(FunctionTags.RingAllReduce);

@@ -36,7 +36,8 @@ internal sealed class RingTraining(RoleContext context, IRingWork work)
         var change = await _running.TakeAsync();
         var worst = ParameterMath.LargestMagnitude(change.Values);
         var largest = context.Job.Rounds.LargestValue;
-        var refusal = !float.IsFinite(worst) ? "its change is not finite"
+        var refusal =
+            !float.IsFinite(worst) ? "its change is not finite"
             : worst > largest ? $"a value of {worst:g3} is beyond rounds.largestValue, {largest}"
             : null;
         Change = refusal is null ? change : null;

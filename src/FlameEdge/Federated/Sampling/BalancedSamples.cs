@@ -12,7 +12,9 @@ namespace FlameEdge.Federated.Sampling;
 internal sealed class BalancedSamples : IDisposable
 {
     // Of the vector beside the losses.
-    private const int Measured = 0, PerRow = 1, OnTheWay = 2;
+    private const int Measured = 0,
+        PerRow = 1,
+        OnTheWay = 2;
     private const double Percentile = 0.8;
     private readonly SamplerSpec _spec;
     private readonly TrainingSpec _training;
@@ -31,8 +33,8 @@ internal sealed class BalancedSamples : IDisposable
     public BalancedSamples(SamplerSpec spec, ITrainer trainer, Dataset data, TrainingSpec training)
     {
         _spec = spec;
-_data = data;
-_training = training;
+        _data = data;
+        _training = training;
         _measure = new SampleLosses(trainer, training);
         _losses = new float[data.Count];
         State = [new StateVector("sample-losses", _losses), new StateVector("sample-speed", _story)];
@@ -67,7 +69,13 @@ _training = training;
             _measure.Measure(_data, cancellationToken).CopyTo(_losses, 0);
         }
 
-        var chosen = FedBalancerSampler.Choose(_losses, threshold, Fitting(left), _spec.HardShare, new PortableRandom(Seeds.Derive(seed, "samples", 0)));
+        var chosen = FedBalancerSampler.Choose(
+            _losses,
+            threshold,
+            Fitting(left),
+            _spec.HardShare,
+            new PortableRandom(Seeds.Derive(seed, "samples", 0))
+        );
         _rows = chosen.Length;
         var learned = _rows == _data.Count ? _data : RowSplit.Rows(_data, chosen);
         if (!isFirst)
@@ -109,14 +117,28 @@ _training = training;
         }
 
         var known = Volatile.Read(ref _onTheWay);
-        return left is not { } deadline || _secondsPerRow <= 0 ? _data.Count
-            : Math.Max(Math.Min(_data.Count, _training.BatchSize ?? 1), FedBalancerSampler.Trainable(deadline, TimeSpan.FromSeconds(known < 0 ? _story[OnTheWay] : known), _secondsPerRow, _training.Epochs));
+        return left is not { } deadline || _secondsPerRow <= 0
+            ? _data.Count
+            : Math.Max(
+                Math.Min(_data.Count, _training.BatchSize ?? 1),
+                FedBalancerSampler.Trainable(
+                    deadline,
+                    TimeSpan.FromSeconds(known < 0 ? _story[OnTheWay] : known),
+                    _secondsPerRow,
+                    _training.Epochs
+                )
+            );
     }
 
     private FedBalancerReport? ReportOn(int[] chosen)
     {
         float[] sorted = [.. _losses.Order()];
-        var report = new FedBalancerReport(sorted[0], At(Percentile * (sorted.Length - 1)), chosen.Sum(row => (double)_losses[row]), chosen.Length);
+        var report = new FedBalancerReport(
+            sorted[0],
+            At(Percentile * (sorted.Length - 1)),
+            chosen.Sum(row => (double)_losses[row]),
+            chosen.Length
+        );
         return report.IsSound ? report : null;
 
         // Between two ranks in proportion.

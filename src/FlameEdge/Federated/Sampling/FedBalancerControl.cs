@@ -17,13 +17,20 @@ public sealed class FedBalancerControl
     /// <exception cref="ArgumentException">A setting is out of its range.</exception>
     public FedBalancerControl(FedBalancerSettings settings, FedBalancerState? state = null)
     {
-        if (settings.Window < 1 || settings.Epochs < 1 || settings.LossStep is not (>= 0 and <= 1) || settings.DeadlineStep is not (>= 0 and <= 1))
+        if (
+            settings.Window < 1
+            || settings.Epochs < 1
+            || settings.LossStep is not (>= 0 and <= 1)
+            || settings.DeadlineStep is not (>= 0 and <= 1)
+        )
         {
             throw new ArgumentException($"a setting of FedBalancer is out of its range: {settings}", nameof(settings));
         }
 
         _settings = settings;
-        (LossRatio, DeadlineRatio, _low, _high) = state is null ? (0, 1, 0, 0) : (state.LossRatio, state.DeadlineRatio, state.Low, state.High);
+        (LossRatio, DeadlineRatio, _low, _high) = state is null
+            ? (0, 1, 0, 0)
+            : (state.LossRatio, state.DeadlineRatio, state.Low, state.High);
         _benefits = [.. state?.Benefits ?? []];
     }
 
@@ -75,10 +82,14 @@ public sealed class FedBalancerControl
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(deadline, TimeSpan.Zero);
         if (reports.Count == 0 || reports.Any(report => !report.IsSound))
         {
-            throw new ArgumentException("a round needs at least one report, and finite numbers of selected samples in each", nameof(reports));
+            throw new ArgumentException(
+                "a round needs at least one report, and finite numbers of selected samples in each",
+                nameof(reports)
+            );
         }
 
-        var benefit = reports.Sum(report => report.SelectedSum) / reports.Sum(report => (double)report.SelectedCount) / deadline.TotalSeconds;
+        var benefit =
+            reports.Sum(report => report.SelectedSum) / reports.Sum(report => (double)report.SelectedCount) / deadline.TotalSeconds;
         _low = reports.Min(report => report.Low);
         _high = reports.Average(report => report.High);
         _benefits.Add(benefit);

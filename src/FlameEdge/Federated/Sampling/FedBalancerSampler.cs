@@ -41,7 +41,7 @@ public static class FedBalancerSampler
         }
 
         var hard = new List<int>();
-var easy = new List<int>();
+        var easy = new List<int>();
         for (var i = 0; i < losses.Length; i++)
         {
             (losses[i] >= threshold ? hard : easy).Add(i);

@@ -22,5 +22,12 @@ public sealed record FedBalancerSettings
 
     /// <summary>Those that a job asks for.</summary>
     internal static FedBalancerSettings Of(SamplerSpec spec, TrainingSpec training) =>
-        new() { Window = spec.Window, LossStep = spec.LossStep, DeadlineStep = spec.DeadlineStep, HardShare = spec.HardShare, Epochs = training.Epochs };
+        new()
+        {
+            Window = spec.Window,
+            LossStep = spec.LossStep,
+            DeadlineStep = spec.DeadlineStep,
+            HardShare = spec.HardShare,
+            Epochs = training.Epochs,
+        };
 }

@@ -23,7 +23,7 @@ internal sealed class SamplerPace : IRoundPace
     private SamplerPace(RoleContext context, FedBalancerSettings settings)
     {
         _context = context;
-_settings = settings;
+        _settings = settings;
         _control = new FedBalancerControl(settings);
     }
 
@@ -34,7 +34,9 @@ _settings = settings;
         var lower = context.Job.Graph.Roles.First(role => role.Name == channel.Endpoint.OtherRole);
         return context.Job.Sampler is not { } spec || !lower.IsDataConsumer ? null
             : context.Replay is null ? new(context, FedBalancerSettings.Of(spec, context.Job.TrainingOf(lower.Name)))
-            : throw new TopologyException("a job with a sampler cannot be replayed: which rows a client learned from depended on how long it took");
+            : throw new TopologyException(
+                "a job with a sampler cannot be replayed: which rows a client learned from depended on how long it took"
+            );
     }
 
     /// <inheritdoc/>
@@ -72,14 +74,24 @@ _settings = settings;
             Take(round, _state);
         }
 
-        return [new(Collection, _context.Worker.Id.Value, FederatedJson.Write(_state, SamplingJson.Default.SamplingState), IsManifest: true)];
+        return
+        [
+            new(Collection, _context.Worker.Id.Value, FederatedJson.Write(_state, SamplingJson.Default.SamplingState), IsManifest: true),
+        ];
     }
 
     private void Take(CollectedRound round, SamplingState former)
     {
         // Always in the same order, so that the order of arrival changes no digit.
-        List<StoredUpdate> told = [.. round.Counted.Where(update => update is { Sampled: not null, Effort: not null }).OrderBy(update => update.Member, StringComparer.Ordinal)];
-        var speeds = former.Speeds.Where(known => round.Cohort.Any(worker => worker.Value == known.Key)).ToDictionary(StringComparer.Ordinal);
+        List<StoredUpdate> told =
+        [
+            .. round
+                .Counted.Where(update => update is { Sampled: not null, Effort: not null })
+                .OrderBy(update => update.Member, StringComparer.Ordinal),
+        ];
+        var speeds = former
+            .Speeds.Where(known => round.Cohort.Any(worker => worker.Value == known.Key))
+            .ToDictionary(StringComparer.Ordinal);
         foreach (var update in told)
         {
             speeds[update.Member] = SpeedOf(update.Effort!);
@@ -88,7 +100,10 @@ _settings = settings;
         if (told.Count > 0)
         {
             // The first round had no deadline, for nobody's speed was known: it is judged by the one its own speeds give.
-            _control.Complete([.. told.Select(update => update.Sampled!)], round.Terms.Pace?.Deadline ?? DeadlineOf([.. told.Select(update => speeds[update.Member])]));
+            _control.Complete(
+                [.. told.Select(update => update.Sampled!)],
+                round.Terms.Pace?.Deadline ?? DeadlineOf([.. told.Select(update => speeds[update.Member])])
+            );
         }
 
         _state = former with { Round = round.Terms.Round, Ticket = round.Terms.Ticket, Control = _control.State, Speeds = speeds };
@@ -99,7 +114,9 @@ _settings = settings;
 
     private TimeSpan DeadlineOf(List<ClientSpeed> speeds)
     {
-        var deadline = _control.Deadline([.. speeds.Select(speed => (s_shortest + TimeSpan.FromSeconds(speed.Transfer), TimeSpan.FromSeconds(speed.Epoch)))]);
+        var deadline = _control.Deadline([
+            .. speeds.Select(speed => (s_shortest + TimeSpan.FromSeconds(speed.Transfer), TimeSpan.FromSeconds(speed.Epoch))),
+        ]);
         return deadline < _context.Job.Rounds.Deadline ? deadline : _context.Job.Rounds.Deadline;
     }
 
@@ -110,7 +127,9 @@ _settings = settings;
             return _state;
         }
 
-        var kept = await _context.State.ReadAsync(Collection, _context.Worker.Id.Value, cancellationToken) is { } json ? FederatedJson.Read(json, SamplingJson.Default.SamplingState) : null;
+        var kept = await _context.State.ReadAsync(Collection, _context.Worker.Id.Value, cancellationToken) is { } json
+            ? FederatedJson.Read(json, SamplingJson.Default.SamplingState)
+            : null;
         _state = kept?.Run == run ? kept : new() { Run = run };
         _control = new FedBalancerControl(_settings, _state.Control);
         return _state;

@@ -14,7 +14,9 @@ internal sealed class SamplerPart(LocalModel local, BalancedSamples samples) : T
 
     /// <summary>The part of a job with a sampler; null in another.</summary>
     public static SamplerPart? For(LocalModel local) =>
-        local.Context.Job.Sampler is { } spec ? new(local, new BalancedSamples(spec, local.Trainer, local.Rows, local.Context.Training)) : null;
+        local.Context.Job.Sampler is { } spec
+            ? new(local, new BalancedSamples(spec, local.Trainer, local.Rows, local.Context.Training))
+            : null;
 
     /// <summary>Takes the seconds that an update was on its way.</summary>
     public override void Hear(MessageArrived message)
@@ -50,7 +52,9 @@ internal sealed class SamplerPart(LocalModel local, BalancedSamples samples) : T
         return base.DisposeAsync();
     }
 
-    private TimeSpan? LeftOfPace(LocalRound round) => round.Terms.PaceSeconds is { } seconds
-        ? TimeSpan.FromSeconds(Math.Clamp(seconds, 0, local.Context.Job.Rounds.Deadline.TotalSeconds)) - local.Context.Time.GetElapsedTime(round.Request.ArrivedAt)
-        : null;
+    private TimeSpan? LeftOfPace(LocalRound round) =>
+        round.Terms.PaceSeconds is { } seconds
+            ? TimeSpan.FromSeconds(Math.Clamp(seconds, 0, local.Context.Job.Rounds.Deadline.TotalSeconds))
+                - local.Context.Time.GetElapsedTime(round.Request.ArrivedAt)
+            : null;
 }

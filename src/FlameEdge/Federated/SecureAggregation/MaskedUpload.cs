@@ -21,8 +21,11 @@ namespace FlameEdge.Federated.SecureAggregation;
 /// </summary>
 internal sealed partial class MaskedUpload : TrainerPart
 {
-    private readonly Channel<(WorkerId From, int Round, SecureMessage Message)> _arrivals =
-        Queues.DropOldest<(WorkerId From, int Round, SecureMessage Message)>(16, "secure aggregation");
+    private readonly Channel<(WorkerId From, int Round, SecureMessage Message)> _arrivals = Queues.DropOldest<(
+        WorkerId From,
+        int Round,
+        SecureMessage Message
+    )>(16, "secure aggregation");
 
     private readonly Lock _gate = new();
     private readonly Signal _changed = new();
@@ -37,9 +40,9 @@ internal sealed partial class MaskedUpload : TrainerPart
     private MaskedUpload(RoleContext context, IChannel channel, SecureAggregationSpec spec, ParameterLayout layout)
     {
         _context = context;
-_channel = channel;
-_spec = spec;
-_layout = layout;
+        _channel = channel;
+        _spec = spec;
+        _layout = layout;
         _retry = ChannelRetry.On(context.Time);
         _pump = new TaskGroup(BackgroundLog.Of(context, "a step of secure aggregation"));
         _pump.StartAndRestart(ChannelRetry.Pause, context.Time, PumpAsync);
@@ -98,13 +101,22 @@ _layout = layout;
         var (attempt, masked) = await MaskAsync(round, values, cancellationToken);
         CrashPoint.Reach("secure-masked");
         var head = FederatedJson.Write(round.Head with { Attempt = attempt, Loss = null }, FederatedJson.Default.UpdateHead);
-        var message = new Message { Kind = MessageKind.Update, Round = round.Number, Head = head, Body = masked };
+        var message = new Message
+        {
+            Kind = MessageKind.Update,
+            Round = round.Number,
+            Head = head,
+            Body = masked,
+        };
         await _channel.SendAsync(round.Receiver, message, cancellationToken);
     }
 
     // Waits until the partners of the round are known.
     private async Task<(string Attempt, ReadOnlySequence<byte> Masked)> MaskAsync(
-        LocalRound round, float[] values, CancellationToken cancellationToken)
+        LocalRound round,
+        float[] values,
+        CancellationToken cancellationToken
+    )
     {
         while (true)
         {

@@ -32,10 +32,20 @@ internal sealed class SecureAttempt
     private SecureSum? _sum;
     private string? _failure;
 
-    public SecureAttempt(RoleContext context, SecureAggregationSpec spec, RoundTerms terms, IReadOnlyList<WorkerId> cohort, ParameterLayout layout, int quorum)
+    public SecureAttempt(
+        RoleContext context,
+        SecureAggregationSpec spec,
+        RoundTerms terms,
+        IReadOnlyList<WorkerId> cohort,
+        ParameterLayout layout,
+        int quorum
+    )
     {
         (_terms, _layout, _largest) = (terms, layout, context.Job.Rounds.LargestValue);
-        _places = cohort.OrderBy(worker => worker.Value, StringComparer.Ordinal).Select((worker, index) => (worker, index)).ToDictionary(entry => entry.worker.Value, entry => (byte)(entry.index + 1), StringComparer.Ordinal);
+        _places = cohort
+            .OrderBy(worker => worker.Value, StringComparer.Ordinal)
+            .Select((worker, index) => (worker, index))
+            .ToDictionary(entry => entry.worker.Value, entry => (byte)(entry.index + 1), StringComparer.Ordinal);
         _threshold = spec.ThresholdOf(cohort.Count);
         _needed = Math.Max(_threshold, quorum);
         _ring = new MaskedRing(64, spec.FractionBits);
@@ -58,7 +68,8 @@ internal sealed class SecureAttempt
 
     public bool Has(WorkerId worker) => _places.ContainsKey(worker.Value);
 
-    public bool HasKeysOf(IEnumerable<WorkerId> present) => _keys.Count >= _needed && present.Where(Has).All(worker => _keys.ContainsKey(worker) || _lost.Contains(worker));
+    public bool HasKeysOf(IEnumerable<WorkerId> present) =>
+        _keys.Count >= _needed && present.Where(Has).All(worker => _keys.ContainsKey(worker) || _lost.Contains(worker));
 
     public bool HasSharesOf(IEnumerable<WorkerId> present) => _shares.Count >= _needed && Left(_keys.Keys, _shares.ContainsKey, present);
 
@@ -72,15 +83,35 @@ internal sealed class SecureAttempt
 
     public bool CloseShares()
     {
-        _sum = new SecureSum(_ring, _layout.Length, _keys.Where(entry => _shares.ContainsKey(entry.Key)).Select(entry => entry.Value), _threshold, SecureSession.ContextOf(_terms.Run, _terms.Round, _name));
+        _sum = new SecureSum(
+            _ring,
+            _layout.Length,
+            _keys.Where(entry => _shares.ContainsKey(entry.Key)).Select(entry => entry.Value),
+            _threshold,
+            SecureSession.ContextOf(_terms.Run, _terms.Round, _name)
+        );
         return IsEnough(_shares.Count, "gave shares of their secrets");
     }
 
     public bool CloseUpdates() => IsEnough(_updates.Count, "sent an update");
 
-    public SecureMessage Begin() => new() { Step = SecureMessage.Begin, Attempt = _name, Run = _terms.Run, Threshold = _threshold, Places = _places };
+    public SecureMessage Begin() =>
+        new()
+        {
+            Step = SecureMessage.Begin,
+            Attempt = _name,
+            Run = _terms.Run,
+            Threshold = _threshold,
+            Places = _places,
+        };
 
-    public SecureMessage Roster() => new() { Step = SecureMessage.Keys, Attempt = _name, Members = [.. _keys.Values.OrderBy(member => member.Index)] };
+    public SecureMessage Roster() =>
+        new()
+        {
+            Step = SecureMessage.Keys,
+            Attempt = _name,
+            Members = [.. _keys.Values.OrderBy(member => member.Index)],
+        };
 
     public SecureMessage SharesFor(WorkerId partner)
     {
@@ -90,11 +121,20 @@ internal sealed class SecureAttempt
             Step = SecureMessage.Shares,
             Attempt = _name,
             Partners = [.. _shares.Keys.Select(worker => _keys[worker].Index).Order()],
-            Sealed = _shares.Where(entry => entry.Key != partner && entry.Value.ContainsKey(index)).ToDictionary(entry => _keys[entry.Key].Index, entry => entry.Value[index]),
+            Sealed = _shares
+                .Where(entry => entry.Key != partner && entry.Value.ContainsKey(index))
+                .ToDictionary(entry => _keys[entry.Key].Index, entry => entry.Value[index]),
         };
     }
 
-    public SecureMessage Question() => new() { Step = SecureMessage.Reveal, Attempt = _name, Counted = [.. _sum!.Counted.Order()], Dropped = [.. _sum.Dropped] }; // Shares are closed.
+    public SecureMessage Question() =>
+        new()
+        {
+            Step = SecureMessage.Reveal,
+            Attempt = _name,
+            Counted = [.. _sum!.Counted.Order()],
+            Dropped = [.. _sum.Dropped],
+        }; // Shares are closed.
 
     /// <summary>It has left: nothing more is waited for of it, what it gave stays.</summary>
     public void Lose(WorkerId worker) => _lost.Add(worker);
@@ -143,7 +183,9 @@ internal sealed class SecureAttempt
 
         if (head.Samples <= 0 || head.Base != _terms.Base || message.Body.Length != (long)_numbers.Length * sizeof(ulong))
         {
-            throw new PayloadException($"{message.Body.Length} bytes with the weight {head.Samples} are no masked update of {_numbers.Length} values");
+            throw new PayloadException(
+                $"{message.Body.Length} bytes with the weight {head.Samples} are no masked update of {_numbers.Length} values"
+            );
         }
 
         var body = message.Body.ToArray();
@@ -153,7 +195,15 @@ internal sealed class SecureAttempt
         }
 
         _sum.Add(_keys[from].Index, _numbers);
-        _updates[from] = new() { Member = from.Value, Round = _terms.Round, Run = head.Run, Base = head.Base, Samples = head.Samples, Blob = string.Empty };
+        _updates[from] = new()
+        {
+            Member = from.Value,
+            Round = _terms.Round,
+            Run = head.Run,
+            Base = head.Base,
+            Samples = head.Samples,
+            Blob = string.Empty,
+        };
     }
 
     /// <summary>Unmasks the sum and counts its members; nobody where that cannot be done.</summary>

@@ -13,7 +13,8 @@ namespace FlameEdge.Federated.SecureAggregation;
 /// Nothing of it is stored: after a crash the round begins anew, with other keys.
 /// </summary>
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, figure 4</seealso>
-internal sealed partial class SecureCollector(RoleContext context, ChannelInbox inbox, RoundCollector plain, SecureAggregationSpec spec) : IRoundCollector
+internal sealed partial class SecureCollector(RoleContext context, ChannelInbox inbox, RoundCollector plain, SecureAggregationSpec spec)
+    : IRoundCollector
 {
     // Of a round's time: whoever has not answered by then is left out of what follows.
     private const double KeysBy = 0.2;
@@ -34,13 +35,22 @@ internal sealed partial class SecureCollector(RoleContext context, ChannelInbox 
 
     /// <summary>Runs one round. Counts nobody where too few stayed to the end.</summary>
     /// <inheritdoc cref="IRoundCollector.CollectAsync"/>
-    public async Task<CollectedRound> CollectAsync(RoundTerms terms, OutgoingModel model, ParameterLayout layout, TimeSpan deadline, int minimum, CancellationToken cancellationToken)
+    public async Task<CollectedRound> CollectAsync(
+        RoundTerms terms,
+        OutgoingModel model,
+        ParameterLayout layout,
+        TimeSpan deadline,
+        int minimum,
+        CancellationToken cancellationToken
+    )
     {
         await model.Until;
         var cohort = plain.Members.All;
         if (cohort.Count > byte.MaxValue)
         {
-            throw new TopologyException($"{Self} has {cohort.Count} clients, and a secure sum at most {byte.MaxValue}: put them into groups below aggregators in the middle");
+            throw new TopologyException(
+                $"{Self} has {cohort.Count} clients, and a secure sum at most {byte.MaxValue}: put them into groups below aggregators in the middle"
+            );
         }
 
         var attempt = new SecureAttempt(context, spec, terms, cohort, layout, context.Job.Rounds.QuorumOf(cohort.Count));

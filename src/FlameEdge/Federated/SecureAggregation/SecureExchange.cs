@@ -24,7 +24,8 @@ internal sealed partial class SecureExchange(
     SecureAttempt attempt,
     OutgoingModel model,
     TimeSpan deadline,
-    CancellationToken stopping) : IAsyncDisposable
+    CancellationToken stopping
+) : IAsyncDisposable
 {
     private readonly BackgroundSends _sends = new(inbox.Source, context.Time, context.Logger, stopping);
     private readonly RoundClock _clock = new(context.Time, deadline);
@@ -55,7 +56,15 @@ internal sealed partial class SecureExchange(
         var head = FederatedJson.Write(new VerdictHead("counted", null), FederatedJson.Default.VerdictHead);
         foreach (var update in attempt.Round.Counted)
         {
-            Send(new WorkerId(update.Member), new Message { Kind = MessageKind.Verdict, Round = Terms.Round, Head = head });
+            Send(
+                new WorkerId(update.Member),
+                new Message
+                {
+                    Kind = MessageKind.Verdict,
+                    Round = Terms.Round,
+                    Head = head,
+                }
+            );
         }
     }
 
@@ -84,7 +93,16 @@ internal sealed partial class SecureExchange(
         attempt.Round.Sent(model.Whole.Value.Length);
         var head = FederatedJson.Write(Terms.Head(_clock.Left, null), FederatedJson.Default.ModelHead);
         Send(worker, attempt.Begin().In(Terms.Round));
-        Send(worker, new Message { Kind = MessageKind.Model, Round = Terms.Round, Head = head, Body = model.Whole.Value });
+        Send(
+            worker,
+            new Message
+            {
+                Kind = MessageKind.Model,
+                Round = Terms.Round,
+                Head = head,
+                Body = model.Whole.Value,
+            }
+        );
     }
 
     private void Send(WorkerId worker, Message message) =>

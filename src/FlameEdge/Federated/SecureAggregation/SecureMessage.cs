@@ -50,10 +50,17 @@ internal sealed record SecureMessage
     public SecureReveal? Revealed { get; init; }
 
     /// <summary>As a channel carries it.</summary>
-    public Message In(int round) => new() { Kind = MessageKind.Secure, Round = round, Body = new ReadOnlySequence<byte>(FederatedJson.Write(this, SecureJson.Default.SecureMessage)) };
+    public Message In(int round) =>
+        new()
+        {
+            Kind = MessageKind.Secure,
+            Round = round,
+            Body = new ReadOnlySequence<byte>(FederatedJson.Write(this, SecureJson.Default.SecureMessage)),
+        };
 
     /// <exception cref="PayloadException">It is none.</exception>
-    public static SecureMessage Of(Message message) => message.Body.Length <= LargestBytes
-        ? FederatedJson.Read(message.Body.ToArray(), SecureJson.Default.SecureMessage)
-        : throw new PayloadException($"{message.Body.Length} bytes are no step of secure aggregation");
+    public static SecureMessage Of(Message message) =>
+        message.Body.Length <= LargestBytes
+            ? FederatedJson.Read(message.Body.ToArray(), SecureJson.Default.SecureMessage)
+            : throw new PayloadException($"{message.Body.Length} bytes are no step of secure aggregation");
 }

@@ -29,12 +29,14 @@ internal sealed class SecureSession : IDisposable
 
         if (begin.Threshold < spec.ThresholdOf(places.Count))
         {
-            throw new PayloadException($"a secure sum of {places.Count} with a threshold of {begin.Threshold}, where the job asks for {spec.ThresholdOf(places.Count)}");
+            throw new PayloadException(
+                $"a secure sum of {places.Count} with a threshold of {begin.Threshold}, where the job asks for {spec.ThresholdOf(places.Count)}"
+            );
         }
 
         Run = begin.Run;
-Round = round;
-Attempt = begin.Attempt;
+        Round = round;
+        Attempt = begin.Attempt;
         _client = new SecureClient(_index, new MaskedRing(64, spec.FractionBits), begin.Threshold, ContextOf(Run, round, Attempt));
     }
 
@@ -57,10 +59,20 @@ Attempt = begin.Attempt;
         switch (message)
         {
             case { Step: SecureMessage.Begin }:
-                return new() { Step = SecureMessage.Keys, Attempt = Attempt, Members = [_client.Member] };
+                return new()
+                {
+                    Step = SecureMessage.Keys,
+                    Attempt = Attempt,
+                    Members = [_client.Member],
+                };
             case { Step: SecureMessage.Keys, Members: { } members } when !_hasShared:
                 _hasShared = true;
-                return new() { Step = SecureMessage.Shares, Attempt = Attempt, Sealed = new(_client.Share(members)) };
+                return new()
+                {
+                    Step = SecureMessage.Shares,
+                    Attempt = Attempt,
+                    Sealed = new(_client.Share(members)),
+                };
             case { Step: SecureMessage.Shares, Sealed: { } shares, Partners: { } named } when _partners.Count == 0:
                 foreach (var (from, content) in shares)
                 {
@@ -71,7 +83,12 @@ Attempt = begin.Attempt;
                 IsReady = true;
                 return null;
             case { Step: SecureMessage.Reveal, Counted: { } counted, Dropped: { } dropped }:
-                return new() { Step = SecureMessage.Reveal, Attempt = Attempt, Revealed = _client.Reveal(counted, dropped) };
+                return new()
+                {
+                    Step = SecureMessage.Reveal,
+                    Attempt = Attempt,
+                    Revealed = _client.Reveal(counted, dropped),
+                };
             default:
                 throw new PayloadException($"step '{message.Step}' has no place here");
         }

@@ -17,8 +17,12 @@ public sealed class BudgetSelector : ISelector
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates)
     {
         var chosen = new List<Candidate>();
-var left = _budget;
-        foreach (var candidate in Draw.ByName(candidates).OrderBy(candidate => candidate.LastRound ?? 0).ThenByDescending(candidate => candidate.Samples / candidate.Cost))
+        var left = _budget;
+        foreach (
+            var candidate in Draw.ByName(candidates)
+                .OrderBy(candidate => candidate.LastRound ?? 0)
+                .ThenByDescending(candidate => candidate.Samples / candidate.Cost)
+        )
         {
             if (candidate.Cost <= left)
             {

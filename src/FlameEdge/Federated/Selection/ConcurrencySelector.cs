@@ -17,7 +17,7 @@ public sealed class ConcurrencySelector : ISelector
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
         _limit = limit;
-_seed = seed;
+        _seed = seed;
     }
 
     /// <summary>Who is at work.</summary>

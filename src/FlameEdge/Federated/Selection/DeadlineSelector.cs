@@ -17,8 +17,8 @@ public sealed class DeadlineSelector : ISelector
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(deadline, TimeSpan.Zero);
         _count = count;
-_deadline = deadline;
-_seed = seed;
+        _deadline = deadline;
+        _seed = seed;
     }
 
     /// <inheritdoc/>

@@ -10,7 +10,8 @@ internal sealed class MeasuredLosses(LocalModel local) : TrainerPart
     private readonly SampleLosses _losses = new(local.Trainer, local.Context.Training);
 
     /// <summary>The part of a job with that selector; null in another.</summary>
-    public static MeasuredLosses? For(LocalModel local) => local.Context.Job.Graph.Channels.Any(channel => channel.Selector.Kind == SelectorSpec.Oort) ? new(local) : null;
+    public static MeasuredLosses? For(LocalModel local) =>
+        local.Context.Job.Graph.Channels.Any(channel => channel.Selector.Kind == SelectorSpec.Oort) ? new(local) : null;
 
     /// <inheritdoc/>
     public override TrainingResult Train(LocalRound round, Func<TrainingResult> next, CancellationToken cancellationToken)

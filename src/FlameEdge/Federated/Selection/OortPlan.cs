@@ -8,4 +8,10 @@ namespace FlameEdge.Federated.Selection;
 /// <param name="Unexplored">Those nothing is known of, in proportion to speed.</param>
 /// <param name="ExploreCount">How many of them.</param>
 public sealed record OortPlan(
-    IReadOnlyDictionary<Candidate, double> Utilities, double? CutOffUtility, IReadOnlyList<Candidate> Exploited, int ExploitCount, IReadOnlyList<Candidate> Unexplored, int ExploreCount);
+    IReadOnlyDictionary<Candidate, double> Utilities,
+    double? CutOffUtility,
+    IReadOnlyList<Candidate> Exploited,
+    int ExploitCount,
+    IReadOnlyList<Candidate> Unexplored,
+    int ExploreCount
+);

@@ -17,8 +17,8 @@ public sealed class OortSelector : ISelector
     {
         OortSettings.Require(settings);
         _settings = settings;
-_seed = seed;
-PreferredDuration = settings.PreferredDuration;
+        _seed = seed;
+        PreferredDuration = settings.PreferredDuration;
     }
 
     /// <summary>T, as the pacer left it.</summary>
@@ -39,7 +39,8 @@ PreferredDuration = settings.PreferredDuration;
     public static double StatisticalUtility(long samples, double meanSquareLoss) => samples * Math.Sqrt(meanSquareLoss);
 
     /// <summary>ε in a round, from 1.</summary>
-    public double ExplorationOf(int round) => Math.Max(_settings.LeastExploration, _settings.Exploration * Math.Pow(_settings.ExplorationDecay, round - 1));
+    public double ExplorationOf(int round) =>
+        Math.Max(_settings.LeastExploration, _settings.Exploration * Math.Pow(_settings.ExplorationDecay, round - 1));
 
     /// <summary>Ends a round: tells the sum of statistical utilities of those counted, and lets the pacer relax T for the next one where utility falls.</summary>
     public void Complete(double utility)
@@ -56,7 +57,7 @@ PreferredDuration = settings.PreferredDuration;
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates)
     {
         var plan = Plan(round, candidates);
-var random = Draw.Generator(_seed, round);
+        var random = Draw.Generator(_seed, round);
         var exploited = Draw.Weighted(plan.Exploited, plan.ExploitCount, candidate => plan.Utilities[candidate], random);
         return [.. exploited, .. Draw.Weighted(plan.Unexplored, plan.ExploreCount, Speed, random)];
     }
@@ -81,7 +82,10 @@ var random = Draw.Generator(_seed, round);
         var cutOff = _settings.CutOff * ranked[Math.Min(exploit, ranked.Count) - 1].Value;
 
         // Where utilities are all zero nothing is above the cut-off, but somebody must learn: equals are as good as above.
-        var above = ranked.Where(pair => pair.Value > cutOff || pair.Value >= ranked[Math.Min(exploit, ranked.Count) - 1].Value).Select(pair => pair.Key).ToList();
+        var above = ranked
+            .Where(pair => pair.Value > cutOff || pair.Value >= ranked[Math.Min(exploit, ranked.Count) - 1].Value)
+            .Select(pair => pair.Key)
+            .ToList();
         return new OortPlan(utilities, cutOff, above, exploit, unexplored, explore);
     }
 
@@ -94,14 +98,20 @@ var random = Draw.Generator(_seed, round);
             clip = utilities.Order().ElementAt(Math.Min((int)(quantile * utilities.Length), utilities.Length - 1));
         }
 
-        return explored.Zip(utilities).ToDictionary(pair => pair.First, pair =>
-        {
-            var uncertainty = Math.Sqrt(0.1 * Math.Log(Math.Max(1, round)) / Math.Max(1, pair.First.LastRound!.Value)); // explored: it is known
-            return (Math.Min(pair.Second, clip) + uncertainty) * Penalty(pair.First.Duration);
-        });
+        return explored
+            .Zip(utilities)
+            .ToDictionary(
+                pair => pair.First,
+                pair =>
+                {
+                    var uncertainty = Math.Sqrt(0.1 * Math.Log(Math.Max(1, round)) / Math.Max(1, pair.First.LastRound!.Value)); // explored: it is known
+                    return (Math.Min(pair.Second, clip) + uncertainty) * Penalty(pair.First.Duration);
+                }
+            );
     }
 
-    private double Penalty(TimeSpan? duration) => duration is { } own && own > PreferredDuration ? Math.Pow(PreferredDuration / own, _settings.StragglerPenalty) : 1;
+    private double Penalty(TimeSpan? duration) =>
+        duration is { } own && own > PreferredDuration ? Math.Pow(PreferredDuration / own, _settings.StragglerPenalty) : 1;
 
     // Nobody is infinitely fast; a client of unknown speed counts as one that takes as long as preferred.
     private double Speed(Candidate candidate) => 1 / Math.Max((candidate.Duration ?? PreferredDuration).TotalSeconds, 1e-3);

@@ -45,25 +45,35 @@ public sealed record OortSettings
     public bool FillsUp { get; init; } = true;
 
     /// <summary>Those that a channel asks for.</summary>
-    internal static OortSettings Of(SelectorSpec spec) => new()
-    {
-        Count = spec.Drawn,
-        Exploration = spec.Exploration,
-        ExplorationDecay = spec.ExplorationDecay,
-        LeastExploration = spec.LeastExploration,
-        CutOff = spec.CutOff,
-        StragglerPenalty = spec.StragglerPenalty,
-        PreferredDuration = spec.PreferredDuration,
-        PacerStep = spec.PacerStep,
-        PacerWindow = spec.PacerWindow,
-    };
+    internal static OortSettings Of(SelectorSpec spec) =>
+        new()
+        {
+            Count = spec.Drawn,
+            Exploration = spec.Exploration,
+            ExplorationDecay = spec.ExplorationDecay,
+            LeastExploration = spec.LeastExploration,
+            CutOff = spec.CutOff,
+            StragglerPenalty = spec.StragglerPenalty,
+            PreferredDuration = spec.PreferredDuration,
+            PacerStep = spec.PacerStep,
+            PacerWindow = spec.PacerWindow,
+        };
 
     /// <exception cref="ArgumentException">A setting is out of its range.</exception>
     internal static void Require(OortSettings settings)
     {
-        if (settings.Count < 1 || settings.Exploration is not (>= 0 and <= 1) || settings.ExplorationDecay is not (> 0 and <= 1) || settings.LeastExploration is not (>= 0 and <= 1)
-            || settings.CutOff is not (> 0 and <= 1) || !(settings.StragglerPenalty >= 0) || settings.ClipQuantile is <= 0 or > 1 or double.NaN || settings.PacerWindow < 1
-            || settings.PreferredDuration <= TimeSpan.Zero || settings.PacerStep < TimeSpan.Zero)
+        if (
+            settings.Count < 1
+            || settings.Exploration is not (>= 0 and <= 1)
+            || settings.ExplorationDecay is not (> 0 and <= 1)
+            || settings.LeastExploration is not (>= 0 and <= 1)
+            || settings.CutOff is not (> 0 and <= 1)
+            || !(settings.StragglerPenalty >= 0)
+            || settings.ClipQuantile is <= 0 or > 1 or double.NaN
+            || settings.PacerWindow < 1
+            || settings.PreferredDuration <= TimeSpan.Zero
+            || settings.PacerStep < TimeSpan.Zero
+        )
         {
             throw new ArgumentException($"a setting of Oort is out of its range: {settings}", nameof(settings));
         }

@@ -41,7 +41,11 @@ internal sealed class OwnSelector : ISelector
 
         var left = candidates.Select(static candidate => candidate.Worker).ToHashSet();
         return chosen.FirstOrDefault(candidate => !left.Remove(candidate.Worker)) is { } odd
-            ? throw _kind.Failed(candidates.Any(candidate => candidate.Worker == odd.Worker) ? $"chose {odd.Worker} twice" : $"chose {odd.Worker}, who is not among the candidates")
+            ? throw _kind.Failed(
+                candidates.Any(candidate => candidate.Worker == odd.Worker)
+                    ? $"chose {odd.Worker} twice"
+                    : $"chose {odd.Worker}, who is not among the candidates"
+            )
             : chosen;
     }
 }

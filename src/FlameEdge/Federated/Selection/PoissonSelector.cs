@@ -17,7 +17,7 @@ public sealed class PoissonSelector : ISelector
         }
 
         _rate = rate;
-_seed = seed;
+        _seed = seed;
     }
 
     /// <inheritdoc/>

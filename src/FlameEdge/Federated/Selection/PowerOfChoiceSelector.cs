@@ -20,8 +20,8 @@ public sealed class PowerOfChoiceSelector : ISelector
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
         ArgumentOutOfRangeException.ThrowIfLessThan(drawn, count);
         _drawn = drawn;
-_count = count;
-_seed = seed;
+        _count = count;
+        _seed = seed;
     }
 
     /// <summary>The d that are asked for their loss.</summary>

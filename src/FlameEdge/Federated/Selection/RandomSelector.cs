@@ -13,7 +13,7 @@ public sealed class RandomSelector : ISelector
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
         _count = count;
-_seed = seed;
+        _seed = seed;
     }
 
     /// <inheritdoc/>

@@ -23,10 +23,12 @@ internal sealed class SelectedClients : Participation
     private SelectedClients(RoleContext context, SelectorSpec spec)
     {
         _context = context;
-_spec = spec;
+        _spec = spec;
 
         // The job's seed is known to all, and privacy by sampling rests on nobody knowing who was drawn.
-        var seed = IsPoisson ? BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong))) : Seeds.Derive(context.Job.Seed, context.Worker.Id.Value, 0);
+        var seed = IsPoisson
+            ? BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)))
+            : Seeds.Derive(context.Job.Seed, context.Worker.Id.Value, 0);
         _selector = Selectors.Of(spec, seed, context.Job.Rounds.Deadline);
     }
 
@@ -39,14 +41,22 @@ _spec = spec;
 
     /// <summary>The one a channel asks for; null where everybody takes part.</summary>
     public static SelectedClients? For(RoleContext context, IChannel channel) =>
-        context.Job.Graph.Channels.First(spec => spec.Name == channel.Endpoint.Channel).Selector is { Kind: not SelectorSpec.All } spec ? new(context, spec) : null;
+        context.Job.Graph.Channels.First(spec => spec.Name == channel.Endpoint.Channel).Selector is { Kind: not SelectorSpec.All } spec
+            ? new(context, spec)
+            : null;
 
     /// <inheritdoc/>
     public override int? NeededOf(int expected) => QuorumOf(expected);
 
     /// <inheritdoc/>
     /// <exception cref="JobFailedException">The selector wants none of those who are there.</exception>
-    public override async Task<Participants> ChooseAsync(RoundTerms terms, CohortMembers members, OutgoingModel model, TimeSpan deadline, CancellationToken cancellationToken)
+    public override async Task<Participants> ChooseAsync(
+        RoundTerms terms,
+        CohortMembers members,
+        OutgoingModel model,
+        TimeSpan deadline,
+        CancellationToken cancellationToken
+    )
     {
         var cohort = members.All;
         return new(cohort, await ChooseAsync(terms, cohort, members, model, deadline / 2, cancellationToken));
@@ -65,21 +75,41 @@ _spec = spec;
             var known = _state.Known.ToDictionary(StringComparer.Ordinal);
             foreach (var worker in choice.Chosen)
             {
-                known[worker.Value] = After(known.GetValueOrDefault(worker.Value) ?? new(), round.UpdateOf(worker), choice.SinceSent(worker));
+                known[worker.Value] = After(
+                    known.GetValueOrDefault(worker.Value) ?? new(),
+                    round.UpdateOf(worker),
+                    choice.SinceSent(worker)
+                );
             }
 
             Oort?.Complete(round.Counted.Sum(update => OortSelector.StatisticalUtility(update.Samples, SquaredLossOf(update) ?? 0)));
-            _state = _state with { Known = known, IsLearned = true, PreferredSeconds = Oort?.PreferredDuration.TotalSeconds, Achieved = Oort is null ? null : [.. Oort.Achieved.TakeLast(2 * _spec.PacerWindow)] };
+            _state = _state with
+            {
+                Known = known,
+                IsLearned = true,
+                PreferredSeconds = Oort?.PreferredDuration.TotalSeconds,
+                Achieved = Oort is null ? null : [.. Oort.Achieved.TakeLast(2 * _spec.PacerWindow)],
+            };
         }
 
         return [Change(_state)];
     }
 
-    private async Task<Choice> ChooseAsync(RoundTerms terms, IReadOnlyList<WorkerId> cohort, CohortMembers members, OutgoingModel model, TimeSpan patience, CancellationToken cancellationToken)
+    private async Task<Choice> ChooseAsync(
+        RoundTerms terms,
+        IReadOnlyList<WorkerId> cohort,
+        CohortMembers members,
+        OutgoingModel model,
+        TimeSpan patience,
+        CancellationToken cancellationToken
+    )
     {
         if (_context.Replay?.Round(terms.Round) is { } script)
         {
-            var idle = script.Verdicts.Where(verdict => verdict.Verdict == Verdict.NotSelected).Select(verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);
+            var idle = script
+                .Verdicts.Where(verdict => verdict.Verdict == Verdict.NotSelected)
+                .Select(verdict => verdict.Worker)
+                .ToHashSet(StringComparer.Ordinal);
             List<WorkerId> former = [.. cohort.Where(worker => !idle.Contains(worker.Value))];
             return new(former, former.Count, _context.Time) { IsFinal = IsPoisson };
         }
@@ -92,7 +122,10 @@ _spec = spec;
 
         var number = known.Number + 1;
         var there = (await members.PresentAsync(cohort, QuorumOf(cohort.Count), patience, cancellationToken)).ToHashSet();
-        List<Candidate> candidates = [.. cohort.Where(there.Contains).Select(worker => CandidateOf(worker, known, members.Samples, model.Whole.Value.Length))];
+        List<Candidate> candidates =
+        [
+            .. cohort.Where(there.Contains).Select(worker => CandidateOf(worker, known, members.Samples, model.Whole.Value.Length)),
+        ];
         if (IsPoisson && candidates.Count < QuorumOf(cohort.Count))
         {
             // Decided before anybody is drawn, so that it tells nothing of the draw.
@@ -103,7 +136,9 @@ _spec = spec;
         var chosen = await Task.Run(() => _selector.Select(number, candidates), cancellationToken).WaitAsync(cancellationToken);
         if (chosen.Count == 0 && candidates.Count > 0 && !IsPoisson)
         {
-            throw new JobFailedException($"{_context.Worker.Id} chose no worker for round {terms.Round}: {(_spec.Own is null ? $"the selector's {_spec.Bytes} bytes are not enough for any of its workers, the cheapest of which needs {candidates.Min(candidate => candidate.Cost):0}. Raise bytes of the selector" : $"the selector '{_spec.Kind}' wants none of those present. Correct its settings")} and go on with --resume.");
+            throw new JobFailedException(
+                $"{_context.Worker.Id} chose no worker for round {terms.Round}: {(_spec.Own is null ? $"the selector's {_spec.Bytes} bytes are not enough for any of its workers, the cheapest of which needs {candidates.Min(candidate => candidate.Cost):0}. Raise bytes of the selector" : $"the selector '{_spec.Kind}' wants none of those present. Correct its settings")} and go on with --resume."
+            );
         }
 
         _state = known with
@@ -112,16 +147,26 @@ _spec = spec;
             Ticket = terms.Ticket,
             Number = number,
             Chosen = [.. chosen.Select(candidate => candidate.Worker.Value)],
-            Goal = IsPoisson ? chosen.Count : IsOpen ? Math.Max(1, chosen.Count) : Math.Min(_spec.Count, cohort.Count),
+            Goal =
+                IsPoisson ? chosen.Count
+                : IsOpen ? Math.Max(1, chosen.Count)
+                : Math.Min(_spec.Count, cohort.Count),
             IsLearned = false,
-            Known = cohort.Where(worker => known.Known.ContainsKey(worker.Value)).ToDictionary(worker => worker.Value, worker => known.Known[worker.Value], StringComparer.Ordinal),
+            Known = cohort
+                .Where(worker => known.Known.ContainsKey(worker.Value))
+                .ToDictionary(worker => worker.Value, worker => known.Known[worker.Value], StringComparer.Ordinal),
         };
         await _context.State.CommitAsync([Change(_state)], cancellationToken);
         CrashPoint.Reach("selection-kept");
         return new([.. chosen.Select(candidate => candidate.Worker)], _state.Goal, _context.Time) { IsFinal = IsPoisson };
     }
 
-    private int QuorumOf(int expected) => _context.Job.Rounds.QuorumOf(IsOpen ? 1 : IsPoisson ? expected : Math.Min(_spec.Count, expected));
+    private int QuorumOf(int expected) =>
+        _context.Job.Rounds.QuorumOf(
+            IsOpen ? 1
+            : IsPoisson ? expected
+            : Math.Min(_spec.Count, expected)
+        );
 
     private async Task<SelectionState> LoadAsync(string run, CancellationToken cancellationToken)
     {
@@ -137,19 +182,24 @@ _spec = spec;
         return _state?.Run == run ? _state : new() { Run = run };
     }
 
-    private KnownWorker After(KnownWorker before, StoredUpdate? update, TimeSpan sinceSent) => update is null
-
-        // Whoever was not counted would have taken at least so long.
-        ? before with { TimesSelected = before.TimesSelected + 1, LastRound = _state!.Number, Seconds = Math.Max(before.Seconds ?? 0, sinceSent.TotalSeconds) }
-        : before with
-        {
-            TimesSelected = before.TimesSelected + 1,
-            LastRound = _state!.Number,
-            Loss = update.Loss ?? before.Loss,
-            SquaredLoss = SquaredLossOf(update) ?? before.SquaredLoss,
-            Seconds = update.Effort?.Seconds ?? before.Seconds,
-            Bytes = update.Effort?.Bytes ?? before.Bytes,
-        };
+    private KnownWorker After(KnownWorker before, StoredUpdate? update, TimeSpan sinceSent) =>
+        update is null
+            // Whoever was not counted would have taken at least so long.
+            ? before with
+            {
+                TimesSelected = before.TimesSelected + 1,
+                LastRound = _state!.Number,
+                Seconds = Math.Max(before.Seconds ?? 0, sinceSent.TotalSeconds),
+            }
+            : before with
+            {
+                TimesSelected = before.TimesSelected + 1,
+                LastRound = _state!.Number,
+                Loss = update.Loss ?? before.Loss,
+                SquaredLoss = SquaredLossOf(update) ?? before.SquaredLoss,
+                Seconds = update.Effort?.Seconds ?? before.Seconds,
+                Bytes = update.Effort?.Bytes ?? before.Bytes,
+            };
 
     // The square of the mean is the least the mean of the squares can be.
     private static double? SquaredLossOf(StoredUpdate update) => update.SquaredLoss ?? update.Loss * update.Loss;
@@ -170,5 +220,6 @@ _spec = spec;
         };
     }
 
-    private StateChange Change(SelectionState next) => new(Collection, _context.Worker.Id.Value, FederatedJson.Write(next, SelectionJson.Default.SelectionState), IsManifest: true);
+    private StateChange Change(SelectionState next) =>
+        new(Collection, _context.Worker.Id.Value, FederatedJson.Write(next, SelectionJson.Default.SelectionState), IsManifest: true);
 }

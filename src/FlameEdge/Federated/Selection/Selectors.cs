@@ -25,5 +25,6 @@ internal static class Selectors
     /// <exception cref="TopologyException">There is none of this kind.</exception>
     public static ISelector Of(SelectorSpec spec, ulong seed, TimeSpan deadline) =>
         spec.Own is { } own ? new OwnSelector(own, seed)
-        : s_kinds.TryGetValue(spec.Kind, out var create) ? create(spec, seed, deadline) : throw new TopologyException($"there is no selector '{spec.Kind}'; docs/algorithms.md lists them");
+        : s_kinds.TryGetValue(spec.Kind, out var create) ? create(spec, seed, deadline)
+        : throw new TopologyException($"there is no selector '{spec.Kind}'; docs/algorithms.md lists them");
 }

@@ -20,19 +20,13 @@ internal class AggregatorChoice(IChannel channel, IChannel? coordinator = null) 
     }
 
     /// <summary>An aggregator has come or gone; quick.</summary>
-    public virtual void Review()
-    {
-    }
+    public virtual void Review() { }
 
     /// <summary>The trainer waits for a model.</summary>
-    public virtual void Rest()
-    {
-    }
+    public virtual void Rest() { }
 
     /// <summary>The trainer has a model to work on.</summary>
-    public virtual void Work()
-    {
-    }
+    public virtual void Work() { }
 
     /// <summary>The only aggregator that may have the update of a round; null where none is bound to it yet.</summary>
     public virtual WorkerId? HolderOf(string run, int round) => null;

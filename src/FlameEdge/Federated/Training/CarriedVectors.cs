@@ -10,8 +10,12 @@ namespace FlameEdge.Federated.Training;
 /// <param name="vectors">In the order in which they are stored.</param>
 internal sealed class CarriedVectors(IReadOnlyList<StateVector> vectors)
 {
-    private readonly ParameterLayout? _layout = vectors.Count == 0 ? null
-        : ParameterLayout.Of(vectors.Select(vector => ($"client/{vector.Name}", (IReadOnlyList<int>)[vector.Values.Length], ParameterKind.Buffer)));
+    private readonly ParameterLayout? _layout =
+        vectors.Count == 0
+            ? null
+            : ParameterLayout.Of(
+                vectors.Select(vector => ($"client/{vector.Name}", (IReadOnlyList<int>)[vector.Values.Length], ParameterKind.Buffer))
+            );
 
     /// <summary>True where nothing is carried.</summary>
     public bool IsEmpty => _layout is null;

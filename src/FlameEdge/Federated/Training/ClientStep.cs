@@ -33,10 +33,12 @@ internal sealed class ClientStep : TrainerPart
     public IReadOnlyList<StateVector> State => _correction?.State ?? [];
 
     /// <summary>The training settings with the pull of the optimizer in them: what the trainer is opened with.</summary>
-    public static TrainingSpec With(OptimizerSpec optimizer, TrainingSpec training) => Optimizers.Of(optimizer).Pull is { } pull ? training with { Proximal = pull(optimizer) } : training;
+    public static TrainingSpec With(OptimizerSpec optimizer, TrainingSpec training) =>
+        Optimizers.Of(optimizer).Pull is { } pull ? training with { Proximal = pull(optimizer) } : training;
 
     /// <inheritdoc/>
-    public override TrainingResult Train(LocalRound round, Func<TrainingResult> next, CancellationToken cancellationToken) => Train(round.Received.Span, round.Start.Span, round.Change.Values, next);
+    public override TrainingResult Train(LocalRound round, Func<TrainingResult> next, CancellationToken cancellationToken) =>
+        Train(round.Received.Span, round.Start.Span, round.Change.Values, next);
 
     /// <summary>Trains from what was received and writes what is to be sent.</summary>
     /// <param name="received">The model, and what travelled with it.</param>
@@ -68,7 +70,12 @@ internal sealed class ClientStep : TrainerPart
         try
         {
             change.CopyTo(trained);
-            var work = new LocalWork { Received = own, Trained = trained.AsSpan(0, _model.Length), Steps = result.Steps };
+            var work = new LocalWork
+            {
+                Received = own,
+                Trained = trained.AsSpan(0, _model.Length),
+                Steps = result.Steps,
+            };
             var amount = _correction.Complete(work, change, _correction.SendsSecond ? further : default);
             if (further.Length == 1)
             {

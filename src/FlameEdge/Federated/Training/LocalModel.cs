@@ -14,8 +14,8 @@ internal sealed class LocalModel : IDisposable
     private LocalModel(RoleContext context, ModelSpec model, Dataset rows)
     {
         Context = context;
-_model = model;
-Rows = rows;
+        _model = model;
+        Rows = rows;
         var training = ClientStep.With(context.Job.Optimizer, context.Training);
 
         // Only of this engine is it known that a model remembers nothing but its parameters.
@@ -45,8 +45,14 @@ Rows = rows;
     /// <exception cref="TopologyException">The job names no model, or the worker has no dataset.</exception>
     public static async Task<LocalModel> OpenAsync(RoleContext context, CancellationToken cancellationToken)
     {
-        var model = context.Job.Model ?? throw new TopologyException($"job '{context.Job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}");
-        var dataset = context.Worker.Dataset ?? throw new TopologyException($"{context.Worker.Id} trains but has no dataset: set isDataConsumer on role '{context.Worker.Role}'");
+        var model = context.Job.Model
+            ?? throw new TopologyException(
+                $"job '{context.Job.Name}' names no model: add a section 'model', such as: model: {{ kind: softmax }}"
+            );
+        var dataset = context.Worker.Dataset
+            ?? throw new TopologyException(
+                $"{context.Worker.Id} trains but has no dataset: set isDataConsumer on role '{context.Worker.Role}'"
+            );
         return new LocalModel(context, model, await context.LoadAsync(dataset, cancellationToken));
     }
 
@@ -58,7 +64,13 @@ Rows = rows;
 
     /// <summary>Decides the draws of a round's training. Asked again for the same model, or by another aggregator, a client draws other samples.</summary>
     public ulong SeedOf(int round, int ticket = 0, int plan = 0) =>
-        Seeds.Derive(Context.Job.Seed, ticket == 0 ? Context.Worker.Id.Value : plan == 0 ? $"{Context.Worker.Id}#{ticket}" : $"{Context.Worker.Id}#{ticket}.{plan}", round);
+        Seeds.Derive(
+            Context.Job.Seed,
+            ticket == 0 ? Context.Worker.Id.Value
+                : plan == 0 ? $"{Context.Worker.Id}#{ticket}"
+                : $"{Context.Worker.Id}#{ticket}.{plan}",
+            round
+        );
 
     /// <inheritdoc/>
     public void Dispose() => Trainer.Dispose();

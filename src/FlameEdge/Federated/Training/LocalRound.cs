@@ -38,7 +38,15 @@ internal sealed class LocalRound(ModelRequest request, CancellationToken superse
     public long BeganAt { get; set; }
 
     /// <summary>What the update says of itself.</summary>
-    public UpdateHead Head { get; set; } = new() { Run = request.Head.Run, Base = request.Head.Base, Ticket = request.Head.Ticket, Plan = request.Head.Plan, Samples = 0 };
+    public UpdateHead Head { get; set; } =
+        new()
+        {
+            Run = request.Head.Run,
+            Base = request.Head.Base,
+            Ticket = request.Head.Ticket,
+            Plan = request.Head.Plan,
+            Samples = 0,
+        };
 
     /// <summary>The aggregator that gets the update.</summary>
     public WorkerId Receiver { get; set; } = request.From;

@@ -14,15 +14,11 @@ internal abstract class TrainerPart : IAsyncDisposable
 
     /// <summary>Takes every message of the aggregators, at any time; quick.</summary>
     /// <exception cref="Diagnostics.PayloadException">It cannot be read.</exception>
-    public virtual void Hear(MessageArrived message)
-    {
-    }
+    public virtual void Hear(MessageArrived message) { }
 
     /// <summary>Checks the values of a model that has come, before any part uses them.</summary>
     /// <exception cref="Diagnostics.PayloadException">The model is damaged.</exception>
-    public virtual void Check(LocalRound round)
-    {
-    }
+    public virtual void Check(LocalRound round) { }
 
     /// <summary>A model has come: before it is trained, and where it is only to be scored.</summary>
     public virtual Task ReceiveAsync(LocalRound round, CancellationToken cancellationToken) => Task.CompletedTask;

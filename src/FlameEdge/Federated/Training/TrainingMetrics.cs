@@ -7,10 +7,17 @@ namespace FlameEdge.Federated.Training;
 /// <summary>Records how long workers train.</summary>
 internal static class TrainingMetrics
 {
-    private static readonly Histogram<double> s_duration = FlameEdgeMeter.Meter.CreateHistogram("flameedge.training.duration", "s", "Duration of a worker's training in a round.", tags: null, FlameEdgeMeter.Seconds);
+    private static readonly Histogram<double> s_duration = FlameEdgeMeter.Meter.CreateHistogram(
+        "flameedge.training.duration",
+        "s",
+        "Duration of a worker's training in a round.",
+        tags: null,
+        FlameEdgeMeter.Seconds
+    );
 
     /// <summary>A worker has trained for a round.</summary>
     /// <param name="context">The worker's.</param>
     /// <param name="took">Time from the first sample to the last, waiting for a processor included.</param>
-    public static void Record(RoleContext context, TimeSpan took) => s_duration.Record(took.TotalSeconds, new KeyValuePair<string, object?>("flameedge.runtime.name", context.Engine.Name));
+    public static void Record(RoleContext context, TimeSpan took) =>
+        s_duration.Record(took.TotalSeconds, new KeyValuePair<string, object?>("flameedge.runtime.name", context.Engine.Name));
 }

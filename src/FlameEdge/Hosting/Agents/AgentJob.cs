@@ -63,7 +63,8 @@ internal sealed partial class AgentJob : IAsyncDisposable
     public TimeSpan Lease => TimeSpan.FromSeconds(_wish.Job.LeaseSeconds);
 
     /// <summary>The lease of a worker as the newest task has it, acted on or not: that task is confirmed already. Null for one that is not leased.</summary>
-    public TimeSpan? LeaseOf(WorkerId worker) => _wish.Job is var job && job.Leased.Contains(worker.Value) ? TimeSpan.FromSeconds(job.LeaseSeconds) : null;
+    public TimeSpan? LeaseOf(WorkerId worker) =>
+        _wish.Job is var job && job.Leased.Contains(worker.Value) ? TimeSpan.FromSeconds(job.LeaseSeconds) : null;
 
     /// <summary>The task says this of it now.</summary>
     public void Set(TaskJob job, AgentId controller)
@@ -98,12 +99,14 @@ internal sealed partial class AgentJob : IAsyncDisposable
     /// <summary>Content of the controller.</summary>
     /// <exception cref="ChannelException">It does not hand it over in time.</exception>
     public Task<byte[]> FetchAsync(string hash, CancellationToken cancellationToken) =>
-        _content?.FetchAsync(hash, cancellationToken) ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
+        _content?.FetchAsync(hash, cancellationToken)
+        ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
 
     /// <summary>Tells the controller of a snapshot.</summary>
     /// <exception cref="ChannelException">It is not there.</exception>
     public Task TellAsync(CheckpointNote note, CancellationToken cancellationToken) =>
-        _content?.TellAsync(note, cancellationToken) ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
+        _content?.TellAsync(note, cancellationToken)
+        ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
 
     /// <summary>Stops everything; its folder stays, and it goes on when the task is read again.</summary>
     public async ValueTask DisposeAsync()
@@ -177,7 +180,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
         catch (TopologyException exception)
         {
             _read = task.Document;
-_known = _known with { Plan = null, Data = null, Trouble = exception.Message, IsRefused = true };
+            _known = _known with { Plan = null, Data = null, Trouble = exception.Message, IsRefused = true };
         }
         catch (OperationCanceledException) when (!_stopping.IsCancellationRequested)
         {
@@ -194,9 +197,9 @@ _known = _known with { Plan = null, Data = null, Trouble = exception.Message, Is
             }
 
             if (_read is not null)
-{
-_hasTop = !_isTopElsewhere;
-}
+            {
+                _hasTop = !_isTopElsewhere;
+            }
         }
 
         return _state is not null && _read == task.Document;
@@ -224,7 +227,13 @@ _hasTop = !_isTopElsewhere;
 
         var (document, slice, files) = await _content.DocumentAsync(Key, task.Document, either.Token);
         var plan = JobText.Read(document, _core.Setup.DataFolder, _core.Setup.Roles.Kinds, slice);
-        _known = new WorkOrder { Desired = task.Desired, Start = document.Start, Plan = plan, Data = new DataAccess(_core.Setup.DataFolder, () => _core.Facts, files, document.OnBoard) };
+        _known = new WorkOrder
+        {
+            Desired = task.Desired,
+            Start = document.Start,
+            Plan = plan,
+            Data = new DataAccess(_core.Setup.DataFolder, () => _core.Facts, files, document.OnBoard),
+        };
         _read = task.Document;
         _isTopElsewhere = plan.Top?.RunsOn != _core.Agent;
     }

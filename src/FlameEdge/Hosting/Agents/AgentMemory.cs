@@ -15,14 +15,29 @@ internal sealed class AgentMemory(IStateStore state)
 
     /// <summary>Reads what is known; nothing known is no error.</summary>
     public async Task LoadAsync(CancellationToken cancellationToken) =>
-        Known = await state.ReadAsync(Collection, Key, cancellationToken) is { } json && JsonSerializer.Deserialize(json, MemoryJson.Default.RememberedAgent) is { } known
-            ? known with { Epoch = known.Epoch is >= 0 and <= NoticeValues.Largest ? known.Epoch : 0 } // Version 6f28c15 took any number from a task.
-            : new();
+        Known =
+            await state.ReadAsync(Collection, Key, cancellationToken) is { } json
+            && JsonSerializer.Deserialize(json, MemoryJson.Default.RememberedAgent) is { } known
+                ? known with
+                {
+                    Epoch = known.Epoch is >= 0 and <= NoticeValues.Largest ? known.Epoch : 0,
+                } // Version 6f28c15 took any number from a task.
+                : new();
 
     /// <summary>Changes it durably.</summary>
     public async Task KeepAsync(RememberedAgent known, CancellationToken cancellationToken)
     {
-        await state.CommitAsync([new StateChange(Collection, Key, JsonSerializer.SerializeToUtf8Bytes(known, MemoryJson.Default.RememberedAgent), IsManifest: true)], cancellationToken);
+        await state.CommitAsync(
+            [
+                new StateChange(
+                    Collection,
+                    Key,
+                    JsonSerializer.SerializeToUtf8Bytes(known, MemoryJson.Default.RememberedAgent),
+                    IsManifest: true
+                ),
+            ],
+            cancellationToken
+        );
         Known = known;
     }
 }
@@ -53,7 +68,11 @@ internal sealed record RememberedAgent
 internal sealed record EndedWork(int Attempt, Control.Fleet.WorkPhase Phase, string? Reason, int? Round);
 
 /// <summary>JSON of what an agent remembers, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(RememberedAgent))]
 [JsonSerializable(typeof(EndedWork))]
 internal sealed partial class MemoryJson : JsonSerializerContext;

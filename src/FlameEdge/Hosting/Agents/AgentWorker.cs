@@ -50,7 +50,14 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         Attempt = attempt;
         _judge = new WorkJudge(core, id, () => job.LeaseOf(id));
         _logger = core.Setup.Loggers.CreateLogger<AgentWorker>();
-        _report = new WorkReport { Job = job.Key.Job.Value, Generation = job.Key.Generation, Worker = id.Value, Attempt = attempt, Phase = WorkPhase.Starting };
+        _report = new WorkReport
+        {
+            Job = job.Key.Job.Value,
+            Generation = job.Key.Generation,
+            Worker = id.Value,
+            Attempt = attempt,
+            Phase = WorkPhase.Starting,
+        };
         _running = RunAsync();
     }
 
@@ -128,21 +135,24 @@ internal sealed partial class AgentWorker : IAsyncDisposable
     private async Task<bool> RunAndGiveBackAsync()
     {
         var before = _overruns;
-var start = _core.Setup.Time.GetTimestamp();
+        var start = _core.Setup.Time.GetTimestamp();
         try
         {
             var isOver = await RunOnceAsync();
             if (_overruns == before || _core.Setup.Time.GetElapsedTime(start) > s_soon)
-{
-_overruns = 0;
-}
+            {
+                _overruns = 0;
+            }
 
             if (isOver || _overruns < MostOverruns)
             {
                 return isOver;
             }
 
-            await EndAsync(WorkPhase.Failed, $"{_report.Reason}; it was stopped {_overruns} times for that. Make its model, batch or data smaller, or raise limits.memoryBytes");
+            await EndAsync(
+                WorkPhase.Failed,
+                $"{_report.Reason}; it was stopped {_overruns} times for that. Make its model, batch or data smaller, or raise limits.memoryBytes"
+            );
             return true;
         }
         finally
@@ -179,7 +189,12 @@ _overruns = 0;
             await WaitForBrokerAsync(exception.Message);
             return false;
         }
-        catch (ChannelException exception) when (_handover is null && exception.Fault is ChannelFault.TimedOut or ChannelFault.PeerLeft or ChannelFault.Refused && (started.Checkpoint ?? started.Start) is not null && _report.Phase == WorkPhase.Starting)
+        catch (ChannelException exception)
+            when (_handover is null
+                && exception.Fault is ChannelFault.TimedOut or ChannelFault.PeerLeft or ChannelFault.Refused
+                && (started.Checkpoint ?? started.Start) is not null
+                && _report.Phase == WorkPhase.Starting
+            )
         {
             // Without it the worker would begin at the beginning; the controller comes back.
             Tell(WorkPhase.Starting, $"waiting for its {(started.Checkpoint is null ? "model" : "checkpoint")}: {exception.Message}");
@@ -214,9 +229,9 @@ _overruns = 0;
         var time = _core.Setup.Time;
         var pause = _brokerWait is var (last, endedAt) && time.GetElapsedTime(endedAt) < s_soon ? last * 2 : s_look;
         if (!(pause < s_longestBrokerPause))
-{
-pause = s_longestBrokerPause;
-}
+        {
+            pause = s_longestBrokerPause;
+        }
 
         if (pause == s_look)
         {
@@ -233,8 +248,10 @@ pause = s_longestBrokerPause;
     private bool MayWaitForDisk(JobPlan plan)
     {
         var now = _core.Setup.Time.GetTimestamp();
-        _diskFaults = _diskFaults is var (first, last) && _core.Setup.Time.GetElapsedTime(last, now) < s_diskPatience ? (first, now) : (now, now);
-        return !_stopping.IsCancellationRequested && (plan.Find(Id)?.Dataset is not null || _core.Setup.Time.GetElapsedTime(_diskFaults.Value.First, now) < s_diskPatience);
+        _diskFaults =
+            _diskFaults is var (first, last) && _core.Setup.Time.GetElapsedTime(last, now) < s_diskPatience ? (first, now) : (now, now);
+        return !_stopping.IsCancellationRequested
+            && (plan.Find(Id)?.Dataset is not null || _core.Setup.Time.GetElapsedTime(_diskFaults.Value.First, now) < s_diskPatience);
     }
 
     // Stops the run when it may not go on, and tells it of new placements.
@@ -366,14 +383,22 @@ pause = s_longestBrokerPause;
     {
         var job = plan.Job;
         if (job.Model is { Path: { } path } model)
-{
-job = job with { Model = model with { Path = data.Resolve(path), Folder = data.Folder } };
-}
+        {
+            job = job with { Model = model with { Path = data.Resolve(path), Folder = data.Folder } };
+        }
 
         if (job.Canoe is { Stream: { } stream } canoe)
-{
-job = job with { Canoe = canoe with { Stream = data.Resolve(stream), StreamData = canoe.StreamData is { } folder ? data.Resolve(folder) : null, Folder = data.Folder } };
-}
+        {
+            job = job with
+            {
+                Canoe = canoe with
+                {
+                    Stream = data.Resolve(stream),
+                    StreamData = canoe.StreamData is { } folder ? data.Resolve(folder) : null,
+                    Folder = data.Folder,
+                },
+            };
+        }
 
         return job == plan.Job ? plan : new JobPlan(job, plan.Workers);
     }
@@ -398,7 +423,12 @@ job = job with { Canoe = canoe with { Stream = data.Resolve(stream), StreamData 
             return null;
         }
 
-        if (started.Start is not { } hash || plan.Find(Id) is not { } own || !plan.IsTop(own) || await new Checkpoints(_state, Id).AnyAsync(_stopping.Token))
+        if (
+            started.Start is not { } hash
+            || plan.Find(Id) is not { } own
+            || !plan.IsTop(own)
+            || await new Checkpoints(_state, Id).AnyAsync(_stopping.Token)
+        )
         {
             return null;
         }
@@ -415,12 +445,26 @@ job = job with { Canoe = canoe with { Stream = data.Resolve(stream), StreamData 
     }
 
     private async Task<EndedWork?> EndedBeforeAsync() =>
-        await _state.ReadAsync(Ended, Id.Value, _stopping.Token) is { } json && System.Text.Json.JsonSerializer.Deserialize(json, MemoryJson.Default.EndedWork) is { } ended && ended.Attempt == Attempt ? ended : null;
+        await _state.ReadAsync(Ended, Id.Value, _stopping.Token) is { } json
+        && System.Text.Json.JsonSerializer.Deserialize(json, MemoryJson.Default.EndedWork) is { } ended
+        && ended.Attempt == Attempt
+            ? ended
+            : null;
 
     private async Task EndAsync(WorkPhase phase, string? reason)
     {
         var ended = new EndedWork(Attempt, phase, NoticeSize.Short(reason), _report.Round);
-        await _state.CommitAsync([new StateChange(Ended, Id.Value, System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(ended, MemoryJson.Default.EndedWork), IsManifest: true)], CancellationToken.None);
+        await _state.CommitAsync(
+            [
+                new StateChange(
+                    Ended,
+                    Id.Value,
+                    System.Text.Json.JsonSerializer.SerializeToUtf8Bytes(ended, MemoryJson.Default.EndedWork),
+                    IsManifest: true
+                ),
+            ],
+            CancellationToken.None
+        );
         Tell(phase, reason);
     }
 
@@ -442,13 +486,19 @@ job = job with { Canoe = canoe with { Stream = data.Resolve(stream), StreamData 
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Worker {Worker} was asked to stop {Seconds} s ago and has not ended its current step yet")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Worker {Worker} was asked to stop {Seconds} s ago and has not ended its current step yet"
+    )]
     private partial void LogSlow(string worker, double seconds);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker}: {Cause}")]
     private partial void LogWaits(string worker, string cause);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker} starts from the seed, because the model of the last run cannot be read: {Cause}")]
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Worker} starts from the seed, because the model of the last run cannot be read: {Cause}"
+    )]
     private partial void LogSeed(string worker, string cause);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Worker {Worker} failed: {Cause}")]

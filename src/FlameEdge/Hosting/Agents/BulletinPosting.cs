@@ -9,7 +9,12 @@ internal static class BulletinPosting
 {
     /// <summary>Publishes within a limit. It does not fail if the broker is away or refuses: the connection logs both.</summary>
     public static async Task TryPostAsync(
-        this FleetAgentSetup setup, BulletinTopic topic, byte[] json, TimeSpan limit, CancellationToken cancellationToken)
+        this FleetAgentSetup setup,
+        BulletinTopic topic,
+        byte[] json,
+        TimeSpan limit,
+        CancellationToken cancellationToken
+    )
     {
         try
         {

@@ -14,7 +14,12 @@ namespace FlameEdge.Hosting.Agents;
 /// <param name="worker">The aggregator.</param>
 /// <param name="tell">Tells the controller; throws <see cref="ChannelException"/> while it is not there.</param>
 /// <param name="time">The clock.</param>
-internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Func<CheckpointNote, CancellationToken, Task> tell, TimeProvider time) : IJobObserver
+internal sealed class CheckpointHandover(
+    IStateStore state,
+    WorkerId worker,
+    Func<CheckpointNote, CancellationToken, Task> tell,
+    TimeProvider time
+) : IJobObserver
 {
     // A model may be large, and its link slow: the next is not offered before this one is through, nor sooner than this. An aggregator that moves repeats so many seconds of rounds.
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(10);
@@ -138,7 +143,9 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
     {
         lock (_gate)
         {
-            return _newest?.Hash == hash ? _newest : _former?.Hash == hash ? _former : null;
+            return _newest?.Hash == hash ? _newest
+                : _former?.Hash == hash ? _former
+                : null;
         }
     }
 
@@ -181,7 +188,7 @@ internal sealed class CheckpointHandover(IStateStore state, WorkerId worker, Fun
             if (_newest?.Hash != taken.Hash)
             {
                 _former = _newest;
-_newest = taken;
+                _newest = taken;
             }
         }
 

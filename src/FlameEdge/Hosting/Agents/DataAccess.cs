@@ -9,17 +9,27 @@ namespace FlameEdge.Hosting.Agents;
 /// <param name="facts">The device at present, with its datasets.</param>
 /// <param name="brought">Paths of fetched files by the relative path the job has for them.</param>
 /// <param name="names">What the device calls datasets that have another name in the job; null for none.</param>
-internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IReadOnlyDictionary<string, string> brought, IReadOnlyDictionary<string, string>? names = null)
+internal sealed class DataAccess(
+    string dataFolder,
+    Func<AgentFacts> facts,
+    IReadOnlyDictionary<string, string> brought,
+    IReadOnlyDictionary<string, string>? names = null
+)
 {
-    private readonly string _root = Path.Join(Path.GetFullPath(dataFolder), string.Empty) is var full && Path.EndsInDirectorySeparator(full) ? full : full + Path.DirectorySeparatorChar;
+    private readonly string _root =
+        Path.Join(Path.GetFullPath(dataFolder), string.Empty) is var full && Path.EndsInDirectorySeparator(full)
+            ? full
+            : full + Path.DirectorySeparatorChar;
 
     /// <summary>Opens what the job names. A path may be in order and its file lie elsewhere, behind a link.</summary>
     public DataFolder Folder { get; } = new(dataFolder, brought.Values.Select(path => Path.GetDirectoryName(path)).FirstOrDefault());
 
     /// <summary>True for a dataset the job only names and the device has not got.</summary>
     public bool IsAbsent(DatasetSpec dataset) =>
-        dataset.Source is null && OwnOf(dataset) is var own
-        && facts().Datasets.GetValueOrDefault(own)?.Source is null && !IsCollected(own, dataset);
+        dataset.Source is null
+        && OwnOf(dataset) is var own
+        && facts().Datasets.GetValueOrDefault(own)?.Source is null
+        && !IsCollected(own, dataset);
 
     /// <summary>The dataset as it can be read here; without a source where it is collected on board.</summary>
     /// <exception cref="TopologyException">It names a file it may not read; the message names it.</exception>
@@ -29,20 +39,27 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
         if (dataset.Source is null)
         {
             var id = OwnOf(dataset);
-            return facts().Datasets.GetValueOrDefault(id) is { Source: not null } own ? (dataset.PredictsNumbers ? own.WithNumbers() : own) with
-            {
-                Standardize = dataset.Standardize.Kind == "none" ? own.Standardize : Pooled(dataset),
-                HoldOut = dataset.HoldOut,
-                IsScored = dataset.IsScored,
-                ReportsSums = dataset.ReportsSums,
-                HasFormerRules = dataset.HasFormerRules,
-                ModelInputs = dataset.ModelInputs,
-            }
+            return facts().Datasets.GetValueOrDefault(id) is { Source: not null } own
+                    ? (dataset.PredictsNumbers ? own.WithNumbers() : own) with
+                    {
+                        Standardize = dataset.Standardize.Kind == "none" ? own.Standardize : Pooled(dataset),
+                        HoldOut = dataset.HoldOut,
+                        IsScored = dataset.IsScored,
+                        ReportsSums = dataset.ReportsSums,
+                        HasFormerRules = dataset.HasFormerRules,
+                        ModelInputs = dataset.ModelInputs,
+                    }
                 : IsCollected(id, dataset) ? dataset with { Id = id, Standardize = Pooled(dataset) }
-                : throw new DatasetException($"dataset '{id}' is not on this device; declare it under datasets or telemetry in the agent's configuration");
+                : throw new DatasetException(
+                    $"dataset '{id}' is not on this device; declare it under datasets or telemetry in the agent's configuration"
+                );
         }
 
-        return dataset with { Source = Resolve(dataset.Source), Standardize = Pooled(dataset) };
+        return dataset with
+        {
+            Source = Resolve(dataset.Source),
+            Standardize = Pooled(dataset),
+        };
     }
 
     /// <summary>A path of the job as it can be read here.</summary>
@@ -60,7 +77,9 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
             return brought.GetValueOrDefault(full[_root.Length..]) ?? full;
         }
 
-        throw new TopologyException($"the job names {path}, which is outside this device's data folder {_root}; a job reads that folder, the device's declared datasets and files it brings along");
+        throw new TopologyException(
+            $"the job names {path}, which is outside this device's data folder {_root}; a job reads that folder, the device's declared datasets and files it brings along"
+        );
     }
 
     /// <summary>True for a path as <see cref="Resolve(string)"/> gives it where the job brought the file.</summary>
@@ -71,7 +90,8 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
     {
         foreach (var (name, path) in brought)
         {
-            text = text.Replace(path, name, StringComparison.Ordinal).Replace(Path.GetFileName(path), Path.GetFileName(name), StringComparison.Ordinal);
+            text = text.Replace(path, name, StringComparison.Ordinal)
+                .Replace(Path.GetFileName(path), Path.GetFileName(name), StringComparison.Ordinal);
         }
 
         // The job names a dataset of the device, not its files.
@@ -85,11 +105,21 @@ internal sealed class DataAccess(string dataFolder, Func<AgentFacts> facts, IRea
 
     private bool IsCollected(DatasetId own, DatasetSpec dataset) =>
         facts().Collected.Contains(own)
-            || (dataset.IsLive && facts().Birth.Unlabelled?.Contains(own.Value, StringComparer.Ordinal) == true);
+        || (dataset.IsLive && facts().Birth.Unlabelled?.Contains(own.Value, StringComparer.Ordinal) == true);
 
     private DatasetId OwnOf(DatasetSpec dataset) => names?.GetValueOrDefault(dataset.Id.Value) is { } own ? new(own) : dataset.Id;
 
-    private StandardizeSpec Pooled(DatasetSpec dataset) => dataset.Standardize with { Pool = [.. dataset.Standardize.Pool.Select(Resolve)] };
+    private StandardizeSpec Pooled(DatasetSpec dataset) =>
+        dataset.Standardize with
+        {
+            Pool = [.. dataset.Standardize.Pool.Select(Resolve)],
+        };
 
-    private SourceSpec Resolve(SourceSpec source) => source with { Paths = [.. source.Paths.Select(Resolve)], LabelsPath = source.LabelsPath is { } labels ? Resolve(labels) : null, Folder = Folder };
+    private SourceSpec Resolve(SourceSpec source) =>
+        source with
+        {
+            Paths = [.. source.Paths.Select(Resolve)],
+            LabelsPath = source.LabelsPath is { } labels ? Resolve(labels) : null,
+            Folder = Folder,
+        };
 }

@@ -38,25 +38,35 @@ internal sealed partial class DataFaults(DataAccess access, string? model, ILogg
             LogWhole(whole);
         }
 
-        return rows with { Warnings = Named(rows.WarningsForOthers) };
+        return rows with
+        {
+            Warnings = Named(rows.WarningsForOthers),
+        };
     }
 
     /// <summary>The report as it may be sent.</summary>
-    public DataReport Shared(DataReport report) => report with { Source = access.Named(report.Source), Warnings = Named(report.WarningsForOthers) };
+    public DataReport Shared(DataReport report) =>
+        report with
+        {
+            Source = access.Named(report.Source),
+            Warnings = Named(report.WarningsForOthers),
+        };
 
     /// <summary>Why a worker has failed, for other machines.</summary>
-    public string ReasonOf(Exception error) => error switch
-    {
-        DatasetException fault => access.Named(fault.ForOthers),
-        ModelMismatchException when model is not null && !access.IsBrought(model) => ModelReasonOf(error, model),
-        FlameEdgeException => error.Message,
-        _ => $"{error.GetType().Name}; the log of the device has the details",
-    };
+    public string ReasonOf(Exception error) =>
+        error switch
+        {
+            DatasetException fault => access.Named(fault.ForOthers),
+            ModelMismatchException when model is not null && !access.IsBrought(model) => ModelReasonOf(error, model),
+            FlameEdgeException => error.Message,
+            _ => $"{error.GetType().Name}; the log of the device has the details",
+        };
 
     // A model file of the device may hold anything, and its readers name what they find. One that the job brought is no secret.
-    private string ModelReasonOf(Exception error, string path) => error.InnerException is FileNotFoundException or DirectoryNotFoundException or RefusedFileException
-        ? access.Named(error.Message)
-        : $"the model file '{access.Named(path)}' cannot be used in this job; the log of the device says why";
+    private string ModelReasonOf(Exception error, string path) =>
+        error.InnerException is FileNotFoundException or DirectoryNotFoundException or RefusedFileException
+            ? access.Named(error.Message)
+            : $"the model file '{access.Named(path)}' cannot be used in this job; the log of the device says why";
 
     private string[] Named(IEnumerable<string> texts) => [.. texts.Select(access.Named)];
 

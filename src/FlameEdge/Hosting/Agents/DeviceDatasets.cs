@@ -7,41 +7,46 @@ using FlameEdge.Topology;
 namespace FlameEdge.Hosting.Agents;
 
 /// <summary>A job's datasets as they can be read on one device. What they say of files may be logged and sent.</summary>
-internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess access, DataFaults faults) : IDescribedDatasets, IFollowedDatasets
+internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess access, DataFaults faults)
+    : IDescribedDatasets,
+        IFollowedDatasets
 {
     /// <summary>Receives what the device lacks while a live job waits for its windows; null for nothing.</summary>
     public Action<string?> Lacks { get; init; } = static _ => { };
 
     /// <inheritdoc/>
-    public Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken) => Followed(dataset).FollowAsync(access.Resolve(dataset), learner, withPast, cancellationToken);
+    public Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken) =>
+        Followed(dataset).FollowAsync(access.Resolve(dataset), learner, withPast, cancellationToken);
 
     /// <inheritdoc/>
-    public Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) => Followed(dataset).TellAnswersAsync(access.Resolve(dataset), cancellationToken);
+    public Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+        Followed(dataset).TellAnswersAsync(access.Resolve(dataset), cancellationToken);
 
     /// <inheritdoc/>
     public Task<string?> AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken) =>
         Followed(dataset).AddClassAsync(access.Resolve(dataset), name, cancellationToken);
 
     /// <inheritdoc/>
-    public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) => faults.GuardAsync(async () =>
-    {
-        var own = access.Resolve(dataset);
-        var survey = datasets.SurveyAsync(own, cancellationToken);
-        if (own.IsLive && !survey.IsCompleted)
+    public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+        faults.GuardAsync(async () =>
         {
-            Lacks($"needs {TelemetryCollector.EnoughForScale} windows of {own.Id} for the common scale");
-            try
+            var own = access.Resolve(dataset);
+            var survey = datasets.SurveyAsync(own, cancellationToken);
+            if (own.IsLive && !survey.IsCompleted)
             {
-                await survey;
+                Lacks($"needs {TelemetryCollector.EnoughForScale} windows of {own.Id} for the common scale");
+                try
+                {
+                    await survey;
+                }
+                finally
+                {
+                    Lacks(null);
+                }
             }
-            finally
-            {
-                Lacks(null);
-            }
-        }
 
-        return await survey is { } report ? faults.Shared(report) : null;
-    });
+            return await survey is { } report ? faults.Shared(report) : null;
+        });
 
     /// <inheritdoc/>
     public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
@@ -49,7 +54,11 @@ internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess acc
 
     /// <inheritdoc/>
     public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
-        faults.GuardAsync(() => datasets.CompleteAsync(dataset.Source is null ? dataset : access.Resolve(dataset), description, cancellationToken));
+        faults.GuardAsync(() =>
+            datasets.CompleteAsync(dataset.Source is null ? dataset : access.Resolve(dataset), description, cancellationToken)
+        );
 
-    private IFollowedDatasets Followed(DatasetSpec dataset) => datasets as IFollowedDatasets ?? throw new DatasetException($"dataset '{dataset.Id}' cannot be followed: this program collects no telemetry");
+    private IFollowedDatasets Followed(DatasetSpec dataset) =>
+        datasets as IFollowedDatasets
+        ?? throw new DatasetException($"dataset '{dataset.Id}' cannot be followed: this program collects no telemetry");
 }

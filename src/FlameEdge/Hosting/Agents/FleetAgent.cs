@@ -79,13 +79,14 @@ public sealed partial class FleetAgent : IDisposable
     // A user's program in the place of a built-in one may read the whole plan.
     private string[] SliceSupport => JobSlices.FittingPrograms.Any(_setup.Roles.IsOwn) ? [] : [JobSlices.Support];
 
-    private AgentBirth Birth => _core.Facts.Birth with
-    {
-        Incarnation = _core.Incarnation,
-        Session = _session,
-        Supports = [DatasetNames.Support, StartModel.Support, KindCatalog.Support, DataRules.Support, .. SliceSupport],
-        Uses = _setup.Models?.Uses is { Count: > 0 } uses ? uses : null,
-    };
+    private AgentBirth Birth =>
+        _core.Facts.Birth with
+        {
+            Incarnation = _core.Incarnation,
+            Session = _session,
+            Supports = [DatasetNames.Support, StartModel.Support, KindCatalog.Support, DataRules.Support, .. SliceSupport],
+            Uses = _setup.Models?.Uses is { Count: > 0 } uses ? uses : null,
+        };
 
     /// <summary>It is something else from now on: told to the fleet, and every worker is looked at again.</summary>
     public void Change(AgentFacts facts)
@@ -129,12 +130,23 @@ public sealed partial class FleetAgent : IDisposable
     }
 
     private Task FetchModelsAsync(CancellationToken cancellationToken) =>
-        _setup.Models is { } models ? new ModelFetch(_core, _tasks, models).RunAsync(cancellationToken)
+        _setup.Models is { } models
+            ? new ModelFetch(_core, _tasks, models).RunAsync(cancellationToken)
             : Task.Delay(Timeout.InfiniteTimeSpan, _time, cancellationToken);
 
     // Tasks are counted for each name: under a new one they begin at 1.
     private RememberedAgent Named(RememberedAgent known) =>
-        known.Agent is { } former && former != _core.Agent.Value ? known with { Agent = _core.Agent.Value, Revision = 0, SignedTask = null } : known with { Agent = _core.Agent.Value };
+        known.Agent is { } former && former != _core.Agent.Value
+            ? known with
+            {
+                Agent = _core.Agent.Value,
+                Revision = 0,
+                SignedTask = null,
+            }
+            : known with
+            {
+                Agent = _core.Agent.Value,
+            };
 
     // Subscribed before the birth is posted: what stands there of a former run comes first, and is outdone where the disk has forgotten it.
     private async Task WatchBirthAsync(CancellationToken cancellationToken)
@@ -148,7 +160,12 @@ public sealed partial class FleetAgent : IDisposable
             }
 
             _isBirthOverwritten = true;
-            if (seen is null || seen.Agent != _core.Agent.Value || seen.Incarnation > HighestIncarnation || seen.Incarnation < _core.Incarnation)
+            if (
+                seen is null
+                || seen.Agent != _core.Agent.Value
+                || seen.Incarnation > HighestIncarnation
+                || seen.Incarnation < _core.Incarnation
+            )
             {
                 continue;
             }
@@ -162,7 +179,8 @@ public sealed partial class FleetAgent : IDisposable
             {
                 // Outdoing each other for ever would help nobody.
                 Interlocked.Exchange(ref _alarmed, _time.GetTimestamp());
-                _alarm = $"another process also runs as agent '{_core.Agent}' (run {seen.Incarnation}): stop one of them, or give it another name";
+                _alarm =
+                    $"another process also runs as agent '{_core.Agent}' (run {seen.Incarnation}): stop one of them, or give it another name";
                 LogAlarm(_alarm);
             }
 
@@ -173,7 +191,9 @@ public sealed partial class FleetAgent : IDisposable
     private async Task WatchTaskAsync(CancellationToken cancellationToken)
     {
         _fixedCondition = null;
-        var notices = _setup.Bulletin.WatchAsync(BulletinTopic.OfFleet(_core.Agent, BulletinKind.Task), cancellationToken).GetAsyncEnumerator(cancellationToken);
+        var notices = _setup
+            .Bulletin.WatchAsync(BulletinTopic.OfFleet(_core.Agent, BulletinKind.Task), cancellationToken)
+            .GetAsyncEnumerator(cancellationToken);
         await using (notices)
         {
             var next = notices.MoveNextAsync().AsTask();
@@ -202,8 +222,11 @@ public sealed partial class FleetAgent : IDisposable
         while (true)
         {
             Interlocked.Exchange(ref _lastTurn, _time.GetTimestamp());
-            if (_core.MustReadTask && _setup.Contact.IsConnected
-                && _setup.Contact.Silence < _tasks.Jobs.Select(job => job.Lease).Append(s_rereadBound).Min())
+            if (
+                _core.MustReadTask
+                && _setup.Contact.IsConnected
+                && _setup.Contact.Silence < _tasks.Jobs.Select(job => job.Lease).Append(s_rereadBound).Min()
+            )
             {
                 await ReadTaskAnewAsync(cancellationToken);
             }
@@ -229,7 +252,7 @@ public sealed partial class FleetAgent : IDisposable
             if (_isBirthOverwritten && _time.GetElapsedTime(repeated) >= s_lookingBack)
             {
                 _isBirthOverwritten = false;
-repeated = _time.GetTimestamp();
+                repeated = _time.GetTimestamp();
                 _board.RepeatBirth();
             }
 

@@ -1,6 +1,6 @@
 using FlameEdge.Channels;
-using FlameEdge.Control.Gates;
 using FlameEdge.Control.Fleet;
+using FlameEdge.Control.Gates;
 using FlameEdge.Hosting.Monitoring;
 using FlameEdge.Live.Classifying;
 using FlameEdge.Models;

@@ -29,8 +29,7 @@ internal sealed class Heartbeat(AgentCore core, TaskReconciler tasks)
             do
             {
                 await Task.Delay(TimeSpan.FromSeconds(Math.Min(1, Interval.TotalSeconds)), time, cancellationToken);
-            }
-            while (time.GetElapsedTime(spoken) < Interval);
+            } while (time.GetElapsedTime(spoken) < Interval);
         }
     }
 

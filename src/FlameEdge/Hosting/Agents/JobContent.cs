@@ -37,14 +37,26 @@ internal sealed class JobContent : IAsyncDisposable
     /// <param name="differences">The difference of content from what the controller has; null for none.</param>
     /// <param name="joined">Told when the controller is there (again).</param>
     /// <param name="cancellationToken">Gives up.</param>
-    public static async Task<JobContent> OpenAsync(AgentCore core, JobId job, AgentId controller, Func<string, ReadOnlyMemory<byte>?> find, Func<string, string, byte[]?> differences, Action joined, CancellationToken cancellationToken)
+    public static async Task<JobContent> OpenAsync(
+        AgentCore core,
+        JobId job,
+        AgentId controller,
+        Func<string, ReadOnlyMemory<byte>?> find,
+        Func<string, string, byte[]?> differences,
+        Action joined,
+        CancellationToken cancellationToken
+    )
     {
         var backends = core.Setup.OpenBackends();
         ContentExchange? exchange = null;
         try
         {
-            var channel = await backends[0].OpenAsync(ContentEndpoint.OfAgent(job, core.Agent, controller, core.NextContentIncarnation()), cancellationToken);
-            exchange = new ContentExchange(channel, core.Setup.Time, (hash, _) => new(find(hash)), joined: _ => joined()) { Differences = differences };
+            var channel = await backends[0]
+                .OpenAsync(ContentEndpoint.OfAgent(job, core.Agent, controller, core.NextContentIncarnation()), cancellationToken);
+            exchange = new ContentExchange(channel, core.Setup.Time, (hash, _) => new(find(hash)), joined: _ => joined())
+            {
+                Differences = differences,
+            };
             await exchange.JoinAsync(cancellationToken);
             return new JobContent(controller, core.Setup.Folders, backends, exchange);
         }
@@ -59,12 +71,21 @@ internal sealed class JobContent : IAsyncDisposable
     /// <exception cref="ChannelException">The controller does not hand it over in time.</exception>
     /// <exception cref="TopologyException">It is no document, or another job's.</exception>
     public async Task<(JobDocument Document, JobSlice? Slice, Dictionary<string, string> Files)> DocumentAsync(
-        JobKey job, string hash, CancellationToken cancellationToken)
+        JobKey job,
+        string hash,
+        CancellationToken cancellationToken
+    )
     {
         var path = await FileAsync(job, hash, ".json", cancellationToken);
         var json = await File.ReadAllBytesAsync(path, cancellationToken);
         var document = FleetJson.Read(json, FleetJson.Default.JobDocument);
-        if (document is null || document.Job != job.Job.Value || document.Generation != job.Generation || !document.Files.Values.All(TaskChecks.IsHash) || (document.Start is { } start && !TaskChecks.IsHash(start)))
+        if (
+            document is null
+            || document.Job != job.Job.Value
+            || document.Generation != job.Generation
+            || !document.Files.Values.All(TaskChecks.IsHash)
+            || (document.Start is { } start && !TaskChecks.IsHash(start))
+        )
         {
             throw new TopologyException($"content {hash[..12]} is no document of job '{job.Job}', generation {job.Generation}");
         }
@@ -82,7 +103,8 @@ internal sealed class JobContent : IAsyncDisposable
 
     /// <summary>Content of the controller.</summary>
     /// <exception cref="ChannelException">The controller does not hand it over in time.</exception>
-    public Task<byte[]> FetchAsync(string hash, CancellationToken cancellationToken) => _exchange.FetchAsync(ContentEndpoint.Controller, hash, s_fetchBound, cancellationToken);
+    public Task<byte[]> FetchAsync(string hash, CancellationToken cancellationToken) =>
+        _exchange.FetchAsync(ContentEndpoint.Controller, hash, s_fetchBound, cancellationToken);
 
     /// <summary>Tells the controller of a snapshot it can fetch.</summary>
     /// <exception cref="ChannelException">It is not there.</exception>

@@ -26,7 +26,9 @@ internal static class JobText
         var job = root is null ? null : JobReader.Read(root, dataFolder, [], programs: null, kinds.AmongOthers(), found);
         if (job is null || !found.IsEmpty)
         {
-            throw new TopologyException($"{(found.All is [var first, ..] ? first.ToString() : "the job's text is no job")}{(found.Count > 1 ? $" (and {found.Count - 1} more)" : string.Empty)}");
+            throw new TopologyException(
+                $"{(found.All is [var first, ..] ? first.ToString() : "the job's text is no job")}{(found.Count > 1 ? $" (and {found.Count - 1} more)" : string.Empty)}"
+            );
         }
 
         if (job.Name.Value != document.Job)
@@ -42,7 +44,9 @@ internal static class JobText
 
     // On a fleet devices are away for hours, and a job goes on when they return, unless it says after how many rounds it is given up.
     private static bool NamesMaxFailures(JobDocument document) =>
-        document.Text.TryGetProperty("rounds", out var rounds) && rounds.ValueKind == JsonValueKind.Object && rounds.TryGetProperty("maxFailures", out _);
+        document.Text.TryGetProperty("rounds", out var rounds)
+        && rounds.ValueKind == JsonValueKind.Object
+        && rounds.TryGetProperty("maxFailures", out _);
 
     // A worker of a role the job has not, or in a group of a channel it has not, would fail deep inside a role.
     private static void Check(JobSpec job, JobDocument document)
@@ -52,7 +56,8 @@ internal static class JobText
         var seen = new HashSet<string>(StringComparer.Ordinal);
         foreach (var worker in document.Workers)
         {
-            var fault = document.Workers.Count > MostWorkers ? "there are too many workers"
+            var fault =
+                document.Workers.Count > MostWorkers ? "there are too many workers"
                 : !seen.Add(worker.Id) ? "it is listed twice"
                 : !roles.Contains(worker.Id[..Math.Max(0, worker.Id.LastIndexOf('_'))]) ? "the job has no such role"
                 : !SafeName.IsSafe(worker.Agent) ? $"its agent '{worker.Agent}' is not valid"

@@ -67,7 +67,15 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, J
         }
 
         var controller = tasks.Controller ?? throw new ChannelException($"no controller has sent the address of the model of '{job}'");
-        await using var content = await JobContent.OpenAsync(core, job, controller, static _ => null, static (_, _) => null, static () => { }, cancellationToken);
+        await using var content = await JobContent.OpenAsync(
+            core,
+            job,
+            controller,
+            static _ => null,
+            static (_, _) => null,
+            static () => { },
+            cancellationToken
+        );
         return await content.FetchAsync(hash, cancellationToken);
     }
 

@@ -31,22 +31,42 @@ internal static class NoticeSize
             return Fit(birth with { Notify = null });
         }
 
-        if (Cut(whole.Datasets, datasets => Write(whole with { Datasets = datasets })) is { } withLabels && (withLabels.Kept > 0 || whole.Datasets.Count == 0))
+        if (
+            Cut(whole.Datasets, datasets => Write(whole with { Datasets = datasets })) is { } withLabels
+            && (withLabels.Kept > 0 || whole.Datasets.Count == 0)
+        )
         {
             return withLabels.Json;
         }
 
         var bare = whole with { Datasets = [.. whole.Datasets.Select(dataset => dataset with { Labels = null })] };
         return Cut(bare.Datasets, datasets => Write(bare with { Datasets = datasets }))?.Json
-            ?? Cut([.. bare.Labels], labels => Write(bare with { Datasets = [], Labels = labels.ToDictionary(StringComparer.Ordinal) }))?.Json
-            ?? Write(bare with { Datasets = [], Labels = new Dictionary<string, string>(StringComparer.Ordinal), Programs = [.. bare.Programs.Take(20)] });
+            ?? Cut([.. bare.Labels], labels =>
+                Write(bare with { Datasets = [], Labels = labels.ToDictionary(StringComparer.Ordinal) })
+            )?.Json
+            ?? Write(
+                bare with
+                {
+                    Datasets = [],
+                    Labels = new Dictionary<string, string>(StringComparer.Ordinal),
+                    Programs = [.. bare.Programs.Take(20)],
+                }
+            );
     }
 
     /// <summary>The state with as much work as fits, and counts by phase where some is left out. The phase that most work is in comes last, so that what is left out is all in that one.</summary>
     public static byte[] Fit(AgentState state)
     {
-        var most = state.Work.CountBy(report => report.Phase).OrderByDescending(count => count.Value).ThenByDescending(count => count.Key == WorkPhase.Running).Select(count => count.Key).FirstOrDefault();
-        var work = state.Work.OrderBy(report => report.Phase == most).Select(report => report with { Reason = Short(report.Reason) }).ToList();
+        var most = state
+            .Work.CountBy(report => report.Phase)
+            .OrderByDescending(count => count.Value)
+            .ThenByDescending(count => count.Key == WorkPhase.Running)
+            .Select(count => count.Key)
+            .FirstOrDefault();
+        var work = state
+            .Work.OrderBy(report => report.Phase == most)
+            .Select(report => report with { Reason = Short(report.Reason) })
+            .ToList();
         var all = state with { Work = work, Reason = Short(state.Reason) };
         var json = Write(all);
         if (json.Length <= s_limit)
@@ -70,7 +90,8 @@ internal static class NoticeSize
 
     /// <summary>Workers by phase.</summary>
     public static Dictionary<string, int> Count(IEnumerable<WorkReport> work) =>
-        work.CountBy(report => report.Phase).ToDictionary(count => count.Key.ToString().ToLowerInvariant(), count => count.Value, StringComparer.Ordinal);
+        work.CountBy(report => report.Phase)
+            .ToDictionary(count => count.Key.ToString().ToLowerInvariant(), count => count.Value, StringComparer.Ordinal);
 
     /// <summary>At most 200 characters.</summary>
     public static string? Short(string? reason) => reason is { Length: > LongestReason } ? reason[..(LongestReason - 1)] + "…" : reason;
@@ -79,7 +100,7 @@ internal static class NoticeSize
     private static (byte[] Json, int Kept)? Cut<T>(IReadOnlyList<T> items, Func<IReadOnlyList<T>, byte[]> write)
     {
         var fits = -1;
-var tooMany = items.Count + 1;
+        var tooMany = items.Count + 1;
         byte[] best = [];
         for (var tried = items.Count; tooMany - fits > 1; tried = (fits + tooMany) / 2)
         {
@@ -87,7 +108,7 @@ var tooMany = items.Count + 1;
             if (json.Length <= s_limit)
             {
                 fits = tried;
-best = json;
+                best = json;
             }
             else
             {

@@ -15,7 +15,11 @@ internal static class SnapshotDifference
     {
         // Nothing is saved on a model, which may be large.
         var text = snapshot.Text;
-        if (known.Records != text.Records || known.RecordBytes > text.RecordBytes || text.Length < snapshot.ModelBytes / ContentDifference.LeastSaving)
+        if (
+            known.Records != text.Records
+            || known.RecordBytes > text.RecordBytes
+            || text.Length < snapshot.ModelBytes / ContentDifference.LeastSaving
+        )
         {
             return null;
         }
@@ -25,6 +29,11 @@ internal static class SnapshotDifference
         text.Records.Read(known.RecordBytes, text.RecordBytes, content.Write);
         content.Write(text.After);
         snapshot.ReadModel(content.Write);
-        return ContentDifference.Make([.. known.Before, .. known.After], content.WrittenSpan, new(known.Before.Length, text.Before.Length, known.RecordBytes), s_marks);
+        return ContentDifference.Make(
+            [.. known.Before, .. known.After],
+            content.WrittenSpan,
+            new(known.Before.Length, text.Before.Length, known.RecordBytes),
+            s_marks
+        );
     }
 }

@@ -25,7 +25,9 @@ internal static class TaskChecks
         }
 
         return task.Jobs.Select(Fault).FirstOrDefault(fault => fault is not null)
-            ?? (task.Jobs.Select(job => job.Job).Distinct(StringComparer.Ordinal).Count() < task.Jobs.Count ? "it lists a job twice" : null);
+            ?? (
+                task.Jobs.Select(job => job.Job).Distinct(StringComparer.Ordinal).Count() < task.Jobs.Count ? "it lists a job twice" : null
+            );
     }
 
     /// <summary>True for SHA-256 in lower-case hex.</summary>
@@ -38,14 +40,25 @@ internal static class TaskChecks
             return "a job's name or generation is not valid";
         }
 
-        if (!IsHash(job.Document) || job.Checkpoints?.Values.All(IsHash) == false || !double.IsFinite(job.LeaseSeconds) || job.LeaseSeconds is <= 0 or > 1e7)
+        if (
+            !IsHash(job.Document)
+            || job.Checkpoints?.Values.All(IsHash) == false
+            || !double.IsFinite(job.LeaseSeconds)
+            || job.LeaseSeconds is <= 0 or > 1e7
+        )
         {
             return $"a hash or the lease of job '{job.Job}' is not valid";
         }
 
-        return job.Workers.Keys.FirstOrDefault(worker => !IsWorker(worker)) is { } odd ? $"'{odd}' is not a worker's name" : job.Workers.Values.Any(attempt => attempt < 0) || job.Leased.Any(worker => !job.Workers.ContainsKey(worker)) ? $"an attempt of job '{job.Job}' is below 0, or a leased worker is not listed" : null;
+        return job.Workers.Keys.FirstOrDefault(worker => !IsWorker(worker)) is { } odd ? $"'{odd}' is not a worker's name"
+            : job.Workers.Values.Any(attempt => attempt < 0) || job.Leased.Any(worker => !job.Workers.ContainsKey(worker))
+                ? $"an attempt of job '{job.Job}' is below 0, or a leased worker is not listed"
+            : null;
     }
 
     private static bool IsWorker(string name) =>
-        name.LastIndexOf('_') is > 0 and var at && SafeName.IsSafe(name[..at]) && name.Length - at - 1 is > 0 and <= 9 && name.AsSpan(at + 1).IndexOfAnyExceptInRange('0', '9') < 0;
+        name.LastIndexOf('_') is > 0 and var at
+        && SafeName.IsSafe(name[..at])
+        && name.Length - at - 1 is > 0 and <= 9
+        && name.AsSpan(at + 1).IndexOfAnyExceptInRange('0', '9') < 0;
 }

@@ -66,7 +66,13 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             return;
         }
 
-        var obeyed = memory.Known with { Epoch = task.Epoch, Controller = task.Controller, Revision = task.Revision, SignedTask = notice.Signature?.Signer is null ? memory.Known.SignedTask : notice.Signature.Hash };
+        var obeyed = memory.Known with
+        {
+            Epoch = task.Epoch,
+            Controller = task.Controller,
+            Revision = task.Revision,
+            SignedTask = notice.Signature?.Signer is null ? memory.Known.SignedTask : notice.Signature.Hash,
+        };
         if (obeyed != memory.Known)
         {
             await memory.KeepAsync(obeyed, cancellationToken);
@@ -99,7 +105,10 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     {
         lock (_gate)
         {
-            return Task.WhenAll([.. _jobs.Values.Select(job => job.DisposeAsync().AsTask()), .. _ending.Values.Select(ended => ended.Over)]);
+            return Task.WhenAll([
+                .. _jobs.Values.Select(job => job.DisposeAsync().AsTask()),
+                .. _ending.Values.Select(ended => ended.Over),
+            ]);
         }
     }
 
@@ -111,15 +120,20 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             return $"the device's policy does not allow the controller '{task.Controller}'";
         }
 
-        if (senders.SignatureFault(signature, task.Controller) is { } fault && (signature is null || signature.Hash != memory.Known.SignedTask))
+        if (
+            senders.SignatureFault(signature, task.Controller) is { } fault
+            && (signature is null || signature.Hash != memory.Known.SignedTask)
+        )
         {
             return fault;
         }
 
         // What a controller claimed that is no longer listed binds nobody: taking its name off the list repairs the fleet.
         var known = memory.Known is { Controller: { } former } && !senders.MayControl(former) ? new() : memory.Known;
-        return task.Epoch < known.Epoch ? $"{task.Controller} sent epoch {task.Epoch}, but the agent follows {known.Controller} with epoch {known.Epoch}"
-            : task.Epoch == known.Epoch && known.Controller is { } obeyed && obeyed != task.Controller ? $"{task.Controller} sent epoch {task.Epoch}, which belongs to {obeyed}"
+        return task.Epoch < known.Epoch
+                ? $"{task.Controller} sent epoch {task.Epoch}, but the agent follows {known.Controller} with epoch {known.Epoch}"
+            : task.Epoch == known.Epoch && known.Controller is { } obeyed && obeyed != task.Controller
+                ? $"{task.Controller} sent epoch {task.Epoch}, which belongs to {obeyed}"
             : task.Epoch == known.Epoch && task.Revision < known.Revision ? $"revision {task.Revision} is older than {known.Revision}"
             : core.Setup.Refuses(task);
     }
@@ -194,7 +208,17 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     private async Task RefuseAsync(string why, CancellationToken cancellationToken)
     {
         LogRefused(why);
-        await core.SayAsync(BulletinTopic.OfFleet(core.Agent, BulletinKind.Event), new AgentEvent { Event = "refused", Level = "warning", Text = NoticeSize.Short($"task refused: {why}") }, s_sayBound, cancellationToken);
+        await core.SayAsync(
+            BulletinTopic.OfFleet(core.Agent, BulletinKind.Event),
+            new AgentEvent
+            {
+                Event = "refused",
+                Level = "warning",
+                Text = NoticeSize.Short($"task refused: {why}"),
+            },
+            s_sayBound,
+            cancellationToken
+        );
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A task is refused: {Why}")]

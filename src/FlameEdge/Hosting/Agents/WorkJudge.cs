@@ -18,7 +18,12 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
     private long _readsAtLoss = -1;
 
     /// <summary>Time until the worker must stop unless the broker speaks; zero where it is over, null for never.</summary>
-    public TimeSpan? Left => lease() is { } whole ? StopAfter(whole) - core.Setup.Contact.Silence is var left && left > TimeSpan.Zero ? left : TimeSpan.Zero : null;
+    public TimeSpan? Left =>
+        lease() is { } whole
+            ? StopAfter(whole) - core.Setup.Contact.Silence is var left && left > TimeSpan.Zero
+                ? left
+                : TimeSpan.Zero
+            : null;
 
     /// <summary>Silence of the broker after which a leased worker stops: a second before the lease is over, half of a short one.</summary>
     public static TimeSpan StopAfter(TimeSpan lease) => lease > 2 * s_margin ? lease - s_margin : lease / 2;
@@ -61,7 +66,11 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
                 data.Resolve(file);
             }
 
-            if (plan.Job.Model?.Path is { } model && new FileInfo(data.Resolve(model)) is { Exists: true, Length: var bytes } && Fitness.ShortfallOfFile(bytes, core.Facts.Birth) is { } shortfall)
+            if (
+                plan.Job.Model?.Path is { } model
+                && new FileInfo(data.Resolve(model)) is { Exists: true, Length: var bytes }
+                && Fitness.ShortfallOfFile(bytes, core.Facts.Birth) is { } shortfall
+            )
             {
                 return new(WorkPhase.Refused, shortfall);
             }
@@ -97,7 +106,10 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
         {
             _readsAtLoss = core.TaskReads;
             core.MustReadTask = true;
-            return new(WorkPhase.Waiting, string.Create(CultureInfo.InvariantCulture, $"no message from the broker for its lease of {lease()?.TotalSeconds:0.#} s"));
+            return new(
+                WorkPhase.Waiting,
+                string.Create(CultureInfo.InvariantCulture, $"no message from the broker for its lease of {lease()?.TotalSeconds:0.#} s")
+            );
         }
 
         return core.TaskReads == _readsAtLoss ? new(WorkPhase.Waiting, "reading its task again after a silence of the broker") : null;

@@ -60,7 +60,13 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
     public void Tell(LogLevel level, string line)
     {
         var text = line.ReplaceLineEndings(" ");
-        var said = new AgentEvent { Event = "log", Worker = _worker.Value, Level = level.ToString().ToLowerInvariant(), Text = text.Length > LongestLine ? text[..LongestLine] : text };
+        var said = new AgentEvent
+        {
+            Event = "log",
+            Worker = _worker.Value,
+            Level = level.ToString().ToLowerInvariant(),
+            Text = text.Length > LongestLine ? text[..LongestLine] : text,
+        };
         if (!_lines.Writer.TryWrite(said))
         {
             Interlocked.Increment(ref _dropped);
@@ -95,7 +101,17 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
 
                 if (Interlocked.Exchange(ref _dropped, 0) is > 0 and var count)
                 {
-                    await _core.SayAsync(_topic, new AgentEvent { Event = "dropped", Worker = _worker.Value, Count = count }, s_postBound, _stopping.Token);
+                    await _core.SayAsync(
+                        _topic,
+                        new AgentEvent
+                        {
+                            Event = "dropped",
+                            Worker = _worker.Value,
+                            Count = count,
+                        },
+                        s_postBound,
+                        _stopping.Token
+                    );
                 }
 
                 await Task.Delay(s_second, _core.Setup.Time, _stopping.Token);
@@ -114,7 +130,13 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
 
         public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning || own.IsEnabled(logLevel);
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        )
         {
             if (logLevel >= LogLevel.Warning)
             {

@@ -8,7 +8,8 @@ namespace FlameEdge.Live.Answers;
 internal sealed record AnswerText
 {
     /// <summary>What can be written.</summary>
-    public const string Form = """write a class, usual or unusual, or JSON such as {"from":"2026-11-23T14:00:00Z","to":"2026-11-23T15:30:00Z","class":"bearing"}""";
+    public const string Form =
+        """write a class, usual or unusual, or JSON such as {"from":"2026-11-23T14:00:00Z","to":"2026-11-23T15:30:00Z","class":"bearing"}""";
 
     /// <summary>A class of the dataset, <c>usual</c> or <c>unusual</c>.</summary>
     public required string Class { get; init; }
@@ -57,11 +58,11 @@ internal sealed record AnswerText
     public (DateTimeOffset From, DateTimeOffset To)? Period(DateTimeOffset now)
     {
         var from = TimeOf(From);
-var to = To is null ? now : TimeOf(To);
+        var to = To is null ? now : TimeOf(To);
         if (to > now)
-{
-to = now;
-}
+        {
+            to = now;
+        }
 
         return from <= to ? (from.Value, to.Value) : null;
     }
@@ -71,10 +72,18 @@ to = now;
 
     // A time without an offset is that of the person's clock, which the agent does not know.
     private static DateTimeOffset? TimeOf(string? text) =>
-        DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind, out var time) && time.Kind != DateTimeKind.Unspecified ? new DateTimeOffset(time) : null;
+        DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind, out var time)
+        && time.Kind != DateTimeKind.Unspecified
+            ? new DateTimeOffset(time)
+            : null;
 }
 
 /// <summary>JSON of answers, generated ahead of time. Unknown keys are refused: a misspelled <c>from</c> would label the present.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true, UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true,
+    UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow
+)]
 [JsonSerializable(typeof(AnswerText))]
 internal sealed partial class AnswerJson : JsonSerializerContext;

@@ -21,9 +21,9 @@ internal static class Certainty
 
         // Walking up, each right answer that falls below the limit is lost, and each wrong one is won.
         var best = 0;
-var limit = 0.0;
-var balance = 0;
-var last = 0.0;
+        var limit = 0.0;
+        var balance = 0;
+        var last = 0.0;
         foreach (var group in answers.GroupBy(static answer => answer.Confidence).OrderBy(static group => group.Key))
         {
             Compare(last, group.Key);
@@ -41,7 +41,7 @@ var last = 0.0;
             if (balance > best || (balance == best && Math.Abs(here - Unjudged) < Math.Abs(limit - Unjudged)))
             {
                 best = balance;
-limit = here;
+                limit = here;
             }
         }
     }

@@ -1,5 +1,5 @@
-using FlameEdge.Topology;
 using FlameEdge.Diagnostics;
+using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Classifying;
 
@@ -11,7 +11,13 @@ namespace FlameEdge.Live.Classifying;
 /// <param name="judge">Why the second of two models may not take the place of the first; null where it may.</param>
 /// <param name="time">The clock.</param>
 internal sealed class JobModelWatch(
-    string dataset, LearnedModelName name, JobModels models, Func<byte[], string, IWindowClassifier> open, Func<IWindowClassifier, IWindowClassifier, CancellationToken, Task<string?>> judge, TimeProvider time) : IModelWatch
+    string dataset,
+    LearnedModelName name,
+    JobModels models,
+    Func<byte[], string, IWindowClassifier> open,
+    Func<IWindowClassifier, IWindowClassifier, CancellationToken, Task<string?>> judge,
+    TimeProvider time
+) : IModelWatch
 {
     /// <summary>How long a new model is tried.</summary>
     public static readonly TimeSpan Trial = TimeSpan.FromDays(1);
@@ -27,15 +33,19 @@ internal sealed class JobModelWatch(
     public void Again() => _opened = null;
 
     /// <inheritdoc/>
-    public LiveModel Describe(LiveModel told) => _memory is null ? told : told with
-    {
-        Model = _memory.Current is { } current ? NameOf(current) : told.Model,
-        Waiting = _memory.Current is null && name.Version is null
-            ? $"there is no model of '{name}' yet: it comes when the job has completed, or while it learns here"
-            : null,
-        Previous = _memory.Previous is { } previous ? NameOf(previous) : null,
-        Trial = _memory.Trial is { } trial ? new(NameOf(trial.Hash), trial.Until) : null,
-    };
+    public LiveModel Describe(LiveModel told) =>
+        _memory is null
+            ? told
+            : told with
+            {
+                Model = _memory.Current is { } current ? NameOf(current) : told.Model,
+                Waiting =
+                    _memory.Current is null && name.Version is null
+                        ? $"there is no model of '{name}' yet: it comes when the job has completed, or while it learns here"
+                        : null,
+                Previous = _memory.Previous is { } previous ? NameOf(previous) : null,
+                Trial = _memory.Trial is { } trial ? new(NameOf(trial.Hash), trial.Until) : null,
+            };
 
     /// <inheritdoc/>
     public async Task<IWindowClassifier?> LookAsync(CancellationToken cancellationToken)
@@ -52,7 +62,8 @@ internal sealed class JobModelWatch(
             _memory = _memory with { Current = null }; // Its file is damaged, or made for other windows.
         }
 
-        var newest = models.NewestOf(name.ToString()) ?? (name.Version is { } version ? await models.FindAsync(version, cancellationToken) : null);
+        var newest = models.NewestOf(name.ToString())
+            ?? (name.Version is { } version ? await models.FindAsync(version, cancellationToken) : null);
         if (newest is not null && newest == _memory.Current)
         {
             await DropTrialAsync(cancellationToken);

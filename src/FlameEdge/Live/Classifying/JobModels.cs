@@ -31,7 +31,8 @@ public sealed class JobModels(IStateStore state)
 
     /// <summary>Keeps a model's file.</summary>
     /// <exception cref="StateException">The disk cannot be written.</exception>
-    public async Task KeepAsync(ReadOnlyMemory<byte> file, CancellationToken cancellationToken) => await _blobs.PutAsync(new ReadOnlySequence<byte>(file), cancellationToken);
+    public async Task KeepAsync(ReadOnlyMemory<byte> file, CancellationToken cancellationToken) =>
+        await _blobs.PutAsync(new ReadOnlySequence<byte>(file), cancellationToken);
 
     /// <summary>The newest version of a model that is offered; null for none.</summary>
     internal string? NewestOf(string model) => _offered.GetValueOrDefault(model);
@@ -41,13 +42,17 @@ public sealed class JobModels(IStateStore state)
         (await _blobs.ListAsync(cancellationToken)).FirstOrDefault(hash => hash.StartsWith(version, StringComparison.Ordinal));
 
     /// <summary>A file; null while it is not here.</summary>
-    internal async Task<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken) => await _blobs.ReadAsync(hash, cancellationToken);
+    internal async Task<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken) =>
+        await _blobs.ReadAsync(hash, cancellationToken);
 
     /// <summary>Monitors of these datasets want these models; what others had is given up.</summary>
     internal async Task UseAsync(IReadOnlyDictionary<string, string> models, CancellationToken cancellationToken)
     {
         _uses = [.. models.Values.Distinct().Order(StringComparer.Ordinal)];
-        var ended = (await state.ListAsync(Collection, cancellationToken)).Where(entry => !models.ContainsKey(entry.Key)).Select(static entry => new StateChange(Collection, entry.Key, null)).ToList();
+        var ended = (await state.ListAsync(Collection, cancellationToken))
+            .Where(entry => !models.ContainsKey(entry.Key))
+            .Select(static entry => new StateChange(Collection, entry.Key, null))
+            .ToList();
         if (ended.Count > 0)
         {
             await state.CommitAsync(ended, cancellationToken);
@@ -57,18 +62,26 @@ public sealed class JobModels(IStateStore state)
 
     /// <summary>What the monitor of a dataset had; new where it used another model, or none.</summary>
     internal async Task<ModelMemory> RecallAsync(string dataset, string model, CancellationToken cancellationToken) =>
-        Read(await state.ReadAsync(Collection, dataset, cancellationToken)) is { } memory && memory.Model == model ? memory : new() { Model = model };
+        Read(await state.ReadAsync(Collection, dataset, cancellationToken)) is { } memory && memory.Model == model
+            ? memory
+            : new() { Model = model };
 
     /// <summary>Remembers what a monitor has, and gives up files that none needs.</summary>
     internal async Task RememberAsync(string dataset, ModelMemory memory, CancellationToken cancellationToken)
     {
-        await state.CommitAsync([new(Collection, dataset, JsonSerializer.SerializeToUtf8Bytes(memory, ModelMemoryJson.Default.ModelMemory))], cancellationToken);
+        await state.CommitAsync(
+            [new(Collection, dataset, JsonSerializer.SerializeToUtf8Bytes(memory, ModelMemoryJson.Default.ModelMemory))],
+            cancellationToken
+        );
         await SweepAsync(cancellationToken);
     }
 
     private async Task SweepAsync(CancellationToken cancellationToken)
     {
-        var needed = (await state.ListAsync(Collection, cancellationToken)).SelectMany(entry => Read(entry.Value)?.Needed ?? []).Concat(_offered.Values).ToHashSet(StringComparer.Ordinal);
+        var needed = (await state.ListAsync(Collection, cancellationToken))
+            .SelectMany(entry => Read(entry.Value)?.Needed ?? [])
+            .Concat(_offered.Values)
+            .ToHashSet(StringComparer.Ordinal);
         foreach (var hash in await _blobs.ListAsync(cancellationToken))
         {
             if (!needed.Contains(hash))

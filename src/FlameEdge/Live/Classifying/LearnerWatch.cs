@@ -1,6 +1,5 @@
 using FlameEdge.Telemetry;
 
-
 namespace FlameEdge.Live.Classifying;
 
 /// <summary>The model of a job: the one that learns here while the job runs, else what completed runs have left.</summary>
@@ -31,7 +30,7 @@ internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IM
         }
 
         _current = present;
-_told = default;
+        _told = default;
         return present is null ? await stored.LookAsync(cancellationToken) : new LearnerClassifier(present);
     }
 
@@ -52,10 +51,15 @@ _told = default;
             _told = (live.Figures is { } figures ? Of(figures) : null, time.GetTimestamp());
         }
 
-        return now with { Model = job, Live = _told.Figures };
+        return now with
+        {
+            Model = job,
+            Live = _told.Figures,
+        };
     }
 
-    private static LiveLearning Of(LearnerFigures figures) => new(Share(figures.Right, figures), Share(figures.Alone, figures), figures.Of, figures.From, figures.BytesToday);
+    private static LiveLearning Of(LearnerFigures figures) =>
+        new(Share(figures.Right, figures), Share(figures.Alone, figures), figures.Of, figures.From, figures.BytesToday);
 
     private static double Share(long count, LearnerFigures figures) => Math.Round((double)count / figures.Of, 3);
 }

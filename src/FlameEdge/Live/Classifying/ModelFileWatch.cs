@@ -30,7 +30,9 @@ internal sealed class ModelFileWatch(string folder, string name, Func<byte[], IW
         if (found is null)
         {
             // The model that is loaded stays in use.
-            return isFirst ? throw new ModelMismatchException($"there is no file '{name}' in the data folder {folder}; copy it there") : null;
+            return isFirst
+                ? throw new ModelMismatchException($"there is no file '{name}' in the data folder {folder}; copy it there")
+                : null;
         }
 
         try

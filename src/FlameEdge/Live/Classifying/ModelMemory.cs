@@ -20,16 +20,32 @@ internal sealed record ModelMemory
     public ModelTrial? Trial { get; init; }
 
     /// <summary>Those that are not used again.</summary>
-    public IReadOnlyList<string> Left { get; init => field = value ?? []; } = [];
+    public IReadOnlyList<string> Left
+    {
+        get;
+        init => field = value ?? [];
+    } = [];
 
     /// <summary>All that are still needed.</summary>
     [JsonIgnore]
     public IEnumerable<string> Needed => new[] { Current, Previous, Trial?.Hash }.OfType<string>();
 
     /// <summary>Uses another one from now on.</summary>
-    public ModelMemory With(string hash) => hash == Previous
-        ? this with { Current = hash, Previous = null, Trial = null, Left = LeftWith(Current) }
-        : this with { Current = hash, Previous = Current, Trial = null };
+    public ModelMemory With(string hash) =>
+        hash == Previous
+            ? this with
+            {
+                Current = hash,
+                Previous = null,
+                Trial = null,
+                Left = LeftWith(Current),
+            }
+            : this with
+            {
+                Current = hash,
+                Previous = Current,
+                Trial = null,
+            };
 
     /// <summary>Never uses the one that is tried.</summary>
     public ModelMemory WithoutTrial() => this with { Trial = null, Left = LeftWith(Trial?.Hash) };
@@ -43,6 +59,10 @@ internal sealed record ModelMemory
 internal sealed record ModelTrial(string Hash, DateTimeOffset Until);
 
 /// <summary>JSON of it, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(ModelMemory))]
 internal sealed partial class ModelMemoryJson : JsonSerializerContext;

@@ -19,7 +19,7 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
 
         var answers = judged.Select(row => (row.Class, Old: Named(current, row.Values), New: Named(tried, row.Values))).ToList();
         var former = answers.Count(answer => answer.Old != answer.Class);
-var mistakes = answers.Count(answer => answer.New != answer.Class);
+        var mistakes = answers.Count(answer => answer.New != answer.Class);
         if (mistakes > former)
         {
             return $"of {answers.Count} windows that people have judged it is wrong on {mistakes}, the one in use on {former}";
@@ -34,14 +34,19 @@ var mistakes = answers.Count(answer => answer.New != answer.Class);
         }
 
         var known = answers.Select(static answer => answer.Class).ToHashSet(StringComparer.Ordinal);
-        var shown = windows.Select(window => (Old: Named(current, window), New: Named(tried, window))).Where(static answer => answer.Old is not null).ToList();
+        var shown = windows
+            .Select(window => (Old: Named(current, window), New: Named(tried, window)))
+            .Where(static answer => answer.Old is not null)
+            .ToList();
         if (shown.Count(static answer => answer.New is null) is > 0 and var silent)
         {
             return $"it has no answer for {silent} of the last {shown.Count} windows";
         }
 
         // Nobody has judged these classes: then the model in use is the best judge. One that has never learned a class may call half of its windows right by chance.
-        foreach (var one in shown.Where(answer => !known.Contains(answer.Old!)).GroupBy(static answer => answer.Old!, StringComparer.Ordinal)) // not null: left out above
+        foreach (
+            var one in shown.Where(answer => !known.Contains(answer.Old!)).GroupBy(static answer => answer.Old!, StringComparer.Ordinal)
+        ) // not null: left out above
         {
             if (one.Count(static answer => answer.New == answer.Old) is var same && same * 3 < one.Count() * 2)
             {
@@ -53,5 +58,6 @@ var mistakes = answers.Count(answer => answer.New != answer.Class);
     }
 
     // No number, no answer.
-    private static string? Named(IWindowClassifier model, float[] window) => model.Classify(window) is { } answer && double.IsFinite(answer.Confidence) ? answer.Class : null;
+    private static string? Named(IWindowClassifier model, float[] window) =>
+        model.Classify(window) is { } answer && double.IsFinite(answer.Confidence) ? answer.Class : null;
 }

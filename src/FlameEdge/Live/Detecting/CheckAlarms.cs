@@ -43,9 +43,9 @@ internal sealed class CheckAlarms
             foreach (var state in _states)
             {
                 if (earliest is null || state.ChangingSince < earliest)
-{
-earliest = state.ChangingSince;
-}
+                {
+                    earliest = state.ChangingSince;
+                }
             }
 
             return earliest;
@@ -114,11 +114,16 @@ earliest = state.ChangingSince;
     }
 
     /// <summary>What must be known after a restart.</summary>
-    public CheckMemory[] Save(TimeSpan now) => IsSuspended ? _suspended
-        : [.. from state in _states.Index()
-              let held = state.Item.Save(now)
-              where held is not null
-              select new CheckMemory(CheckSet.Names[state.Index], held)];
+    public CheckMemory[] Save(TimeSpan now) =>
+        IsSuspended
+            ? _suspended
+            :
+            [
+                .. from state in _states.Index()
+                let held = state.Item.Save(now)
+                where held is not null
+                select new CheckMemory(CheckSet.Names[state.Index], held),
+            ];
 
     private void Restore(IReadOnlyList<CheckMemory> memory, TimeSpan now)
     {

@@ -56,9 +56,9 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
         if (DayOf(age) is var day && day != _day)
         {
             if (keepsLimit && IsSettled)
-{
-_highest = 0;
-}
+            {
+                _highest = 0;
+            }
 
             Close();
             _day = day;
@@ -69,15 +69,16 @@ _highest = 0;
     }
 
     /// <summary>What it has counted, without the modes.</summary>
-    public UsualMemory Save() => new()
-    {
-        Days = [.. _days.Select(value => (float)value)],
-        Begun = _begun.TotalSeconds,
-        Day = _day,
-        Highest = _highest,
-        Held = _held.Count == 0 ? null : _held.Save(),
-        IsProvisional = !IsSettled,
-    };
+    public UsualMemory Save() =>
+        new()
+        {
+            Days = [.. _days.Select(value => (float)value)],
+            Begun = _begun.TotalSeconds,
+            Day = _day,
+            Highest = _highest,
+            Held = _held.Count == 0 ? null : _held.Save(),
+            IsProvisional = !IsSettled,
+        };
 
     private static double? Of(List<double> days, DetectorSettings settings) =>
         days.Count == 0 ? null : LimitRule.Range.Of(days, days.Count, settings.FalseAlarmsPerWeek);

@@ -68,9 +68,9 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     {
         var passed = pace.Note(age);
         if (alarms.IsOn || !isLearned)
-{
-_calmFrom = age + settings.Hour;
-}
+        {
+            _calmFrom = age + settings.Hour;
+        }
 
         Daily?.Take(window, peers, new(age, utc, pace.Step, passed, isLearned && !_isLasting, age >= _calmFrom && !alarms.IsInDoubt));
         for (var check = Check.Stuck; check < Check.Range; check++)
@@ -118,7 +118,8 @@ _calmFrom = age + settings.Hour;
     private double BeginningOf(Check check) => check == Check.Range && HasShifted ? SlowEnd : 1;
 
     // The modes learn nothing during an alarm. So `range` can wait for an ordinary score, and a fault near its limit stays one alarm.
-    private double EndOf(Check check) => !IsSlow ? 1
+    private double EndOf(Check check) =>
+        !IsSlow ? 1
         : check == Check.Range && range.Limit is { } limit ? Math.Clamp(range.Ordinary / limit, LowestEnd, SlowEnd)
         : SlowEnd;
 

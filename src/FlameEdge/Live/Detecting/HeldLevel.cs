@@ -10,7 +10,9 @@ internal sealed class HeldLevel(TimeSpan time, HeldScore[]? memory = null)
 
     // Since when the score has been at least so high; both rise.
     private readonly List<(TimeSpan Since, double Level)> _levels =
-        [.. (memory ?? []).Select(static held => (TimeSpan.FromSeconds(held.Since), held.Level))];
+    [
+        .. (memory ?? []).Select(static held => (TimeSpan.FromSeconds(held.Since), held.Level)),
+    ];
 
     /// <summary>Levels that it follows.</summary>
     public int Count => _levels.Count;

@@ -33,17 +33,30 @@ internal static class ModeFinder
             groups.Remove(widest);
             groups.AddRange(widest.Halves(rows.Count));
             if (AreApart(groups))
-{
-apart = [.. groups];
-}
+            {
+                apart = [.. groups];
+            }
         }
 
         return [.. apart.Select(group => OperatingMode.Of(group.Numbers, group.Count, usualPart, isKept: false))];
     }
 
     // Each two differ clearly in some value.
-    private static bool AreApart(List<Group> groups) => groups.Index().All(first => groups.Take(first.Index).All(second =>
-        first.Item.Spreads.Zip(second.Spreads).Any(pair => Math.Abs(pair.First.Mean - pair.Second.Mean) > Apart * (pair.First.Deviation + pair.Second.Deviation + (Resolution * Math.Abs(pair.First.Mean))))));
+    private static bool AreApart(List<Group> groups) =>
+        groups
+            .Index()
+            .All(first =>
+                groups
+                    .Take(first.Index)
+                    .All(second =>
+                        first
+                            .Item.Spreads.Zip(second.Spreads)
+                            .Any(pair =>
+                                Math.Abs(pair.First.Mean - pair.Second.Mean)
+                                > Apart * (pair.First.Deviation + pair.Second.Deviation + (Resolution * Math.Abs(pair.First.Mean)))
+                            )
+                    )
+            );
 
     /// <summary>The windows' numbers by value, in order and without the missing ones.</summary>
     public static float[][] Columns(IReadOnlyList<float[]> rows, int valueCount) =>
@@ -61,7 +74,7 @@ apart = [.. groups];
         // Distances from a number among them: the squares of large numbers would swallow a small deviation.
         double middle = column[column.Length / 2];
         var sum = 0.0;
-var squares = 0.0;
+        var squares = 0.0;
         foreach (var number in column)
         {
             sum += number - middle;
@@ -69,22 +82,25 @@ var squares = 0.0;
         }
 
         var lowSum = 0.0;
-var lowSquares = 0.0;
+        var lowSquares = 0.0;
         for (var low = 1; low <= column.Length - least; low++)
         {
             var step = column[low - 1] - middle;
             lowSum += step;
             lowSquares += step * step;
-            if (low >= least && MayBeat(best.Distance, (low, lowSum, lowSquares), (column.Length - low, sum - lowSum, squares - lowSquares))
-                && column[low] > column[low - 1])
+            if (
+                low >= least
+                && MayBeat(best.Distance, (low, lowSum, lowSquares), (column.Length - low, sum - lowSum, squares - lowSquares))
+                && column[low] > column[low - 1]
+            )
             {
                 var below = Spread(low, lowSum, lowSquares);
                 var above = Spread(column.Length - low, sum - lowSum, squares - lowSquares);
                 var distance = (above.Mean - below.Mean) / (below.Deviation + above.Deviation + (Resolution * Math.Abs(middle)));
                 if (distance > best.Distance)
-{
-best = new(value, column[low - 1], distance);
-}
+                {
+                    best = new(value, column[low - 1], distance);
+                }
             }
         }
 
@@ -95,7 +111,10 @@ best = new(value, column[low - 1], distance);
     // The square of the sum of two deviations is at least the larger variance and three times the smaller one.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool MayBeat(
-        double distance, (double Count, double Sum, double Squares) low, (double Count, double Sum, double Squares) high)
+        double distance,
+        (double Count, double Sum, double Squares) low,
+        (double Count, double Sum, double Squares) high
+    )
     {
         var apart = (high.Sum * low.Count) - (low.Sum * high.Count);
         var below = ((low.Squares * low.Count) - (low.Sum * low.Sum)) * high.Count * high.Count;
@@ -106,7 +125,7 @@ best = new(value, column[low - 1], distance);
     private static (double Mean, double Deviation) SpreadOf(float[] column)
     {
         var sum = 0.0;
-var squares = 0.0;
+        var squares = 0.0;
         foreach (var number in column)
         {
             sum += number;
@@ -154,7 +173,7 @@ var squares = 0.0;
         private Group Part(ReadOnlySpan<int> rows, int rowCount)
         {
             var isKept = new byte[rowCount];
-var kept = rows.Length;
+            var kept = rows.Length;
             foreach (var row in rows)
             {
                 isKept[row] = 1;

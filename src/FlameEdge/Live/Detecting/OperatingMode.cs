@@ -71,12 +71,13 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         var score = -1.0;
         for (var value = 0; value < Math.Min(window.Length, lows.Length); value++)
         {
-            double low = lows[value], high = highs[value];
+            double low = lows[value],
+                high = highs[value];
             var distance = Math.Abs((2 * window[value]) - low - high) / (high - low);
             if (distance > score)
-{
-score = distance;
-}
+            {
+                score = distance;
+            }
         }
 
         return score < 0 ? null : Math.Min(score, MostScore);
@@ -90,7 +91,7 @@ score = distance;
         }
 
         var low = Quantiles.At<float>(column, outside);
-var high = Quantiles.At<float>(column, 1 - outside);
+        var high = Quantiles.At<float>(column, 1 - outside);
         var middle = (low + high) / 2;
 
         // What is rare but comes every day, such as a door that opens, lies outside the range. A part of the deviation widens the range, or the scores of such events would hide all other values.

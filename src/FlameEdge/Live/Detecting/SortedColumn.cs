@@ -7,7 +7,9 @@ namespace FlameEdge.Live.Detecting;
 /// <param name="Rows">The window of each.</param>
 internal readonly record struct SortedColumn(float[] Numbers, int[] Rows)
 {
-    private const int DigitBits = 8, Digits = 1 << DigitBits, KeyBits = 32;
+    private const int DigitBits = 8,
+        Digits = 1 << DigitBits,
+        KeyBits = 32;
     private const uint Sign = 1u << (KeyBits - 1);
 
     /// <summary>The column of each value.</summary>
@@ -15,7 +17,7 @@ internal readonly record struct SortedColumn(float[] Numbers, int[] Rows)
     {
         float[][] rows = [.. windows];
         var entries = new ulong[rows.Length];
-var spare = new ulong[rows.Length];
+        var spare = new ulong[rows.Length];
         var columns = new SortedColumn[valueCount];
         for (var value = 0; value < valueCount; value++)
         {
@@ -46,10 +48,10 @@ var spare = new ulong[rows.Length];
     {
         // Each entry is written, and the next overwrites one that is not kept: a branch here could not be predicted.
         var numbers = new float[most];
-var rows = new int[most];
-var count = 0;
+        var rows = new int[most];
+        var count = 0;
         var allNumbers = Numbers;
-var allRows = Rows;
+        var allRows = Rows;
         for (var at = 0; at < allRows.Length && count < most; at++)
         {
             var row = allRows[at];

@@ -30,14 +30,17 @@ internal sealed class UsualBehaviour
     public UsualBehaviour(DetectorSettings settings, int valueCount, UsualMemory? memory = null)
     {
         _settings = settings;
-_valueCount = valueCount;
+        _valueCount = valueCount;
         if (memory?.Modes.All(mode => mode.Lows.Length == valueCount && mode.Highs.Length == valueCount) != true)
-{
-memory = new();
-}
+        {
+            memory = new();
+        }
 
         _limit = new(settings, memory);
-        _modes = Array.ConvertAll(memory.Modes, mode => new OperatingMode(mode.Lows, mode.Highs, mode.Windows, mode.IsKept) { LastSeen = ++_judged });
+        _modes = Array.ConvertAll(memory.Modes, mode => new OperatingMode(mode.Lows, mode.Highs, mode.Windows, mode.IsKept)
+        {
+            LastSeen = ++_judged,
+        });
     }
 
     /// <summary>The score above which a window is unusual; null on the first day: there is no such alarm then.</summary>
@@ -73,9 +76,9 @@ memory = new();
         _valueCount = valueCount;
         _modes = Array.ConvertAll(_modes, mode => mode.With(kept, valueCount));
         if (age is { } begun)
-{
-_limit = new(_settings, new() { Begun = begun.TotalSeconds });
-}
+        {
+            _limit = new(_settings, new() { Begun = begun.TotalSeconds });
+        }
     }
 
     private OperatingMode? MostCommon => _modes.MaxBy(mode => mode.Windows);
@@ -117,9 +120,8 @@ _limit = new(_settings, new() { Begun = begun.TotalSeconds });
     /// <param name="age">How long the device has been watched.</param>
     public void Learn(IReadOnlyList<HistoryRow> rows, TimeSpan age)
     {
-        var isEnough = IsSettled && Learned > 0
-            ? HistorySpan.HoldsADay(rows, _settings.Day)
-            : rows.Count >= Math.Min(FewestForRange, Learned);
+        var isEnough =
+            IsSettled && Learned > 0 ? HistorySpan.HoldsADay(rows, _settings.Day) : rows.Count >= Math.Min(FewestForRange, Learned);
         if (isEnough)
         {
             var step = (rows.Count / EnoughForFit) + 1;
@@ -156,9 +158,9 @@ _limit = new(_settings, new() { Begun = begun.TotalSeconds });
         var found = _modes.Where(mode => !mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MostModes - 1 - kept.Length);
         var accepted = OperatingMode.Of(ModeFinder.Columns(windows, _valueCount), windows.Count, _settings.UsualPart, isKept: true);
         if (MostCommon is { } common)
-{
-accepted = accepted.AtLeastAsWideAs(common);
-}
+        {
+            accepted = accepted.AtLeastAsWideAs(common);
+        }
 
         accepted.LastSeen = ++_judged;
         _modes = [accepted, .. kept, .. found];
@@ -177,12 +179,22 @@ accepted = accepted.AtLeastAsWideAs(common);
         var ranges = new List<UsualRange>();
         for (var value = 0; mode is not null && value < _valueCount; value++)
         {
-            double low = mode.Lows[value], high = mode.Highs[value];
+            double low = mode.Lows[value],
+                high = mode.Highs[value];
             if (!double.IsNaN(low))
             {
                 var middle = (low + high) / 2;
-var half = (high - low) / 2;
-                ranges.Add(new(value, value < window.Length ? window[value] : double.NaN, low, high, middle + (Limit * half), middle - (Limit * half)));
+                var half = (high - low) / 2;
+                ranges.Add(
+                    new(
+                        value,
+                        value < window.Length ? window[value] : double.NaN,
+                        low,
+                        high,
+                        middle + (Limit * half),
+                        middle - (Limit * half)
+                    )
+                );
             }
         }
 
@@ -191,7 +203,21 @@ var half = (high - low) / 2;
 
     /// <summary>What it has learned, to be kept on disk.</summary>
     public UsualMemory Save() =>
-        _limit.Save() with { Modes = [.. _modes.OrderBy(mode => mode.LastSeen).Select(mode => new ModeMemory { Lows = mode.Lows, Highs = mode.Highs, Windows = mode.Windows, IsKept = mode.IsKept })] };
+        _limit.Save() with
+        {
+            Modes =
+            [
+                .. _modes
+                    .OrderBy(mode => mode.LastSeen)
+                    .Select(mode => new ModeMemory
+                    {
+                        Lows = mode.Lows,
+                        Highs = mode.Highs,
+                        Windows = mode.Windows,
+                        IsKept = mode.IsKept,
+                    }),
+            ],
+        };
 
     // While the first day lasted, its windows were judged by ranges that lacked the hours still to come. Those scores are too high.
     private double HighestOfDay(IReadOnlyList<HistoryRow> rows)

@@ -46,21 +46,28 @@ internal sealed class AlarmReasons(string[] names, IReadOnlyList<UsualRange> ran
         double? Shown(double? value) => NumberWords.Round(value, digits);
     }
 
-    private IEnumerable<Finding> FindingsOf(Check check) => check switch
-    {
-        Check.Range => ranges.Where(static range => DistanceOf(range) > 0).OrderByDescending(DistanceOf).Select(FindingOf),
-        Check.Stuck => daily?.Findings(check).Select(WithRange) ?? [],
-        _ => daily?.Findings(check) ?? [],
-    };
+    private IEnumerable<Finding> FindingsOf(Check check) =>
+        check switch
+        {
+            Check.Range => ranges.Where(static range => DistanceOf(range) > 0).OrderByDescending(DistanceOf).Select(FindingOf),
+            Check.Stuck => daily?.Findings(check).Select(WithRange) ?? [],
+            _ => daily?.Findings(check) ?? [],
+        };
 
-    private Finding FindingOf(UsualRange range) => new(Check.Range, names[range.Value], range.Is, range.Low, range.High)
-    {
-        AlarmAbove = range.AlarmAbove,
-        AlarmBelow = range.AlarmBelow,
-    };
+    private Finding FindingOf(UsualRange range) =>
+        new(Check.Range, names[range.Value], range.Is, range.Low, range.High)
+        {
+            AlarmAbove = range.AlarmAbove,
+            AlarmBelow = range.AlarmBelow,
+        };
 
     // A value that is stuck has no range of its own.
-    private Finding WithRange(Finding stuck) => ranges.Where(range => names[range.Value] == stuck.Value).ToList() is [var usual, ..]
-        ? stuck with { Low = usual.Low, High = usual.High }
-        : stuck;
+    private Finding WithRange(Finding stuck) =>
+        ranges.Where(range => names[range.Value] == stuck.Value).ToList() is [var usual, ..]
+            ? stuck with
+            {
+                Low = usual.Low,
+                High = usual.High,
+            }
+            : stuck;
 }

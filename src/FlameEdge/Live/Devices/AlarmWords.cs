@@ -33,9 +33,10 @@ internal static class AlarmWords
     /// <summary>
     /// The device has shown a class for so long. A class that only a neighbour knows is a warning until a label confirms it.
     /// </summary>
-    public static (string Text, string Severity) Class(string name, TimeSpan lasted, Resemblance? resemblance) => resemblance is null
-        ? ($"{name} for {TimeWords.Of(lasted)}", Major)
-        : ($"looks like {name}, known from {resemblance.From}: {resemblance.Values}", Warning);
+    public static (string Text, string Severity) Class(string name, TimeSpan lasted, Resemblance? resemblance) =>
+        resemblance is null
+            ? ($"{name} for {TimeWords.Of(lasted)}", Major)
+            : ($"looks like {name}, known from {resemblance.From}: {resemblance.Values}", Warning);
 
     /// <summary>The device has been unusual for so long. What a neighbour's model makes of it helps to find the cause.</summary>
     public static (string Text, string Severity) Unusual(TimeSpan lasted, IReadOnlyList<LiveReason> because, NeighbourHint? hint)

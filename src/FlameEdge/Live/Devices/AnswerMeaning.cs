@@ -23,7 +23,10 @@ internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClas
         var found = names.Find(written.Class) is { } index ? classes[index] : null;
         if (found is not null || written.Class is "usual" or "unusual")
         {
-            bool? isUsual = written.Class == "usual" ? true : written.Class == "unusual" || RaisesAlarm(found, terms) ? false : null;
+            bool? isUsual =
+                written.Class == "usual" ? true
+                : written.Class == "unusual" || RaisesAlarm(found, terms) ? false
+                : null;
             return (new(found, isUsual, AddsClass: false, before), null);
         }
 
@@ -35,15 +38,24 @@ internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClas
         }
 
         var quoted = ReceivedText.Quote(written.Class);
-        return (null, classes.Count == 0
-            ? $"the dataset has no 'classes', so {quoted} has no meaning; write usual or unusual"
-            : $"{quoted} is none of the classes {names.All}{names.Hint(written.Class)}; write one of them, usual or unusual"
-                + (terms.Classes.Count > 0 ? ". For a new class, answer in JSON with \"add\":true" : string.Empty));
+        return (
+            null,
+            classes.Count == 0
+                ? $"the dataset has no 'classes', so {quoted} has no meaning; write usual or unusual"
+                : $"{quoted} is none of the classes {names.All}{names.Hint(written.Class)}; write one of them, usual or unusual"
+                    + (terms.Classes.Count > 0 ? ". For a new class, answer in JSON with \"add\":true" : string.Empty)
+        );
     }
 
     /// <summary>An answer about some time with this meaning.</summary>
     public GivenAnswer AddTo(GivenAnswer answer) =>
-        answer with { Class = Class, IsUsual = IsUsual, AddsClass = AddsClass, Before = Before };
+        answer with
+        {
+            Class = Class,
+            IsUsual = IsUsual,
+            AddsClass = AddsClass,
+            Before = Before,
+        };
 
     private static bool RaisesAlarm(string? name, MonitorTerms terms) =>
         name is not null && terms.AlarmClasses.Select(ComposedText.Of).Contains(ComposedText.Of(name));

@@ -43,30 +43,42 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
 
         var (answers, why) = About(meant, level, written, meaning.IsUsual == true, given);
         return answers.Count == 0 ? why
-            : Given.TryAdd([.. answers.Select(meaning.AddTo)]) ? null : "too many answers came at once; answer again in a moment";
+            : Given.TryAdd([.. answers.Select(meaning.AddTo)]) ? null
+            : "too many answers came at once; answer again in a moment";
     }
 
     private static (IReadOnlyList<GivenAnswer> Answers, string Why) About(
-        List<WatchedDevice> meant, string level, AnswerText written, bool isUsual, DateTimeOffset utc)
+        List<WatchedDevice> meant,
+        string level,
+        AnswerText written,
+        bool isUsual,
+        DateTimeOffset utc
+    )
     {
         if (written.Id is { } id)
         {
             return (
                 [.. meant.Select(device => device.Asked(id, isUsual, utc)).OfType<GivenAnswer>()],
-                $"no question {ReceivedText.Quote(id)} is open, and the last alarm has another id; name a time with 'from' and 'to'");
+                $"no question {ReceivedText.Quote(id)} is open, and the last alarm has another id; name a time with 'from' and 'to'"
+            );
         }
 
         if (written.HasPeriod)
         {
             return written.Period(utc) is { } period
                 ? (meant.ConvertAll(device => new GivenAnswer(device.Level, period.From, period.To, [])), string.Empty)
-                : ([], "'from' must be a time in the past and before 'to', both with Z or an offset, such as 2026-11-23T14:00:00Z or 2026-11-23T15:00:00+01:00");
+                : (
+                    [],
+                    "'from' must be a time in the past and before 'to', both with Z or an offset, such as 2026-11-23T14:00:00Z or 2026-11-23T15:00:00+01:00"
+                );
         }
 
         // Of all together, those are meant that have an alarm.
         var answered = meant.Where(device => device.Level == level || device.HasBehaviourAlarm);
-        return ([.. answered.Select(device => written.At is null ? device.Present(isUsual, utc) : Earlier(device, isUsual, utc))],
-            "no device has an alarm for its behaviour; answer under one device, or name a time with 'from' and 'to'");
+        return (
+            [.. answered.Select(device => written.At is null ? device.Present(isUsual, utc) : Earlier(device, isUsual, utc))],
+            "no device has an alarm for its behaviour; answer under one device, or name a time with 'from' and 'to'"
+        );
     }
 
     // What began after the answer was given cannot be meant.

@@ -46,8 +46,10 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
     /// <summary>Closes the question if the answer is about its time.</summary>
     public void Close(GivenAnswer answer)
     {
-        if (Question is { Text: var asked }
-            && (ChangeOf(asked.Id)?.Overlaps(answer) ?? (asked.Time >= answer.From && asked.Time <= answer.To)))
+        if (
+            Question is { Text: var asked }
+            && (ChangeOf(asked.Id)?.Overlaps(answer) ?? (asked.Time >= answer.From && asked.Time <= answer.To))
+        )
         {
             Question = null;
         }
@@ -87,9 +89,10 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
     private GivenAnswer About(AskedChange change, DateTimeOffset utc)
     {
         var to = change.To < utc ? change.To : utc;
-        var rows = Question is { } open && open.Text.Id == change.Id && open.Window.Length == Newest?.Values.Length
-            ? _recent.Append(new(change.AskedAt[^1], open.Window, false))
-            : _recent;
+        var rows =
+            Question is { } open && open.Text.Id == change.Id && open.Window.Length == Newest?.Values.Length
+                ? _recent.Append(new(change.AskedAt[^1], open.Window, false))
+                : _recent;
         return new(level, change.From, to, [.. rows.Where(row => row.Time >= change.From && row.Time <= to)]);
     }
 
@@ -103,7 +106,10 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
 
         // A model may learn of a fault long after it began. That part of it is not the healthy time before.
         return changes.Last is { } change && change.From < period.From && change.Overlaps(answer)
-            ? answer with { CauseFrom = change.From }
+            ? answer with
+            {
+                CauseFrom = change.From,
+            }
             : answer;
     }
 }

@@ -16,7 +16,7 @@ internal static class ChangeQuestion
         var name = value.EndsWith(Mean, StringComparison.Ordinal) ? value[..^Mean.Length] : value;
         var digits = NumberWords.DigitsFor(DigitsOfText, change.Before, change.After);
         var before = NumberWords.Of(change.Before, digits);
-var after = NumberWords.Of(change.After, digits);
+        var after = NumberWords.Of(change.After, digits);
         var reason = new LiveReason(value, Shown(change.After), [Shown(change.Low), Shown(change.High)]);
         return new(id, change.From, "unusual", 0, terms.AllClasses, [reason])
         {

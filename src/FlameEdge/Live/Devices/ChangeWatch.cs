@@ -71,7 +71,8 @@ internal sealed class ChangeWatch(MonitorTerms terms, AskedChange? stored)
         }
 
         _windowsBack = Math.Abs(window[value] - last.After) < Math.Abs(window[value] - last.Before) ? 0 : _windowsBack + 1;
-        Last = _windowsBack >= ValueLevel.FewestWindows || (utc - last.From).Duration() >= s_day ? last with { IsOver = true }
+        Last =
+            _windowsBack >= ValueLevel.FewestWindows || (utc - last.From).Duration() >= s_day ? last with { IsOver = true }
             : _windowsBack == 0 ? last with { To = utc }
             : last;
     }
@@ -79,8 +80,11 @@ internal sealed class ChangeWatch(MonitorTerms terms, AskedChange? stored)
     private LiveQuestion? Ask(List<(int Value, ValueChange Change)> found, DateTimeOffset utc)
     {
         var (value, change) = found.MaxBy(static one => one.Change.Size);
-        var isSame = Last is { } last && !_moved.Contains(value)
-            && (change.From - last.From).Duration() <= s_sameChange && (!last.IsOver || change.From <= last.To);
+        var isSame =
+            Last is { } last
+            && !_moved.Contains(value)
+            && (change.From - last.From).Duration() <= s_sameChange
+            && (!last.IsOver || change.From <= last.To);
         DateTimeOffset[] asked = [.. (Last?.AskedAt ?? []).Where(at => (utc - at).Duration() < s_day)];
         if (!isSame)
         {

@@ -53,7 +53,12 @@ internal sealed class ClassWatch
     public TimeSpan? ChangingSince => _states.Count == 0 ? null : _states.Values.Min(static state => state.ChangingSince);
 
     /// <summary>The class that has lasted and raises an alarm, the newest of several; null for none.</summary>
-    public string? Alarmed => _states.Where(state => state.Value.IsOn && state.Key != Corrected).OrderByDescending(static state => state.Value.Since).Select(static state => state.Key).FirstOrDefault();
+    public string? Alarmed =>
+        _states
+            .Where(state => state.Value.IsOn && state.Key != Corrected)
+            .OrderByDescending(static state => state.Value.Since)
+            .Select(static state => state.Key)
+            .FirstOrDefault();
 
     /// <summary>True if the last window shows a class that raises an alarm, however briefly.</summary>
     public bool ShowsFault => Class is { } name && name != Corrected && _terms.AlarmClasses.Contains(name);
@@ -106,14 +111,15 @@ internal sealed class ClassWatch
     }
 
     /// <summary>What must be known after a restart.</summary>
-    public ClassMemory Save(TimeSpan at) => new()
-    {
-        Class = Class,
-        Confidence = Confidence,
-        From = From,
-        InRow = _inRow,
-        Held = [.. _states.Select(state => HeldOf(state.Key, state.Value.Save(at))).OfType<HeldClass>()],
-    };
+    public ClassMemory Save(TimeSpan at) =>
+        new()
+        {
+            Class = Class,
+            Confidence = Confidence,
+            From = From,
+            InRow = _inRow,
+            Held = [.. _states.Select(state => HeldOf(state.Key, state.Value.Save(at))).OfType<HeldClass>()],
+        };
 
     // A released agent stored only the class of the alarm, and the one that people had corrected.
     private static ClassMemory OfReleased(DeviceMemory memory)

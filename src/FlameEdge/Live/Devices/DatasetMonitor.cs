@@ -32,8 +32,8 @@ internal sealed class DatasetMonitor : IWindowObserver
     public DatasetMonitor(MonitorTerms terms, TimeProvider time, Func<string, string, ModelOutputs, byte[]>? announcement = null)
     {
         _terms = terms;
-_time = time;
-_start = time.GetTimestamp();
+        _time = time;
+        _start = time.GetTimestamp();
         _posts = new(terms, time.GetUtcNow()) { Announcement = announcement };
         Recent = new(terms.Values.Count);
         _devices = new(terms, _posts, Recent);

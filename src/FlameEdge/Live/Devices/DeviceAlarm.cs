@@ -106,11 +106,16 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     public void Update(TimeSpan now, TimeSpan seen, DateTimeOffset utc)
     {
         var named = classes.Alarmed;
-        var kind = silence.IsOn ? "silent" : named is not null ? "class" : usual.IsOn ? "unusual" : _testUntil > now ? "test" : null;
+        var kind =
+            silence.IsOn ? "silent"
+            : named is not null ? "class"
+            : usual.IsOn ? "unusual"
+            : _testUntil > now ? "test"
+            : null;
         if (kind == "class" || !(usual.IsOn || usual.IsSuspended))
-{
-_interrupted = null;
-}
+        {
+            _interrupted = null;
+        }
 
         if (kind == Present?.Kind && (kind != "class" || named == Class))
         {
@@ -126,9 +131,9 @@ _interrupted = null;
         else
         {
             if (usual.IsSuspended && Present?.Kind == "unusual")
-{
-_interrupted = Present;
-}
+            {
+                _interrupted = Present;
+            }
 
             Raise(kind, now, seen, utc);
         }
@@ -181,8 +186,13 @@ _interrupted = Present;
     // A label has confirmed a borrowed class. It stays the same alarm.
     private void Confirm(TimeSpan seen)
     {
-        if (Present is { Kind: "class", Severity: AlarmWords.Warning } && classes.Class is { } name && name == Class
-            && classes.Named is not null && classes.ResemblanceOf(name) is null)
+        if (
+            Present is { Kind: "class", Severity: AlarmWords.Warning }
+            && classes.Class is { } name
+            && name == Class
+            && classes.Named is not null
+            && classes.ResemblanceOf(name) is null
+        )
         {
             var (text, severity) = AlarmWords.Class(name, classes.Lasted(seen), null);
             Present = Present with { Text = $"{shown}: {text}", Severity = severity };

@@ -49,7 +49,8 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
                 return HistoryIsOff;
             case ["history", .. var rest] when HistoryRequest.Read(meant[0].Level, rest) is { } request:
                 return meant.Count > 1 ? "ask one device for its history, not all"
-                    : HistoryRequests.TryAdd(request) ? null : $"{MostHistoryRequests} others wait for a history; ask again in a moment";
+                    : HistoryRequests.TryAdd(request) ? null
+                    : $"{MostHistoryRequests} others wait for a history; ask again in a moment";
             default:
                 return "write pause 8h, resume, test, forget or history 8h a1";
         }

@@ -106,11 +106,23 @@ internal sealed record DeviceMemory
 
     /// <summary>The same without what the device was doing. That is out of date when a monitor that had ended begins again.</summary>
     public DeviceMemory WithoutPresent() =>
-        this with { SilentSeconds = 0, Sight = null, Unusual = null, Classes = null, Change = null, Heard = null };
+        this with
+        {
+            SilentSeconds = 0,
+            Sight = null,
+            Unusual = null,
+            Classes = null,
+            Change = null,
+            Heard = null,
+        };
 }
 
 /// <summary>JSON of what is kept, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(DeviceMemory))]
 [JsonSerializable(typeof(byte[]))]
 internal sealed partial class DeviceJson : JsonSerializerContext;

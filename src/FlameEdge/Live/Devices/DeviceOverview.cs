@@ -28,7 +28,8 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
             var kinds = devices.All.Select(static device => device.Alarm?.Kind).OfType<string>();
             return (
                 devices.All.CountBy(static device => device.Condition).ToDictionary(StringComparer.Ordinal),
-                kinds.CountBy(static kind => kind).ToDictionary(StringComparer.Ordinal));
+                kinds.CountBy(static kind => kind).ToDictionary(StringComparer.Ordinal)
+            );
         }
     }
 

@@ -23,9 +23,10 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
 
     /// <summary>The retained messages of a device, in the order in which the agent deletes them.</summary>
     /// <remarks>The announcement goes first, because Home Assistant's templates fail on an empty state.</remarks>
-    public static IReadOnlyList<LiveKind> RetainedKinds(bool isAnnounced) => isAnnounced
-        ? [LiveKind.Discovery, LiveKind.State, LiveKind.Alarm, LiveKind.Question]
-        : [LiveKind.State, LiveKind.Alarm, LiveKind.Question];
+    public static IReadOnlyList<LiveKind> RetainedKinds(bool isAnnounced) =>
+        isAnnounced
+            ? [LiveKind.Discovery, LiveKind.State, LiveKind.Alarm, LiveKind.Question]
+            : [LiveKind.State, LiveKind.Alarm, LiveKind.Question];
 
     /// <summary>Makes the message that announces a device, of its level, its name and what a model gives; null where none is wanted.</summary>
     public Func<string, string, ModelOutputs, byte[]>? Announcement { get; init; }
@@ -158,9 +159,9 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         if (_hasNewClasses)
         {
             if (_outputs.IsAssumed)
-{
-_outputs = _outputs with { Classes = terms.AllClasses };
-}
+            {
+                _outputs = _outputs with { Classes = terms.AllClasses };
+            }
 
             AnnounceAgain(devices);
         }
@@ -245,7 +246,13 @@ _outputs = _outputs with { Classes = terms.AllClasses };
 
     // All devices together have no values and no history. Values are chosen only for a message: that takes too long for each turn.
     private void PostState(
-        string level, LiveState state, TimeSpan now, DateTimeOffset utc, WatchedDevice? device = null, string? kind = null)
+        string level,
+        LiveState state,
+        TimeSpan now,
+        DateTimeOffset utc,
+        WatchedDevice? device = null,
+        string? kind = null
+    )
     {
         if (_posted.IsDue(level, state, device?.ShowsValues == true, now))
         {
@@ -254,13 +261,14 @@ _outputs = _outputs with { Classes = terms.AllClasses };
         }
     }
 
-    private static LiveEarlierState EarlierOf(LiveState state, string kind, DateTimeOffset utc) => new()
-    {
-        Time = utc,
-        Class = state.Class,
-        Kind = state.Alarm ? kind : null,
-        Text = state.Alarm ? state.Text : null,
-        Silent = state.Silent,
-        Paused = state.Paused is not null,
-    };
+    private static LiveEarlierState EarlierOf(LiveState state, string kind, DateTimeOffset utc) =>
+        new()
+        {
+            Time = utc,
+            Class = state.Class,
+            Kind = state.Alarm ? kind : null,
+            Text = state.Alarm ? state.Text : null,
+            Silent = state.Silent,
+            Paused = state.Paused is not null,
+        };
 }

@@ -4,7 +4,12 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Lets all devices of a dataset look at the clock, and collects what is to be stored and posted. Not thread-safe.</summary>
 internal sealed class DeviceTurns(
-    WatchedDevices devices, DevicePosts posts, Questioner questions, RequestQueue<GivenAnswer> answers, BlindSpots blind)
+    WatchedDevices devices,
+    DevicePosts posts,
+    Questioner questions,
+    RequestQueue<GivenAnswer> answers,
+    BlindSpots blind
+)
 {
     /// <summary>A device that is silent for longer is forgotten.</summary>
     public static readonly TimeSpan ForgottenAfter = TimeSpan.FromDays(30);
@@ -80,9 +85,9 @@ internal sealed class DeviceTurns(
     public LiveOutput Take(TimeSpan now, DateTimeOffset utc, bool isLast)
     {
         if (!_isExcused)
-{
-_counted = (_counted.To == _turnedAt ? _counted.From : _turnedAt, now);
-}
+        {
+            _counted = (_counted.To == _turnedAt ? _counted.From : _turnedAt, now);
+        }
 
         _isExcused = false;
         _turnedAt = now;
@@ -101,9 +106,9 @@ _counted = (_counted.To == _turnedAt ? _counted.From : _turnedAt, now);
 
         var isAll = isLast || (!IsReplayed && now - _savedAt >= s_savedEvery);
         if (isAll)
-{
-_savedAt = now;
-}
+        {
+            _savedAt = now;
+        }
 
         return new(devices.TakeMemories(isAll, isLast, now, utc), rows, posts.TakeDue())
         {
@@ -124,7 +129,11 @@ _savedAt = now;
     private bool IsWatched(WatchedDevice device) => devices.At(device.Level) == device;
 
     private (List<(string, HistoryRow)> Rows, List<(string, DateTimeOffset, DateTimeOffset)> Causes) Tick(
-        List<WatchedDevice> due, TimeSpan now, DateTimeOffset utc, bool isLast)
+        List<WatchedDevice> due,
+        TimeSpan now,
+        DateTimeOffset utc,
+        bool isLast
+    )
     {
         _fresh.Clear();
         var rows = new List<(string, HistoryRow)>();
@@ -170,6 +179,8 @@ _savedAt = now;
             blind.Report(device);
         }
 
-        return device.Alarm is { Kind: "class" } alarm && alarm.Time != before?.Time ? utc - device.CauseLasted(now) - s_longestDelay : null;
+        return device.Alarm is { Kind: "class" } alarm && alarm.Time != before?.Time
+            ? utc - device.CauseLasted(now) - s_longestDelay
+            : null;
     }
 }

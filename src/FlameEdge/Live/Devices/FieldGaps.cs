@@ -92,14 +92,16 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
     public string[] NamesOf(ulong fields) => [.. names.Where((_, field) => Has(fields, field))];
 
     /// <summary>What must be known after a restart.</summary>
-    public SightMemory Save(TimeSpan now) => new()
-    {
-        Valued = NamesOf(Valued),
-        Blind = Blind == 0 ? null : NamesOf(Blind),
-        MissingSeconds = _gaps.Count == 0
-            ? null
-            : _gaps.ToDictionary(gap => names[gap.Key], gap => gap.Value.Lasted(now).TotalSeconds, StringComparer.Ordinal),
-    };
+    public SightMemory Save(TimeSpan now) =>
+        new()
+        {
+            Valued = NamesOf(Valued),
+            Blind = Blind == 0 ? null : NamesOf(Blind),
+            MissingSeconds =
+                _gaps.Count == 0
+                    ? null
+                    : _gaps.ToDictionary(gap => names[gap.Key], gap => gap.Value.Lasted(now).TotalSeconds, StringComparer.Ordinal),
+        };
 
     private static bool Has(ulong fields, int field) => ((fields >> field) & 1) != 0;
 }

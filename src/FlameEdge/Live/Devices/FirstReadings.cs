@@ -13,8 +13,14 @@ internal sealed class FirstReadings(IReadOnlyList<string> fields)
     public bool AreShown { get; private set; }
 
     /// <summary>The readings by the names of their fields.</summary>
-    public IReadOnlyDictionary<string, double> Shown => _values.Take(ShownValues.Most)
-        .ToDictionary(one => fields[one.Key], static one => NumberWords.Round(one.Value, ShownValues.Digits) ?? 0, StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, double> Shown =>
+        _values
+            .Take(ShownValues.Most)
+            .ToDictionary(
+                one => fields[one.Key],
+                static one => NumberWords.Round(one.Value, ShownValues.Digits) ?? 0,
+                StringComparer.Ordinal
+            );
 
     public void Take(int field, double value, TimeSpan now)
     {

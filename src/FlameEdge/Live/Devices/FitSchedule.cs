@@ -34,7 +34,10 @@ internal sealed class FitSchedule(double? secondsLeft, TimeSpan now)
     /// <param name="latest">The next fit comes after this time at the latest; null for no such bound.</param>
     public void NoteFit(TimeSpan at, int rows, TimeSpan span, TimeSpan? latest)
     {
-        var wait = rows < EnoughRows ? s_firstFits : span / PartsOfHistory > s_fits ? span / PartsOfHistory : s_fits;
+        var wait =
+            rows < EnoughRows ? s_firstFits
+            : span / PartsOfHistory > s_fits ? span / PartsOfHistory
+            : s_fits;
         _dueAt = at + (latest < wait ? latest.Value : wait);
         _hasNews = false;
         _isUrgent = false;

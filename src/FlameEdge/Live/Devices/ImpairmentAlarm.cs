@@ -20,23 +20,25 @@ internal sealed class ImpairmentAlarm(string dataset)
     public void Update(string? why, DateTimeOffset utc)
     {
         if (!IsOn)
-{
-_since = utc;
-}
+        {
+            _since = utc;
+        }
 
         _why = why?[..Math.Min(why.Length, LongestText)];
     }
 
     /// <summary>The alarm to post under <c>all</c>. One that is there already gets the cause as a second part.</summary>
-    public LiveAlarm? AddTo(LiveAlarm? alarm) => (_why, alarm) switch
-    {
-        (null, _) => alarm,
-        (_, null or { Kind: "test" }) => new($"{dataset}: {_why}", AlarmWords.Major, _since, Kind, []),
-        _ => alarm with { Text = $"{alarm.Text}; {_why}", Severity = AlarmWords.Major },
-    };
+    public LiveAlarm? AddTo(LiveAlarm? alarm) =>
+        (_why, alarm) switch
+        {
+            (null, _) => alarm,
+            (_, null or { Kind: "test" }) => new($"{dataset}: {_why}", AlarmWords.Major, _since, Kind, []),
+            _ => alarm with { Text = $"{alarm.Text}; {_why}", Severity = AlarmWords.Major },
+        };
 
     /// <summary>The state to post under <c>all</c>.</summary>
-    public LiveState AddTo(LiveState state) => _why is null ? state
+    public LiveState AddTo(LiveState state) =>
+        _why is null ? state
         : state.Alarm ? state with { Text = $"{state.Text}; {_why}" }
         : state with { Alarm = true, Text = _why, Since = _since };
 }

@@ -9,7 +9,11 @@ namespace FlameEdge.Live.Devices;
 /// <param name="Memories">What must be on disk before it is posted, by the device's level; null for a device that is forgotten.</param>
 /// <param name="Rows">Windows for the history.</param>
 /// <param name="Posts">What is to be posted, in order.</param>
-internal sealed record LiveOutput(IReadOnlyList<(string Level, DeviceMemory? Memory)> Memories, IReadOnlyList<(string Level, HistoryRow Row)> Rows, IReadOnlyList<LivePost> Posts)
+internal sealed record LiveOutput(
+    IReadOnlyList<(string Level, DeviceMemory? Memory)> Memories,
+    IReadOnlyList<(string Level, HistoryRow Row)> Rows,
+    IReadOnlyList<LivePost> Posts
+)
 {
     /// <summary>What must be known of questions before one is posted; null where nothing has changed.</summary>
     public QuestionMemory? Questions { get; init; }
@@ -34,8 +38,19 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
     public static byte[] Of(LiveQuestion question)
     {
         var json = JsonSerializer.SerializeToUtf8Bytes(question, LiveJson.Default.LiveQuestion);
-        return json.Length <= BulletinTopic.MaximumRetainedBytes ? json
-            : Of(question.Because.Count > 0 ? question with { Because = [] } : question with { Classes = [.. question.Classes.Take(question.Classes.Count * 3 / 4)] });
+        return json.Length <= BulletinTopic.MaximumRetainedBytes
+            ? json
+            : Of(
+                question.Because.Count > 0
+                    ? question with
+                    {
+                        Because = [],
+                    }
+                    : question with
+                    {
+                        Classes = [.. question.Classes.Take(question.Classes.Count * 3 / 4)],
+                    }
+            );
     }
 
     /// <summary>If the message is too long, the dataset's settings are left out as a whole, and then classes from the end.</summary>
@@ -46,8 +61,13 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
         {
             _ when json.Length <= BulletinTopic.MaximumRetainedBytes => json,
             { Fields: not null } => Of(model with { Fields = null, Window = null, Features = null, DatasetClasses = null }),
-            { Classes: { Count: > 0 } classes } when classes.Take(classes.Count * 3 / 4).ToList() is var fewer =>
-                Of(model with { Classes = fewer, Alarms = model.Alarms?.Intersect(fewer).ToList() }),
+            { Classes: { Count: > 0 } classes } when classes.Take(classes.Count * 3 / 4).ToList() is var fewer => Of(
+                model with
+                {
+                    Classes = fewer,
+                    Alarms = model.Alarms?.Intersect(fewer).ToList(),
+                }
+            ),
             _ => json,
         };
     }
@@ -61,7 +81,8 @@ internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
             return Of(state with { Values = values.Take(values.Count - 1).ToDictionary(StringComparer.Ordinal) });
         }
 
-        return json.Length <= BulletinTopic.MaximumRetainedBytes || state.Numbers is not { Count: > 0 } numbers ? json
+        return json.Length <= BulletinTopic.MaximumRetainedBytes || state.Numbers is not { Count: > 0 } numbers
+            ? json
             : Of(state with { Numbers = numbers.Take(numbers.Count - 1).ToDictionary(StringComparer.Ordinal) });
     }
 

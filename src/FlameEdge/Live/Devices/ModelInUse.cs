@@ -32,8 +32,8 @@ internal sealed class ModelInUse
     {
         _classifier?.Dispose();
         _classifier = model;
-SureAbove = Certainty.Unjudged;
-IsUnjudged = model is not null;
+        SureAbove = Certainty.Unjudged;
+        IsUnjudged = model is not null;
         Numbers = model is null ? null : new(model as INumberModel);
     }
 
@@ -52,7 +52,7 @@ IsUnjudged = model is not null;
         }
 
         SureAbove = Certainty.Of(answers);
-IsUnjudged = false;
+        IsUnjudged = false;
     }
 
     /// <summary>The class of a window. One that the model fails on, or has no number for, has none; the next one may have.</summary>

@@ -18,11 +18,15 @@ internal sealed record ModelOutputs(IReadOnlyList<string> Classes)
     public bool IsAssumed { get; init; }
 
     /// <summary>The outputs of a model.</summary>
-    public static ModelOutputs Of(IWindowClassifier model) => model is INumberModel numbers ? new([]) { Numbers = numbers.Labels, Ahead = numbers.Ahead } : new(model.Classes);
+    public static ModelOutputs Of(IWindowClassifier model) =>
+        model is INumberModel numbers ? new([]) { Numbers = numbers.Labels, Ahead = numbers.Ahead } : new(model.Classes);
 
     /// <summary>Whether people see the same of both.</summary>
     public bool IsSame(ModelOutputs other) =>
-        IsAssumed == other.IsAssumed && Classes.SequenceEqual(other.Classes) && Ahead == other.Ahead
-        && Numbers.Select(static label => (label.Column, label.Unit))
+        IsAssumed == other.IsAssumed
+        && Classes.SequenceEqual(other.Classes)
+        && Ahead == other.Ahead
+        && Numbers
+            .Select(static label => (label.Column, label.Unit))
             .SequenceEqual(other.Numbers.Select(static label => (label.Column, label.Unit)));
 }

@@ -101,7 +101,11 @@ internal sealed record MonitorTerms
     public static MonitorTerms Of(MonitorSettings settings, TelemetrySettings dataset)
     {
         var form = RowForm.Of(dataset);
-        var labels = (NumberTerms.Of(dataset)?.Labels ?? []).Select(static label => $"{label.Column} mean").Index().Where(label => !form.Values.Contains(label.Item)).ToList();
+        var labels = (NumberTerms.Of(dataset)?.Labels ?? [])
+            .Select(static label => $"{label.Column} mean")
+            .Index()
+            .Where(label => !form.Values.Contains(label.Item))
+            .ToList();
         return new()
         {
             Dataset = settings.Dataset,
@@ -116,7 +120,12 @@ internal sealed record MonitorTerms
             ChosenClasses = settings.Alarm.Classes,
             Features = [.. dataset.Features],
             Sampling = WindowBuffer.Described(dataset),
-            Window = new() { Samples = dataset.Window.Samples, Seconds = dataset.Window.Seconds, Step = dataset.Window.Step },
+            Window = new()
+            {
+                Samples = dataset.Window.Samples,
+                Seconds = dataset.Window.Seconds,
+                Step = dataset.Window.Step,
+            },
             SilentAfter = settings.SilentAfter is { } text ? TimeOf(text) : null,
             RaiseAfter = TimeOf(settings.Alarm.RaiseAfter),
             ClearAfter = TimeOf(settings.Alarm.ClearAfter),
@@ -137,7 +146,9 @@ internal sealed record MonitorTerms
     /// <param name="features">Its features.</param>
     /// <param name="measured">What was measured of the dataset's labels; empty where that is not known.</param>
     public float[] Join(float[] features, double[] measured) =>
-        Labels.Count == 0 ? features : [.. features, .. Labels.Select(label => label < measured.Length ? (float)measured[label] : float.NaN)];
+        Labels.Count == 0
+            ? features
+            : [.. features, .. Labels.Select(label => label < measured.Length ? (float)measured[label] : float.NaN)];
 
     /// <summary>The same window in which all values of some fields are missing.</summary>
     /// <param name="window">Its values.</param>
@@ -159,11 +170,20 @@ internal sealed record MonitorTerms
     /// <summary>Whether both watch the same in the same way.</summary>
     public bool IsSame(MonitorTerms other) =>
         WithoutLists() == other.WithoutLists()
-        && Form.Key() == other.Form.Key() && Classes.SequenceEqual(other.Classes)
+        && Form.Key() == other.Form.Key()
+        && Classes.SequenceEqual(other.Classes)
         && (ChosenClasses is { } chosen ? other.ChosenClasses?.SequenceEqual(chosen) == true : other.ChosenClasses is null);
 
     private MonitorTerms WithoutLists() =>
-        this with { Form = s_nothing, Fields = [], Features = [], Labels = [], Classes = [], ChosenClasses = null };
+        this with
+        {
+            Form = s_nothing,
+            Fields = [],
+            Features = [],
+            Labels = [],
+            Classes = [],
+            ChosenClasses = null,
+        };
 
     private static TimeSpan TimeOf(string text) => Durations.TryParse(text, out var time) ? time : TimeSpan.MaxValue;
 }

@@ -20,7 +20,7 @@ internal sealed class NumberWatch
         }
 
         _used = numbers;
-_last = null;
+        _last = null;
         _comparison = numbers?.Model is { } model ? new(model) : null;
         return true;
     }
@@ -47,11 +47,24 @@ _last = null;
     }
 
     /// <summary>What people are told of the last window; null without a model that gives measured values.</summary>
-    public IReadOnlyDictionary<string, LiveNumber>? Shown => _last is null ? null : _used!.Model!.Labels.Index().ToDictionary( // Not null: the last window was compared with it.
-        static label => label.Item.Column,
-        label => new LiveNumber { Unit = label.Item.Unit, Value = Rounded(_last.Measured[label.Index]), Expected = Rounded(_last.Expected[label.Index]), Forecast = _last.Forecast is { } later ? Rounded(later[label.Index]) : null },
-        StringComparer.Ordinal);
+    public IReadOnlyDictionary<string, LiveNumber>? Shown =>
+        _last is null
+            ? null
+            : _used!
+                .Model!.Labels.Index()
+                .ToDictionary( // Not null: the last window was compared with it.
+                    static label => label.Item.Column,
+                    label => new LiveNumber
+                    {
+                        Unit = label.Item.Unit,
+                        Value = Rounded(_last.Measured[label.Index]),
+                        Expected = Rounded(_last.Expected[label.Index]),
+                        Forecast = _last.Forecast is { } later ? Rounded(later[label.Index]) : null,
+                    },
+                    StringComparer.Ordinal
+                );
 
     // A float holds six digits for sure; JSON has no word for what is no number.
-    private static double? Rounded(float value) => float.IsFinite(value) ? double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture) : null;
+    private static double? Rounded(float value) =>
+        float.IsFinite(value) ? double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture) : null;
 }

@@ -60,7 +60,7 @@ internal sealed class PeerMeans(IReadOnlyList<string> values)
         var skipped = float.IsNaN(own) ? sorted.Count : sorted.BinarySearch(own);
         var count = float.IsNaN(own) ? sorted.Count : sorted.Count - 1;
         var lower = (count - 1) / 2;
-var upper = count / 2;
+        var upper = count / 2;
         return count < FewestPeers
             ? float.NaN
             : (sorted[lower < skipped ? lower : lower + 1] / 2) + (sorted[upper < skipped ? upper : upper + 1] / 2);

@@ -21,7 +21,8 @@ internal sealed class PeoplesRequests(
     DevicePosts posts,
     Questioner questions,
     Func<(TimeSpan Now, DateTimeOffset Utc)> clock,
-    Action hurry)
+    Action hurry
+)
 {
     private readonly DeviceCommands _commands = new(devices, posts, terms.SendsHistory);
     private readonly AnswerReader _answers = new(devices, terms);

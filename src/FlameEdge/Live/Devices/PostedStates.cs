@@ -15,7 +15,9 @@ internal sealed class PostedStates(bool isMetered)
     {
         if (_posted.TryGetValue(level, out var last))
         {
-            var isChanged = Essence(last.State) != Essence(state) || hasValues != last.HasValues
+            var isChanged =
+                Essence(last.State) != Essence(state)
+                || hasValues != last.HasValues
                 || (last.State.LearningUntil - state.LearningUntil)?.Duration() > s_sameEnd;
             if (now - last.At < s_soonest || (!isChanged && (isMetered || now - last.At < s_latest)))
             {
@@ -31,14 +33,15 @@ internal sealed class PostedStates(bool isMetered)
     public void Forget(string level) => _posted.Remove(level);
 
     // What wavers with every window is no news.
-    private static LiveState Essence(LiveState state) => state with
-    {
-        Unusual = null,
-        Confidence = null,
-        Numbers = null,
-        Heard = null,
-        Time = default,
-        Paused = state.Paused is null ? null : default(DateTimeOffset),
-        LearningUntil = state.LearningUntil is null ? null : default(DateTimeOffset),
-    };
+    private static LiveState Essence(LiveState state) =>
+        state with
+        {
+            Unusual = null,
+            Confidence = null,
+            Numbers = null,
+            Heard = null,
+            Time = default,
+            Paused = state.Paused is null ? null : default(DateTimeOffset),
+            LearningUntil = state.LearningUntil is null ? null : default(DateTimeOffset),
+        };
 }

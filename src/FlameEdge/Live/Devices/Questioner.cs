@@ -30,7 +30,7 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
         if (_memory is { Unanswered: > 0 })
         {
             _memory = _memory with { Unanswered = 0 };
-_isChanged = true;
+            _isChanged = true;
         }
     }
 
@@ -107,5 +107,8 @@ _isChanged = true;
     // Two windows are alike where no value differs by more than it usually does. Without knowing that, nothing is asked.
     private bool IsNew(WatchedDevice device, float[] window) =>
         device.Usual is { Count: > 0 } usual
-        && !_memory!.Windows.Any(asked => asked.Length == window.Length && usual.All(range => !(Math.Abs(asked[range.Value] - window[range.Value]) > range.High - range.Low))); // not null: it is time
+        && !_memory!.Windows.Any(asked =>
+            asked.Length == window.Length
+            && usual.All(range => !(Math.Abs(asked[range.Value] - window[range.Value]) > range.High - range.Low))
+        ); // not null: it is time
 }

@@ -28,8 +28,13 @@ internal sealed class SharedAlarm(string dataset)
         foreach (var kind in LiveAlarm.Kinds.Where(static kind => kind != "test"))
         {
             // The alarms' own times are stored, so a restart finds the same alarm again.
-            var times = devices.Select(static device => device.Alarm).OfType<LiveAlarm>().Where(alarm => alarm.Kind == kind)
-                .Select(static alarm => alarm.Time).Order().ToList();
+            var times = devices
+                .Select(static device => device.Alarm)
+                .OfType<LiveAlarm>()
+                .Where(alarm => alarm.Kind == kind)
+                .Select(static alarm => alarm.Time)
+                .Order()
+                .ToList();
             var needed = Math.Max(Fewest, (devices.Count / 2) + 1);
             var ends = times.Skip(needed - 1).Where((end, first) => end - times[first] <= s_together);
             if (ends.Take(1).ToList() is [var since])
@@ -43,21 +48,23 @@ internal sealed class SharedAlarm(string dataset)
     }
 
     /// <summary>What all devices together show.</summary>
-    public LiveState State(DateTimeOffset since) => new()
-    {
-        Device = LiveTopic.All,
-        Silent = Present?.Kind == "silent",
-        Alarm = Present is not null,
-        Text = Present is null ? string.Empty : Present.Text[(dataset.Length + 2)..],
-        Since = since,
-    };
+    public LiveState State(DateTimeOffset since) =>
+        new()
+        {
+            Device = LiveTopic.All,
+            Silent = Present?.Kind == "silent",
+            Alarm = Present is not null,
+            Text = Present is null ? string.Empty : Present.Text[(dataset.Length + 2)..],
+            Since = since,
+        };
 
     private static bool IsMost(int count, int of) => count >= Fewest && count * 2 > of;
 
-    private static string Words(string kind) => kind switch
-    {
-        "silent" => "are silent",
-        "class" => "show a class that raises an alarm",
-        _ => "behave unusually",
-    };
+    private static string Words(string kind) =>
+        kind switch
+        {
+            "silent" => "are silent",
+            "class" => "show a class that raises an alarm",
+            _ => "behave unusually",
+        };
 }

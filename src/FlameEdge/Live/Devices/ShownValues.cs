@@ -16,7 +16,8 @@ internal static class ShownValues
     public static IReadOnlyDictionary<string, double> Of(MonitorTerms terms, float[] window, IReadOnlyList<UsualRange> usual, int? changed)
     {
         var distances = usual.ToDictionary(static range => range.Value, AlarmReasons.DistanceOf);
-        return Enumerable.Range(0, Math.Min(window.Length, terms.Values.Count))
+        return Enumerable
+            .Range(0, Math.Min(window.Length, terms.Values.Count))
             .Where(value => float.IsFinite(window[value]))
             .OrderByDescending(value => value == changed)
             .ThenByDescending(value => double.MaxNumber(0, distances.GetValueOrDefault(value)))

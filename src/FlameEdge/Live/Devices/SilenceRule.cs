@@ -23,11 +23,13 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
     public TimeSpan Longest => TimeSpan.FromSeconds(Math.Min(_longest.Max(), int.MaxValue));
 
     /// <summary>How long a device may send no value.</summary>
-    public TimeSpan Limit => fixedLimit ?? Longest switch
-    {
-        var longest when longest == TimeSpan.Zero || (_day == 0 && longest <= s_firstDay) => s_firstDay,
-        var longest => 2 * longest > s_least ? 2 * longest : s_least,
-    };
+    public TimeSpan Limit =>
+        fixedLimit
+        ?? Longest switch
+        {
+            var longest when longest == TimeSpan.Zero || (_day == 0 && longest <= s_firstDay) => s_firstDay,
+            var longest => 2 * longest > s_least ? 2 * longest : s_least,
+        };
 
     /// <summary>What must be known after a restart.</summary>
     public SilenceMemory Save() => new(_day, [.. _longest]) { Outages = _outages.Count == 0 ? null : [.. _outages] };

@@ -55,13 +55,14 @@ internal sealed class SilenceWatch
     public bool IsOn => _held.IsOn;
 
     /// <summary>What is missing at present; null for nothing.</summary>
-    public Blindness? Cause => (IsSilent, _isOffline, _quiet.IsConfirmed) switch
-    {
-        (true, true, _) => new(BlindnessKind.Offline, 0),
-        (true, _, true) => new(BlindnessKind.NoValues, _fields.Valued),
-        (true, _, _) => new(BlindnessKind.NoMessages, 0),
-        _ => BlindFields == 0 ? null : new(BlindnessKind.Fields, BlindFields),
-    };
+    public Blindness? Cause =>
+        (IsSilent, _isOffline, _quiet.IsConfirmed) switch
+        {
+            (true, true, _) => new(BlindnessKind.Offline, 0),
+            (true, _, true) => new(BlindnessKind.NoValues, _fields.Valued),
+            (true, _, _) => new(BlindnessKind.NoMessages, 0),
+            _ => BlindFields == 0 ? null : new(BlindnessKind.Fields, BlindFields),
+        };
 
     /// <summary>How long the agent has listened since the last value.</summary>
     public TimeSpan Lasted(TimeSpan now) => _quiet.Lasted(now);
@@ -70,13 +71,17 @@ internal sealed class SilenceWatch
     public TimeSpan Left(TimeSpan now) => IsSilent ? TimeSpan.MaxValue : _rule.Limit - Lasted(now);
 
     /// <summary>The text of the alarm.</summary>
-    public string Words(TimeSpan now) => Cause switch
-    {
-        { Kind: BlindnessKind.Offline } => AlarmWords.Offline,
-        { Kind: BlindnessKind.NoValues, Fields: var fields } => AlarmWords.NoValues(Lasted(now), _fields.NamesOf(fields)),
-        { Kind: BlindnessKind.Fields, Fields: var fields } => AlarmWords.NoFields(_fields.Longest(fields, now), _fields.NamesOf(fields)),
-        _ => AlarmWords.Silent(Lasted(now)),
-    };
+    public string Words(TimeSpan now) =>
+        Cause switch
+        {
+            { Kind: BlindnessKind.Offline } => AlarmWords.Offline,
+            { Kind: BlindnessKind.NoValues, Fields: var fields } => AlarmWords.NoValues(Lasted(now), _fields.NamesOf(fields)),
+            { Kind: BlindnessKind.Fields, Fields: var fields } => AlarmWords.NoFields(
+                _fields.Longest(fields, now),
+                _fields.NamesOf(fields)
+            ),
+            _ => AlarmWords.Silent(Lasted(now)),
+        };
 
     /// <summary>A message has come.</summary>
     public void Hear(FieldSigns signs, TimeSpan now)
@@ -91,10 +96,9 @@ internal sealed class SilenceWatch
 
         var pause = new SendingPause(Lasted(now), IsSilent, _isInterrupted);
         if (!(_pause?.Length > pause.Length))
-{
-_pause = pause;
-}
-
+        {
+            _pause = pause;
+        }
 
         // After a kill, stored silence would be added to the next pause.
         _isStoredOutdated |= _stored.Quiet > _rule.Limit / SavesOfLimit;

@@ -44,8 +44,8 @@ internal sealed class WatchedDevice
     public WatchedDevice(string name, string level, MonitorTerms terms, TimeSpan now, DateTimeOffset utc, DeviceMemory? memory = null)
     {
         Name = name;
-Level = level;
-_terms = terms;
+        Level = level;
+        _terms = terms;
         _clock = new(now, TimeSpan.FromSeconds(memory?.WatchedSeconds ?? 0));
         _silence = new(terms, memory, now);
         _usual = new(terms, memory, now);
@@ -101,7 +101,11 @@ _terms = terms;
     public PeerMeans? Peers { get; init; }
 
     /// <summary>Its condition in one word.</summary>
-    public string Condition => IsPaused ? "paused" : IsSilent ? "silent" : Alarm is not null ? "alarm" : "normal";
+    public string Condition =>
+        IsPaused ? "paused"
+        : IsSilent ? "silent"
+        : Alarm is not null ? "alarm"
+        : "normal";
 
     /// <summary>What people are asked about it; null for nothing.</summary>
     public OpenQuestion? Question => _targets.Question;
@@ -123,9 +127,9 @@ _terms = terms;
     {
         var due = _silence.Left(now);
         if (_fits.SecondsLeft(now) is > 0 and var fit && fit < due.TotalSeconds)
-{
-due = TimeSpan.FromSeconds(fit);
-}
+        {
+            due = TimeSpan.FromSeconds(fit);
+        }
 
         return _usual.ChangesAt - _clock.Seen(now) is { } change && change < due ? change : due;
     }
@@ -144,7 +148,8 @@ due = TimeSpan.FromSeconds(fit);
         _terms is { IsMetered: false, SendsHistory: true } && !IsSilent && (_targets.Newest is not null || _first.AreShown);
 
     /// <summary>These values; null if it shows none.</summary>
-    public IReadOnlyDictionary<string, double>? Values => !ShowsValues ? null
+    public IReadOnlyDictionary<string, double>? Values =>
+        !ShowsValues ? null
         : _targets.Newest is { } last ? ShownValues.Of(_terms, last.Values, Usual, _changes.Changed)
         : _first.Shown;
 
@@ -159,9 +164,9 @@ due = TimeSpan.FromSeconds(fit);
     public void Hear(FieldSigns fields, TimeSpan now)
     {
         if (fields.Valued != 0)
-{
-_heardAt = now;
-}
+        {
+            _heardAt = now;
+        }
 
         _silence.Hear(fields, now);
     }
@@ -220,7 +225,13 @@ _heardAt = now;
         }
 
         var peers = Peers is null ? [] : Peers.Exchange(Level, features, now, _usual.Step);
-        _usual.Take(compared, peers, _clock.Age(now), utc, isKnownFault: Alarm?.Kind == "class" || _classes.ShowsFault || _changes.ShowsFault);
+        _usual.Take(
+            compared,
+            peers,
+            _clock.Age(now),
+            utc,
+            isKnownFault: Alarm?.Kind == "class" || _classes.ShowsFault || _changes.ShowsFault
+        );
         _minute.Offer(last);
         if (!last.IsUnusual)
         {
@@ -242,7 +253,8 @@ _heardAt = now;
     public bool IsFitDue(TimeSpan now) => _fits.IsDue(now, _usual.IsInDoubt);
 
     /// <summary>Looks back at what it has shown; the same windows with what <see cref="Use"/> compares.</summary>
-    public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) => _numbers.Recall(rows, now, utc);
+    public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) =>
+        _numbers.Recall(rows, now, utc);
 
     /// <summary>Learns what is usual from windows without an alarm, the oldest first. True if an answer has asked for it.</summary>
     public bool Learn(IReadOnlyList<HistoryRow> rows, TimeSpan now)
@@ -256,7 +268,8 @@ _heardAt = now;
     }
 
     /// <summary>How long the cause of its alarm for a class or for unusual behaviour has lasted.</summary>
-    public TimeSpan CauseLasted(TimeSpan now) => Alarm?.Kind == "class" ? _classes.Lasted(_clock.Seen(now)) : _usual.Lasted(_clock.Seen(now));
+    public TimeSpan CauseLasted(TimeSpan now) =>
+        Alarm?.Kind == "class" ? _classes.Lasted(_clock.Seen(now)) : _usual.Lasted(_clock.Seen(now));
 
     /// <summary>True where it has an alarm for what it does, which people can judge.</summary>
     public bool HasBehaviourAlarm => _alarm.IsForBehaviour;
@@ -364,9 +377,9 @@ _heardAt = now;
         _first.Tick(now);
         var isOther = _ticked != Essence;
         if (isOther || _shownClass != _classes.Class)
-{
-_since = utc;
-}
+        {
+            _since = utc;
+        }
 
         _shownClass = _classes.Class;
         _ticked = Essence;
@@ -374,23 +387,24 @@ _since = utc;
     }
 
     /// <summary>What it shows, but for the time.</summary>
-    public LiveState State(TimeSpan now, DateTimeOffset utc) => new()
-    {
-        Device = Name.Length == 0 ? Channels.LiveTopic.All : Shown,
-        Class = _classes.Class,
-        Confidence = _classes.Confidence is { } sure ? Math.Round(sure, 2) : null,
-        From = _classes.From,
-        Unusual = _usual.OfLimit is { } share && _pausedUntil is null ? Math.Round(Math.Min(share, MostShown), 2) : null,
-        Numbers = IsSilent ? null : _numbers.Shown,
-        LearningUntil = _usual.IsLearning ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
-        Heard = HeardAt(now, utc),
-        Silent = IsSilent,
-        Alarm = Alarm is not null,
-        Text = _alarm.Text,
-        Answer = Answer,
-        Since = _since,
-        Paused = _pausedUntil is { } until ? utc + (until - now) : null,
-    };
+    public LiveState State(TimeSpan now, DateTimeOffset utc) =>
+        new()
+        {
+            Device = Name.Length == 0 ? Channels.LiveTopic.All : Shown,
+            Class = _classes.Class,
+            Confidence = _classes.Confidence is { } sure ? Math.Round(sure, 2) : null,
+            From = _classes.From,
+            Unusual = _usual.OfLimit is { } share && _pausedUntil is null ? Math.Round(Math.Min(share, MostShown), 2) : null,
+            Numbers = IsSilent ? null : _numbers.Shown,
+            LearningUntil = _usual.IsLearning ? utc + (_usual.LearnedAt - _clock.Age(now)) : null,
+            Heard = HeardAt(now, utc),
+            Silent = IsSilent,
+            Alarm = Alarm is not null,
+            Text = _alarm.Text,
+            Answer = Answer,
+            Since = _since,
+            Paused = _pausedUntil is { } until ? utc + (until - now) : null,
+        };
 
     /// <summary>What must be known after a restart. From this call on it counts as stored.</summary>
     public DeviceMemory Save(TimeSpan now, DateTimeOffset utc, bool isLast)

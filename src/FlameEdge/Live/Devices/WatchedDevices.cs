@@ -36,7 +36,9 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
 
     /// <summary>The devices that a message on a topic means: all of them under <c>all</c>.</summary>
     public List<WatchedDevice> MeantBy(string level) =>
-        level == LiveTopic.All && terms.HasDevices ? [.. _byName.Values] : At(level) is { } device ? [device] : [];
+        level == LiveTopic.All && terms.HasDevices ? [.. _byName.Values]
+        : At(level) is { } device ? [device]
+        : [];
 
     /// <summary>Says that there is no such device.</summary>
     public string Unknown(string level) =>
@@ -111,8 +113,9 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         (string, DeviceMemory?)[] memories =
         [
             .. _forgotten.Select(static level => (level, (DeviceMemory?)null)),
-            .. (isAll ? _byName.Values : _unsaved.Select(Named).OfType<WatchedDevice>())
-                .Select(device => (device.Level, (DeviceMemory?)device.Save(now, utc, isLast))),
+            .. (isAll ? _byName.Values : _unsaved.Select(Named).OfType<WatchedDevice>()).Select(device =>
+                (device.Level, (DeviceMemory?)device.Save(now, utc, isLast))
+            ),
         ];
         _unsaved.Clear();
         _forgotten.Clear();

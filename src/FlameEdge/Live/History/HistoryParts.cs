@@ -35,20 +35,30 @@ internal static class HistoryParts
         IReadOnlyList<HistoryRow> rows,
         IReadOnlyList<LiveEarlierState>? states = null,
         IReadOnlyList<string>? classes = null,
-        IReadOnlyList<LiveLabel>? labels = null)
+        IReadOnlyList<LiveLabel>? labels = null
+    )
     {
         var ranges = usual.ToDictionary(static range => range.Value, static range => new JsonArray(Number(range.Low), Number(range.High)));
         var names = new JsonArray([.. values.Select(static value => JsonValue.Create(value))]);
         var limits = new JsonArray([.. values.Select((_, value) => ranges.GetValueOrDefault(value))]);
-        List<JsonObject> parts = [.. Share([.. TimeSpread.Of(rows, MostRows).Select(RowOf)], LengthOf(names) + LengthOf(limits))
-            .Select(static part => new JsonObject { ["rows"] = new JsonArray([.. part]) })];
+        List<JsonObject> parts =
+        [
+            .. Share([.. TimeSpread.Of(rows, MostRows).Select(RowOf)], LengthOf(names) + LengthOf(limits))
+                .Select(static part => new JsonObject { ["rows"] = new JsonArray([.. part]) }),
+        ];
         parts[0]["values"] = names;
-parts[0]["usual"] = limits;
+        parts[0]["usual"] = limits;
         parts.AddRange(PartsOf("states", states ?? [], LiveJson.Default.LiveEarlierState));
         parts.AddRange(PartsOf("labels", labels ?? [], LiveJson.Default.LiveLabel));
         if (classes is { Count: > 0 })
         {
-            parts.Add(new() { ["rows"] = new JsonArray(), ["classes"] = new JsonArray([.. Share([.. classes.Select(static name => (JsonNode)JsonValue.Create(name))], 0)[0]]) });
+            parts.Add(
+                new()
+                {
+                    ["rows"] = new JsonArray(),
+                    ["classes"] = new JsonArray([.. Share([.. classes.Select(static name => (JsonNode)JsonValue.Create(name))], 0)[0]]),
+                }
+            );
         }
 
         return [.. parts.Select((part, index) => MessageOf(mark, index + 1, parts.Count, part))];
@@ -56,7 +66,12 @@ parts[0]["usual"] = limits;
 
     private static byte[] MessageOf(string mark, int part, int parts, JsonObject content)
     {
-        var message = new JsonObject { ["id"] = mark, ["part"] = part, ["parts"] = parts };
+        var message = new JsonObject
+        {
+            ["id"] = mark,
+            ["part"] = part,
+            ["parts"] = parts,
+        };
         foreach (var name in (string[])["values", "usual", "rows", "states", "labels", "classes"])
         {
             if (content.Remove(name, out var value))
@@ -97,9 +112,14 @@ parts[0]["usual"] = limits;
             .Select(part => new JsonObject { ["rows"] = new JsonArray(), [name] = new JsonArray([.. part]) });
 
     private static JsonNode RowOf(HistoryRow row) =>
-        new JsonArray([JsonValue.Create(row.Time.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture)), .. row.Values.Select(static value => Number(value))]);
+        new JsonArray([
+            JsonValue.Create(row.Time.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture)),
+            .. row.Values.Select(static value => Number(value)),
+        ]);
 
     // A missing value is null. A float holds six digits for sure.
     private static JsonValue? Number(double value) =>
-        double.IsFinite(value) ? JsonValue.Create(double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture)) : null;
+        double.IsFinite(value)
+            ? JsonValue.Create(double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture))
+            : null;
 }

@@ -68,7 +68,12 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     }
 
     /// <summary>The rows of a device from one time to another, the oldest first.</summary>
-    public async Task<IReadOnlyList<HistoryRow>> ReadAsync(string level, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<HistoryRow>> ReadAsync(
+        string level,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellationToken
+    )
     {
         var found = new List<HistoryRow>();
         await foreach (var (_, rows) in PartsAsync(level, from, to, cancellationToken))
@@ -82,7 +87,13 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     }
 
     /// <summary>Lets a device's rows of a time count as unusual, or no longer; true where that has changed some.</summary>
-    public async Task<bool> MarkAsync(string level, DateTimeOffset from, DateTimeOffset to, bool isUnusual, CancellationToken cancellationToken)
+    public async Task<bool> MarkAsync(
+        string level,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        bool isUnusual,
+        CancellationToken cancellationToken
+    )
     {
         var changes = new List<StateChange>();
         await foreach (var (number, rows) in PartsAsync(level, from, to, cancellationToken))
@@ -115,7 +126,10 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     {
         _open.Remove(level);
         _outdated.Remove(level);
-        await state.CommitAsync([.. Enumerable.Range(0, Parts).Select(number => new StateChange(Collection, KeyOf(level, number), null))], cancellationToken);
+        await state.CommitAsync(
+            [.. Enumerable.Range(0, Parts).Select(number => new StateChange(Collection, KeyOf(level, number), null))],
+            cancellationToken
+        );
     }
 
     private static long NumberOf(DateTimeOffset time) => time.ToUnixTimeSeconds() / (60 * MinutesOfPart);
@@ -151,17 +165,32 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         return deletions;
     }
 
-    private async IAsyncEnumerable<(long Number, IReadOnlyList<HistoryRow> Rows)> PartsAsync(string level, DateTimeOffset from, DateTimeOffset to, [EnumeratorCancellation] CancellationToken cancellationToken)
+    private async IAsyncEnumerable<(long Number, IReadOnlyList<HistoryRow> Rows)> PartsAsync(
+        string level,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        [EnumeratorCancellation] CancellationToken cancellationToken
+    )
     {
         for (var number = Math.Max(NumberOf(from), NumberOf(to) - PartsKept()); number <= NumberOf(to); number++)
         {
-            yield return (number, _open.TryGetValue(level, out var part) && part.Number == number ? part.Rows : await ReadAsync(level, number, cancellationToken));
+            yield return (
+                number,
+                _open.TryGetValue(level, out var part) && part.Number == number
+                    ? part.Rows
+                    : await ReadAsync(level, number, cancellationToken)
+            );
         }
     }
 
     private async Task<IReadOnlyList<HistoryRow>> ReadAsync(string level, long number, CancellationToken cancellationToken)
     {
-        if (await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken) is not { } json || JsonSerializer.Deserialize(json, HistoryJson.Default.HistoryPart) is not { } part || part.Form != _form || part.Number != number)
+        if (
+            await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken) is not { } json
+            || JsonSerializer.Deserialize(json, HistoryJson.Default.HistoryPart) is not { } part
+            || part.Form != _form
+            || part.Number != number
+        )
         {
             return [];
         }
@@ -171,7 +200,13 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         for (var at = 0; at + size <= part.Rows.Length; at += size)
         {
             var row = part.Rows.AsSpan(at, size);
-            rows.Add(new(StartOf(number).AddMilliseconds(BinaryPrimitives.ReadInt32LittleEndian(row)), MemoryMarshal.Cast<byte, float>(row[RowHead..]).ToArray(), row[RowHead - 1] != 0));
+            rows.Add(
+                new(
+                    StartOf(number).AddMilliseconds(BinaryPrimitives.ReadInt32LittleEndian(row)),
+                    MemoryMarshal.Cast<byte, float>(row[RowHead..]).ToArray(),
+                    row[RowHead - 1] != 0
+                )
+            );
         }
 
         return rows;

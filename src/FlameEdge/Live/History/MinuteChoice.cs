@@ -20,7 +20,7 @@ internal sealed class MinuteChoice(string device)
         if (_chosen is null)
         {
             _minute = MinuteOf(row.Time);
-_count = 0;
+            _count = 0;
         }
 
         _count++;

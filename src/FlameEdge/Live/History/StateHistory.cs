@@ -39,7 +39,13 @@ internal sealed class StateHistory(IStateStore state, string dataset)
             if (With(day.States, shown with { Text = RetainedForm.Cut(shown.Text, LongestText) }) is { } changed)
             {
                 _open[level] = day with { States = changed };
-                changes.Add(new(Collection, KeyOf(level, number), JsonSerializer.SerializeToUtf8Bytes(_open[level], StateHistoryJson.Default.StatesOfDay)));
+                changes.Add(
+                    new(
+                        Collection,
+                        KeyOf(level, number),
+                        JsonSerializer.SerializeToUtf8Bytes(_open[level], StateHistoryJson.Default.StatesOfDay)
+                    )
+                );
             }
             else
             {
@@ -54,12 +60,22 @@ internal sealed class StateHistory(IStateStore state, string dataset)
     }
 
     /// <summary>What a device showed from one time to another, the oldest first; the first one may have begun earlier.</summary>
-    public async Task<IReadOnlyList<LiveEarlierState>> ReadAsync(string level, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<LiveEarlierState>> ReadAsync(
+        string level,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellationToken
+    )
     {
         var found = new List<LiveEarlierState>();
         for (var number = NumberOf(to) - Days + 1; number <= NumberOf(to); number++)
         {
-            found.AddRange((_open.TryGetValue(level, out var day) && day.Number == number ? day : await ReadAsync(level, number, cancellationToken))?.States ?? []);
+            found.AddRange(
+                (
+                    _open.TryGetValue(level, out var day) && day.Number == number ? day : await ReadAsync(level, number, cancellationToken)
+                )?.States
+                    ?? []
+            );
         }
 
         var first = Math.Max(0, found.FindLastIndex(shown => shown.Time <= from));
@@ -70,7 +86,10 @@ internal sealed class StateHistory(IStateStore state, string dataset)
     public async Task DropAsync(string level, CancellationToken cancellationToken)
     {
         _open.Remove(level);
-        await state.CommitAsync([.. Enumerable.Range(0, Days).Select(number => new StateChange(Collection, KeyOf(level, number), null))], cancellationToken);
+        await state.CommitAsync(
+            [.. Enumerable.Range(0, Days).Select(number => new StateChange(Collection, KeyOf(level, number), null))],
+            cancellationToken
+        );
     }
 
     // Null where nothing has changed.
@@ -91,7 +110,8 @@ internal sealed class StateHistory(IStateStore state, string dataset)
         return isBrief ? [.. states[..^1], shown with { Time = last.Time }] : [.. states.Count < MostOfDay ? states : states[..^1], shown];
     }
 
-    private static bool IsSame(LiveEarlierState one, LiveEarlierState other) => one with { Time = default } == other with { Time = default };
+    private static bool IsSame(LiveEarlierState one, LiveEarlierState other) =>
+        one with { Time = default } == other with { Time = default };
 
     private static bool IsPlain(LiveEarlierState shown) => shown is { Kind: null, Silent: false, Paused: false };
 
@@ -104,7 +124,12 @@ internal sealed class StateHistory(IStateStore state, string dataset)
     {
         try
         {
-            return await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken) is { } json && JsonSerializer.Deserialize(json, StateHistoryJson.Default.StatesOfDay) is { States: not null } day && day.Number == number ? day : null;
+            return
+                await state.ReadAsync(Collection, KeyOf(level, number), cancellationToken) is { } json
+                && JsonSerializer.Deserialize(json, StateHistoryJson.Default.StatesOfDay) is { States: not null } day
+                && day.Number == number
+                ? day
+                : null;
         }
         catch (JsonException)
         {
@@ -119,6 +144,10 @@ internal sealed class StateHistory(IStateStore state, string dataset)
 internal sealed record StatesOfDay(long Number, List<LiveEarlierState> States);
 
 /// <summary>JSON of earlier states, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull
+)]
 [JsonSerializable(typeof(StatesOfDay))]
 internal sealed partial class StateHistoryJson : JsonSerializerContext;

@@ -9,71 +9,77 @@ namespace FlameEdge.Live.HomeAssistant;
 internal sealed class AlarmEntities(string id, Func<LiveKind, string> topicOf)
 {
     /// <summary>On while there is an alarm.</summary>
-    public JsonObject Alarm() => new()
-    {
-        ["p"] = "binary_sensor",
-        ["uniq_id"] = $"{id}_alarm",
-        ["name"] = "Alarm",
-        ["dev_cla"] = "problem",
-        ["val_tpl"] = "{{ 'ON' if value_json.alarm else 'OFF' }}",
-        ["json_attr_t"] = topicOf(LiveKind.State),
-        ["json_attr_tpl"] = "{{ {'text': value_json.text, 'covered': value_json.get('covered', false)} | to_json }}",
-    };
+    public JsonObject Alarm() =>
+        new()
+        {
+            ["p"] = "binary_sensor",
+            ["uniq_id"] = $"{id}_alarm",
+            ["name"] = "Alarm",
+            ["dev_cla"] = "problem",
+            ["val_tpl"] = "{{ 'ON' if value_json.alarm else 'OFF' }}",
+            ["json_attr_t"] = topicOf(LiveKind.State),
+            ["json_attr_tpl"] = "{{ {'text': value_json.text, 'covered': value_json.get('covered', false)} | to_json }}",
+        };
 
     /// <summary>Off while the device is silent.</summary>
-    public JsonObject Sending() => new()
-    {
-        ["p"] = "binary_sensor",
-        ["uniq_id"] = $"{id}_sending",
-        ["name"] = "Sending",
-        ["dev_cla"] = "connectivity",
-        ["val_tpl"] = "{{ 'OFF' if value_json.silent else 'ON' }}",
-    };
+    public JsonObject Sending() =>
+        new()
+        {
+            ["p"] = "binary_sensor",
+            ["uniq_id"] = $"{id}_sending",
+            ["name"] = "Sending",
+            ["dev_cla"] = "connectivity",
+            ["val_tpl"] = "{{ 'OFF' if value_json.silent else 'ON' }}",
+        };
 
     /// <summary>Raises a test alarm.</summary>
-    public JsonObject Test() => new()
-    {
-        ["p"] = "button",
-        ["uniq_id"] = $"{id}_test",
-        ["name"] = "Test alarm",
-        ["cmd_t"] = topicOf(LiveKind.Command),
-        ["pl_prs"] = "test",
-    };
+    public JsonObject Test() =>
+        new()
+        {
+            ["p"] = "button",
+            ["uniq_id"] = $"{id}_test",
+            ["name"] = "Test alarm",
+            ["cmd_t"] = topicOf(LiveKind.Command),
+            ["pl_prs"] = "test",
+        };
 
     /// <summary>Off while the agent is lost. Unlike the other entities it stays available, so that an automation can report it.</summary>
-    public JsonObject Agent(string aliveTopic) => new()
-    {
-        ["p"] = "binary_sensor",
-        ["uniq_id"] = $"{id}_agent",
-        ["name"] = "Agent connected",
-        ["dev_cla"] = "connectivity",
-        ["stat_t"] = aliveTopic,
-        ["val_tpl"] = "{{ 'ON' if value and value_json.state == 'online' else 'OFF' }}",
-        ["avty_tpl"] = "{{ 'online' }}",
-    };
+    public JsonObject Agent(string aliveTopic) =>
+        new()
+        {
+            ["p"] = "binary_sensor",
+            ["uniq_id"] = $"{id}_agent",
+            ["name"] = "Agent connected",
+            ["dev_cla"] = "connectivity",
+            ["stat_t"] = aliveTopic,
+            ["val_tpl"] = "{{ 'ON' if value and value_json.state == 'online' else 'OFF' }}",
+            ["avty_tpl"] = "{{ 'online' }}",
+        };
 
     /// <summary>Pauses the device for 8 hours, or ends its pause.</summary>
-    public JsonObject Pause() => new()
-    {
-        ["p"] = "switch",
-        ["uniq_id"] = $"{id}_pause",
-        ["name"] = "Pause",
-        ["cmd_t"] = topicOf(LiveKind.Command),
-        ["pl_on"] = "pause 8h",
-        ["pl_off"] = "resume",
-        ["stat_on"] = "ON",
-        ["stat_off"] = "OFF",
-        ["val_tpl"] = "{{ 'ON' if value_json.get('paused') else 'OFF' }}",
-    };
+    public JsonObject Pause() =>
+        new()
+        {
+            ["p"] = "switch",
+            ["uniq_id"] = $"{id}_pause",
+            ["name"] = "Pause",
+            ["cmd_t"] = topicOf(LiveKind.Command),
+            ["pl_on"] = "pause 8h",
+            ["pl_off"] = "resume",
+            ["stat_on"] = "ON",
+            ["stat_off"] = "OFF",
+            ["val_tpl"] = "{{ 'ON' if value_json.get('paused') else 'OFF' }}",
+        };
 
     /// <summary>On while a question is open. The question's fields are its attributes.</summary>
-    public JsonObject Question() => new()
-    {
-        ["p"] = "binary_sensor",
-        ["uniq_id"] = $"{id}_question",
-        ["name"] = "Question",
-        ["val_tpl"] = "{{ 'ON' if value_json.get('question') else 'OFF' }}",
-        ["json_attr_t"] = topicOf(LiveKind.Question),
-        ["json_attr_tpl"] = "{{ value or '{}' }}",
-    };
+    public JsonObject Question() =>
+        new()
+        {
+            ["p"] = "binary_sensor",
+            ["uniq_id"] = $"{id}_question",
+            ["name"] = "Question",
+            ["val_tpl"] = "{{ 'ON' if value_json.get('question') else 'OFF' }}",
+            ["json_attr_t"] = topicOf(LiveKind.Question),
+            ["json_attr_tpl"] = "{{ value or '{}' }}",
+        };
 }

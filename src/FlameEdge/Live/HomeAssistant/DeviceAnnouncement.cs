@@ -47,8 +47,10 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
 
             areChoices = shown.Numbers.Count > 0;
             shown = shown with { Numbers = [.. shown.Numbers.Take(shown.Numbers.Count * 3 / 4)] };
-            Warn($"Home Assistant does not get all {(areChoices ? "measured values" : "classes")} of '{terms.Dataset}', "
-                + $"because an announcement has at most {LiveTopic.LongestListBytes} bytes. Use fewer or shorter names");
+            Warn(
+                $"Home Assistant does not get all {(areChoices ? "measured values" : "classes")} of '{terms.Dataset}', "
+                    + $"because an announcement has at most {LiveTopic.LongestListBytes} bytes. Use fewer or shorter names"
+            );
         }
     }
 
@@ -61,24 +63,27 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         return $"{state[..state.IndexOf('/', StringComparison.Ordinal)]}_{Id ?? agent.Value}_{terms.Dataset}_{level}";
     }
 
-    private byte[] Message(string level, string name, JsonObject components) => Encoding.UTF8.GetBytes(new JsonObject
-    {
-        ["dev"] = new JsonObject
-        {
-            ["ids"] = new JsonArray(IdOf(level)),
-            ["name"] = IsShared(level, name) ? terms.Dataset : name,
-            ["mf"] = "FlameEdge",
-            ["mdl"] = terms.Dataset,
-        },
-        ["o"] = new JsonObject { ["name"] = "FlameEdge", ["sw"] = s_version },
-        ["avty_t"] = board.AliveTextOf(agent),
-        ["avty_tpl"] = "{{ value_json.state }}",
-        ["pl_avail"] = "online",
-        ["pl_not_avail"] = "lost",
-        ["stat_t"] = TextOf(level, LiveKind.State),
-        ["qos"] = 1,
-        ["cmps"] = components,
-    }.ToJsonString());
+    private byte[] Message(string level, string name, JsonObject components) =>
+        Encoding.UTF8.GetBytes(
+            new JsonObject
+            {
+                ["dev"] = new JsonObject
+                {
+                    ["ids"] = new JsonArray(IdOf(level)),
+                    ["name"] = IsShared(level, name) ? terms.Dataset : name,
+                    ["mf"] = "FlameEdge",
+                    ["mdl"] = terms.Dataset,
+                },
+                ["o"] = new JsonObject { ["name"] = "FlameEdge", ["sw"] = s_version },
+                ["avty_t"] = board.AliveTextOf(agent),
+                ["avty_tpl"] = "{{ value_json.state }}",
+                ["pl_avail"] = "online",
+                ["pl_not_avail"] = "lost",
+                ["stat_t"] = TextOf(level, LiveKind.State),
+                ["qos"] = 1,
+                ["cmps"] = components,
+            }.ToJsonString()
+        );
 
     private JsonObject Components(string level, string name, ModelOutputs outputs, bool areChoices)
     {

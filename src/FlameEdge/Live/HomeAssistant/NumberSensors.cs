@@ -29,7 +29,13 @@ internal static class NumberSensors
             void Add(string key, string name)
             {
                 var entity = $"{level}_{key}";
-                var sensor = new JsonObject { ["p"] = "sensor", ["uniq_id"] = $"{id}_{entity}", ["name"] = name, ["stat_cla"] = "measurement" };
+                var sensor = new JsonObject
+                {
+                    ["p"] = "sensor",
+                    ["uniq_id"] = $"{id}_{entity}",
+                    ["name"] = name,
+                    ["stat_cla"] = "measurement",
+                };
                 if (label.Unit is { } unit)
                 {
                     sensor["unit_of_meas"] = unit;
@@ -41,22 +47,24 @@ internal static class NumberSensors
                 }
 
                 // Escaped, a name cannot end the text that it stands in. Home Assistant shows None as unknown.
-                sensor["val_tpl"] = $$$"""{{ value_json.get('numbers', {}).get('{{{JsonEncodedText.Encode(label.Column)}}}', {}).get('{{{key}}}', 'None') }}""";
+                sensor["val_tpl"] =
+                    $$$"""{{ value_json.get('numbers', {}).get('{{{JsonEncodedText.Encode(label.Column)}}}', {}).get('{{{key}}}', 'None') }}""";
                 components[entity] = sensor;
             }
         }
     }
 
     // Only units of one meaning whose class allows the state class "measurement": Home Assistant rejects other pairs.
-    private static string? DeviceClassOf(string? unit) => unit switch
-    {
-        "°C" or "°F" => "temperature",
-        "W" or "kW" => "power",
-        "V" or "mV" => "voltage",
-        "A" or "mA" => "current",
-        "Hz" or "kHz" => "frequency",
-        "Pa" or "hPa" or "kPa" or "bar" or "mbar" or "psi" => "pressure",
-        "lx" => "illuminance",
-        _ => null,
-    };
+    private static string? DeviceClassOf(string? unit) =>
+        unit switch
+        {
+            "°C" or "°F" => "temperature",
+            "W" or "kW" => "power",
+            "V" or "mV" => "voltage",
+            "A" or "mA" => "current",
+            "Hz" or "kHz" => "frequency",
+            "Pa" or "hPa" or "kPa" or "bar" or "mbar" or "psi" => "pressure",
+            "lx" => "illuminance",
+            _ => null,
+        };
 }

@@ -30,7 +30,8 @@ internal sealed class AlarmBook(NotifyLog log)
     public List<Notification> Take(IReadOnlyList<AlarmChange> changes, DateTimeOffset now)
     {
         var isUncovering = changes.Any(change =>
-            change.Source.IsShared && Find(change.Source.Key) is { Present: { } before } && before.Kind != change.Alarm?.Kind);
+            change.Source.IsShared && Find(change.Source.Key) is { Present: { } before } && before.Kind != change.Alarm?.Kind
+        );
         return [.. changes.Select(change => Take(change, isUncovering && !change.Source.IsShared, now)).OfType<Notification>()];
     }
 
@@ -64,8 +65,8 @@ internal sealed class AlarmBook(NotifyLog log)
         record ??= _records[key] = new() { Source = change.Source };
         Unsaved.Add(key);
         var isOther = !record.IsSame(record.Present, change.Alarm);
-        var mayReturn = isFirstOfRun && change is { Alarm: null, IsGone: false, Source.Level: LiveTopic.All }
-            && record.Present?.Kind == "silent";
+        var mayReturn =
+            isFirstOfRun && change is { Alarm: null, IsGone: false, Source.Level: LiveTopic.All } && record.Present?.Kind == "silent";
         if (isOther)
         {
             Leave(record, change.IsCovered);
@@ -90,7 +91,8 @@ internal sealed class AlarmBook(NotifyLog log)
     }
 
     private static bool IsRepetition(AlarmRecord record, AlarmChange change) =>
-        !change.IsGone && record.IsSame(record.Present, change.Alarm)
+        !change.IsGone
+        && record.IsSame(record.Present, change.Alarm)
         && (record.Present?.Text, record.Present?.Renewed) == (change.Alarm?.Text, change.Alarm?.Renewed);
 
     // The present alarm ends, or another takes its place.

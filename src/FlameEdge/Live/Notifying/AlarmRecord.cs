@@ -66,7 +66,8 @@ internal sealed class AlarmRecord
         }
 
         var isNew = HasNews;
-        var state = isNew ? (Reported is null ? Notification.Began : Notification.Changed)
+        var state =
+            isNew ? (Reported is null ? Notification.Began : Notification.Changed)
             : Present is null ? Notification.Ended
             : Notification.Resumed;
         var message = Notification.Of(Source, state, alarm, now) with { Skipped = Skipped, Ending = Ending };

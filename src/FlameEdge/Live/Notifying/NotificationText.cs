@@ -35,16 +35,18 @@ internal static class NotificationText
     public static string HeadOf(Notification message)
     {
         var name = message.Source.Name;
-var alarm = message.Alarm;
+        var alarm = message.Alarm;
         var bare = alarm.Text.StartsWith($"{name}: ", StringComparison.Ordinal) ? alarm.Text[(name.Length + 2)..] : alarm.Text;
         var ending = message.Ending ?? "the alarm has ended";
-        return Plain(message.State switch
-        {
-            Notification.Ended when message.Source.Dataset is null => $"{name}: {ending}",
-            Notification.Ended => $"{name}: {ending}. It was: {bare}",
-            Notification.Resumed => $"{name}: sends values again. Its earlier alarm goes on: {bare}",
-            _ => WithFirstValue(alarm),
-        });
+        return Plain(
+            message.State switch
+            {
+                Notification.Ended when message.Source.Dataset is null => $"{name}: {ending}",
+                Notification.Ended => $"{name}: {ending}. It was: {bare}",
+                Notification.Resumed => $"{name}: sends values again. Its earlier alarm goes on: {bare}",
+                _ => WithFirstValue(alarm),
+            }
+        );
     }
 
     /// <summary>A text as one short line, without control characters and without halves of letters.</summary>

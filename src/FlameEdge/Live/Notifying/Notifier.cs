@@ -34,7 +34,12 @@ internal sealed class Notifier : IAsyncDisposable
 
     /// <summary>Goes on with what is stored, and sends until it is disposed. Without webhooks it does nothing.</summary>
     public static async Task<Notifier> StartAsync(
-        IReadOnlyList<WebhookSettings> webhooks, IStateStore state, ILogger logger, TimeProvider time, CancellationToken cancellationToken)
+        IReadOnlyList<WebhookSettings> webhooks,
+        IStateStore state,
+        ILogger logger,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         var notifier = new Notifier(webhooks, state, logger, time);
         await notifier._store.LoadAsync(cancellationToken);
@@ -57,7 +62,8 @@ internal sealed class Notifier : IAsyncDisposable
     {
         lock (_gate)
         {
-            var covered = changes.Where(static change => change.IsCovered)
+            var covered = changes
+                .Where(static change => change.IsCovered)
                 .Select(change => _book.Find(change.Source.Key) is { Present: { } alarm } ? (change.Source.Key, alarm.Time) : default)
                 .ToHashSet();
             foreach (var queue in _queues)
@@ -143,9 +149,9 @@ internal sealed class Notifier : IAsyncDisposable
             }
 
             if (_store.HasFailed && !(wait < s_afterFailure))
-{
-wait = s_afterFailure;
-}
+            {
+                wait = s_afterFailure;
+            }
 
             await _changed.WaitAsync(wait ?? Timeout.InfiniteTimeSpan, _time, cancellationToken);
         }

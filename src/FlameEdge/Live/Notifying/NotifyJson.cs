@@ -7,7 +7,8 @@ namespace FlameEdge.Live.Notifying;
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
-    RespectNullableAnnotations = true)]
+    RespectNullableAnnotations = true
+)]
 [JsonSerializable(typeof(AlarmRecord))]
 [JsonSerializable(typeof(StoredQueue))]
 internal sealed partial class NotifyJson : JsonSerializerContext;

@@ -103,8 +103,9 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
         {
             foreach (var key in book.Unsaved)
             {
-                _unwritten[(Alarms, key)] =
-                    book.Find(key) is { } record ? JsonSerializer.SerializeToUtf8Bytes(record, NotifyJson.Default.AlarmRecord) : null;
+                _unwritten[(Alarms, key)] = book.Find(key) is { } record
+                    ? JsonSerializer.SerializeToUtf8Bytes(record, NotifyJson.Default.AlarmRecord)
+                    : null;
             }
 
             book.Unsaved.Clear();

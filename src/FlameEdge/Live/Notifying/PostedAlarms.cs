@@ -30,12 +30,17 @@ internal static class PostedAlarms
                 IsShared = isAll && terms.HasDevices,
             };
             var isGone = !isAll && device.LastOrDefault(static post => post.Kind == LiveKind.State) is { Payload: null };
-            changes.Add(new(source, alarm)
-            {
-                IsCovered = state?.Covered == true,
-                IsGone = isGone,
-                Ending = isGone ? Unwatched : state?.Paused is null ? null : "it is paused",
-            });
+            changes.Add(
+                new(source, alarm)
+                {
+                    IsCovered = state?.Covered == true,
+                    IsGone = isGone,
+                    Ending =
+                        isGone ? Unwatched
+                        : state?.Paused is null ? null
+                        : "it is paused",
+                }
+            );
         }
 
         return changes;

@@ -31,14 +31,15 @@ internal static class RefusalText
         return line[..Math.Min(line.Length, Longest)];
     }
 
-    private static bool Reveals(string piece, string word) => Math.Min(piece.Length, word.Length) < ShortestPart
-        ? piece.Equals(word, StringComparison.OrdinalIgnoreCase)
-        : piece.Contains(word, StringComparison.OrdinalIgnoreCase) || word.Contains(piece, StringComparison.OrdinalIgnoreCase);
+    private static bool Reveals(string piece, string word) =>
+        Math.Min(piece.Length, word.Length) < ShortestPart
+            ? piece.Equals(word, StringComparison.OrdinalIgnoreCase)
+            : piece.Contains(word, StringComparison.OrdinalIgnoreCase) || word.Contains(piece, StringComparison.OrdinalIgnoreCase);
 
     // Words, and single marks between them. Any other character becomes a blank.
     private static IEnumerable<string> PiecesOf(string text)
     {
-        for (var at = 0; at < text.Length;)
+        for (var at = 0; at < text.Length; )
         {
             var end = at;
             while (end < text.Length && char.IsAsciiLetterOrDigit(text[end]))
@@ -46,7 +47,9 @@ internal static class RefusalText
                 end++;
             }
 
-            yield return end > at ? text[at..end] : Marks.Contains(text[at], StringComparison.Ordinal) ? text[at..(at + 1)] : " ";
+            yield return end > at ? text[at..end]
+            : Marks.Contains(text[at], StringComparison.Ordinal) ? text[at..(at + 1)]
+            : " ";
             at = Math.Max(end, at + 1);
         }
     }

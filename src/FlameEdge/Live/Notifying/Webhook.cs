@@ -18,13 +18,14 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
     private static readonly string[] s_teamsDomains = [".api.powerplatform.com", ".logic.azure.com", ".webhook.office.com"];
 
     /// <summary>The format that the service at this address takes: one of <see cref="WebhookBody.Formats"/>.</summary>
-    public static string FormatFor(Uri address) => address.Host switch
-    {
-        var host when host.StartsWith("ntfy", StringComparison.Ordinal) => WebhookBody.Text,
-        "hooks.slack.com" => WebhookBody.Slack,
-        var host when Array.Exists(s_teamsDomains, domain => host.EndsWith(domain, StringComparison.Ordinal)) => WebhookBody.Teams,
-        _ => WebhookBody.Json,
-    };
+    public static string FormatFor(Uri address) =>
+        address.Host switch
+        {
+            var host when host.StartsWith("ntfy", StringComparison.Ordinal) => WebhookBody.Text,
+            "hooks.slack.com" => WebhookBody.Slack,
+            var host when Array.Exists(s_teamsDomains, domain => host.EndsWith(domain, StringComparison.Ordinal)) => WebhookBody.Teams,
+            _ => WebhookBody.Json,
+        };
 
     /// <summary>Sends a test message in the name of an agent, with one attempt.</summary>
     public Task<WebhookOutcome> TestAsync(string agent, CancellationToken cancellationToken) =>
@@ -42,16 +43,18 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
     private static WebhookOutcome Passing(string text) => new(false, text) { IsPassing = true };
 
     // The texts of exceptions may quote the address, the response or a proxy's login.
-    private static string CauseOf(Exception error) => error switch
-    {
-        HttpRequestException { HttpRequestError: HttpRequestError.NameResolutionError } => "its name is unknown; check the address and DNS",
-        HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } =>
-            "TLS has failed; check its certificate, this device's date, and the package ca-certificates",
-        HttpRequestException { HttpRequestError: HttpRequestError.ProxyTunnelError } => "the proxy refuses the connection",
-        HttpRequestException { HttpRequestError: HttpRequestError.InvalidResponse } => "its response is not HTTP; check the port",
-        { InnerException: SocketException socket } => $"the connection has failed ({socket.SocketErrorCode})",
-        _ => "the connection has ended without a response",
-    };
+    private static string CauseOf(Exception error) =>
+        error switch
+        {
+            HttpRequestException { HttpRequestError: HttpRequestError.NameResolutionError } =>
+                "its name is unknown; check the address and DNS",
+            HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } =>
+                "TLS has failed; check its certificate, this device's date, and the package ca-certificates",
+            HttpRequestException { HttpRequestError: HttpRequestError.ProxyTunnelError } => "the proxy refuses the connection",
+            HttpRequestException { HttpRequestError: HttpRequestError.InvalidResponse } => "its response is not HTTP; check the port",
+            { InnerException: SocketException socket } => $"the connection has failed ({socket.SocketErrorCode})",
+            _ => "the connection has ended without a response",
+        };
 
     private static async Task<string> ReasonOfAsync(HttpResponseMessage response, Uri address, CancellationToken cancellationToken)
     {
@@ -76,9 +79,11 @@ internal sealed class Webhook(WebhookSettings settings, TimeProvider time)
         catch (Exception error) when (error is HttpRequestException or IOException or OperationCanceledException or UriFormatException)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            return Passing(deadline.IsOver
-                ? string.Create(CultureInfo.InvariantCulture, $"{address.Host} has not responded in {LongestAttempt.TotalSeconds} s")
-                : $"{address.Host} cannot be reached: {CauseOf(error)}");
+            return Passing(
+                deadline.IsOver
+                    ? string.Create(CultureInfo.InvariantCulture, $"{address.Host} has not responded in {LongestAttempt.TotalSeconds} s")
+                    : $"{address.Host} cannot be reached: {CauseOf(error)}"
+            );
         }
     }
 

@@ -67,7 +67,8 @@ internal static class WebhookBody
     // Mentions and links begin with '<'. The block is what the channel shows; the outer text is what a phone shows.
     private static void WriteSlack(Utf8JsonWriter json, string words)
     {
-        var text = words.Replace("&", "&amp;", StringComparison.Ordinal)
+        var text = words
+            .Replace("&", "&amp;", StringComparison.Ordinal)
             .Replace("<", "&lt;", StringComparison.Ordinal)
             .Replace(">", "&gt;", StringComparison.Ordinal);
         json.WriteString("text", text);
@@ -81,7 +82,9 @@ internal static class WebhookBody
     // A TextRun has no Markdown, unlike a TextBlock. Both replace functions in double braces, such as DATE.
     private static void WriteTeams(Utf8JsonWriter json, string words)
     {
-        var blocks = words.Replace("{{", "{ { ", StringComparison.Ordinal).Split('\n')
+        var blocks = words
+            .Replace("{{", "{ { ", StringComparison.Ordinal)
+            .Split('\n')
             .Select(static line => $$"""{"type":"RichTextBlock","inlines":[{"type":"TextRun","text":"{{Encode(line)}}"}]}""");
         const string Schema = "http://adaptivecards.io/schemas/adaptive-card.json";
         var card = $$"""{"$schema":"{{Schema}}","type":"AdaptiveCard","version":"1.2","body":[{{string.Join(',', blocks)}}]}""";

@@ -27,16 +27,18 @@ internal sealed class WebhookSender(WebhookQueue queue, Lock gate, NotifyStore s
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var retry = new ResiliencePipelineBuilder<WebhookOutcome?> { TimeProvider = time }
-            .AddRetry(new RetryStrategyOptions<WebhookOutcome?>
-            {
-                // The queue drops a message after a day, which ends its attempts.
-                ShouldHandle = static attempt => ValueTask.FromResult(attempt.Outcome.Result is { IsPassing: true }),
-                MaxRetryAttempts = int.MaxValue,
-                BackoffType = DelayBackoffType.Exponential,
-                Delay = s_firstPause,
-                MaxDelay = s_longestPause,
-                DelayGenerator = static attempt => ValueTask.FromResult(AskedPause(attempt.Outcome.Result)),
-            })
+            .AddRetry(
+                new RetryStrategyOptions<WebhookOutcome?>
+                {
+                    // The queue drops a message after a day, which ends its attempts.
+                    ShouldHandle = static attempt => ValueTask.FromResult(attempt.Outcome.Result is { IsPassing: true }),
+                    MaxRetryAttempts = int.MaxValue,
+                    BackoffType = DelayBackoffType.Exponential,
+                    Delay = s_firstPause,
+                    MaxDelay = s_longestPause,
+                    DelayGenerator = static attempt => ValueTask.FromResult(AskedPause(attempt.Outcome.Result)),
+                }
+            )
             .Build();
         await Task.Delay(PauseLeftAtStart(), time, cancellationToken);
         while (true)
@@ -46,9 +48,10 @@ internal sealed class WebhookSender(WebhookQueue queue, Lock gate, NotifyStore s
         }
     }
 
-    private static TimeSpan? AskedPause(WebhookOutcome? outcome) => outcome?.RetryAfter is { } pause
-        ? TimeSpan.FromTicks(Math.Clamp(pause.Ticks, s_firstPause.Ticks, WebhookQueue.KeptFor.Ticks))
-        : null;
+    private static TimeSpan? AskedPause(WebhookOutcome? outcome) =>
+        outcome?.RetryAfter is { } pause
+            ? TimeSpan.FromTicks(Math.Clamp(pause.Ticks, s_firstPause.Ticks, WebhookQueue.KeptFor.Ticks))
+            : null;
 
     private TimeSpan PauseLeftAtStart()
     {

@@ -11,7 +11,9 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
 {
     // By label of the model in use: where the new one has it.
     private readonly int[] _places = ColumnPlaces.Of(
-        [.. current.Labels.Select(static label => label.Column)], [.. tried.Labels.Select(static label => label.Column)]);
+        [.. current.Labels.Select(static label => label.Column)],
+        [.. tried.Labels.Select(static label => label.Column)]
+    );
     private readonly (double Current, double Tried, int Count)[] _errors = new (double, double, int)[current.Labels.Count];
     private int _silent;
 
@@ -29,13 +31,13 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
         }
 
         var old = Compared(current, rows);
-var other = Compared(tried, rows);
+        var other = Compared(tried, rows);
         foreach (var (row, shown) in rows.Index().Where(row => row.Item.Time >= since && !row.Item.IsUnusual))
         {
             for (var label = 0; label < _places.Length; label++)
             {
                 var former = Math.Abs(old[row].Differences[label]);
-var error = Math.Abs(other[row].Differences[_places[label]]);
+                var error = Math.Abs(other[row].Differences[_places[label]]);
                 if (float.IsFinite(former) && float.IsFinite(error))
                 {
                     _errors[label] = (_errors[label].Current + former, _errors[label].Tried + error, _errors[label].Count + 1);
@@ -64,7 +66,9 @@ var error = Math.Abs(other[row].Differences[_places[label]]);
         }
 
         // Several labels count alike, each in its own deviations.
-        var worse = _errors.Select((error, label) => error.Count == 0 ? 0 : (error.Tried - error.Current) / error.Count / current.Labels[label].Deviation).ToList();
+        var worse = _errors
+            .Select((error, label) => error.Count == 0 ? 0 : (error.Tried - error.Current) / error.Count / current.Labels[label].Deviation)
+            .ToList();
         if (!(worse.Sum() > 0))
         {
             return null;
@@ -72,11 +76,15 @@ var error = Math.Abs(other[row].Differences[_places[label]]);
 
         var most = worse.IndexOf(worse.Max());
         var label = current.Labels[most];
-var found = _errors[most];
-        return string.Create(CultureInfo.InvariantCulture, $"its mean error in '{label.Column}' over {found.Count} windows is {found.Tried / found.Count:G4}{Unit(label.Unit)}, that of the one in use {found.Current / found.Count:G4}{Unit(label.Unit)}");
+        var found = _errors[most];
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"its mean error in '{label.Column}' over {found.Count} windows is {found.Tried / found.Count:G4}{Unit(label.Unit)}, that of the one in use {found.Current / found.Count:G4}{Unit(label.Unit)}"
+        );
     }
 
     private static string Unit(string? unit) => unit is null ? string.Empty : $" {unit}";
 
-    private static IReadOnlyList<ComparedWindow> Compared(INumberModel model, IReadOnlyList<HistoryRow> rows) => new WindowComparison(model).Take(rows, TimeSpan.Zero, DateTimeOffset.UnixEpoch);
+    private static IReadOnlyList<ComparedWindow> Compared(INumberModel model, IReadOnlyList<HistoryRow> rows) =>
+        new WindowComparison(model).Take(rows, TimeSpan.Zero, DateTimeOffset.UnixEpoch);
 }

@@ -11,7 +11,8 @@ internal sealed record NumbersInUse(INumberModel? Model)
 
     /// <summary>Windows of one device with their differences behind their values.</summary>
     /// <param name="rows">The oldest first, with those that come before and matter to them.</param>
-    public IReadOnlyList<HistoryRow> Compare(IReadOnlyList<HistoryRow> rows) => Model is null ? rows : With(rows, new WindowComparison(Model).Take(rows, TimeSpan.Zero, DateTimeOffset.UnixEpoch));
+    public IReadOnlyList<HistoryRow> Compare(IReadOnlyList<HistoryRow> rows) =>
+        Model is null ? rows : With(rows, new WindowComparison(Model).Take(rows, TimeSpan.Zero, DateTimeOffset.UnixEpoch));
 
     /// <summary>The same where the comparison is known.</summary>
     public static IReadOnlyList<HistoryRow> With(IReadOnlyList<HistoryRow> rows, IReadOnlyList<ComparedWindow> compared) =>

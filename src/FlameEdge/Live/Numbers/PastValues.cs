@@ -28,7 +28,8 @@ internal sealed class PastValues(TimeSpan reach)
     }
 
     /// <summary>Adds what somebody else remembers of the time before.</summary>
-    public void Complete(PastValues earlier) => _known.InsertRange(0, earlier._known.TakeWhile(one => _known.Count == 0 || one.At < _known[0].At).ToList());
+    public void Complete(PastValues earlier) =>
+        _known.InsertRange(0, earlier._known.TakeWhile(one => _known.Count == 0 || one.At < _known[0].At).ToList());
 
     /// <summary>The values that are nearest to a moment; null where none is near.</summary>
     /// <param name="at">Now.</param>

@@ -24,7 +24,8 @@ internal sealed class WindowComparison(INumberModel model)
     /// <param name="rows">The oldest first.</param>
     /// <param name="now">Now, on the clock that later windows have.</param>
     /// <param name="utc">The same as a date.</param>
-    public IReadOnlyList<ComparedWindow> Take(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) => Take([.. rows.Select(row => (now - (utc - row.Time), row.Values))]);
+    public IReadOnlyList<ComparedWindow> Take(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) =>
+        Take([.. rows.Select(row => (now - (utc - row.Time), row.Values))]);
 
     /// <summary>Takes the next windows, each with its time.</summary>
     public IReadOnlyList<ComparedWindow> Take(IReadOnlyList<(TimeSpan At, float[] Window)> windows)
@@ -32,7 +33,7 @@ internal sealed class WindowComparison(INumberModel model)
         var inputs = windows.Select(window => InputsOf(window.At, window.Window)).ToList();
         var predicted = Predict([.. inputs.OfType<float[]>()]);
         var compared = new List<ComparedWindow>(windows.Count);
-var next = 0;
+        var next = 0;
         foreach (var (index, (at, window)) in windows.Index())
         {
             var given = inputs[index] is null ? Missing() : predicted[next++];

@@ -53,20 +53,36 @@ internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
     }
 
     private static async Task<DeviceMemory?> FindAsync(
-        IStateStore state, MonitorTerms terms, string name, CancellationToken cancellation) =>
-        (await new MonitorStore(state).LoadAsync(cancellation))
-        .FirstOrDefault(memory => memory.Dataset == terms.Dataset && memory.Name == ComposedText.Of(name));
+        IStateStore state,
+        MonitorTerms terms,
+        string name,
+        CancellationToken cancellation
+    ) =>
+        (await new MonitorStore(state).LoadAsync(cancellation)).FirstOrDefault(memory =>
+            memory.Dataset == terms.Dataset && memory.Name == ComposedText.Of(name)
+        );
 
     private async Task<DeviceMemory> NewAsync(string name, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var others = (await new MonitorStore(agent).LoadAsync(cancellationToken)).Where(other => other.Dataset == _terms.Dataset).ToList();
         var level = DeviceName.LevelsOf(name).First(free => !others.Exists(other => other.Level == free));
-        return new() { Name = name, OwnLevel = level == DeviceName.LevelOf(name) ? null : level, Dataset = _terms.Dataset, Since = now };
+        return new()
+        {
+            Name = name,
+            OwnLevel = level == DeviceName.LevelOf(name) ? null : level,
+            Dataset = _terms.Dataset,
+            Since = now,
+        };
     }
 
     // An agent reads only the last seven days. The rows are moved there by whole days, so they keep their time of day.
     private async Task StoreHistoryAsync(
-        string from, DateTimeOffset last, string to, DateTimeOffset now, CancellationToken cancellationToken)
+        string from,
+        DateTimeOffset last,
+        string to,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
     {
         var rows = await replay.History.ReadAsync(from, last - LiveHistory.Remembered, last, cancellationToken);
         var shift = TimeSpan.FromDays(Math.Floor((now - last).TotalDays));

@@ -35,7 +35,11 @@ internal sealed class PlayedHistory(int valueCount) : IWindowHistory
 
     /// <inheritdoc/>
     public Task<IReadOnlyList<HistoryRow>> ReadAsync(
-        string level, DateTimeOffset from, DateTimeOffset to, CancellationToken cancellationToken)
+        string level,
+        DateTimeOffset from,
+        DateTimeOffset to,
+        CancellationToken cancellationToken
+    )
     {
         var first = RowsOf(level) is [_, ..] rows && Oldest(rows, to) is var oldest && oldest > from ? oldest : from;
         return Task.FromResult<IReadOnlyList<HistoryRow>>(RowsOf(level).FindAll(row => row.Time >= first && row.Time <= to));
@@ -45,7 +49,7 @@ internal sealed class PlayedHistory(int valueCount) : IWindowHistory
     public Task<bool> MarkAsync(string level, DateTimeOffset from, DateTimeOffset to, bool isUnusual, CancellationToken cancellationToken)
     {
         var rows = RowsOf(level);
-var isChanged = false;
+        var isChanged = false;
         for (var at = 0; at < rows.Count; at++)
         {
             if (rows[at].Time >= from && rows[at].Time <= to && rows[at].IsUnusual != isUnusual)

@@ -123,9 +123,9 @@ internal sealed class Replay
         {
             var glance = _monitor.Glance(device.Name) ?? new(null, null, TimeSpan.MaxValue);
             if (glance.UntilDue < wait)
-{
-wait = glance.UntilDue;
-}
+            {
+                wait = glance.UntilDue;
+            }
 
             if (device.LastRow == Now && glance.Alarm is { Kind: not PlayedAlarm.Unusual })
             {

@@ -12,7 +12,13 @@ namespace FlameEdge.Live.Questions;
 /// <param name="To">The last one so far.</param>
 /// <param name="AskedAt">When this and the last changes before it were asked about, the oldest first.</param>
 internal sealed record AskedChange(
-    string Value, double Before, double After, DateTimeOffset From, DateTimeOffset To, IReadOnlyList<DateTimeOffset> AskedAt)
+    string Value,
+    double Before,
+    double After,
+    DateTimeOffset From,
+    DateTimeOffset To,
+    IReadOnlyList<DateTimeOffset> AskedAt
+)
 {
     /// <summary>True once the value is back.</summary>
     public bool IsOver { get; init; }

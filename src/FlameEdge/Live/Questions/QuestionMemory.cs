@@ -31,7 +31,11 @@ internal sealed class QuestionStore(IStateStore state, string dataset)
     {
         try
         {
-            return await state.ReadAsync(Collection, dataset, cancellationToken) is { } json && JsonSerializer.Deserialize(json, QuestionJson.Default.QuestionMemory) is { } memory ? memory : new();
+            return
+                await state.ReadAsync(Collection, dataset, cancellationToken) is { } json
+                && JsonSerializer.Deserialize(json, QuestionJson.Default.QuestionMemory) is { } memory
+                ? memory
+                : new();
         }
         catch (JsonException)
         {
@@ -41,10 +45,17 @@ internal sealed class QuestionStore(IStateStore state, string dataset)
 
     /// <summary>Keeps it; durable on completion.</summary>
     public async Task SaveAsync(QuestionMemory memory, CancellationToken cancellationToken) =>
-        await state.CommitAsync([new(Collection, dataset, JsonSerializer.SerializeToUtf8Bytes(memory, QuestionJson.Default.QuestionMemory))], cancellationToken);
+        await state.CommitAsync(
+            [new(Collection, dataset, JsonSerializer.SerializeToUtf8Bytes(memory, QuestionJson.Default.QuestionMemory))],
+            cancellationToken
+        );
 }
 
 /// <summary>JSON of what is kept of questions, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true
+)]
 [JsonSerializable(typeof(QuestionMemory))]
 internal sealed partial class QuestionJson : JsonSerializerContext;

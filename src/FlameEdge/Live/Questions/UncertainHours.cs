@@ -34,10 +34,13 @@ internal sealed class UncertainHours(int perDay)
                 _lowest.Dequeue();
             }
 
-            Level = Math.Min(Plain, _lowest.Order().ElementAt(Math.Clamp((Spare * perDay * _lowest.Count / Hours) - 1, 0, _lowest.Count - 1)));
+            Level = Math.Min(
+                Plain,
+                _lowest.Order().ElementAt(Math.Clamp((Spare * perDay * _lowest.Count / Hours) - 1, 0, _lowest.Count - 1))
+            );
         }
 
         _hour = present;
-_lowestNow = Math.Min(_lowestNow ?? 1, confidence);
+        _lowestNow = Math.Min(_lowestNow ?? 1, confidence);
     }
 }

@@ -109,17 +109,17 @@ internal sealed class ValueLevel(TimeSpan lasting)
         _sample.AsSpan(0, _count).CopyTo(sorted);
         sorted.Sort();
         var low = sorted[0];
-var high = sorted[^1];
-var median = Quantiles.At<float>(sorted, 0.5);
+        var high = sorted[^1];
+        var median = Quantiles.At<float>(sorted, 0.5);
 
         // A sensor that counts in whole steps seems to have no noise.
         var resolution = high - low;
         for (var at = 1; at < sorted.Length; at++)
         {
             if (sorted[at] > sorted[at - 1])
-{
-resolution = Math.Min(resolution, sorted[at] - sorted[at - 1]);
-}
+            {
+                resolution = Math.Min(resolution, sorted[at] - sorted[at - 1]);
+            }
         }
 
         foreach (ref var value in sorted)

@@ -67,9 +67,9 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
             // An earlier answer in the queue may have added it in other letters.
             var classes = monitor.Terms.AllClasses;
             if (new ClassNames(classes).Find(name) is { } label)
-{
-name = classes[label];
-}
+            {
+                name = classes[label];
+            }
 
             answer = answer with { Class = name };
             if (await added.AddAsync(name, monitor.Terms.Classes, cancellationToken) is { } why)
@@ -114,11 +114,22 @@ name = classes[label];
     }
 
     // What a model expects of a window may depend on earlier ones.
-    private async Task<IReadOnlyList<float[]>> ComparedAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> judged, CancellationToken cancellationToken)
+    private async Task<IReadOnlyList<float[]>> ComparedAsync(
+        GivenAnswer answer,
+        IReadOnlyList<HistoryRow> judged,
+        CancellationToken cancellationToken
+    )
     {
         var reach = monitor.Compared.Reach;
-        HistoryRow[] before = reach == TimeSpan.Zero || judged.Count == 0 ? []
-            : [.. (await history.ReadAsync(answer.Level, judged[0].Time - reach, judged[0].Time, cancellationToken)).Where(row => row.Time < judged[0].Time)];
+        HistoryRow[] before =
+            reach == TimeSpan.Zero || judged.Count == 0
+                ? []
+                :
+                [
+                    .. (await history.ReadAsync(answer.Level, judged[0].Time - reach, judged[0].Time, cancellationToken)).Where(row =>
+                        row.Time < judged[0].Time
+                    ),
+                ];
         return [.. monitor.Compared.Of([.. before, .. judged]).Skip(before.Length).Select(static row => row.Values)];
     }
 }

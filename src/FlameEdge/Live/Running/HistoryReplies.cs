@@ -13,7 +13,12 @@ namespace FlameEdge.Live.Running;
 /// <param name="labelled">The rows that people have given a class.</param>
 /// <param name="host">Where it runs.</param>
 internal sealed class HistoryReplies(
-    DatasetMonitor monitor, IWindowHistory history, StateHistory shown, PeoplesRows labelled, MonitorHost host)
+    DatasetMonitor monitor,
+    IWindowHistory history,
+    StateHistory shown,
+    PeoplesRows labelled,
+    MonitorHost host
+)
 {
     private const int MostAtOnce = 8;
     private readonly Queue<(LiveTopic Topic, byte[] Payload)> _waiting = new();
@@ -58,7 +63,7 @@ internal sealed class HistoryReplies(
         var now = host.Time.GetUtcNow();
         var to = request.Until is { } until && until < now ? until : now;
         var level = request.Level;
-var from = to - request.Length;
+        var from = to - request.Length;
         var rows = monitor.Recent.With(await history.ReadAsync(level, from, to, cancellationToken), level, from, to);
         var usual = monitor.Overview.UsualOf(level);
         if (request.IsBrief)

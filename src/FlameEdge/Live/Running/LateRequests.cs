@@ -16,9 +16,16 @@ internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset start
     private static readonly TimeSpan s_doubt = TimeSpan.FromMinutes(10);
 
     /// <summary>An answer about what the device showed before this start.</summary>
-    public string Answer(string text) => AnswerText.Read(text) is { At: null } answer
-        ? JsonSerializer.Serialize(answer with { At = started.ToString("O", CultureInfo.InvariantCulture) }, AnswerJson.Default.AnswerText)
-        : text;
+    public string Answer(string text) =>
+        AnswerText.Read(text) is { At: null } answer
+            ? JsonSerializer.Serialize(
+                answer with
+                {
+                    At = started.ToString("O", CultureInfo.InvariantCulture),
+                },
+                AnswerJson.Default.AnswerText
+            )
+            : text;
 
     /// <summary>A command as it is to be done, or why it is refused. Both are null for one that no program waits for any more.</summary>
     public (string? Text, string? Why) Command(string text)
@@ -33,9 +40,10 @@ internal sealed class LateRequests(DateTimeOffset? stopped, DateTimeOffset start
     }
 
     // A pause that lasts longer than it was meant to hides alarms.
-    private static (string? Text, string? Why) Shorten(TimeSpan pause, TimeSpan away) => (pause - away + s_doubt).TotalSeconds switch
-    {
-        >= 1 and var seconds => (string.Create(CultureInfo.InvariantCulture, $"pause {seconds:0}s"), null),
-        _ => (null, $"the agent was away for {TimeWords.Of(away)}, so this pause may be over; send it again if you still need it"),
-    };
+    private static (string? Text, string? Why) Shorten(TimeSpan pause, TimeSpan away) =>
+        (pause - away + s_doubt).TotalSeconds switch
+        {
+            >= 1 and var seconds => (string.Create(CultureInfo.InvariantCulture, $"pause {seconds:0}s"), null),
+            _ => (null, $"the agent was away for {TimeWords.Of(away)}, so this pause may be over; send it again if you still need it"),
+        };
 }

@@ -15,7 +15,9 @@ internal static class LiveBoardPosts
     {
         try
         {
-            await (payload is null ? host.Board.ClearAsync(topic, cancellationToken) : host.Board.PostAsync(topic, payload, cancellationToken));
+            await (
+                payload is null ? host.Board.ClearAsync(topic, cancellationToken) : host.Board.PostAsync(topic, payload, cancellationToken)
+            );
         }
         catch (ChannelException exception)
         {
@@ -30,7 +32,12 @@ internal static class LiveBoardPosts
     /// <param name="command">The text of a command; null for an answer.</param>
     /// <param name="cancellationToken">Gives up.</param>
     public static async Task RefuseAsync(
-        this MonitorHost host, LiveTopic topic, string why, string? command, CancellationToken cancellationToken)
+        this MonitorHost host,
+        LiveTopic topic,
+        string why,
+        string? command,
+        CancellationToken cancellationToken
+    )
     {
         var text = host.Board.TextOf(topic);
         host.Tell($"a message on {text} is refused: {why}");

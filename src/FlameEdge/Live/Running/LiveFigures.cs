@@ -6,7 +6,11 @@ namespace FlameEdge.Hosting.Monitoring;
 /// <param name="Devices">Number of devices by condition: <c>normal</c>, <c>alarm</c>, <c>silent</c> or <c>paused</c>.</param>
 /// <param name="Alarms">Number of devices with an alarm, by its kind.</param>
 /// <param name="Windows">Windows since the monitors began, by dataset.</param>
-public sealed record LiveFigures(IReadOnlyDictionary<string, int> Devices, IReadOnlyDictionary<string, int> Alarms, IReadOnlyDictionary<string, long> Windows)
+public sealed record LiveFigures(
+    IReadOnlyDictionary<string, int> Devices,
+    IReadOnlyDictionary<string, int> Alarms,
+    IReadOnlyDictionary<string, long> Windows
+)
 {
     /// <summary>What cannot be seen, in words, by dataset. A dataset whose devices are all seen is left out.</summary>
     internal IReadOnlyDictionary<string, string> Blind { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -23,14 +27,18 @@ public sealed record LiveFigures(IReadOnlyDictionary<string, int> Devices, IRead
         return new(
             Sum(counts.SelectMany(static count => count.Devices)),
             Sum(counts.SelectMany(static count => count.Alarms)),
-            monitors.ToDictionary(static monitor => monitor.Terms.Dataset, static monitor => monitor.Windows, StringComparer.Ordinal))
+            monitors.ToDictionary(static monitor => monitor.Terms.Dataset, static monitor => monitor.Windows, StringComparer.Ordinal)
+        )
         {
-            Blind = monitors.Select(static monitor => (monitor.Terms.Dataset, Text: monitor.Overview.Blind))
+            Blind = monitors
+                .Select(static monitor => (monitor.Terms.Dataset, Text: monitor.Overview.Blind))
                 .Where(static one => one.Text is not null)
                 .ToDictionary(static one => one.Dataset, static one => one.Text!, StringComparer.Ordinal), // not null: those are left out
         };
     }
 
     private static Dictionary<string, int> Sum(IEnumerable<KeyValuePair<string, int>> counts) =>
-        counts.GroupBy(static count => count.Key, static count => count.Value, StringComparer.Ordinal).ToDictionary(static one => one.Key, static one => one.Sum(), StringComparer.Ordinal);
+        counts
+            .GroupBy(static count => count.Key, static count => count.Value, StringComparer.Ordinal)
+            .ToDictionary(static one => one.Key, static one => one.Sum(), StringComparer.Ordinal);
 }

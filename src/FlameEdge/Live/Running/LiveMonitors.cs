@@ -58,25 +58,38 @@ public sealed class LiveMonitors : IAsyncDisposable
     /// <param name="isMetered">Whether messages cost money.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="StateException">The state cannot be read or written.</exception>
-    public async Task ApplyAsync(IReadOnlyList<MonitorSettings> settings, IReadOnlyList<TelemetrySettings> datasets, bool isMetered, CancellationToken cancellationToken)
+    public async Task ApplyAsync(
+        IReadOnlyList<MonitorSettings> settings,
+        IReadOnlyList<TelemetrySettings> datasets,
+        bool isMetered,
+        CancellationToken cancellationToken
+    )
     {
-        var wanted = (from monitor in settings
-                      from dataset in datasets
-                      where dataset.Name == monitor.Dataset
-                      select MonitorTerms.Of(monitor, dataset) with
-                      {
-                          IsMetered = isMetered,
-                          SendsHistory = _host.SendsHistory,
-                          IsCluster = _host.IsCluster,
-                          Zone = _host.Time.LocalTimeZone,
-                          Added = _collector.AddedTo(dataset.Name),
-                      }).ToList();
-        var announced = settings.DistinctBy(static monitor => monitor.Dataset)
+        var wanted = (
+            from monitor in settings
+            from dataset in datasets
+            where dataset.Name == monitor.Dataset
+            select MonitorTerms.Of(monitor, dataset) with
+            {
+                IsMetered = isMetered,
+                SendsHistory = _host.SendsHistory,
+                IsCluster = _host.IsCluster,
+                Zone = _host.Time.LocalTimeZone,
+                Added = _collector.AddedTo(dataset.Name),
+            }
+        ).ToList();
+        var announced = settings
+            .DistinctBy(static monitor => monitor.Dataset)
             .ToDictionary(static one => one.Dataset, static one => (one.Discovery, one.DiscoveryId), StringComparer.Ordinal);
         using (await _gate.EnterAsync(cancellationToken))
         {
-            var kept = _monitors.Where(monitor => wanted.Any(terms =>
-                terms.IsSame(monitor.Monitor.Terms) && _discoveries.GetValueOrDefault(terms.Dataset) == announced[terms.Dataset])).ToList();
+            var kept = _monitors
+                .Where(monitor =>
+                    wanted.Any(terms =>
+                        terms.IsSame(monitor.Monitor.Terms) && _discoveries.GetValueOrDefault(terms.Dataset) == announced[terms.Dataset]
+                    )
+                )
+                .ToList();
             var added = wanted.Where(terms => kept.TrueForAll(monitor => !terms.IsSame(monitor.Monitor.Terms))).ToList();
             if (_isBegun && added.Count == 0 && kept.Count == _monitors.Length)
             {
@@ -87,7 +100,12 @@ public sealed class LiveMonitors : IAsyncDisposable
 
             if (_host.Models is { } models)
             {
-                await models.UseAsync(wanted.Where(terms => LearnedModelName.Read(terms.Model ?? string.Empty) is not null).ToDictionary(terms => terms.Dataset, terms => terms.Model!, StringComparer.Ordinal), cancellationToken); // not null: it was read
+                await models.UseAsync(
+                    wanted
+                        .Where(terms => LearnedModelName.Read(terms.Model ?? string.Empty) is not null)
+                        .ToDictionary(terms => terms.Dataset, terms => terms.Model!, StringComparer.Ordinal),
+                    cancellationToken
+                ); // not null: it was read
             }
 
             if (!_isBegun)
@@ -108,7 +126,10 @@ public sealed class LiveMonitors : IAsyncDisposable
             LiveMetrics.Watch(_host.Agent.Value, () => Figures?.Devices);
             _isBegun = true;
             await _collector.ObserveAsync(Of, cancellationToken);
-            await ClearAsync([.. known.Where(memory => memory.IsPosted && !wanted.Any(terms => terms.Dataset == memory.Dataset))], cancellationToken);
+            await ClearAsync(
+                [.. known.Where(memory => memory.IsPosted && !wanted.Any(terms => terms.Dataset == memory.Dataset))],
+                cancellationToken
+            );
             if (_monitors.Length == 0)
             {
                 await _retained.TidyAsync(isUrgent: true, cancellationToken);
@@ -156,7 +177,12 @@ public sealed class LiveMonitors : IAsyncDisposable
         if (_discoveries[terms.Dataset] is ({ } prefix, var id))
         {
             _board.DiscoveryPrefixes[terms.Dataset] = prefix;
-            announcement = new(_host.Board, _host.Agent, terms) { Id = id, Entities = _retained.EntitiesOf(terms.Dataset), Warn = _host.Tell };
+            announcement = new(_host.Board, _host.Agent, terms)
+            {
+                Id = id,
+                Entities = _retained.EntitiesOf(terms.Dataset),
+                Warn = _host.Tell,
+            };
         }
 
         var monitor = new DatasetMonitor(terms, _host.Time, announcement is null ? null : announcement.Of) { Hurry = _hurry.Send };
@@ -194,7 +220,11 @@ public sealed class LiveMonitors : IAsyncDisposable
         {
             // Without monitors nothing turns.
             await Deadline.TryAsync(
-                _monitors.Length == 0 ? Timeout.InfiniteTimeSpan : pause, _host.Time, hurried.WaitAsync, cancellationToken);
+                _monitors.Length == 0 ? Timeout.InfiniteTimeSpan : pause,
+                _host.Time,
+                hurried.WaitAsync,
+                cancellationToken
+            );
             hurried = _hurry.Next;
             using (await _gate.EnterAsync(cancellationToken))
             {

@@ -36,20 +36,26 @@ internal sealed class MonitorModel
     public MonitorModel(DatasetMonitor monitor, IWindowHistory history, PeoplesRows labelled, MonitorHost host)
     {
         _monitor = monitor;
-_history = history;
-_labelled = labelled;
-_host = host;
+        _history = history;
+        _labelled = labelled;
+        _host = host;
         var terms = monitor.Terms;
-        _told = new() { Model = terms.Model ?? string.Empty, Fields = terms.Fields, Window = terms.Window, Features = terms.Features };
+        _told = new()
+        {
+            Model = terms.Model ?? string.Empty,
+            Fields = terms.Fields,
+            Window = terms.Window,
+            Features = terms.Features,
+        };
         _watch = terms.Model switch
         {
             null => null,
-            var name when LearnedModelName.Read(name) is { } job && host.Models is { } models =>
-                new LearnerWatch(
-                    job.Job,
-                    () => host.LearnerOf(terms.Dataset),
-                    new JobModelWatch(terms.Dataset, job, models, Open, JudgeAsync, host.Time),
-                    host.Time),
+            var name when LearnedModelName.Read(name) is { } job && host.Models is { } models => new LearnerWatch(
+                job.Job,
+                () => host.LearnerOf(terms.Dataset),
+                new JobModelWatch(terms.Dataset, job, models, Open, JudgeAsync, host.Time),
+                host.Time
+            ),
             var file => new ModelFileWatch(host.DataFolder, file, content => Open(content, file)),
         };
 
@@ -160,7 +166,9 @@ _host = host;
 
         if (current is INumberModel used)
         {
-            return tried is INumberModel next ? await JudgeAsync(new NumberTrial(used, next), cancellationToken) : "it names classes, and the one in use gives measured values";
+            return tried is INumberModel next
+                ? await JudgeAsync(new NumberTrial(used, next), cancellationToken)
+                : "it names classes, and the one in use gives measured values";
         }
 
         var judged = await _labelled.HeldAsideAsync(cancellationToken);
@@ -170,7 +178,7 @@ _host = host;
     private async Task<string?> JudgeAsync(NumberTrial trial, CancellationToken cancellationToken)
     {
         var now = _host.Time.GetUtcNow();
-var count = 0;
+        var count = 0;
         foreach (var level in _monitor.Overview.Levels())
         {
             var rows = await _history.ReadAsync(level, now - JobModelWatch.Trial - trial.Reach, now, cancellationToken);
@@ -189,10 +197,12 @@ var count = 0;
     private async Task<IReadOnlyList<float[]>> WindowsAsync(CancellationToken cancellationToken)
     {
         var now = _host.Time.GetUtcNow();
-var windows = new List<float[]>();
+        var windows = new List<float[]>();
         foreach (var level in _monitor.Overview.Levels())
         {
-            windows.AddRange((await _history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row => row.Values));
+            windows.AddRange(
+                (await _history.ReadAsync(level, now - LiveHistory.Remembered, now, cancellationToken)).Select(static row => row.Values)
+            );
             if (windows.Count >= MostWindows)
             {
                 break;

@@ -45,8 +45,8 @@ internal sealed class MonitorRun
     public MonitorRun(DatasetMonitor monitor, MonitorHost host, IWindowHistory? played = null)
     {
         _monitor = monitor;
-_host = host;
-_store = new(host.State);
+        _host = host;
+        _store = new(host.State);
         _history = played ?? new LiveHistory(host.State, monitor.Terms.Dataset, monitor.Terms.Values);
         _shown = new(host.State, monitor.Terms.Dataset);
         _labelled = new(host.State, monitor.Terms.Dataset, monitor.Terms.Form);
@@ -81,7 +81,8 @@ _store = new(host.State);
     }
 
     /// <summary>Stores and posts only what the devices with news show.</summary>
-    public Task TurnFreshAsync(CancellationToken cancellationToken) => PublishAsync(_monitor.TakeFresh(), isOfAll: false, cancellationToken);
+    public Task TurnFreshAsync(CancellationToken cancellationToken) =>
+        PublishAsync(_monitor.TakeFresh(), isOfAll: false, cancellationToken);
 
     /// <summary>A turn of a replay: the same decisions, but it posts nothing and stores only the history.</summary>
     public async Task ReplayTurnAsync(CancellationToken cancellationToken)
@@ -158,8 +159,12 @@ _store = new(host.State);
     // Every start posts the states of known devices anew, so they need not wait for the disk. Where a device has other messages, those come first.
     private Func<LivePost, bool> IsFree(IReadOnlyList<LivePost> posts)
     {
-        var withOthers = posts.Where(static post => post.Kind != LiveKind.State).Select(static post => post.Level).ToHashSet(StringComparer.Ordinal);
-        return post => post is { Kind: LiveKind.State, Payload: not null } && _known.Contains(post.Level) && !withOthers.Contains(post.Level);
+        var withOthers = posts
+            .Where(static post => post.Kind != LiveKind.State)
+            .Select(static post => post.Level)
+            .ToHashSet(StringComparer.Ordinal);
+        return post =>
+            post is { Kind: LiveKind.State, Payload: not null } && _known.Contains(post.Level) && !withOthers.Contains(post.Level);
     }
 
     private async Task PostAsync(IEnumerable<LivePost> posts, CancellationToken cancellationToken)
@@ -214,7 +219,10 @@ _store = new(host.State);
             await _history.MarkAsync(level, from, to, isUnusual: true, cancellationToken);
         }
 
-        await _shown.AddAsync(output.Posts.Where(static post => post.Shown is not null).Select(static post => (post.Level, post.Shown!)), cancellationToken);
+        await _shown.AddAsync(
+            output.Posts.Where(static post => post.Shown is not null).Select(static post => (post.Level, post.Shown!)),
+            cancellationToken
+        );
         foreach (var (level, _) in output.Memories.Where(static entry => entry.Memory is null))
         {
             _known.Remove(level);

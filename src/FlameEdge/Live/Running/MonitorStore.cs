@@ -28,15 +28,21 @@ internal sealed class MonitorStore(IStateStore state)
         return
         [
             .. from device in entries.GroupBy(static entry => entry.Key, static entry => Read(entry.Value), StringComparer.Ordinal)
-               from memory in device.OfType<DeviceMemory>().Take(1)
-               let json = checks.GetValueOrDefault(device.Key)
-               select memory with { Checks = json is null ? null : Read(json, DeviceJson.Default.ByteArray) },
+            from memory in device.OfType<DeviceMemory>().Take(1)
+            let json = checks.GetValueOrDefault(device.Key)
+            select memory with
+            {
+                Checks = json is null ? null : Read(json, DeviceJson.Default.ByteArray),
+            },
         ];
     }
 
     /// <summary>Keeps what has changed; null forgets a device. <see cref="CopyAsync"/> writes the copies.</summary>
     public async Task SaveAsync(
-        string dataset, IReadOnlyList<(string Level, DeviceMemory? Memory)> memories, CancellationToken cancellationToken)
+        string dataset,
+        IReadOnlyList<(string Level, DeviceMemory? Memory)> memories,
+        CancellationToken cancellationToken
+    )
     {
         var changes = new List<StateChange>();
         foreach (var (level, memory) in memories)

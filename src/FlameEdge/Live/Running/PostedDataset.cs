@@ -13,6 +13,7 @@ internal sealed record PostedDataset(IReadOnlyList<string> Devices, string? Disc
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     RespectNullableAnnotations = true,
-    RespectRequiredConstructorParameters = true)]
+    RespectRequiredConstructorParameters = true
+)]
 [JsonSerializable(typeof(Dictionary<string, PostedDataset>), TypeInfoPropertyName = "Datasets")]
 internal sealed partial class PostedJson : JsonSerializerContext;

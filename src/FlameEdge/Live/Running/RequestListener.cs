@@ -34,7 +34,8 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
         {
             try
             {
-                await using var messages = host.Board.WatchAsync(host.Agent, s_kinds, cancellationToken)
+                await using var messages = host
+                    .Board.WatchAsync(host.Agent, s_kinds, cancellationToken)
                     .GetAsyncEnumerator(cancellationToken);
                 var next = messages.MoveNextAsync();
                 _listening.TrySetResult();

@@ -86,14 +86,19 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
     /// <summary>Stores the list if it has changed. A failure is logged, and the next call tries again.</summary>
     public async Task SaveAsync(CancellationToken cancellationToken)
     {
-        var announced = board.Posted.Where(static topic => topic.Kind == LiveKind.Discovery)
-            .Select(static topic => topic.Dataset).ToHashSet();
-        var datasets = Devices().ToDictionary(
-            static dataset => dataset.Key,
-            dataset => announced.Contains(dataset.Key)
-                ? new PostedDataset(dataset.Value, board.DiscoveryPrefixes[dataset.Key], EntitiesOf(dataset.Key).Copy())
-                : new PostedDataset(dataset.Value, null, []),
-            StringComparer.Ordinal);
+        var announced = board
+            .Posted.Where(static topic => topic.Kind == LiveKind.Discovery)
+            .Select(static topic => topic.Dataset)
+            .ToHashSet();
+        var datasets = Devices()
+            .ToDictionary(
+                static dataset => dataset.Key,
+                dataset =>
+                    announced.Contains(dataset.Key)
+                        ? new PostedDataset(dataset.Value, board.DiscoveryPrefixes[dataset.Key], EntitiesOf(dataset.Key).Copy())
+                        : new PostedDataset(dataset.Value, null, []),
+                StringComparer.Ordinal
+            );
         var json = JsonSerializer.SerializeToUtf8Bytes(datasets, PostedJson.Default.Datasets);
         try
         {
@@ -125,16 +130,18 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
     }
 
     private IEnumerable<LiveTopic> TopicsOf(string dataset, string level) =>
-        DevicePosts.RetainedKinds(board.DiscoveryPrefixes.ContainsKey(dataset))
+        DevicePosts
+            .RetainedKinds(board.DiscoveryPrefixes.ContainsKey(dataset))
             .Select(kind => board.Place(new(host.Agent, dataset, level, kind)));
 
-    private Dictionary<string, IReadOnlyList<string>> Devices(int most = int.MaxValue) => board.Posted
-        .Where(static topic => topic.Kind == LiveKind.State)
-        .OrderBy(static topic => topic.Dataset, StringComparer.Ordinal)
-        .ThenBy(static topic => topic.Device, StringComparer.Ordinal)
-        .Take(most)
-        .GroupBy(static topic => topic.Dataset, static topic => topic.Device, StringComparer.Ordinal)
-        .ToDictionary(static dataset => dataset.Key, static IReadOnlyList<string> (dataset) => [.. dataset], StringComparer.Ordinal);
+    private Dictionary<string, IReadOnlyList<string>> Devices(int most = int.MaxValue) =>
+        board
+            .Posted.Where(static topic => topic.Kind == LiveKind.State)
+            .OrderBy(static topic => topic.Dataset, StringComparer.Ordinal)
+            .ThenBy(static topic => topic.Device, StringComparer.Ordinal)
+            .Take(most)
+            .GroupBy(static topic => topic.Dataset, static topic => topic.Device, StringComparer.Ordinal)
+            .ToDictionary(static dataset => dataset.Key, static IReadOnlyList<string> (dataset) => [.. dataset], StringComparer.Ordinal);
 
     private async Task PostListAsync(CancellationToken cancellationToken)
     {
@@ -172,15 +179,17 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
         string[] names =
         [
             .. from topic in left
-               where topic is { Kind: LiveKind.State, Device: not LiveTopic.All }
-               select $"{topic.Dataset}/{topic.Device}",
+            where topic is { Kind: LiveKind.State, Device: not LiveTopic.All }
+            select $"{topic.Dataset}/{topic.Device}",
         ];
         if (names.Length > 0)
         {
             var more = names.Length > MostNamed ? $" and {names.Length - MostNamed} more" : string.Empty;
-            host.Tell("the agent has removed the retained messages of devices that it does not know: "
-                + $"{string.Join(", ", names.Take(MostNamed))}{more}. "
-                + "It watches each of them again from its next message on; check that they still send");
+            host.Tell(
+                "the agent has removed the retained messages of devices that it does not know: "
+                    + $"{string.Join(", ", names.Take(MostNamed))}{more}. "
+                    + "It watches each of them again from its next message on; check that they still send"
+            );
         }
     }
 }

@@ -24,8 +24,12 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
     public bool HasLeftovers => _left.Count > 0;
 
     /// <summary>The prefixes of all announcements that may be at the broker.</summary>
-    public IEnumerable<string> AnnouncedPrefixes => _posted.Concat(_left)
-        .Where(static topic => topic.Kind == LiveKind.Discovery).Select(static topic => topic.DiscoveryPrefix).Distinct();
+    public IEnumerable<string> AnnouncedPrefixes =>
+        _posted
+            .Concat(_left)
+            .Where(static topic => topic.Kind == LiveKind.Discovery)
+            .Select(static topic => topic.DiscoveryPrefix)
+            .Distinct();
 
     /// <summary>Notes messages that may be at the broker. Those that no monitor posts or clears are left over.</summary>
     public void Suspect(IEnumerable<LiveTopic> topics) => _left.UnionWith(topics.Where(topic => !_posted.Contains(topic)));
@@ -47,7 +51,10 @@ internal sealed class TrackedBoard(ILiveBoard board) : ILiveBoard
     /// <summary>The topic with the prefix of its dataset, if it is an announcement.</summary>
     public LiveTopic Place(LiveTopic topic) =>
         topic.Kind == LiveKind.Discovery && DiscoveryPrefixes.TryGetValue(topic.Dataset, out var prefix)
-            ? topic with { DiscoveryPrefix = prefix }
+            ? topic with
+            {
+                DiscoveryPrefix = prefix,
+            }
             : topic;
 
     /// <inheritdoc/>

@@ -43,7 +43,10 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
         if (devices.FirstOrDefault(device => IsDue(device.Level, device.Windows)) is (not null and var level, var windows))
         {
             var most = Math.Clamp(
-                MostBytes / (devices.Count * monitor.Terms.Values.Count * sizeof(float)), 2 * UsualWindow.Fewest, UsualWindow.Most);
+                MostBytes / (devices.Count * monitor.Terms.Values.Count * sizeof(float)),
+                2 * UsualWindow.Fewest,
+                UsualWindow.Most
+            );
             var usual = await ChooseAsync(level, most, cancellationToken);
             learner.SetUsual(level, usual);
             var next = usual.Count < UsualWindow.Fewest ? UsualWindow.Fewest - usual.Count : usual.Count;

@@ -7,9 +7,10 @@ internal static class DiscoveryPrefix
     private const int Longest = 64;
 
     /// <summary>Why a text cannot be one; null if it can.</summary>
-    public static string? Problem(string prefix) => prefix.Length <= Longest && prefix.Split('/').All(IsLevel)
-        ? null
-        : $"it must be the discovery prefix of Home Assistant, such as homeassistant: at most {Longest} letters, digits, _, - and /";
+    public static string? Problem(string prefix) =>
+        prefix.Length <= Longest && prefix.Split('/').All(IsLevel)
+            ? null
+            : $"it must be the discovery prefix of Home Assistant, such as homeassistant: at most {Longest} letters, digits, _, - and /";
 
     private static bool IsLevel(string level) =>
         level.Length > 0 && level.All(static character => char.IsAsciiLetterOrDigit(character) || character is '_' or '-');

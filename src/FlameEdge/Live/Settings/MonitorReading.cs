@@ -23,7 +23,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
     public static MonitorReading Read(ReadOnlySpan<byte> json)
     {
         var monitors = new List<MonitorSettings>();
-var refused = new List<MonitorRefusal>();
+        var refused = new List<MonitorRefusal>();
         try
         {
             using var document = JsonDocument.Parse(JsonFile.ToStrict(json));
@@ -49,14 +49,18 @@ var refused = new List<MonitorRefusal>();
     public MonitorReading For(IReadOnlyCollection<string> datasets)
     {
         var strangers = Monitors.Where(monitor => !datasets.Contains(monitor.Dataset)).ToList();
-        return strangers.Count == 0 ? this : new(
-            [.. Monitors.Except(strangers)],
-            [
-                .. Refused,
-                .. strangers.Select(monitor => new MonitorRefusal(
-                    $"{monitor.Key}.dataset",
-                    $"the section telemetry has no dataset '{monitor.Dataset}'{(NearestName.Of(monitor.Dataset, datasets) is { } near ? $"; did you mean '{near}'?" : datasets.Count > 0 ? $"; it has {string.Join(", ", datasets)}" : string.Empty)}")),
-            ]);
+        return strangers.Count == 0
+            ? this
+            : new(
+                [.. Monitors.Except(strangers)],
+                [
+                    .. Refused,
+                    .. strangers.Select(monitor => new MonitorRefusal(
+                        $"{monitor.Key}.dataset",
+                        $"the section telemetry has no dataset '{monitor.Dataset}'{(NearestName.Of(monitor.Dataset, datasets) is { } near ? $"; did you mean '{near}'?" : datasets.Count > 0 ? $"; it has {string.Join(", ", datasets)}" : string.Empty)}"
+                    )),
+                ]
+            );
     }
 
     private static void ReadItem(JsonElement item, string key, List<MonitorSettings> monitors, List<MonitorRefusal> refused)
@@ -70,8 +74,14 @@ var refused = new List<MonitorRefusal>();
         try
         {
             var settings = item.Deserialize(MonitorJson.Default.MonitorSettings);
-            MonitorRefusal[] problems = settings is null ? [new(key, "it must be an object")] : [.. Problems(settings).Select(problem => new MonitorRefusal($"{key}.{problem.Key}", problem.Why))];
-            if (problems.Length == 0 && JobModelOf(settings!) is { } model && monitors.Select(JobModelOf).OfType<string>().Append(model).Distinct().Count() > LearnedModelName.Most) // not null: that is a problem
+            MonitorRefusal[] problems = settings is null
+                ? [new(key, "it must be an object")]
+                : [.. Problems(settings).Select(problem => new MonitorRefusal($"{key}.{problem.Key}", problem.Why))];
+            if (
+                problems.Length == 0
+                && JobModelOf(settings!) is { } model
+                && monitors.Select(JobModelOf).OfType<string>().Append(model).Distinct().Count() > LearnedModelName.Most
+            ) // not null: that is a problem
             {
                 problems = [new($"{key}.model", $"an agent uses models of at most {LearnedModelName.Most} jobs")];
             }
@@ -95,14 +105,17 @@ var refused = new List<MonitorRefusal>();
         }
     }
 
-    private static string ValueAt(JsonElement item, string path) => path.Split('.', StringSplitOptions.RemoveEmptyEntries)
-        .Aggregate(item, static (parent, name) =>
-            parent.ValueKind == JsonValueKind.Object && parent.TryGetProperty(name, out var child) ? child : default)
-        .ToString();
+    private static string ValueAt(JsonElement item, string path) =>
+        path.Split('.', StringSplitOptions.RemoveEmptyEntries)
+            .Aggregate(item, static (parent, name) =>
+                parent.ValueKind == JsonValueKind.Object && parent.TryGetProperty(name, out var child) ? child : default
+            )
+            .ToString();
 
-    private static string NoTime(string value) => LacksUnit(value)
-        ? $"a time needs a unit: write \"{value}s\" for seconds, or use m, h or d"
-        : "its value is of the wrong kind; write a time in quotes, such as \"30s\", \"5m\", \"8h\" or \"7d\"";
+    private static string NoTime(string value) =>
+        LacksUnit(value)
+            ? $"a time needs a unit: write \"{value}s\" for seconds, or use m, h or d"
+            : "its value is of the wrong kind; write a time in quotes, such as \"30s\", \"5m\", \"8h\" or \"7d\"";
 
     private static bool LacksUnit(string value) => value is [.., >= '0' and <= '9'] && Durations.TryParse($"{value}s", out _);
 
@@ -112,12 +125,21 @@ var refused = new List<MonitorRefusal>();
 
     private static IEnumerable<(string Key, string Why)> Problems(MonitorSettings settings)
     {
-        foreach (var (where, keys, type) in new (string, Dictionary<string, JsonElement>?, JsonTypeInfo)[] { ("", settings.Unknown, MonitorJson.Default.MonitorSettings), ("alarm.", settings.Alarm.Unknown, MonitorJson.Default.AlarmSettings) })
+        foreach (
+            var (where, keys, type) in new (string, Dictionary<string, JsonElement>?, JsonTypeInfo)[]
+            {
+                ("", settings.Unknown, MonitorJson.Default.MonitorSettings),
+                ("alarm.", settings.Alarm.Unknown, MonitorJson.Default.AlarmSettings),
+            }
+        )
         {
             foreach (var key in keys?.Keys ?? Enumerable.Empty<string>())
             {
                 var known = type.Properties.Where(static property => !property.IsExtensionData).Select(static property => property.Name);
-                yield return ($"{where}{key}", NearestName.Of(key, known) is { } near ? $"there is no such key; did you mean '{near}'?" : "there is no such key");
+                yield return (
+                    $"{where}{key}",
+                    NearestName.Of(key, known) is { } near ? $"there is no such key; did you mean '{near}'?" : "there is no such key"
+                );
             }
         }
 
@@ -126,13 +148,15 @@ var refused = new List<MonitorRefusal>();
             yield return ("dataset", "name a dataset of the section telemetry");
         }
 
-        foreach (var (key, text, mayBeNever) in new[]
-        {
-            ("silentAfter", settings.SilentAfter, true),
-            ("alarm.raiseAfter", settings.Alarm.RaiseAfter, false),
-            ("alarm.clearAfter", settings.Alarm.ClearAfter, false),
-            ("alarm.acceptAfter", settings.Alarm.AcceptAfter, true),
-        })
+        foreach (
+            var (key, text, mayBeNever) in new[]
+            {
+                ("silentAfter", settings.SilentAfter, true),
+                ("alarm.raiseAfter", settings.Alarm.RaiseAfter, false),
+                ("alarm.clearAfter", settings.Alarm.ClearAfter, false),
+                ("alarm.acceptAfter", settings.Alarm.AcceptAfter, true),
+            }
+        )
         {
             if (text is not null && LacksUnit(text))
             {
@@ -140,13 +164,19 @@ var refused = new List<MonitorRefusal>();
             }
             else if (text is not null && !Durations.TryParse(text, out _) && !(mayBeNever && text == MonitorSettings.Never))
             {
-                yield return (key, $"'{text}' is no time; write one such as 30s, 5m, 8h or 7d{(mayBeNever ? $", or {MonitorSettings.Never}" : string.Empty)}");
+                yield return (
+                    key,
+                    $"'{text}' is no time; write one such as 30s, 5m, 8h or 7d{(mayBeNever ? $", or {MonitorSettings.Never}" : string.Empty)}"
+                );
             }
         }
 
         if (!(settings.Alarm.FalseAlarmsPerWeek is >= LeastFalseAlarms and <= MostFalseAlarms))
         {
-            yield return ("alarm.falseAlarmsPerWeek", FormattableString.Invariant($"it must be from {LeastFalseAlarms} to {MostFalseAlarms}"));
+            yield return (
+                "alarm.falseAlarmsPerWeek",
+                FormattableString.Invariant($"it must be from {LeastFalseAlarms} to {MostFalseAlarms}")
+            );
         }
 
         if (settings.QuestionsPerDay is < 0 or > MostQuestions)
@@ -156,7 +186,10 @@ var refused = new List<MonitorRefusal>();
 
         if (settings.Model is { } model && !IsFile(model) && LearnedModelName.Read(model) is null)
         {
-            yield return ("model", $"'{model}' is no model; name a job, such as machines, one version of its model, such as machines@3fa1c0de, or an ONNX file in the data folder, such as predictor.onnx");
+            yield return (
+                "model",
+                $"'{model}' is no model; name a job, such as machines, one version of its model, such as machines@3fa1c0de, or an ONNX file in the data folder, such as predictor.onnx"
+            );
         }
 
         if (settings.Alarm.Classes?.Exists(static name => string.IsNullOrEmpty(name)) == true)

@@ -24,9 +24,9 @@ public sealed class DeclaredModel
         Layers = layers;
         Tensors = ParameterLayout.Of(layers.SelectMany(TensorsOf));
         var frozen = FrozenTensors.Of(spec, [.. Tensors.Entries.Select(entry => entry.Name)]);
-        Layout = ParameterLayout.Of(Tensors.Entries
-            .Where(entry => !frozen.Contains(entry.Name))
-            .Select(entry => (entry.Name, entry.Shape, entry.Kind)));
+        Layout = ParameterLayout.Of(
+            Tensors.Entries.Where(entry => !frozen.Contains(entry.Name)).Select(entry => (entry.Name, entry.Shape, entry.Kind))
+        );
     }
 
     /// <summary><c>softmax</c>, <c>mlp</c> or <c>lenet</c>.</summary>
@@ -155,23 +155,35 @@ public sealed class DeclaredModel
     {
         if (sampleShape is not [_, >= 12, >= 12])
         {
-            throw new ModelMismatchException($"lenet needs samples [channels, height, width] of at least 12 x 12, not [{string.Join(", ", sampleShape)}]");
+            throw new ModelMismatchException(
+                $"lenet needs samples [channels, height, width] of at least 12 x 12, not [{string.Join(", ", sampleShape)}]"
+            );
         }
 
         stack
-            .Convolution("conv1", 6, window: 5, padding: 2).Activation("relu").MaxPool()
-            .Convolution("conv2", 16, window: 5, padding: 0).Activation("relu").MaxPool()
-            .Linear("fc1", 120).Activation("relu")
-            .Linear("fc2", 84).Activation("relu")
+            .Convolution("conv1", 6, window: 5, padding: 2)
+            .Activation("relu")
+            .MaxPool()
+            .Convolution("conv2", 16, window: 5, padding: 0)
+            .Activation("relu")
+            .MaxPool()
+            .Linear("fc1", 120)
+            .Activation("relu")
+            .Linear("fc2", 84)
+            .Activation("relu")
             .Linear("fc3", classCount);
     }
 
-    private static IEnumerable<(string Name, IReadOnlyList<int> Shape, ParameterKind Kind)> TensorsOf(Layer layer) => layer switch
-    {
-        LinearLayer linear => Pair(linear.Name, [linear.Outputs, linear.Inputs]),
-        ConvolutionLayer convolution => Pair(convolution.Name, [convolution.Shape[0], convolution.Inputs, convolution.Window, convolution.Window]),
-        _ => [],
-    };
+    private static IEnumerable<(string Name, IReadOnlyList<int> Shape, ParameterKind Kind)> TensorsOf(Layer layer) =>
+        layer switch
+        {
+            LinearLayer linear => Pair(linear.Name, [linear.Outputs, linear.Inputs]),
+            ConvolutionLayer convolution => Pair(
+                convolution.Name,
+                [convolution.Shape[0], convolution.Inputs, convolution.Window, convolution.Window]
+            ),
+            _ => [],
+        };
 
     private static IEnumerable<(string Name, IReadOnlyList<int> Shape, ParameterKind Kind)> Pair(string name, int[] shape) =>
         [($"{name}.weight", shape, ParameterKind.Trainable), ($"{name}.bias", [shape[0]], ParameterKind.Trainable)];

@@ -19,8 +19,16 @@ internal sealed class LayerStack(IReadOnlyList<int> sampleShape)
         return Add(new LinearLayer(name, _shape[0], width));
     }
 
-    public LayerStack Convolution(string name, int channels, int window, int padding) => Add(new ConvolutionLayer(
-        name, _shape[0], window, padding, [channels, .. _shape.Skip(1).Select(size => size + (2 * padding) - window + 1)]));
+    public LayerStack Convolution(string name, int channels, int window, int padding) =>
+        Add(
+            new ConvolutionLayer(
+                name,
+                _shape[0],
+                window,
+                padding,
+                [channels, .. _shape.Skip(1).Select(size => size + (2 * padding) - window + 1)]
+            )
+        );
 
     public LayerStack MaxPool() => Add(new MaxPoolLayer([_shape[0], .. _shape.Skip(1).Select(size => size / 2)]));
 

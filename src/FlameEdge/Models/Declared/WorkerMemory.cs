@@ -34,15 +34,17 @@ internal static class WorkerMemory
     {
         var size = SizeOf(model);
         var count = size.Learned + size.Frozen;
-var least = BytesOf(size, role, training);
+        var least = BytesOf(size, role, training);
         if (least > availableBytes || (least > 0 && count > DeclaredModel.MostValues))
         {
-            var limit = least > availableBytes
-                ? $"this program has {availableBytes / Megabyte} MB"
-                : $"at most {DeclaredModel.MostValues} parameters are possible";
+            var limit =
+                least > availableBytes
+                    ? $"this program has {availableBytes / Megabyte} MB"
+                    : $"at most {DeclaredModel.MostValues} parameters are possible";
             throw new TopologyException(
                 $"the model has {count} parameters and needs at least {least / Megabyte} MB in role '{role.Name}', but {limit}; "
-                + "make it smaller, such as with fewer units in 'hidden'");
+                    + "make it smaller, such as with fewer units in 'hidden'"
+            );
         }
     }
 
@@ -51,16 +53,20 @@ var least = BytesOf(size, role, training);
             ? sizeof(float) * ((copies * size.Learned) + (role.Program == Programs.MiddleAggregator ? 0 : size.Frozen))
             : 0;
 
-    private static long CopiesOf(string program, TrainingSpec training) => program switch
-    {
-        Programs.Trainer or Programs.RingTrainer or Programs.HybridTrainer => TrainerCopies + SlotsOf(training),
-        Programs.Aggregator or Programs.AsynchronousAggregator => AggregatorCopies,
-        Programs.MiddleAggregator => SumCopies,
-        _ => 0,
-    };
+    private static long CopiesOf(string program, TrainingSpec training) =>
+        program switch
+        {
+            Programs.Trainer or Programs.RingTrainer or Programs.HybridTrainer => TrainerCopies + SlotsOf(training),
+            Programs.Aggregator or Programs.AsynchronousAggregator => AggregatorCopies,
+            Programs.MiddleAggregator => SumCopies,
+            _ => 0,
+        };
 
     // What the optimizer remembers of each value.
-    private static int SlotsOf(TrainingSpec training) => training.Optimizer != OptimizerKind.Sgd ? 2 : training.Momentum > 0 ? 1 : 0;
+    private static int SlotsOf(TrainingSpec training) =>
+        training.Optimizer != OptimizerKind.Sgd ? 2
+        : training.Momentum > 0 ? 1
+        : 0;
 
     private static ModelSize SizeOf(ModelSpec model)
     {
@@ -73,7 +79,7 @@ var least = BytesOf(size, role, training);
         {
             // What only the data tells is taken as small as the model allows.
             var input = model.Input ?? (model.Kind == "lenet" ? [1, 12, 12] : [1]);
-var classes = model.Classes ?? 1;
+            var classes = model.Classes ?? 1;
             if (DeclaredModel.CountOf(model, input, classes) is > DeclaredModel.MostValues and var count)
             {
                 return new(count, 0);

@@ -17,7 +17,8 @@ internal sealed record ChosenSeries(string Column, string Value)
         List<ChosenSeries> common = [];
         foreach (var column in columns.Where(static column => !NamesDevices(column)))
         {
-            var choices = reports.Where(report => report.Series?.Contains(column) == true)
+            var choices = reports
+                .Where(report => report.Series?.Contains(column) == true)
                 .Select(report => report.Chosen?.FirstOrDefault(chosen => chosen.Column == column));
             if (choices.Distinct().ToList() is [{ } only])
             {

@@ -25,21 +25,35 @@ internal sealed record ClassMerge(LabelKind Kind, IReadOnlyList<string> Names, I
     }
 
     /// <summary>What people call the classes that limits make: <c>≤ 35</c>, <c>35 to 75</c>, <c>&gt; 75</c>.</summary>
-    public static IReadOnlyList<string> NamesOf(IReadOnlyList<double> bands) => bands.Count == 0 ? ["all"] :
-    [
-        $"≤ {Text(bands[0])}",
-        .. bands.Zip(bands.Skip(1), (low, high) => $"{Text(low)} to {Text(high)}"),
-        $"> {Text(bands[^1])}",
-    ];
+    public static IReadOnlyList<string> NamesOf(IReadOnlyList<double> bands) =>
+        bands.Count == 0
+            ? ["all"]
+            : [$"≤ {Text(bands[0])}", .. bands.Zip(bands.Skip(1), (low, high) => $"{Text(low)} to {Text(high)}"), $"> {Text(bands[^1])}"];
 
     private static string Text(double limit) => limit.ToString("R", CultureInfo.InvariantCulture);
 
     private static ClassMerge Numbered(IReadOnlyList<SourceReport> reports)
     {
-        var largest = reports.SelectMany(report => report.Report.Classes).Select(found => double.Parse(found.Name, CultureInfo.InvariantCulture)).DefaultIfEmpty(0).Max();
+        var largest = reports
+            .SelectMany(report => report.Report.Classes)
+            .Select(found => double.Parse(found.Name, CultureInfo.InvariantCulture))
+            .DefaultIfEmpty(0)
+            .Max();
         var names = ListOf(reports);
-        var count = Math.Max(names.Count, reports.Max(report => report.Report.ClassCount) ?? Math.Max(1, (int)Math.Min(largest, DescriptionText.MaxItems - 1) + 1));
-        return new(LabelKind.Numbers, [.. Enumerable.Range(0, count).Select(index => index < names.Count ? names[index] : index.ToString(CultureInfo.InvariantCulture))], null, []);
+        var count = Math.Max(
+            names.Count,
+            reports.Max(report => report.Report.ClassCount) ?? Math.Max(1, (int)Math.Min(largest, DescriptionText.MaxItems - 1) + 1)
+        );
+        return new(
+            LabelKind.Numbers,
+            [
+                .. Enumerable
+                    .Range(0, count)
+                    .Select(index => index < names.Count ? names[index] : index.ToString(CultureInfo.InvariantCulture)),
+            ],
+            null,
+            []
+        );
     }
 
     private static ClassMerge Named(IReadOnlyList<SourceReport> reports)
@@ -51,7 +65,14 @@ internal sealed record ClassMerge(LabelKind Kind, IReadOnlyList<string> Names, I
             return new(LabelKind.Names, list, null, spellings.Warnings);
         }
 
-        string[] found = [.. reports.SelectMany(report => report.Report.Classes).Select(found => spellings[found.Name]).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+        string[] found =
+        [
+            .. reports
+                .SelectMany(report => report.Report.Classes)
+                .Select(found => spellings[found.Name])
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal),
+        ];
         return new(LabelKind.Names, found, null, [.. spellings.Warnings, .. ClassTypos.Of(reports, found)]);
     }
 

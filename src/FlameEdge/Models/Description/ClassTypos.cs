@@ -19,22 +19,29 @@ internal static class ClassTypos
             return [];
         }
 
-        var files = reports.SelectMany(report => report.Report.Classes.Select(found => (found.Name, report.Report.Source))).ToLookup(use => use.Name, use => use.Source, StringComparer.OrdinalIgnoreCase);
+        var files = reports
+            .SelectMany(report => report.Report.Classes.Select(found => (found.Name, report.Report.Source)))
+            .ToLookup(use => use.Name, use => use.Source, StringComparer.OrdinalIgnoreCase);
         return
         [
             .. from pair in classes.SelectMany((first, index) => classes.Skip(index + 1).Select(second => (First: first, Second: second)))
-               where IsTypo(pair.First, pair.Second) && !files[pair.First].Intersect(files[pair.Second], StringComparer.Ordinal).Any()
-               select $"{files[pair.First].First()} has the class '{pair.First}', {files[pair.Second].First()} '{pair.Second}': they count as 2 classes. Write one spelling if they mean the same.",
+            where IsTypo(pair.First, pair.Second) && !files[pair.First].Intersect(files[pair.Second], StringComparer.Ordinal).Any()
+            select $"{files[pair.First].First()} has the class '{pair.First}', {files[pair.Second].First()} '{pair.Second}': they count as 2 classes. Write one spelling if they mean the same.",
         ];
     }
 
     private static bool IsTypo(string first, string second) =>
-        Math.Min(first.Length, second.Length) >= ShortestName && NearestName.IsOneEdit(first, second) && !Letters(first).SequenceEqual(Letters(second)) && Marks(first).SequenceEqual(Marks(second), StringComparer.OrdinalIgnoreCase);
+        Math.Min(first.Length, second.Length) >= ShortestName
+        && NearestName.IsOneEdit(first, second)
+        && !Letters(first).SequenceEqual(Letters(second))
+        && Marks(first).SequenceEqual(Marks(second), StringComparer.OrdinalIgnoreCase);
 
     // Names with the same letters are Lookalikes' work.
     private static IEnumerable<char> Letters(string name) => name.Where(char.IsLetterOrDigit).Select(char.ToLowerInvariant);
 
     // Numbers and single letters tell classes apart on purpose.
     private static IEnumerable<string> Marks(string name) =>
-        name.Split([' ', '-', '_'], StringSplitOptions.RemoveEmptyEntries).Where(word => word.Length == 1).Concat(name.Where(char.IsDigit).Select(digit => $"{digit}"));
+        name.Split([' ', '-', '_'], StringSplitOptions.RemoveEmptyEntries)
+            .Where(word => word.Length == 1)
+            .Concat(name.Where(char.IsDigit).Select(digit => $"{digit}"));
 }

@@ -16,14 +16,35 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
         // Older values of the label are the job's wish, whatever columns the files have.
         DescribedFeature[] lags = [.. reports[0].Report.Columns.Where(static column => column.Kind == "lag")];
         if (lags.Length != 0)
-{
-reports = [.. reports.Select(static report => report with { Report = report.Report with { Columns = [.. report.Report.Columns.Where(static column => column.Kind != "lag")] } })];
-}
+        {
+            reports =
+            [
+                .. reports.Select(static report =>
+                    report with
+                    {
+                        Report = report.Report with { Columns = [.. report.Report.Columns.Where(static column => column.Kind != "lag")] },
+                    }
+                ),
+            ];
+        }
 
-
-        var spellings = Spellings.Of("column", [.. reports.Select(report => (report.Report.Source, (IReadOnlyList<ReportedClass>)[.. report.Report.Columns.Select(column => new ReportedClass(column.Column, report.Report.Rows))]))], []);
+        var spellings = Spellings.Of(
+            "column",
+            [
+                .. reports.Select(report =>
+                    (
+                        report.Report.Source,
+                        (IReadOnlyList<ReportedClass>)
+                            [.. report.Report.Columns.Select(column => new ReportedClass(column.Column, report.Report.Rows))]
+                    )
+                ),
+            ],
+            []
+        );
         var having = reports
-            .SelectMany(report => report.Report.Columns.Select(column => (Column: column with { Column = spellings[column.Column] }, report.Report.Source)))
+            .SelectMany(report =>
+                report.Report.Columns.Select(column => (Column: column with { Column = spellings[column.Column] }, report.Report.Source))
+            )
             .GroupBy(found => found.Column.Column, StringComparer.Ordinal)
             .ToList();
         List<string> warnings = [.. spellings.Warnings];
@@ -37,29 +58,43 @@ reports = [.. reports.Select(static report => report with { Report = report.Repo
             }
             else if (!IgnoredColumns.Has(reports, column.Key))
             {
-                warnings.Add($"column '{column.Key}' is not learned from: only {column.Count()} of {reports.Count} files have it as numbers, the first is {column.First().Source}.");
+                warnings.Add(
+                    $"column '{column.Key}' is not learned from: only {column.Count()} of {reports.Count} files have it as numbers, the first is {column.First().Source}."
+                );
             }
         }
 
         return new([.. features, .. lags], warnings);
     }
 
-    private static IEnumerable<string> Lacking(string column, HashSet<string> having, IReadOnlyList<SourceReport> reports) => reports
-        .Where(report => !having.Contains(report.Report.Source))
-        .Select(report => IgnoredColumns.Has([report], column)
-            ? $"{report.Report.Source} ignores the column '{column}', but the job learns from it; write the same 'ignore' for all datasets."
-            : $"{report.Report.Source} has no numbers in a column '{column}': they count as missing{Hint(column, report.Report)}");
+    private static IEnumerable<string> Lacking(string column, HashSet<string> having, IReadOnlyList<SourceReport> reports) =>
+        reports
+            .Where(report => !having.Contains(report.Report.Source))
+            .Select(report =>
+                IgnoredColumns.Has([report], column)
+                    ? $"{report.Report.Source} ignores the column '{column}', but the job learns from it; write the same 'ignore' for all datasets."
+                    : $"{report.Report.Source} has no numbers in a column '{column}': they count as missing{Hint(column, report.Report)}"
+            );
 
-    private static string Hint(string column, DataReport report) => FaultText.Hint(
-        column, [.. report.Columns.Select(other => other.Column).Concat(report.LeftOut.Keys).Where(other => other != column)]);
+    private static string Hint(string column, DataReport report) =>
+        FaultText.Hint(
+            column,
+            [.. report.Columns.Select(other => other.Column).Concat(report.LeftOut.Keys).Where(other => other != column)]
+        );
 
-    private static DescribedFeature WithAllValues(DescribedFeature column, IReadOnlyList<SourceReport> reports) => column.Kind != "category" ? column : column with
-    {
-        Values = [.. reports
-            .SelectMany(report => report.Report.Columns)
-            .Where(other => other.Column == column.Column && other.Kind == "category")
-            .SelectMany(other => other.Values ?? [])
-            .Distinct(StringComparer.Ordinal)
-            .Order(StringComparer.Ordinal)],
-    };
+    private static DescribedFeature WithAllValues(DescribedFeature column, IReadOnlyList<SourceReport> reports) =>
+        column.Kind != "category"
+            ? column
+            : column with
+            {
+                Values =
+                [
+                    .. reports
+                        .SelectMany(report => report.Report.Columns)
+                        .Where(other => other.Column == column.Column && other.Kind == "category")
+                        .SelectMany(other => other.Values ?? [])
+                        .Distinct(StringComparer.Ordinal)
+                        .Order(StringComparer.Ordinal),
+                ],
+            };
 }

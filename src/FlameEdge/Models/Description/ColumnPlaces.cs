@@ -10,7 +10,9 @@ internal static class ColumnPlaces
     public static int[] Of(IReadOnlyList<string> wanted, IReadOnlyList<string> names)
     {
         var exact = names.Index().ToLookup(static name => name.Item, static name => name.Index, StringComparer.Ordinal);
-        var others = names.Index().ExceptBy(wanted, static name => name.Item, StringComparer.Ordinal)
+        var others = names
+            .Index()
+            .ExceptBy(wanted, static name => name.Item, StringComparer.Ordinal)
             .ToLookup(static name => ComposedText.Of(name.Item), StringComparer.OrdinalIgnoreCase);
         return [.. wanted.Select(column => exact.Contains(column) ? exact[column].First() : Alike(ComposedText.Of(column)))];
 

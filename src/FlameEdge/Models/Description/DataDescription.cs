@@ -94,7 +94,8 @@ public sealed record DataDescription
 
     /// <summary>Values of one row, as the model takes them.</summary>
     [JsonIgnore]
-    public int Width => Shape is { } shape ? shape.Aggregate(1, (product, dimension) => product * dimension) : Features.Sum(feature => feature.Width);
+    public int Width =>
+        Shape is { } shape ? shape.Aggregate(1, (product, dimension) => product * dimension) : Features.Sum(feature => feature.Width);
 
     /// <summary>The same classes, features and scale, with files read as another description reads them.</summary>
     internal DataDescription ReadLike(DataDescription other) =>

@@ -96,7 +96,11 @@ public sealed record DataReport
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
     /// <summary>The warnings without what the file holds.</summary>
-    internal IReadOnlyList<string> WarningsForOthers { get => field ?? Warnings; init; }
+    internal IReadOnlyList<string> WarningsForOthers
+    {
+        get => field ?? Warnings;
+        init;
+    }
 
     /// <summary>True if <see cref="DataRules.Former"/> may give another report, or other rows.</summary>
     internal bool DependsOnRules { get; init; }

@@ -36,5 +36,11 @@ public sealed record DescribedFeature
 
     /// <summary>Number of features.</summary>
     [JsonIgnore]
-    public int Width => Kind switch { "value" or "lag" => 1, "category" => Values?.Count ?? 0, _ => 2 };
+    public int Width =>
+        Kind switch
+        {
+            "value" or "lag" => 1,
+            "category" => Values?.Count ?? 0,
+            _ => 2,
+        };
 }

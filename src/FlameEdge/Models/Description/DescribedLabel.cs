@@ -24,7 +24,10 @@ public sealed record DescribedLabel
     /// <summary>The label with its scale.</summary>
     /// <exception cref="DatasetException">It has none.</exception>
     [JsonIgnore]
-    public NumberLabel Scaled => Mean is { } mean && Deviation is { } deviation
-        ? new(Column, Unit, mean, deviation)
-        : throw new DatasetException($"the devices have no common scale for '{Column}': give 'mean' and 'deviation' of the label, such as label: {{ column: {Column}, mean: 20, deviation: 5 }}");
+    public NumberLabel Scaled =>
+        Mean is { } mean && Deviation is { } deviation
+            ? new(Column, Unit, mean, deviation)
+            : throw new DatasetException(
+                $"the devices have no common scale for '{Column}': give 'mean' and 'deviation' of the label, such as label: {{ column: {Column}, mean: 20, deviation: 5 }}"
+            );
 }

@@ -12,7 +12,8 @@ internal static class DescriptionLimits
 
     // Seconds of 366 days.
     private const double LongestAhead = 366 * 86400.0;
-    private const int MostLabels = 8, MostTimeColumns = 6;
+    private const int MostLabels = 8,
+        MostTimeColumns = 6;
 
     private static readonly string[] s_standardizations = ["none", "local", "pooled", "given"];
 
@@ -23,8 +24,19 @@ internal static class DescriptionLimits
         Require(description.Version == DataDescription.CurrentVersion, $"version {description.Version} is not known; update this program");
         Present(description.Features, "features");
         Names(description.Classes, DescriptionText.MaxItems, "class");
-        Require(description.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems), $"{description.ClassCount} classes are not possible");
-        Common(description.Label, description.Missing, description.Scale, description.Standardize, description.Features, description.Shape, description.Rows);
+        Require(
+            description.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems),
+            $"{description.ClassCount} classes are not possible"
+        );
+        Common(
+            description.Label,
+            description.Missing,
+            description.Scale,
+            description.Standardize,
+            description.Features,
+            description.Shape,
+            description.Rows
+        );
         Bands(description.Bands);
         Labels(description.Labels, description.Measured, description.Ahead, description.Time);
         Series(description.Hold, description.Series, description.Chosen);
@@ -40,11 +52,15 @@ internal static class DescriptionLimits
         Present(report.Columns, "columns");
         Present(report.LeftOut?.Values, "leftOut");
         Present(report.Warnings, "warnings");
-        Require(report.Classes.Count <= DescriptionText.MaxItems && report.Classes.All(found => found is { Rows: >= 0 }), "its list of classes is too long, or a count is below 0");
+        Require(
+            report.Classes.Count <= DescriptionText.MaxItems && report.Classes.All(found => found is { Rows: >= 0 }),
+            "its list of classes is too long, or a count is below 0"
+        );
         Names([.. report.Classes.Select(found => found.Name)], DescriptionText.MaxItems, "class");
         Require(
             report.Labels != LabelKind.Numbers || report.Classes.All(static found => IsNumber(found.Name)),
-            "its classes are numbered, but one of them is no number");
+            "its classes are numbered, but one of them is no number"
+        );
         Names(report.NamedClasses ?? [], DescriptionText.MaxItems, "class");
         Require(report.ClassCount is null or (>= 1 and <= DescriptionText.MaxItems), $"{report.ClassCount} classes are not possible");
         Common(report.Label, report.Missing, report.Scale, report.Standardize, report.Columns, report.Shape, report.Rows);
@@ -54,11 +70,21 @@ internal static class DescriptionLimits
         Window(report.Window);
         Names(report.AbsentIgnored ?? [], DescriptionText.MaxItems, "column");
         Moments(report.Moments, report.Shape?.Aggregate(1, (product, size) => product * size) ?? 0, "the image");
-        Require(report.LeftOut!.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems,
-            "it names too many columns");
+        Require(
+            report.LeftOut!.Count <= DescriptionText.MaxItems && report.Warnings.Count <= DescriptionText.MaxItems,
+            "it names too many columns"
+        );
     }
 
-    private static void Common(string? label, IReadOnlyList<string>? missing, double scale, string standardize, IReadOnlyList<DescribedFeature> features, IReadOnlyList<int>? shape, long rows)
+    private static void Common(
+        string? label,
+        IReadOnlyList<string>? missing,
+        double scale,
+        string standardize,
+        IReadOnlyList<DescribedFeature> features,
+        IReadOnlyList<int>? shape,
+        long rows
+    )
     {
         Name(label ?? string.Empty, "label");
         Names(missing ?? [], DescriptionText.MaxCategoryValues, "missing mark");
@@ -70,8 +96,19 @@ internal static class DescriptionLimits
             Check(feature);
         }
 
-        Require(features.Sum(feature => (long)feature.Width) <= DescriptionText.MaxItems, $"it has more than {DescriptionText.MaxItems} features");
-        Require(shape is null || (shape.Count is >= 1 and <= 8 && shape.All(size => size >= 1) && shape.Aggregate(1.0, (product, size) => product * size) <= 1 << 30), "its shape is not valid");
+        Require(
+            features.Sum(feature => (long)feature.Width) <= DescriptionText.MaxItems,
+            $"it has more than {DescriptionText.MaxItems} features"
+        );
+        Require(
+            shape is null
+                || (
+                    shape.Count is >= 1 and <= 8
+                    && shape.All(size => size >= 1)
+                    && shape.Aggregate(1.0, (product, size) => product * size) <= 1 << 30
+                ),
+            "its shape is not valid"
+        );
     }
 
     private static void Check(DescribedFeature feature)
@@ -79,7 +116,10 @@ internal static class DescriptionLimits
         Name(feature.Column, "column");
         Require(s_kinds.Contains(feature.Kind), "a feature's kind is not known; update this program");
         Require(feature.Kind != "lag" || feature.Offset is > 0 and <= LongestAhead, "an older value lacks its age");
-        Require(feature.Kind != "cycle" || (feature.Period is > 0 and < double.PositiveInfinity && double.IsFinite(feature.Offset ?? 0)), "a cycle lacks its period");
+        Require(
+            feature.Kind != "cycle" || (feature.Period is > 0 and < double.PositiveInfinity && double.IsFinite(feature.Offset ?? 0)),
+            "a cycle lacks its period"
+        );
         Names(feature.Values ?? [], DescriptionText.MaxCategoryValues, "value");
         Figures(feature.Mean, feature.Deviation, feature.Width, $"column '{feature.Column}'");
         Moments(feature.Moments, feature.Width, $"column '{feature.Column}'");
@@ -89,24 +129,46 @@ internal static class DescriptionLimits
     {
         Require((mean is null) == (deviation is null), $"{of} has only one of mean and deviation");
         Require(mean is null || (mean.Count == width && mean.All(double.IsFinite)), $"the mean of {of} is not valid");
-        Require(deviation is null || (deviation.Count == width && deviation.All(value => double.IsFinite(value) && value > 0)), $"the deviation of {of} is not valid");
+        Require(
+            deviation is null || (deviation.Count == width && deviation.All(value => double.IsFinite(value) && value > 0)),
+            $"the deviation of {of} is not valid"
+        );
     }
 
     private static void Moments(IReadOnlyList<ExactMoments>? moments, int width, string of) =>
-        Require(moments is null || (moments.Count == width && moments.All(one => one is not null)), $"the sums of {of} are not one for each of its {width} values");
+        Require(
+            moments is null || (moments.Count == width && moments.All(one => one is not null)),
+            $"the sums of {of} are not one for each of its {width} values"
+        );
 
     private static void Bands(IReadOnlyList<double>? bands) =>
-        Require(bands is null || (bands.Count < DescriptionText.MaxItems && bands.All(double.IsFinite) && bands.Zip(bands.Skip(1)).All(pair => pair.First < pair.Second)), "its bands do not rise");
+        Require(
+            bands is null
+                || (
+                    bands.Count < DescriptionText.MaxItems
+                    && bands.All(double.IsFinite)
+                    && bands.Zip(bands.Skip(1)).All(pair => pair.First < pair.Second)
+                ),
+            "its bands do not rise"
+        );
 
     private static void Labels(LabelKind kind, IReadOnlyList<DescribedLabel>? labels, double? ahead, IReadOnlyList<string>? time)
     {
         Require(Enum.IsDefined(kind), "its kind of labels is not known; update this program");
-        Require((kind == LabelKind.Measured) == (labels is not null) && labels is null or { Count: >= 1 and <= MostLabels }, "its measured labels are missing, too many, or of another kind");
+        Require(
+            (kind == LabelKind.Measured) == (labels is not null) && labels is null or { Count: >= 1 and <= MostLabels },
+            "its measured labels are missing, too many, or of another kind"
+        );
         foreach (var label in labels ?? [])
         {
             Name(label?.Column, "label");
             Name(label!.Unit ?? string.Empty, "unit"); // Name refuses an empty one.
-            Figures(label.Mean is { } mean ? [mean] : null, label.Deviation is { } deviation ? [deviation] : null, 1, $"label '{label.Column}'");
+            Figures(
+                label.Mean is { } mean ? [mean] : null,
+                label.Deviation is { } deviation ? [deviation] : null,
+                1,
+                $"label '{label.Column}'"
+            );
         }
 
         Require(ahead is null or (> 0 and <= LongestAhead), "its time ahead is not valid");
@@ -132,7 +194,12 @@ internal static class DescriptionLimits
             return;
         }
 
-        var spec = new WindowSpec { Samples = window.Samples, Step = window.Step, Features = window.Features ?? [] };
+        var spec = new WindowSpec
+        {
+            Samples = window.Samples,
+            Step = window.Step,
+            Features = window.Features ?? [],
+        };
         Require(window is { Step: not null, Columns: not null, Features.Count: > 0 } && spec.Problem is null, "its window is not valid");
         Names(window.Columns ?? [], DescriptionText.MaxItems, "column");
     }
@@ -156,7 +223,10 @@ internal static class DescriptionLimits
     }
 
     private static void Name(string? name, string what) =>
-        Require(name is { Length: <= DescriptionText.MaxNameLength }, $"the name of a {what} is missing or longer than {DescriptionText.MaxNameLength} characters");
+        Require(
+            name is { Length: <= DescriptionText.MaxNameLength },
+            $"the name of a {what} is missing or longer than {DescriptionText.MaxNameLength} characters"
+        );
 
     private static void Require(bool holds, string reason)
     {

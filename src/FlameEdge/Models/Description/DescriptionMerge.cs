@@ -19,14 +19,17 @@ internal static class DescriptionMerge
 
         var first = taken[0].Report;
         var classes = ClassMerge.Of(taken);
-        var (window, columns) = first.Shape is not null ? (first.Window, new ColumnMerge([], []))
+        var (window, columns) =
+            first.Shape is not null ? (first.Window, new ColumnMerge([], []))
             : WindowMerge.FirstOf(taken) is { } cut ? WindowMerge.Of(cut, taken)
             : (first.Window, ColumnMerge.Of(taken));
         if (first.Shape is null && columns.Features.Count == 0)
         {
             var leftOut = string.Join(", ", first.LeftOut.Take(8).Select(column => $"{Excerpt.Of(column.Key)}: {column.Value}"));
-            throw new DatasetException($"{first.Source}: no column holds numbers that most files have; name the features"
-                + (leftOut.Length == 0 ? string.Empty : $" (left out: {leftOut})"));
+            throw new DatasetException(
+                $"{first.Source}: no column holds numbers that most files have; name the features"
+                    + (leftOut.Length == 0 ? string.Empty : $" (left out: {leftOut})")
+            );
         }
 
         string[] series = [.. taken.SelectMany(static report => report.Report.Series ?? []).Distinct().Take(DescriptionLimits.MostSeries)];
@@ -43,8 +46,18 @@ internal static class DescriptionMerge
             Series = series.Length > 0 ? series : null,
             Chosen = ChosenSeries.CommonTo([.. taken.Select(static report => report.Report)], series),
             Rules = DataRules.Current,
-            ClassCount = first.Measured is null && taken.Max(report => report.Report.ClassCount) is { } count && count > classes.Names.Count ? count : null,
-            Missing = taken.SelectMany(report => report.Report.Missing ?? []).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).ToArray() is { Length: > 0 } missing ? missing : null,
+            ClassCount =
+                first.Measured is null && taken.Max(report => report.Report.ClassCount) is { } count && count > classes.Names.Count
+                    ? count
+                    : null,
+            Missing = taken
+                .SelectMany(report => report.Report.Missing ?? [])
+                .Distinct(StringComparer.Ordinal)
+                .Order(StringComparer.Ordinal)
+                .ToArray()
+                is { Length: > 0 } missing
+                ? missing
+                : null,
             Scale = first.Scale,
             Standardize = first.Standardize,
             Rows = taken.Sum(report => report.Report.Rows),
@@ -52,7 +65,17 @@ internal static class DescriptionMerge
             Shape = first.Shape,
             Window = window,
         };
-        return new(PooledScale.Of(description, [.. taken.Select(report => report.Report).Where(report => !report.IsScored)]), refused, [.. taken.SelectMany(report => report.Report.Warnings).Concat(classes.Warnings).Concat(columns.Warnings).Distinct(StringComparer.Ordinal)]);
+        return new(
+            PooledScale.Of(description, [.. taken.Select(report => report.Report).Where(report => !report.IsScored)]),
+            refused,
+            [
+                .. taken
+                    .SelectMany(report => report.Report.Warnings)
+                    .Concat(classes.Warnings)
+                    .Concat(columns.Warnings)
+                    .Distinct(StringComparer.Ordinal),
+            ]
+        );
     }
 
     // The kind of label, the window and the size of images that most reports have counts. On a tie there is no telling which is right.
@@ -60,12 +83,16 @@ internal static class DescriptionMerge
     {
         var cutsFiles = WindowMerge.FirstOf(reports) is not null;
         var kinds = reports
-            .GroupBy(report => (
-                Window: cutsFiles ? WindowMerge.Text(report.Report) : null,
-                report.Report.Labels,
-                Measured: LabelMerge.Text(report.Report),
-                Shape: report.Report.Shape is { } shape ? string.Join(" x ", shape) : string.Empty))
-            .OrderByDescending(kind => kind.Count()).ToList();
+            .GroupBy(report =>
+                (
+                    Window: cutsFiles ? WindowMerge.Text(report.Report) : null,
+                    report.Report.Labels,
+                    Measured: LabelMerge.Text(report.Report),
+                    Shape: report.Report.Shape is { } shape ? string.Join(" x ", shape) : string.Empty
+                )
+            )
+            .OrderByDescending(kind => kind.Count())
+            .ToList();
         if (kinds.Count == 1)
         {
             return [];
@@ -73,12 +100,15 @@ internal static class DescriptionMerge
 
         var isTie = kinds[0].Count() == kinds[1].Count();
         return kinds
-            .SelectMany((kind, index) => kind.Select(report => (report, Other: kinds[index == 0 ? 1 : 0].First(), IsRefused: isTie || index > 0)))
+            .SelectMany(
+                (kind, index) => kind.Select(report => (report, Other: kinds[index == 0 ? 1 : 0].First(), IsRefused: isTie || index > 0))
+            )
             .Where(found => found.IsRefused)
             .ToDictionary(
                 found => found.report.From,
                 found => Contradiction(found.report.Report, found.Other.Report, cutsFiles),
-                StringComparer.Ordinal);
+                StringComparer.Ordinal
+            );
     }
 
     private static string Contradiction(DataReport report, DataReport other, bool cutsFiles) =>
@@ -87,10 +117,11 @@ internal static class DescriptionMerge
                 + "Write the same 'window' for both."
             : Contradiction(report, other);
 
-    private static string Contradiction(DataReport report, DataReport other) => report.Measured is not null && other.Measured is not null
-        ? $"{report.Source}: it learns {LabelMerge.Text(report)}, {other.Source} {LabelMerge.Text(other)}. Write the same label and unit for both."
+    private static string Contradiction(DataReport report, DataReport other) =>
+        report.Measured is not null && other.Measured is not null
+            ? $"{report.Source}: it learns {LabelMerge.Text(report)}, {other.Source} {LabelMerge.Text(other)}. Write the same label and unit for both."
         : report.Shape is null && other.Shape is null
-        ? $"{report.Source}: column '{report.Label}' holds {Holds(report)}, {other.Source} has {Holds(other)}. Write the same in both files, or correct 'label'."
+            ? $"{report.Source}: column '{report.Label}' holds {Holds(report)}, {other.Source} has {Holds(other)}. Write the same in both files, or correct 'label'."
         : $"{report.Source}: its rows are {Form(report)}, those of {other.Source} are {Form(other)}. Use files of one form.";
 
     private static string Holds(DataReport report)
@@ -99,5 +130,8 @@ internal static class DescriptionMerge
         return $"{report.Labels switch { LabelKind.Names => "names", LabelKind.Numbers => "numbers", _ => "a measured value" }}{(examples.Length == 0 ? string.Empty : $" ({examples}{(report.Classes.Count > 3 ? ", …" : string.Empty)})")}";
     }
 
-    private static string Form(DataReport report) => report.Shape is not { } shape ? "columns" : shape is [var values] ? $"{values} values without names" : $"images of {string.Join(" x ", shape)}";
+    private static string Form(DataReport report) =>
+        report.Shape is not { } shape ? "columns"
+        : shape is [var values] ? $"{values} values without names"
+        : $"images of {string.Join(" x ", shape)}";
 }

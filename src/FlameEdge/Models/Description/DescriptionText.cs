@@ -23,7 +23,8 @@ public static class DescriptionText
     public const int MaxCategoryValues = 1024;
 
     /// <summary>A description as UTF-8 JSON.</summary>
-    public static byte[] Write(DataDescription description) => JsonSerializer.SerializeToUtf8Bytes(description, DescriptionJson.Default.DataDescription);
+    public static byte[] Write(DataDescription description) =>
+        JsonSerializer.SerializeToUtf8Bytes(description, DescriptionJson.Default.DataDescription);
 
     /// <summary>A report as UTF-8 JSON.</summary>
     public static byte[] Write(DataReport report) => JsonSerializer.SerializeToUtf8Bytes(report, DescriptionJson.Default.DataReport);
@@ -72,7 +73,13 @@ public static class DescriptionText
 }
 
 /// <summary>JSON of descriptions and reports, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull, RespectNullableAnnotations = true, AllowDuplicateProperties = false)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    RespectNullableAnnotations = true,
+    AllowDuplicateProperties = false
+)]
 [JsonSerializable(typeof(DataDescription))]
 [JsonSerializable(typeof(DataReport))]
 [JsonSerializable(typeof(DescribedData))]

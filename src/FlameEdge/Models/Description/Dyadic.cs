@@ -9,10 +9,11 @@ internal readonly record struct Dyadic
     /// <summary>Every double is a multiple of two to this power.</summary>
     public const int LowestExponent = -1074;
 
-    private Dyadic(BigInteger mantissa, int exponent) {
-Mantissa = mantissa;
-Exponent = exponent;
-}
+    private Dyadic(BigInteger mantissa, int exponent)
+    {
+        Mantissa = mantissa;
+        Exponent = exponent;
+    }
 
     /// <summary>Odd, or 0: so that equal numbers are equal values.</summary>
     public BigInteger Mantissa { get; }
@@ -31,7 +32,8 @@ Exponent = exponent;
         return new(mantissa >> zeros, exponent + zeros);
     }
 
-    public static Dyadic operator +(Dyadic a, Dyadic b) => a.Mantissa.IsZero ? b
+    public static Dyadic operator +(Dyadic a, Dyadic b) =>
+        a.Mantissa.IsZero ? b
         : b.Mantissa.IsZero ? a
         : a.Exponent <= b.Exponent ? Of(a.Mantissa + (b.Mantissa << (b.Exponent - a.Exponent)), a.Exponent)
         : b + a;
@@ -46,7 +48,10 @@ Exponent = exponent;
     public override string ToString()
     {
         var digits = BigInteger.Abs(Mantissa).ToString("x", CultureInfo.InvariantCulture).TrimStart('0');
-        return string.Create(CultureInfo.InvariantCulture, $"{(Mantissa.Sign < 0 ? "-" : string.Empty)}{(digits.Length == 0 ? "0" : digits)}p{Exponent}");
+        return string.Create(
+            CultureInfo.InvariantCulture,
+            $"{(Mantissa.Sign < 0 ? "-" : string.Empty)}{(digits.Length == 0 ? "0" : digits)}p{Exponent}"
+        );
     }
 
     /// <summary>Reads what <see cref="ToString"/> wrote.</summary>
@@ -58,8 +63,12 @@ Exponent = exponent;
         var isNegative = text.StartsWith('-');
         var digits = isNegative ? text[1..] : text;
         var end = digits.IndexOf('p');
-        return end >= 1 && end <= largest / 2
-            && int.TryParse(digits[(end + 1)..], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var exponent) && exponent >= -largest && exponent <= largest - (4 * (end - 1))
+        return
+            end >= 1
+            && end <= largest / 2
+            && int.TryParse(digits[(end + 1)..], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var exponent)
+            && exponent >= -largest
+            && exponent <= largest - (4 * (end - 1))
             && BigInteger.TryParse($"0{digits[..end]}", NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var mantissa) // Without the 0 the first digit carries the sign.
             ? Of(isNegative ? -mantissa : mantissa, exponent)
             : throw new FormatException("a sum is no whole number times a power of two");

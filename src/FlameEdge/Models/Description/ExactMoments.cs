@@ -11,11 +11,12 @@ public sealed record ExactMoments
     // Quotients are worked out to this many bits, with one more that says whether anything was cut off; a double holds 53.
     private const int WorkingBits = 64;
 
-    internal ExactMoments(long count, Dyadic sum, Dyadic squares) {
-Count = count;
-Sum = sum;
-Squares = squares;
-}
+    internal ExactMoments(long count, Dyadic sum, Dyadic squares)
+    {
+        Count = count;
+        Sum = sum;
+        Squares = squares;
+    }
 
     /// <summary>Of no values.</summary>
     public static ExactMoments None { get; } = new(0, default, default);
@@ -86,7 +87,7 @@ Squares = squares;
         if ((exponent & 1) != 0)
         {
             whole = whole << 1;
-exponent = exponent - 1;
+            exponent = exponent - 1;
         }
 
         var root = FloorRoot(whole);
@@ -120,7 +121,7 @@ exponent = exponent - 1;
         exponent--;
         var cut = Math.Max((int)exact.GetBitLength() - 53, Dyadic.LowestExponent - exponent);
         var kept = exact >> cut;
-var rest = exact & ((BigInteger.One << cut) - 1);
+        var rest = exact & ((BigInteger.One << cut) - 1);
         var half = BigInteger.One << (cut - 1);
         kept += rest > half || (rest == half && !kept.IsEven) ? 1 : 0;
         return Math.ScaleB((double)(long)kept, exponent + cut);

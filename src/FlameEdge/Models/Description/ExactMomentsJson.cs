@@ -15,17 +15,28 @@ internal sealed class ExactMomentsJson : JsonConverter<ExactMoments>
 
     public override ExactMoments Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
-        if (reader.TokenType != JsonTokenType.String || reader.ValueSpan.Length > LongestText || reader.GetString()?.Split(' ') is not [var count, var sum, var squares]) // a text is never null
+        if (
+            reader.TokenType != JsonTokenType.String
+            || reader.ValueSpan.Length > LongestText
+            || reader.GetString()?.Split(' ') is not [var count, var sum, var squares]
+        ) // a text is never null
         {
             throw new JsonException("moments are a text of three numbers.");
         }
 
         try
         {
-            var moments = new ExactMoments(long.Parse(count, NumberStyles.None, CultureInfo.InvariantCulture), Dyadic.Parse(sum, SumBits), Dyadic.Parse(squares, SquareBits));
+            var moments = new ExactMoments(
+                long.Parse(count, NumberStyles.None, CultureInfo.InvariantCulture),
+                Dyadic.Parse(sum, SumBits),
+                Dyadic.Parse(squares, SquareBits)
+            );
 
             // Of real values the first is never below 0, by Cauchy and Schwarz.
-            return moments.Count <= LargestCount && ((moments.Squares * moments.Count) - (moments.Sum * moments.Sum)).Mantissa.Sign >= 0 && (moments.Count > 0 || moments.Squares == default)
+            return
+                moments.Count <= LargestCount
+                && ((moments.Squares * moments.Count) - (moments.Sum * moments.Sum)).Mantissa.Sign >= 0
+                && (moments.Count > 0 || moments.Squares == default)
                 ? moments
                 : throw new FormatException("no values have such sums");
         }

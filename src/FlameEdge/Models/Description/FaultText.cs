@@ -24,9 +24,9 @@ internal static class FaultText
         for (var i = 0; i < shown.Length; i++)
         {
             if (char.IsControl(shown[i]) || char.IsSurrogate(shown[i]))
-{
-shown[i] = '?';
-}
+            {
+                shown[i] = '?';
+            }
         }
 
         return text.Length > 40 ? $"{new string(shown)}…" : new string(shown);

@@ -6,10 +6,11 @@ internal static class FeatureNames
     /// <summary>In the model's order, such as <c>temperature</c>, <c>hour (sine)</c>, <c>product = steel</c>; empty for images.</summary>
     public static IReadOnlyList<string> Of(DataDescription description) => [.. description.Features.SelectMany(Of)];
 
-    private static IEnumerable<string> Of(DescribedFeature feature) => feature.Kind switch
-    {
-        "value" or "lag" => [feature.Input],
-        "category" => (feature.Values ?? []).Select(value => $"{feature.Column} = {value}"),
-        _ => [$"{feature.Column} (sine)", $"{feature.Column} (cosine)"],
-    };
+    private static IEnumerable<string> Of(DescribedFeature feature) =>
+        feature.Kind switch
+        {
+            "value" or "lag" => [feature.Input],
+            "category" => (feature.Values ?? []).Select(value => $"{feature.Column} = {value}"),
+            _ => [$"{feature.Column} (sine)", $"{feature.Column} (cosine)"],
+        };
 }

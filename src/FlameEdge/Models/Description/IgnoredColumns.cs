@@ -10,8 +10,10 @@ internal static class IgnoredColumns
     public const string Reason = "ignored";
 
     /// <summary>True if some report leaves out a column on purpose.</summary>
-    public static bool Has(IEnumerable<SourceReport> reports, string column) => reports.Any(report =>
-        report.Report.LeftOut.Any(other => other.Value == Reason && other.Key.Equals(column, StringComparison.OrdinalIgnoreCase)));
+    public static bool Has(IEnumerable<SourceReport> reports, string column) =>
+        reports.Any(report =>
+            report.Report.LeftOut.Any(other => other.Value == Reason && other.Key.Equals(column, StringComparison.OrdinalIgnoreCase))
+        );
 
     /// <summary>Checks the names.</summary>
     /// <param name="reports">What the datasets hold.</param>
@@ -34,16 +36,16 @@ internal static class IgnoredColumns
         }
 
         var name = FaultText.Short(unknown);
-var hint = FaultText.Hint(unknown, known);
+        var hint = FaultText.Hint(unknown, known);
         return areAll
             ? throw new DatasetException($"ignore: no file has a column '{name}'{hint}")
             : $"ignore: no file that was read has a column '{name}'{hint}";
     }
 
     private static IEnumerable<string> ColumnsOf(DataReport report) =>
-    [
-        .. report.Window?.Columns ?? report.Columns.Select(static column => column.Column),
-        .. report.LeftOut.Keys,
-        .. report.Label is { } label ? [label] : Array.Empty<string>(),
-    ];
+        [
+            .. report.Window?.Columns ?? report.Columns.Select(static column => column.Column),
+            .. report.LeftOut.Keys,
+            .. report.Label is { } label ? [label] : Array.Empty<string>(),
+        ];
 }

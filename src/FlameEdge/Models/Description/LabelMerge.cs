@@ -14,22 +14,45 @@ internal static class LabelMerge
         }
 
         // Evaluation data have no part in a scale, unless the devices keep theirs secret.
-        List<DataReport> summed = [.. reports.Where(static report => !report.IsScored && report.Measured!.All(static label => label.Moments is not null))]; // All reports are of one form.
+        List<DataReport> summed =
+        [
+            .. reports.Where(static report => !report.IsScored && report.Measured!.All(static label => label.Moments is not null)),
+        ]; // All reports are of one form.
         if (!(summed.Count > 0))
-{
-summed = [.. reports.Where(static report => report.IsScored)];
-}
+        {
+            summed = [.. reports.Where(static report => report.IsScored)];
+        }
 
-        return [.. labels.Select((label, at) => ScaleOf(label, [.. reports.Select(report => report.Measured![at])], [.. summed.Select(report => report.Measured![at].Moments)]))];
+        return
+        [
+            .. labels.Select(
+                (label, at) =>
+                    ScaleOf(
+                        label,
+                        [.. reports.Select(report => report.Measured![at])],
+                        [.. summed.Select(report => report.Measured![at].Moments)]
+                    )
+            ),
+        ];
     }
 
     /// <summary>What the labels of a report are, so that those of others can be compared with it; empty for classes.</summary>
-    public static string Text(DataReport report) => report.Measured is not { } labels ? string.Empty
-        : string.Join(", ", labels.Select(static label => $"'{label.Column}'{(label.Unit is null ? string.Empty : $" in {label.Unit}")}"))
-            + (report.Ahead is { } seconds ? $", {Durations.Text(TimeSpan.FromSeconds(seconds))} ahead" : string.Empty);
+    public static string Text(DataReport report) =>
+        report.Measured is not { } labels
+            ? string.Empty
+            : string.Join(
+                ", ",
+                labels.Select(static label => $"'{label.Column}'{(label.Unit is null ? string.Empty : $" in {label.Unit}")}")
+            ) + (report.Ahead is { } seconds ? $", {Durations.Text(TimeSpan.FromSeconds(seconds))} ahead" : string.Empty);
 
     /// <summary>The report without the sums of its labels, which some jobs keep secret.</summary>
-    public static DataReport WithoutSums(DataReport report) => report.Measured is not { } labels ? report : report with { Measured = [.. labels.Select(static label => label with { Moments = null })] };
+    public static DataReport WithoutSums(DataReport report) =>
+        report.Measured is not { } labels
+            ? report
+            : report with
+            {
+                Measured = [.. labels.Select(static label => label with { Moments = null })],
+            };
 
     private static DescribedLabel ScaleOf(DescribedLabel label, DescribedLabel[] all, ExactMoments?[] sums)
     {
@@ -38,8 +61,19 @@ summed = [.. reports.Where(static report => report.IsScored)];
             return label with { Mean = given.Mean, Deviation = given.Deviation, Moments = null };
         }
 
-        return sums.Length == 0 || Array.Exists(sums, static sum => sum is null) || sums.Aggregate(ExactMoments.None, static (total, sum) => total.Plus(sum!)) is not { Count: > 0 } moments // None is null.
-            ? label with { Moments = null }
-            : label with { Mean = moments.Mean, Deviation = moments.Deviation, Moments = null };
+        return
+            sums.Length == 0
+            || Array.Exists(sums, static sum => sum is null)
+            || sums.Aggregate(ExactMoments.None, static (total, sum) => total.Plus(sum!)) is not { Count: > 0 } moments // None is null.
+            ? label with
+            {
+                Moments = null,
+            }
+            : label with
+            {
+                Mean = moments.Mean,
+                Deviation = moments.Deviation,
+                Moments = null,
+            };
     }
 }

@@ -11,11 +11,17 @@ internal static class Lookalikes
     /// <param name="names">Each name with a file that has it.</param>
     public static IEnumerable<string> Of(string what, IReadOnlyList<(string File, string Name)> names)
     {
-        foreach (var alike in names.DistinctBy(use => use.Name, StringComparer.OrdinalIgnoreCase).GroupBy(use => Core(use.Name), StringComparer.OrdinalIgnoreCase))
+        foreach (
+            var alike in names
+                .DistinctBy(use => use.Name, StringComparer.OrdinalIgnoreCase)
+                .GroupBy(use => Core(use.Name), StringComparer.OrdinalIgnoreCase)
+        )
         {
             if (alike.Count() > 1 && alike.Key.Length > 0)
             {
-                var files = alike.GroupBy(use => use.File, StringComparer.Ordinal).Select(file => $"{file.Key} has {string.Join(" and ", file.Select(use => $"'{use.Name}'"))}");
+                var files = alike
+                    .GroupBy(use => use.File, StringComparer.Ordinal)
+                    .Select(file => $"{file.Key} has {string.Join(" and ", file.Select(use => $"'{use.Name}'"))}");
                 yield return $"{string.Join(", ", files)}: they count as {alike.Count()} names of a {what}. Write one spelling if they mean the same.";
             }
         }

@@ -51,7 +51,7 @@ internal sealed class MomentsCounter
     private void Fold()
     {
         var sum = _folded.Sum;
-var squares = _folded.Squares;
+        var squares = _folded.Squares;
         foreach (var (exponent, sums) in _byExponent)
         {
             sum += Dyadic.Of(sums.Sum, exponent);

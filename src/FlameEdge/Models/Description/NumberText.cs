@@ -15,14 +15,15 @@ internal static class NumberText
     private const int MaxPlainDigits = 15;
 
     // The characters '!' to '~' once more, as wide as a Chinese one.
-    private const char FirstWide = '\uFF01', LastWide = '\uFF5E';
+    private const char FirstWide = '\uFF01',
+        LastWide = '\uFF5E';
 
     /// <summary>The common case, without groups, exponent or unit: the value is <paramref name="digits"/> / 10^<paramref name="decimals"/>.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool TryReadPlain(ReadOnlySpan<char> text, char mark, out long digits, out int decimals)
     {
         digits = 0;
-decimals = 0;
+        decimals = 0;
         var isNegative = text.Length > 0 && text[0] == '-';
         var at = isNegative ? 1 : 0;
         var markAt = -1;
@@ -128,8 +129,8 @@ decimals = 0;
     private static bool TryReadDigits(ReadOnlySpan<char> text, char mark, Span<char> plain, ref int length, out int end)
     {
         var hasDigit = false;
-var hasMark = false;
-var group = '\0';
+        var hasMark = false;
+        var group = '\0';
         for (end = 0; end < text.Length; end++)
         {
             var next = text[end];
@@ -143,7 +144,13 @@ var group = '\0';
                 hasMark = true;
                 plain[length++] = '.';
             }
-            else if (!hasMark && hasDigit && IsGroup(next, mark) && (group == '\0' ? IsFirstGroup(text[..end]) : next == group) && IsThreeDigits(text[(end + 1)..]))
+            else if (
+                !hasMark
+                && hasDigit
+                && IsGroup(next, mark)
+                && (group == '\0' ? IsFirstGroup(text[..end]) : next == group)
+                && IsThreeDigits(text[(end + 1)..])
+            )
             {
                 group = next;
             }
@@ -151,7 +158,7 @@ var group = '\0';
             {
                 text.Slice(end, exponent).CopyTo(plain[length..]);
                 length = length + exponent;
-end = end + exponent;
+                end = end + exponent;
                 break;
             }
             else
@@ -163,7 +170,8 @@ end = end + exponent;
         return hasDigit;
     }
 
-    private static bool IsGroup(char next, char mark) => next is '\'' or '\u2019' or ' ' or '\u00A0' or '\u202F' or '\u2009' || (next is ',' or '.' && next != mark);
+    private static bool IsGroup(char next, char mark) =>
+        next is '\'' or '\u2019' or ' ' or '\u00A0' or '\u202F' or '\u2009' || (next is ',' or '.' && next != mark);
 
     private static bool IsFirstGroup(ReadOnlySpan<char> digits) => digits.Length is >= 1 and <= 3 && digits[0] != '0';
 
@@ -188,7 +196,26 @@ end = end + exponent;
 
         foreach (var next in unit)
         {
-            if (!char.IsLetter(next) && next is not ('%' or '\u2030' or '\u00B0' or '/' or '\u00B2' or '\u00B3' or '\u00B7' or '^' or '*' or ' ' or '$' or '\u20AC' or '"' or '\''))
+            if (
+                !char.IsLetter(next)
+                && next
+                    is not (
+                        '%'
+                        or '\u2030'
+                        or '\u00B0'
+                        or '/'
+                        or '\u00B2'
+                        or '\u00B3'
+                        or '\u00B7'
+                        or '^'
+                        or '*'
+                        or ' '
+                        or '$'
+                        or '\u20AC'
+                        or '"'
+                        or '\''
+                    )
+            )
             {
                 return false;
             }

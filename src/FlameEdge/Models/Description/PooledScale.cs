@@ -6,30 +6,63 @@ internal static class PooledScale
     /// <summary>The description with the figures of every feature whose sums all reports that have it brought along; without sums it is as it was.</summary>
     public static DataDescription Of(DataDescription description, IReadOnlyList<DataReport> reports)
     {
-        var columns = reports.Select(report => report.Columns.Where(column => column.Kind != "category").ToLookup(column => column.Input, StringComparer.OrdinalIgnoreCase)).ToList();
+        var columns = reports
+            .Select(report =>
+                report.Columns.Where(column => column.Kind != "category").ToLookup(column => column.Input, StringComparer.OrdinalIgnoreCase)
+            )
+            .ToList();
         var scaled = description with
         {
-            Features = [.. description.Features.Select(feature => Scaled(feature, [.. columns.Select(report => report[feature.Input]).Where(found => found.Any()).Select(found => Nearest(found, feature.Input))]))],
+            Features =
+            [
+                .. description.Features.Select(feature =>
+                    Scaled(
+                        feature,
+                        [
+                            .. columns
+                                .Select(report => report[feature.Input])
+                                .Where(found => found.Any())
+                                .Select(found => Nearest(found, feature.Input)),
+                        ]
+                    )
+                ),
+            ],
         };
         return description.Shape is not null && Sum([.. reports.Select(report => report.Moments)], description.Width) is { } sums
-            ? scaled with { Mean = [.. sums.Select(sum => sum.Mean)], Deviation = [.. sums.Select(sum => sum.Deviation)] }
+            ? scaled with
+            {
+                Mean = [.. sums.Select(sum => sum.Mean)],
+                Deviation = [.. sums.Select(sum => sum.Deviation)],
+            }
             : scaled;
     }
 
     /// <summary>What a person should know where devices ask for a common scale and there is none, because others do not; null where all is well.</summary>
     public static string? Fault(DataDescription description, IReadOnlyList<DataReport> reports) =>
-        description.Mean is null && description.Features.All(feature => feature.Mean is null) && reports.FirstOrDefault(report => report is { IsScored: false, Standardize: "pooled" }) is { } pooled
+        description.Mean is null
+        && description.Features.All(feature => feature.Mean is null)
+        && reports.FirstOrDefault(report => report is { IsScored: false, Standardize: "pooled" }) is { } pooled
         && reports.FirstOrDefault(report => report is { IsScored: false, Standardize: "none" or "local" }) is { } other
             ? $"{pooled.Source} has standardize: pooled, {other.Source} {other.Standardize}: there is no common scale. Write the same for all; beside onBoard it holds for every device."
             : null;
 
     // The sums themselves have done their work: they stay out of the description.
-    private static DescribedFeature Scaled(DescribedFeature feature, IReadOnlyList<DescribedFeature> reported) => Sum([.. reported.Select(column => column.Moments)], feature.Width) is { } sums
-        ? feature with { Mean = [.. sums.Select(sum => sum.Mean)], Deviation = [.. sums.Select(sum => sum.Deviation)], Moments = null }
-        : feature with { Moments = null };
+    private static DescribedFeature Scaled(DescribedFeature feature, IReadOnlyList<DescribedFeature> reported) =>
+        Sum([.. reported.Select(column => column.Moments)], feature.Width) is { } sums
+            ? feature with
+            {
+                Mean = [.. sums.Select(sum => sum.Mean)],
+                Deviation = [.. sums.Select(sum => sum.Deviation)],
+                Moments = null,
+            }
+            : feature with
+            {
+                Moments = null,
+            };
 
     // A file may have columns that differ in letter case only.
-    private static DescribedFeature Nearest(IEnumerable<DescribedFeature> found, string name) => found.FirstOrDefault(column => column.Input == name) ?? found.First();
+    private static DescribedFeature Nearest(IEnumerable<DescribedFeature> found, string name) =>
+        found.FirstOrDefault(column => column.Input == name) ?? found.First();
 
     private static ExactMoments[]? Sum(IReadOnlyList<IReadOnlyList<ExactMoments>?> all, int width)
     {

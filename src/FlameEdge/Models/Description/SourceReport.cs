@@ -19,5 +19,9 @@ internal sealed record SourceReport(string From, DataReport Report)
 
     /// <summary>The same with a change to both reports.</summary>
     public SourceReport With(Func<DataReport, DataReport> change) =>
-        this with { Report = change(Report), Current = Current is null ? null : change(Current) };
+        this with
+        {
+            Report = change(Report),
+            Current = Current is null ? null : change(Current),
+        };
 }

@@ -5,9 +5,7 @@ internal sealed class Spellings
 {
     private readonly Dictionary<string, string> _chosen = new(StringComparer.Ordinal);
 
-    private Spellings()
-    {
-    }
+    private Spellings() { }
 
     /// <summary>Names to look at, a line each.</summary>
     public List<string> Warnings { get; } = [];
@@ -16,10 +14,16 @@ internal sealed class Spellings
     /// <param name="what">What the names are of, for messages: <c>class</c>, <c>column</c>.</param>
     /// <param name="files">Each file's names, with the rows behind them.</param>
     /// <param name="fixedNames">Spellings that the job itself has; they win.</param>
-    public static Spellings Of(string what, IReadOnlyList<(string File, IReadOnlyList<ReportedClass> Names)> files, IReadOnlyCollection<string> fixedNames)
+    public static Spellings Of(
+        string what,
+        IReadOnlyList<(string File, IReadOnlyList<ReportedClass> Names)> files,
+        IReadOnlyCollection<string> fixedNames
+    )
     {
         var found = new Spellings();
-        var uses = files.SelectMany(file => file.Names.Select(name => (file.File, name.Name, name.Rows))).GroupBy(use => use.Name, StringComparer.OrdinalIgnoreCase);
+        var uses = files
+            .SelectMany(file => file.Names.Select(name => (file.File, name.Name, name.Rows)))
+            .GroupBy(use => use.Name, StringComparer.OrdinalIgnoreCase);
         foreach (var alike in uses.OrderBy(group => group.Key, StringComparer.OrdinalIgnoreCase))
         {
             string[] spellings = [.. alike.Select(use => use.Name).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
@@ -29,16 +33,26 @@ internal sealed class Spellings
                 continue;
             }
 
-            if (stated.Count > 1 || alike.GroupBy(use => use.File, StringComparer.Ordinal).FirstOrDefault(file => file.DistinctBy(use => use.Name).Count() > 1) is { } both && Keep(found, what, both.Key, spellings))
+            if (
+                stated.Count > 1
+                || alike
+                    .GroupBy(use => use.File, StringComparer.Ordinal)
+                    .FirstOrDefault(file => file.DistinctBy(use => use.Name).Count() > 1)
+                    is { } both
+                    && Keep(found, what, both.Key, spellings)
+            )
             {
                 continue;
             }
 
-            var name = stated.Count > 0 ? stated[0] : spellings.MaxBy(spelling => alike.Where(use => use.Name == spelling).Sum(use => use.Rows))!; // There is at least one; of equals MaxBy takes the first.
+            var name =
+                stated.Count > 0 ? stated[0] : spellings.MaxBy(spelling => alike.Where(use => use.Name == spelling).Sum(use => use.Rows))!; // There is at least one; of equals MaxBy takes the first.
             found.Join(what, name, spellings, spelling => alike.First(use => use.Name == spelling).File);
         }
 
-        found.Warnings.AddRange(Lookalikes.Of(what, [.. files.SelectMany(file => file.Names.Select(name => (file.File, found[name.Name])))]));
+        found.Warnings.AddRange(
+            Lookalikes.Of(what, [.. files.SelectMany(file => file.Names.Select(name => (file.File, found[name.Name])))])
+        );
         return found;
     }
 
@@ -47,7 +61,9 @@ internal sealed class Spellings
 
     private static bool Keep(Spellings found, string what, string file, string[] spellings)
     {
-        found.Warnings.Add($"{file} has {string.Join(" and ", spellings.Select(spelling => $"'{spelling}'"))}: they count as {spellings.Length} names of a {what}. Write one spelling if they mean the same.");
+        found.Warnings.Add(
+            $"{file} has {string.Join(" and ", spellings.Select(spelling => $"'{spelling}'"))}: they count as {spellings.Length} names of a {what}. Write one spelling if they mean the same."
+        );
         return true;
     }
 

@@ -32,7 +32,10 @@ internal static class WindowMerge
         [.. columns.SelectMany(column => WindowNames.Of(column, features, [])).Select(Named)];
 
     private static DataReport WithFields(DataReport report) =>
-        report with { Columns = [.. WindowNames.FieldsOf(NamesOf(report)).Select(Named)] };
+        report with
+        {
+            Columns = [.. WindowNames.FieldsOf(NamesOf(report)).Select(Named)],
+        };
 
     private static IEnumerable<string> NamesOf(DataReport report) => report.Columns.Select(static column => column.Column);
 

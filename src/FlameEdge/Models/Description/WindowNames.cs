@@ -8,8 +8,8 @@ internal static class WindowNames
     private const string Hertz = " Hz";
 
     // What follows the field, and the feature that makes this value.
-    private static readonly Dictionary<string, string> s_features = WindowSpec.Known
-        .SelectMany(static feature => EndsOf(feature).Select(end => KeyValuePair.Create(end, feature)))
+    private static readonly Dictionary<string, string> s_features = WindowSpec
+        .Known.SelectMany(static feature => EndsOf(feature).Select(end => KeyValuePair.Create(end, feature)))
         .ToDictionary(StringComparer.Ordinal);
 
     /// <summary>The names of a field's values, in their order.</summary>
@@ -17,7 +17,9 @@ internal static class WindowNames
     /// <param name="features">Some of <see cref="WindowSpec.Known"/>.</param>
     /// <param name="bands">Limits in Hz; empty for none.</param>
     public static IEnumerable<string> Of(string field, IEnumerable<string> features, IReadOnlyList<double> bands) =>
-        features.SelectMany(EndsOf).Concat(bands.Zip(bands.Skip(1), static (from, to) => $"{from}-{to}{Hertz}"))
+        features
+            .SelectMany(EndsOf)
+            .Concat(bands.Zip(bands.Skip(1), static (from, to) => $"{from}-{to}{Hertz}"))
             .Select(end => $"{field} {end}");
 
     /// <summary>The field of a name and its feature, or its band such as <c>4-32</c>; null if no window has such a value.</summary>
@@ -44,7 +46,8 @@ internal static class WindowNames
     public static string[] FeaturesOf(IEnumerable<string> names) =>
         [.. names.Select(static name => Split(name)?.Feature).OfType<string>().Distinct(StringComparer.Ordinal)];
 
-    private static IEnumerable<string> EndsOf(string feature) => WindowSpec.Spectra.Contains(feature)
-        ? Enumerable.Range(1, WindowSpec.SpectrumBands).Select(band => $"{feature} {band}/{WindowSpec.SpectrumBands}")
-        : [feature];
+    private static IEnumerable<string> EndsOf(string feature) =>
+        WindowSpec.Spectra.Contains(feature)
+            ? Enumerable.Range(1, WindowSpec.SpectrumBands).Select(band => $"{feature} {band}/{WindowSpec.SpectrumBands}")
+            : [feature];
 }

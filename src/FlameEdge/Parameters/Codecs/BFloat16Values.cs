@@ -28,7 +28,9 @@ public sealed class BFloat16Values : ValueFormat
         var i = 0;
         for (; i <= source.Length - (2 * Vector<uint>.Count); i += 2 * Vector<uint>.Count)
         {
-            Vector.Narrow(Rounded(new Vector<uint>(source[i..])), Rounded(new Vector<uint>(source[(i + Vector<uint>.Count)..]))).CopyTo(target[i..]);
+            Vector
+                .Narrow(Rounded(new Vector<uint>(source[i..])), Rounded(new Vector<uint>(source[(i + Vector<uint>.Count)..])))
+                .CopyTo(target[i..]);
         }
 
         for (; i < source.Length; i++)

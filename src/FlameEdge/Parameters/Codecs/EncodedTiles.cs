@@ -19,7 +19,9 @@ internal sealed class EncodedTiles(ReadOnlySequence<byte> body, ValueFormat form
     public float AddTo(int start, Span<float> target, Span<float> buffer)
     {
         var bytes = body.Slice(format.BytesOf(start), format.BytesOf(target.Length));
-        return bytes.IsSingleSegment ? format.AddTo(bytes.FirstSpan, target, buffer) : ParameterMath.AddAndMeasure(Read(start, buffer[..target.Length]), target);
+        return bytes.IsSingleSegment
+            ? format.AddTo(bytes.FirstSpan, target, buffer)
+            : ParameterMath.AddAndMeasure(Read(start, buffer[..target.Length]), target);
     }
 
     public ReadOnlySpan<float> Read(int start, Span<float> buffer)

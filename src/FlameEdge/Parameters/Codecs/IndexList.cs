@@ -51,13 +51,16 @@ internal static class IndexList
                 digit = bytes[at++];
                 gap |= (long)(digit & 0x7F) << shift;
                 shift += 7;
-            }
-            while (digit > 0x7F);
+            } while (digit > 0x7F);
 
             next += gap;
             if (next >= limit || (digit == 0 && shift > 7))
             {
-                throw new PayloadException(next >= limit ? $"the index {next} lies beyond the model's {limit} values" : "a gap between indices is longer than it needs to be");
+                throw new PayloadException(
+                    next >= limit
+                        ? $"the index {next} lies beyond the model's {limit} values"
+                        : "a gap between indices is longer than it needs to be"
+                );
             }
 
             indices[i] = (int)next++;

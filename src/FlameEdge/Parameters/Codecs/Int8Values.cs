@@ -76,7 +76,9 @@ public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
     private static float ScaleOf(ReadOnlySpan<byte> bytes)
     {
         var scale = BinaryPrimitives.ReadSingleLittleEndian(bytes);
-        return scale >= 0 && float.IsFinite(scale * Largest) ? scale : throw new PayloadException($"a block's scale is {scale}: the values are not finite");
+        return scale >= 0 && float.IsFinite(scale * Largest)
+            ? scale
+            : throw new PayloadException($"a block's scale is {scale}: the values are not finite");
     }
 
     private static void Quantize(ReadOnlySpan<float> values, float scale, Span<sbyte> codes)
@@ -114,7 +116,7 @@ public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
         ref var source = ref MemoryMarshal.GetReference(codes);
         ref var target = ref MemoryMarshal.GetReference(sums);
         var lowest = Vector<sbyte>.Zero;
-var largest = most;
+        var largest = most;
         var lowestOfRest = 0;
         var scales = Vector.Create(scale);
         var i = 0;

@@ -73,7 +73,9 @@ public static class LargestValues
             fixed (uint* start = bits)
             {
                 var address = (nint)start;
-                Ranges.Run(bits.Length, (range, from, count) => ranges[range] = Above(new ReadOnlySpan<uint>((uint*)address + from, count), from, least));
+                Ranges.Run(bits.Length, (range, from, count) =>
+                    ranges[range] = Above(new ReadOnlySpan<uint>((uint*)address + from, count), from, least)
+                );
             }
         }
 
@@ -93,7 +95,7 @@ public static class LargestValues
 
         // Without their sign bits magnitudes order like signed numbers, which every instruction set compares.
         var mask = Vector256.Create(Magnitude);
-var below = Vector256.Create((int)least - 1);
+        var below = Vector256.Create((int)least - 1);
         var i = 0;
         for (; i <= bits.Length - 16; i += 16)
         {
@@ -154,7 +156,7 @@ var below = Vector256.Create((int)least - 1);
     {
         Span<int> histogram = stackalloc int[256];
         var prefix = 0u;
-var known = 0u;
+        var known = 0u;
         for (var shift = 24; shift >= 0; shift -= 8)
         {
             histogram.Clear();

@@ -55,7 +55,11 @@ public readonly record struct PayloadHeader(ushort Codec, ModelSignature Signatu
 
         var version = BinaryPrimitives.ReadUInt16LittleEndian(header[4..]);
         return version == Version
-            ? new(BinaryPrimitives.ReadUInt16LittleEndian(header[6..]), new(Convert.ToHexStringLower(header[8..40])), BinaryPrimitives.ReadUInt64LittleEndian(header[40..]))
+            ? new(
+                BinaryPrimitives.ReadUInt16LittleEndian(header[6..]),
+                new(Convert.ToHexStringLower(header[8..40])),
+                BinaryPrimitives.ReadUInt64LittleEndian(header[40..])
+            )
             : throw new PayloadException($"parameter payload of format {version}; this reader knows format {Version}");
     }
 }

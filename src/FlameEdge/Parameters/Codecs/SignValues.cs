@@ -27,7 +27,8 @@ public sealed class SignValues(int block = SignValues.UsualBlock) : ValueFormat
     public override int Block => block;
 
     /// <inheritdoc/>
-    public override long BytesOf(int count) => (count / block * (ScaleBytes + BitBytes(block))) + (count % block == 0 ? 0 : ScaleBytes + BitBytes(count % block));
+    public override long BytesOf(int count) =>
+        (count / block * (ScaleBytes + BitBytes(block))) + (count % block == 0 ? 0 : ScaleBytes + BitBytes(count % block));
 
     /// <inheritdoc/>
     public override void Write(ReadOnlySpan<float> values, Span<byte> bytes)
@@ -68,7 +69,10 @@ public sealed class SignValues(int block = SignValues.UsualBlock) : ValueFormat
         var i = 0;
         for (; i <= values.Length - 8; i += 8)
         {
-            bits[i / 8] = (byte)Vector256.GreaterThanOrEqual(Vector256.LoadUnsafe(ref source, (nuint)i), Vector256<float>.Zero).ExtractMostSignificantBits();
+            bits[i / 8] = (byte)
+                Vector256
+                    .GreaterThanOrEqual(Vector256.LoadUnsafe(ref source, (nuint)i), Vector256<float>.Zero)
+                    .ExtractMostSignificantBits();
         }
 
         if (i < values.Length)
@@ -88,7 +92,7 @@ public sealed class SignValues(int block = SignValues.UsualBlock) : ValueFormat
         ref var target = ref MemoryMarshal.GetReference(values);
         var masks = Vector256.Create(1, 2, 4, 8, 16, 32, 64, 128);
         var up = Vector256.Create(scale);
-var down = Vector256.Create(-scale);
+        var down = Vector256.Create(-scale);
         var i = 0;
         for (; i <= values.Length - 8; i += 8)
         {

@@ -25,7 +25,11 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
     public static UpdateCodec Plain { get; } = new(new Float32Values());
 
     /// <summary>The name a job gives it.</summary>
-    public string Name { get; } = string.Join(" + ", new[] { isDelta ? "delta" : null, topShare is { } share ? $"top-k {share:0.####%}" : null, format.Name }.OfType<string>());
+    public string Name { get; } =
+        string.Join(
+            " + ",
+            new[] { isDelta ? "delta" : null, topShare is { } share ? $"top-k {share:0.####%}" : null, format.Name }.OfType<string>()
+        );
 
     /// <summary>True where a value that is not sent now must be kept for later, so that nothing is lost for good.</summary>
     public bool KeepsError => topShare is not null || format is SignValues;
@@ -43,7 +47,8 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
     private int Prefix => PayloadHeader.Bytes + (format.Block > 1 ? Word : 0) + (topShare is null ? 0 : 2 * Word);
 
     /// <summary>Values of a model of <paramref name="length"/> that travel: the share rounded up, at least one.</summary>
-    public int KeptOf(int length) => topShare is { } share ? Math.Clamp((int)Math.Ceiling((decimal)share * length), Math.Min(1, length), length) : length;
+    public int KeptOf(int length) =>
+        topShare is { } share ? Math.Clamp((int)Math.Ceiling((decimal)share * length), Math.Min(1, length), length) : length;
 
     /// <summary>Bytes of a payload; for top-k the most it can have.</summary>
     public long LargestBytesOf(int length) => Prefix + format.BytesOf(KeptOf(length)) + (topShare is null ? 0 : 5L * KeptOf(length));
@@ -266,8 +271,16 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
                 fixed (byte* target = bytes)
                 {
                     var from = (nint)source;
-var to = (nint)target;
-                    Ranges.Run(values.Length, (_, start, count) => format.Write(new((float*)from + start, count), new((byte*)to + format.BytesOf(start), (int)format.BytesOf(count))), Ranges.Length / format.Block * format.Block);
+                    var to = (nint)target;
+                    Ranges.Run(
+                        values.Length,
+                        (_, start, count) =>
+                            format.Write(
+                                new((float*)from + start, count),
+                                new((byte*)to + format.BytesOf(start), (int)format.BytesOf(count))
+                            ),
+                        Ranges.Length / format.Block * format.Block
+                    );
                 }
             }
         }
@@ -281,12 +294,16 @@ var to = (nint)target;
         var header = PayloadHeader.Read(input);
         if (header.Codec != Number)
         {
-            throw new PayloadException($"the payload is in codec 0x{header.Codec:x}, this channel's is {Name} (0x{Number:x}): start every worker from the same job");
+            throw new PayloadException(
+                $"the payload is in codec 0x{header.Codec:x}, this channel's is {Name} (0x{Number:x}): start every worker from the same job"
+            );
         }
 
         if (header.Signature != layout.Signature)
         {
-            throw new ModelMismatchException($"the payload belongs to model {header.Signature.Hex[..12]}, this worker has {layout.Signature.Hex[..12]}: start every worker from the same job");
+            throw new ModelMismatchException(
+                $"the payload belongs to model {header.Signature.Hex[..12]}, this worker has {layout.Signature.Hex[..12]}: start every worker from the same job"
+            );
         }
 
         if (header.Count != (ulong)layout.Length)
@@ -309,12 +326,14 @@ var to = (nint)target;
         var count = indices?.Length ?? layout.Length;
         return rest.Length == format.BytesOf(count)
             ? (indices, new EncodedTiles(rest, format, count))
-            : throw new PayloadException($"{count} values in {format.Name} have {format.BytesOf(count)} bytes, the payload has {rest.Length} for them");
+            : throw new PayloadException(
+                $"{count} values in {format.Name} have {format.BytesOf(count)} bytes, the payload has {rest.Length} for them"
+            );
 
         int[] ReadIndices()
         {
             var kept = ReadWord();
-var size = ReadWord();
+            var size = ReadWord();
             if (kept != KeptOf(layout.Length))
             {
                 throw new PayloadException($"the payload carries {kept} values, {Name} of {layout.Length} are {KeptOf(layout.Length)}");
@@ -322,7 +341,9 @@ var size = ReadWord();
 
             if (size > rest.Length || rest.Length - size != format.BytesOf((int)kept))
             {
-                throw new PayloadException($"the payload's {rest.Length} bytes of indices and values are not {size} and {format.BytesOf((int)kept)}");
+                throw new PayloadException(
+                    $"the payload's {rest.Length} bytes of indices and values are not {size} and {format.BytesOf((int)kept)}"
+                );
             }
 
             var found = new int[kept];
@@ -353,17 +374,21 @@ var size = ReadWord();
             fixed (float* target = values)
             {
                 var to = (nint)target;
-                Ranges.Run(tiles.Length, (_, start, count) =>
-                {
-                    try
+                Ranges.Run(
+                    tiles.Length,
+                    (_, start, count) =>
                     {
-                        DecodeRange(tiles, start, new((float*)to + start, count), isAdded);
-                    }
-                    catch (PayloadException error)
-                    {
-                        fault = error;
-                    }
-                }, Ranges.Length / tiles.TileLength * tiles.TileLength);
+                        try
+                        {
+                            DecodeRange(tiles, start, new((float*)to + start, count), isAdded);
+                        }
+                        catch (PayloadException error)
+                        {
+                            fault = error;
+                        }
+                    },
+                    Ranges.Length / tiles.TileLength * tiles.TileLength
+                );
             }
         }
 

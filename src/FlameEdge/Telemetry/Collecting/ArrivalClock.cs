@@ -28,8 +28,8 @@ internal sealed class ArrivalClock(TimeProvider time)
     public (double Seconds, bool IsSure) Restore(BinaryReader reader)
     {
         var then = reader.ReadDouble();
-var byDate = Date - reader.ReadDouble();
-var byUptime = Uptime - reader.ReadDouble();
+        var byDate = Date - reader.ReadDouble();
+        var byUptime = Uptime - reader.ReadDouble();
         var away = Math.Max(0, byDate);
         _before += then + away - Now;
         return (away, Math.Abs(away - byUptime) <= SameSeconds);

@@ -110,8 +110,10 @@ internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> creat
     {
         for (var left = Math.Min(MostChecked, _devices.Count); left > 0; left--)
         {
-            if (_devices.TryGetValue(NextUnchecked(), out var device)
-                && (Observer is null ? now - device.HeardAt > GoneAfter : !Observer.Knows(device.Name)))
+            if (
+                _devices.TryGetValue(NextUnchecked(), out var device)
+                && (Observer is null ? now - device.HeardAt > GoneAfter : !Observer.Knows(device.Name))
+            )
             {
                 Remove(device);
                 return true;

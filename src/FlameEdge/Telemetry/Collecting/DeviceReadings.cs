@@ -10,7 +10,12 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <param name="drops">Counts what is not used.</param>
 /// <param name="recent">Counts readings that are lost after they were taken in.</param>
 internal sealed class DeviceReadings(
-    TelemetrySettings settings, IReadOnlyList<string> fields, WindowRows rows, TelemetryDrops drops, RecentLosses recent)
+    TelemetrySettings settings,
+    IReadOnlyList<string> fields,
+    WindowRows rows,
+    TelemetryDrops drops,
+    RecentLosses recent
+)
 {
     // Late readings belong to one backlog while they are at most so many steps apart, and arrive within so many seconds.
     private const int BacklogSteps = 4;
@@ -23,14 +28,18 @@ internal sealed class DeviceReadings(
     public long Gaps { get; private set; }
 
     /// <summary>A device that has sent nothing yet.</summary>
-    public TelemetryDevice Create(string name) => new(name)
-    {
-        Order = settings.HasTimes ? new(settings.RateHz, DropWrongTime) : null,
-        Latest = new(_isOwn),
-        Counters = [.. fields.Select(field => settings.Counters.Contains(field) ? new CounterRate() : null)],
-        Rising = [.. fields.Select(name => settings.Fields.Contains(name) && !settings.Counters.Contains(name) ? new RisingField() : null)],
-        Windows = NewWindows(),
-    };
+    public TelemetryDevice Create(string name) =>
+        new(name)
+        {
+            Order = settings.HasTimes ? new(settings.RateHz, DropWrongTime) : null,
+            Latest = new(_isOwn),
+            Counters = [.. fields.Select(field => settings.Counters.Contains(field) ? new CounterRate() : null)],
+            Rising =
+            [
+                .. fields.Select(name => settings.Fields.Contains(name) && !settings.Counters.Contains(name) ? new RisingField() : null),
+            ],
+            Windows = NewWindows(),
+        };
 
     /// <summary>Takes the value on a field's own topic. Without a filter, such values make the samples.</summary>
     public void TakeValue(TelemetryDevice device, int field, double value, ArrivedMessage message)
@@ -150,9 +159,11 @@ internal sealed class DeviceReadings(
     {
         if (rows.Observer is not null && device.Rising[field]?.HasRisenForADay(value, seconds) == true)
         {
-            drops.Warn($"rising {fields[field]}",
+            drops.Warn(
+                $"rising {fields[field]}",
                 $"field '{fields[field]}' has only risen for a day, so the monitor cannot learn what is usual for it. "
-                + "If it is a counter, name it in 'counters'");
+                    + "If it is a counter, name it in 'counters'"
+            );
         }
     }
 
@@ -180,9 +191,13 @@ internal sealed class DeviceReadings(
         }
     }
 
-    private void DropWrongTime(TimedReading reading) => Drop(DropReason.WrongTime, 1,
-        $"the time of a reading on {ReceivedText.Quote(reading.Topic)} does not fit the times before and after it; "
-        + "check the sensor's clock");
+    private void DropWrongTime(TimedReading reading) =>
+        Drop(
+            DropReason.WrongTime,
+            1,
+            $"the time of a reading on {ReceivedText.Quote(reading.Topic)} does not fit the times before and after it; "
+                + "check the sensor's clock"
+        );
 
     private void Drop(DropReason reason, int count, string why)
     {

@@ -19,7 +19,10 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
     public string? Overflow => places.HasRefused ? _full : null;
 
     /// <summary>The share of recent readings that were lost, from 0 to 100, rounded up.</summary>
-    public int DroppedPercent => HasOnlyStrangers ? 100 : Recent.Count == 0 ? 0 : (int)Math.Ceiling(100.0 * Recent.Lost / Recent.Count);
+    public int DroppedPercent =>
+        HasOnlyStrangers ? 100
+        : Recent.Count == 0 ? 0
+        : (int)Math.Ceiling(100.0 * Recent.Lost / Recent.Count);
 
     // Beside working devices they are of another kind. Without any, the settings are wrong.
     private bool HasOnlyStrangers => _strangers > 0 && !places.HasAny;
@@ -40,7 +43,8 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
             _dropping = null;
         }
 
-        var why = places.HasRefused ? _full
+        var why =
+            places.HasRefused ? _full
             : _strangers >= RecentLosses.Enough && HasOnlyStrangers ? "all messages are dropped, since none has any of the fields"
             : _dropping;
         if (why == Impairment)

@@ -13,12 +13,15 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
     private readonly PacedDocument _births = new(state, $"{settings.Name}.births", time);
 
     // Open windows mean the same with any number of places.
-    private readonly ulong _settings =
-        XxHash3.HashToUInt64(JsonSerializer.SerializeToUtf8Bytes(settings.WithMaxDevices(null), TelemetryJson.Default.TelemetrySettings));
+    private readonly ulong _settings = XxHash3.HashToUInt64(
+        JsonSerializer.SerializeToUtf8Bytes(settings.WithMaxDevices(null), TelemetryJson.Default.TelemetrySettings)
+    );
 
     // After a longer time, last values and the samples of an open window no longer describe the device.
     private readonly double _longestAway = Math.Max(
-        DevicePlaces.GoneAfter, Math.Max(2 * settings.Window.Seconds ?? 0, NumberTerms.TimeOf(settings.Hold)?.TotalSeconds ?? 0));
+        DevicePlaces.GoneAfter,
+        Math.Max(2 * settings.Window.Seconds ?? 0, NumberTerms.TimeOf(settings.Hold)?.TotalSeconds ?? 0)
+    );
 
     private long _savedChanges;
     private ulong _savedBirths;
@@ -39,8 +42,10 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
             await _readings.DeleteAsync(cancellationToken);
         }
 
-        if (intake.Reader.Senders is { } senders
-            && !await _births.TryLoadAsync(reader => senders.Restore(reader, intake.Drops.Report), cancellationToken))
+        if (
+            intake.Reader.Senders is { } senders
+            && !await _births.TryLoadAsync(reader => senders.Restore(reader, intake.Drops.Report), cancellationToken)
+        )
         {
             intake.Drops.Report("its stored Sparkplug aliases cannot be read; send each node the command 'Node Control/Rebirth'");
         }
@@ -90,8 +95,8 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
     private void Restore(BinaryReader reader, long storedRows)
     {
         var isSame = reader.ReadUInt64() == _settings;
-var unused = reader.ReadInt64();
-var rows = reader.ReadInt64();
+        var unused = reader.ReadInt64();
+        var rows = reader.ReadInt64();
         if (!isSame)
         {
             Drop(unused, "its settings have changed");

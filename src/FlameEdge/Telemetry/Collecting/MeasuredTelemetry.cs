@@ -14,12 +14,24 @@ internal static class MeasuredTelemetry
     {
         var terms = NumberTerms.Of(settings)!; // The labels are measured values.
         var labels = terms.Labels;
-        return new(settings.Name, [LearnedColumns.Of(settings).All.Count], labels.Count, rows.SelectMany(static row => row.Features).ToArray(), new int[rows.Count])
+        return new(
+            settings.Name,
+            [LearnedColumns.Of(settings).All.Count],
+            labels.Count,
+            rows.SelectMany(static row => row.Features).ToArray(),
+            new int[rows.Count]
+        )
         {
             Measured = new(rows.SelectMany(static row => row.Values!).ToArray(), []) // Rows of such datasets have them.
             {
-                Labels = [.. labels.Select(static label => new NumberLabel(label.Column, label.Unit, label.Mean ?? 0, label.Deviation ?? 1))],
-                Last = terms.Ahead is null && terms.Lags.Count == 0 ? default : rows.SelectMany(row => row.Last ?? [.. Enumerable.Repeat(double.NaN, labels.Count)]).ToArray(),
+                Labels =
+                [
+                    .. labels.Select(static label => new NumberLabel(label.Column, label.Unit, label.Mean ?? 0, label.Deviation ?? 1)),
+                ],
+                Last =
+                    terms.Ahead is null && terms.Lags.Count == 0
+                        ? default
+                        : rows.SelectMany(row => row.Last ?? [.. Enumerable.Repeat(double.NaN, labels.Count)]).ToArray(),
                 LabelledBefore = terms.Ahead is null ? default : LabelledBefore(rows),
             },
         };
@@ -29,14 +41,22 @@ internal static class MeasuredTelemetry
     /// <param name="settings">The dataset.</param>
     /// <param name="measured">The values of its rows.</param>
     /// <param name="rows">Which of them.</param>
-    public static DescribedLabel[] LabelsOf(TelemetrySettings settings, MeasuredLabels measured, int[] rows) => [.. NumberTerms.Of(settings)!.Labels.Select((label, at) => new DescribedLabel // As above.
-    {
-        Column = label.Column,
-        Unit = label.Unit,
-        Mean = label.Mean,
-        Deviation = label.Deviation,
-        Moments = label.Mean is null ? MomentsOf(measured, rows, at) : null,
-    })];
+    public static DescribedLabel[] LabelsOf(TelemetrySettings settings, MeasuredLabels measured, int[] rows) =>
+        [
+            .. NumberTerms
+                .Of(settings)!
+                .Labels.Select(
+                    (label, at) =>
+                        new DescribedLabel // As above.
+                        {
+                            Column = label.Column,
+                            Unit = label.Unit,
+                            Mean = label.Mean,
+                            Deviation = label.Deviation,
+                            Moments = label.Mean is null ? MomentsOf(measured, rows, at) : null,
+                        }
+                ),
+        ];
 
     private static ExactMoments MomentsOf(MeasuredLabels measured, int[] rows, int label)
     {
@@ -54,7 +74,7 @@ internal static class MeasuredTelemetry
     {
         var before = new int[rows.Count];
         var first = long.MaxValue;
-var place = rows.Count;
+        var place = rows.Count;
         for (var row = rows.Count - 1; row >= 0; row--)
         {
             first = Math.Min(first, rows[row].Number - rows[row].Waited);

@@ -29,5 +29,7 @@ internal sealed class MessageSigns(TelemetrySettings settings)
 
     /// <summary>The sign of one field that was in a message.</summary>
     public FieldSigns Of(int field, bool hasValue) =>
-        field >= _isShared.Length ? default : hasValue ? new(1UL << field, 0) : new(0, 1UL << field);
+        field >= _isShared.Length ? default
+        : hasValue ? new(1UL << field, 0)
+        : new(0, 1UL << field);
 }

@@ -22,18 +22,22 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     private const int MostBytes = 4 << 20;
 
     /// <summary>Rows to learn from.</summary>
-    public Task<IReadOnlyList<LabelledRow>> LearnedAsync(CancellationToken cancellationToken) => ReadAsync(isHeldAside: false, cancellationToken);
+    public Task<IReadOnlyList<LabelledRow>> LearnedAsync(CancellationToken cancellationToken) =>
+        ReadAsync(isHeldAside: false, cancellationToken);
 
     /// <summary>Rows that nothing learns from: they judge models.</summary>
-    public Task<IReadOnlyList<LabelledRow>> HeldAsideAsync(CancellationToken cancellationToken) => ReadAsync(isHeldAside: true, cancellationToken);
+    public Task<IReadOnlyList<LabelledRow>> HeldAsideAsync(CancellationToken cancellationToken) =>
+        ReadAsync(isHeldAside: true, cancellationToken);
 
     /// <summary>All answers, those of a class in their order.</summary>
     /// <remarks>Those held aside are among them: a live site is judged on what it named before the label came.</remarks>
     public async Task<IReadOnlyList<AnsweredWindows>> AllAsync(CancellationToken cancellationToken)
     {
         var stored = await LoadAsync(cancellationToken);
-        return [.. stored.Answers.Select(answer =>
-            new AnsweredWindows(answer.Device, answer.Class, answer.Number, RowsOf(answer, stored)))];
+        return
+        [
+            .. stored.Answers.Select(answer => new AnsweredWindows(answer.Device, answer.Class, answer.Number, RowsOf(answer, stored))),
+        ];
     }
 
     /// <summary>The answers about one device.</summary>
@@ -49,23 +53,41 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     {
         var stored = await LoadAsync(cancellationToken);
         var from = answer.From.ToUnixTimeMilliseconds();
-var to = answer.To.ToUnixTimeMilliseconds();
-        var replaced = stored.Answers.Where(earlier => earlier.Device == answer.Level && Array.Exists(earlier.Times, IsMeant))
-            .Where(earlier => !answer.KeepsOtherClasses || earlier.Class == answer.Class).ToList();
+        var to = answer.To.ToUnixTimeMilliseconds();
+        var replaced = stored
+            .Answers.Where(earlier => earlier.Device == answer.Level && Array.Exists(earlier.Times, IsMeant))
+            .Where(earlier => !answer.KeepsOtherClasses || earlier.Class == answer.Class)
+            .ToList();
         if (answer.Class is null && replaced.Count == 0)
         {
             return 0;
         }
 
-        var answers = stored.Answers.Select(earlier => replaced.Contains(earlier) ? earlier.Only([.. earlier.Times.Index().Where(row => !IsMeant(row.Item)).Select(static row => row.Index)]) : earlier)
-            .Where(static earlier => earlier.Times.Length > 0).ToList();
+        var answers = stored
+            .Answers.Select(earlier =>
+                replaced.Contains(earlier)
+                    ? earlier.Only([.. earlier.Times.Index().Where(row => !IsMeant(row.Item)).Select(static row => row.Index)])
+                    : earlier
+            )
+            .Where(static earlier => earlier.Times.Length > 0)
+            .ToList();
         if (answer.Class is { } name)
         {
             var number = stored.LastNumber(name) + 1;
 
             // What was learned must not judge, so it stays on its side.
             var isHeldAside = replaced.Count > 0 ? replaced.TrueForAll(static earlier => earlier.IsHeldAside) : number % HeldAside == 0;
-            answers.Add(new(answer.Level, name, number, isHeldAside, form.Key(), [.. rows.Select(static row => row.Time.ToUnixTimeMilliseconds())], [.. rows.SelectMany(static row => MemoryMarshal.AsBytes(row.Values.AsSpan()).ToArray())]));
+            answers.Add(
+                new(
+                    answer.Level,
+                    name,
+                    number,
+                    isHeldAside,
+                    form.Key(),
+                    [.. rows.Select(static row => row.Time.ToUnixTimeMilliseconds())],
+                    [.. rows.SelectMany(static row => MemoryMarshal.AsBytes(row.Values.AsSpan()).ToArray())]
+                )
+            );
         }
 
         var saved = await SaveAsync(stored, answers, cancellationToken);
@@ -76,11 +98,18 @@ var to = answer.To.ToUnixTimeMilliseconds();
 
     /// <summary>The windows of a device without those in the time of an answer with another class.</summary>
     public async Task<IReadOnlyList<HistoryRow>> FreeForAsync(
-        string name, string level, IEnumerable<HistoryRow> rows, CancellationToken cancellationToken)
+        string name,
+        string level,
+        IEnumerable<HistoryRow> rows,
+        CancellationToken cancellationToken
+    )
     {
-        var taken = (await LoadAsync(cancellationToken)).Answers
-            .Where(answer => answer.Device == level && answer.Times.Length > 0 && ComposedText.Of(answer.Class) != ComposedText.Of(name))
-            .Select(static answer => (From: answer.Times.Min(), To: answer.Times.Max())).ToList();
+        var taken = (await LoadAsync(cancellationToken))
+            .Answers.Where(answer =>
+                answer.Device == level && answer.Times.Length > 0 && ComposedText.Of(answer.Class) != ComposedText.Of(name)
+            )
+            .Select(static answer => (From: answer.Times.Min(), To: answer.Times.Max()))
+            .ToList();
         return [.. rows.Where(row => row.Time.ToUnixTimeMilliseconds() is var at && !taken.Exists(one => at >= one.From && at <= one.To))];
     }
 
@@ -88,9 +117,17 @@ var to = answer.To.ToUnixTimeMilliseconds();
     {
         var classes = answers.Select(static answer => answer.Class).Distinct().Count();
         var most = Math.Clamp(MostBytes / Math.Max(1, classes * form.Values.Length * sizeof(float)), 1, MostOfClass);
-        answers = [.. answers.GroupBy(static answer => ComposedText.Of(answer.Class), StringComparer.Ordinal)
-            .SelectMany(one => Fit([.. one], most))];
-        var forms = stored.Forms.Append(new(form.Key(), form)).DistinctBy(static entry => entry.Key).Where(entry => answers.Exists(answer => answer.Form == entry.Key)).ToDictionary(StringComparer.Ordinal);
+        answers =
+        [
+            .. answers
+                .GroupBy(static answer => ComposedText.Of(answer.Class), StringComparer.Ordinal)
+                .SelectMany(one => Fit([.. one], most)),
+        ];
+        var forms = stored
+            .Forms.Append(new(form.Key(), form))
+            .DistinctBy(static entry => entry.Key)
+            .Where(entry => answers.Exists(answer => answer.Form == entry.Key))
+            .ToDictionary(StringComparer.Ordinal);
         var json = JsonSerializer.SerializeToUtf8Bytes(stored.With(forms, answers), StoredAnswerJson.Default.StoredAnswers);
         await state.CommitAsync([new(Collection, dataset, json, IsManifest: true)], cancellationToken);
         return answers;
@@ -121,15 +158,31 @@ var to = answer.To.ToUnixTimeMilliseconds();
     }
 
     private IReadOnlyList<float[]> RowsOf(StoredAnswer answer, StoredAnswers stored) =>
-        [.. Enumerable.Range(0, answer.Times.Length).Select(row => form.Read(answer.Row(row), stored.Forms[answer.Form])).OfType<float[]>()];
+        [
+            .. Enumerable
+                .Range(0, answer.Times.Length)
+                .Select(row => form.Read(answer.Row(row), stored.Forms[answer.Form]))
+                .OfType<float[]>(),
+        ];
 
     // What is damaged is left out: it must not stop a monitor.
     private async Task<StoredAnswers> LoadAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return await state.ReadAsync(Collection, dataset, cancellationToken) is { } json && JsonSerializer.Deserialize(json, StoredAnswerJson.Default.StoredAnswers) is { } stored
-                ? stored with { Answers = [.. stored.Answers.Where(answer => stored.Forms.TryGetValue(answer.Form, out var known) && answer.Rows.Length == answer.Times.Length * known.Values.Length * sizeof(float))] }
+            return
+                await state.ReadAsync(Collection, dataset, cancellationToken) is { } json
+                && JsonSerializer.Deserialize(json, StoredAnswerJson.Default.StoredAnswers) is { } stored
+                ? stored with
+                {
+                    Answers =
+                    [
+                        .. stored.Answers.Where(answer =>
+                            stored.Forms.TryGetValue(answer.Form, out var known)
+                            && answer.Rows.Length == answer.Times.Length * known.Values.Length * sizeof(float)
+                        ),
+                    ],
+                }
                 : new([], []);
         }
         catch (JsonException)

@@ -32,7 +32,10 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
 
     /// <summary>How many rows of each class people have added. The disk is read after new answers only.</summary>
     public async Task<IReadOnlyList<int>> CountAsync(
-        IReadOnlyList<string> classes, IWindowObserver? observer, CancellationToken cancellationToken)
+        IReadOnlyList<string> classes,
+        IWindowObserver? observer,
+        CancellationToken cancellationToken
+    )
     {
         var answeredAt = observer?.AnsweredAt ?? 0;
         if (_countedAt == answeredAt && _counts.Count == classes.Count)
@@ -56,7 +59,11 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
 
     /// <summary>Hands a learner all answers. The disk is read after new answers only.</summary>
     public async Task TellAsync(
-        IWindowLearner learner, IReadOnlyList<string> classes, IWindowObserver? observer, CancellationToken cancellationToken)
+        IWindowLearner learner,
+        IReadOnlyList<string> classes,
+        IWindowObserver? observer,
+        CancellationToken cancellationToken
+    )
     {
         var answeredAt = observer?.AnsweredAt ?? 0;
         if (_told == (learner, answeredAt))

@@ -30,13 +30,13 @@ internal sealed class RecentLosses
         {
             _before = (_used, _lost);
             _used = 0;
-_lost = 0;
+            _lost = 0;
         }
 
         if (_used + _lost == 0)
-{
-_since = now;
-}
+        {
+            _since = now;
+        }
     }
 
     /// <summary>Counts readings that were taken in.</summary>
@@ -47,9 +47,9 @@ _since = now;
     {
         _lost += count;
         if (count > 0)
-{
-Reason = reason;
-}
+        {
+            Reason = reason;
+        }
     }
 
     /// <summary>Counts readings as lost that were counted as used before.</summary>

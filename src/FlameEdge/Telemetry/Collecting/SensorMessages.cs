@@ -11,8 +11,13 @@ namespace FlameEdge.Telemetry.Collecting;
 /// <param name="drops">Counts what is not used.</param>
 /// <param name="health">Counts the recent readings.</param>
 internal sealed class SensorMessages(
-    TelemetrySettings settings, DevicePlaces places, DeviceReadings readings,
-    OfflineDevices offline, TelemetryDrops drops, IntakeHealth health)
+    TelemetrySettings settings,
+    DevicePlaces places,
+    DeviceReadings readings,
+    OfflineDevices offline,
+    TelemetryDrops drops,
+    IntakeHealth health
+)
 {
     // Many devices send other things between their readings. Only a longer run of such messages is a fault.
     private const int MostWithoutFields = 10;
@@ -64,9 +69,8 @@ internal sealed class SensorMessages(
         if (!places.Knows(name))
         {
             // If messages name their devices, an unreadable one has only its topic.
-            var hasFields = damage == MessageDamage.Unreadable
-                ? places.Under(name).Any()
-                : damage == MessageDamage.Time || signs != default;
+            var hasFields =
+                damage == MessageDamage.Unreadable ? places.Under(name).Any() : damage == MessageDamage.Time || signs != default;
             health.Recent.Lose(reason, hasFields ? 1 : 0);
             return hasFields;
         }
@@ -190,6 +194,10 @@ internal sealed class SensorMessages(
         return true;
     }
 
-    private void DropDevice(string name) => drops.Add(DropReason.TooManyDevices, string.Empty,
-        $"more than {places.Most} devices send, and {ReceivedText.Quote(name)} has no place; raise 'maxDevices'");
+    private void DropDevice(string name) =>
+        drops.Add(
+            DropReason.TooManyDevices,
+            string.Empty,
+            $"more than {places.Most} devices send, and {ReceivedText.Quote(name)} has no place; raise 'maxDevices'"
+        );
 }

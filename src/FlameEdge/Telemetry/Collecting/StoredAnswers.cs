@@ -14,9 +14,13 @@ internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnl
 
     /// <summary>The highest number of a class so far. A live site would skip an answer whose number it has learned before.</summary>
     public int LastNumber(string name) =>
-        Answers.Select(static answer => KeyValuePair.Create(answer.Class, answer.Number)).Concat(Numbers ?? [])
+        Answers
+            .Select(static answer => KeyValuePair.Create(answer.Class, answer.Number))
+            .Concat(Numbers ?? [])
             .Where(known => ComposedText.Of(known.Key) == ComposedText.Of(name))
-            .Select(static known => known.Value).DefaultIfEmpty().Max();
+            .Select(static known => known.Value)
+            .DefaultIfEmpty()
+            .Max();
 
     /// <summary>Other answers in the place of these.</summary>
     public StoredAnswers With(Dictionary<string, RowForm> forms, IReadOnlyList<StoredAnswer> answers)
@@ -43,17 +47,25 @@ internal sealed record StoredAnswer(string Device, string Class, int Number, boo
     public ReadOnlySpan<float> Row(int index) => MemoryMarshal.Cast<byte, float>(Rows.AsSpan(index * RowBytes, RowBytes));
 
     /// <summary>The answer with some of its rows.</summary>
-    public StoredAnswer Only(IReadOnlyList<int> rows) => rows.Count == Times.Length ? this : this with
-    {
-        Times = [.. rows.Select(row => Times[row])],
-        Rows = [.. rows.SelectMany(row => Rows.AsSpan(row * RowBytes, RowBytes).ToArray())],
-    };
+    public StoredAnswer Only(IReadOnlyList<int> rows) =>
+        rows.Count == Times.Length
+            ? this
+            : this with
+            {
+                Times = [.. rows.Select(row => Times[row])],
+                Rows = [.. rows.SelectMany(row => Rows.AsSpan(row * RowBytes, RowBytes).ToArray())],
+            };
 
     /// <summary>The same, with at most so many rows, spread over its time.</summary>
-    public StoredAnswer Thinned(int most) => Times.Length <= most ? this : Only([.. Enumerable.Range(0, most).Select(index => (int)((long)index * Times.Length / most))]);
+    public StoredAnswer Thinned(int most) =>
+        Times.Length <= most ? this : Only([.. Enumerable.Range(0, most).Select(index => (int)((long)index * Times.Length / most))]);
 }
 
 /// <summary>JSON of stored answers, generated ahead of time.</summary>
-[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, RespectNullableAnnotations = true)]
+[JsonSourceGenerationOptions(
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    RespectNullableAnnotations = true
+)]
 [JsonSerializable(typeof(StoredAnswers))]
 internal sealed partial class StoredAnswerJson : JsonSerializerContext;

@@ -20,8 +20,8 @@ internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryD
     /// <summary>Writes all devices. If their windows are too large together, the largest are left out.</summary>
     public void Write(BinaryWriter writer, bool isEnding)
     {
-        var devices = places.All
-            .Where(static device => device.Name.Length <= StoredBytes.LongestName)
+        var devices = places
+            .All.Where(static device => device.Name.Length <= StoredBytes.LongestName)
             .OrderBy(static device => device.Windows.Bytes)
             .ToList();
         var room = isEnding ? WindowBytesAtStop : WindowBytesMeanwhile;
@@ -65,7 +65,7 @@ internal sealed class StoredDevices(DevicePlaces places, Func<string, TelemetryD
         device.TopicName = reader.ReadString();
         device.HeardAt = reader.ReadDouble();
         var own = reader.ReadInt32();
-var ofTopic = reader.ReadInt32();
+        var ofTopic = reader.ReadInt32();
         device.Order?.Restore(reader);
         device.Latest.Restore(reader);
         Array.ForEach(device.Counters, counter => counter?.Restore(reader, isTimeSure));

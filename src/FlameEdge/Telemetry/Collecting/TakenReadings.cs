@@ -16,7 +16,7 @@ internal sealed class TakenReadings(int mostTopics)
     public bool IsRepeated(TopicMessage message)
     {
         var topic = XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(message.Topic));
-var payload = XxHash3.HashToUInt64(message.Payload.Span);
+        var payload = XxHash3.HashToUInt64(message.Payload.Span);
         var isKnown = _last.TryGetValue(topic, out var known);
         if (message.IsRetained && (isKnown ? known == payload : _last.Count >= mostTopics))
         {

@@ -102,7 +102,11 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
     /// <summary>What a dataset's devices show, whatever its class. Waits, bounded, until that is enough for a scale.</summary>
     /// <exception cref="DatasetException">No such dataset is collected here, or its devices have sent too little.</exception>
-    internal async Task<(TelemetrySettings Settings, Dataset Windows)> WindowsAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
+    internal async Task<(TelemetrySettings Settings, Dataset Windows)> WindowsAsync(
+        DatasetSpec dataset,
+        TimeSpan patience,
+        CancellationToken cancellationToken
+    )
     {
         var began = time.GetTimestamp();
         while (true)
@@ -116,7 +120,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
             if (time.GetElapsedTime(began) >= patience)
             {
-                throw new DatasetException($"dataset '{dataset.Id}' has {windows.Count} windows of telemetry after {patience.TotalSeconds:0} s, and a scale needs {EnoughForScale}; {Advice(await source.StatusAsync(cancellationToken), source.Settings)}");
+                throw new DatasetException(
+                    $"dataset '{dataset.Id}' has {windows.Count} windows of telemetry after {patience.TotalSeconds:0} s, and a scale needs {EnoughForScale}; {Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
+                );
             }
 
             await Task.Delay(s_look, time, cancellationToken);
@@ -124,7 +130,8 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     }
 
     /// <summary>Hands the dataset's learner what people have answered.</summary>
-    internal Task TellAnswersAsync(DatasetId dataset, CancellationToken cancellationToken) => Find(dataset)?.TellAnswersAsync(cancellationToken) ?? Task.CompletedTask;
+    internal Task TellAnswersAsync(DatasetId dataset, CancellationToken cancellationToken) =>
+        Find(dataset)?.TellAnswersAsync(cancellationToken) ?? Task.CompletedTask;
 
     /// <summary>The classes that were added to a dataset; null if it was never collected.</summary>
     internal AddedClasses? AddedTo(string dataset) => _addedClasses.GetValueOrDefault(dataset);
@@ -159,18 +166,26 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
     {
         var (settings, rows) = await RowsAsync(dataset, patience, isOfJob: null, cancellationToken);
-        return settings.LearnsNumbers ? _loader.Load(dataset, rows, TelemetryReports.DescriptionOf(dataset, settings, rows)) : _loader.Load(dataset, rows);
+        return settings.LearnsNumbers
+            ? _loader.Load(dataset, rows, TelemetryReports.DescriptionOf(dataset, settings, rows))
+            : _loader.Load(dataset, rows);
     }
 
     /// <summary>The same rows as they were measured, with the settings that made them.</summary>
     /// <remarks>Added classes are left out if <paramref name="isOfJob"/> rejects them.</remarks>
     internal async Task<(TelemetrySettings Settings, Dataset Rows)> RowsAsync(
-        DatasetSpec dataset, TimeSpan patience, Predicate<string>? isOfJob, CancellationToken cancellationToken)
+        DatasetSpec dataset,
+        TimeSpan patience,
+        Predicate<string>? isOfJob,
+        CancellationToken cancellationToken
+    )
     {
         var source = Fitting(dataset);
         if (!source.Settings.Label.IsGiven && !(await source.StatusAsync(cancellationToken)).IsLearnable)
         {
-            throw new DatasetException($"dataset '{dataset.Id}' has no labels, so no job can learn from it; give it 'classes' and a 'label' in the section telemetry of the agent's configuration, or answer what its devices show");
+            throw new DatasetException(
+                $"dataset '{dataset.Id}' has no labels, so no job can learn from it; give it 'classes' and a 'label' in the section telemetry of the agent's configuration, or answer what its devices show"
+            );
         }
 
         var began = time.GetTimestamp();
@@ -178,7 +193,11 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         {
             var settings = source.WithAdded(isOfJob);
             var rows = await source.SnapshotAsync(
-                settings.Classes, isComplete: dataset.Standardize.Kind == "none", isInOrder: dataset.HoldOut > 0, cancellationToken);
+                settings.Classes,
+                isComplete: dataset.Standardize.Kind == "none",
+                isInOrder: dataset.HoldOut > 0,
+                cancellationToken
+            );
             if (rows.Count >= source.Settings.Reservoir.Least)
             {
                 return (settings, rows);
@@ -186,7 +205,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
             if (time.GetElapsedTime(began) >= patience)
             {
-                throw new DatasetException($"dataset '{dataset.Id}' has {rows.Count} rows of telemetry after {patience.TotalSeconds:0} s and needs {source.Settings.Reservoir.Least}; {Advice(await source.StatusAsync(cancellationToken), source.Settings)}");
+                throw new DatasetException(
+                    $"dataset '{dataset.Id}' has {rows.Count} rows of telemetry after {patience.TotalSeconds:0} s and needs {source.Settings.Reservoir.Least}; {Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
+                );
             }
 
             await Task.Delay(s_look, time, cancellationToken);
@@ -212,22 +233,27 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             return source;
         }
 
-        throw new DatasetException(dataset.PredictsNumbers
-            ? $"dataset '{dataset.Id}' has classes as labels, and the job has 'predict: number': remove that, or have the section telemetry of the agent's configuration name a measured 'label' without 'classes'"
-            : $"dataset '{dataset.Id}' has measured values as labels ({string.Join(", ", NumberTerms.Of(source.Settings)!.Labels.Select(static label => label.Column))}){(dataset.IsLive ? ", and a live job learns classes:" : ": add 'predict: number' to the job, or")} have the section telemetry of the agent's configuration name 'classes'"); // They are measured.
+        throw new DatasetException(
+            dataset.PredictsNumbers
+                ? $"dataset '{dataset.Id}' has classes as labels, and the job has 'predict: number': remove that, or have the section telemetry of the agent's configuration name a measured 'label' without 'classes'"
+                : $"dataset '{dataset.Id}' has measured values as labels ({string.Join(", ", NumberTerms.Of(source.Settings)!.Labels.Select(static label => label.Column))}){(dataset.IsLive ? ", and a live job learns classes:" : ": add 'predict: number' to the job, or")} have the section telemetry of the agent's configuration name 'classes'"
+        ); // They are measured.
     }
 
-    private static DatasetException Unknown(DatasetSpec dataset) => new($"dataset '{dataset.Id}' is not collected here; name it in the section telemetry of the agent's configuration");
+    private static DatasetException Unknown(DatasetSpec dataset) =>
+        new($"dataset '{dataset.Id}' is not collected here; name it in the section telemetry of the agent's configuration");
 
-    private static string Advice(TelemetryStatus status, TelemetrySettings settings) => status switch
-    {
-        { Messages: 0 } => "no message has come on "
-            + $"{string.Join(", ", settings.Topics.Values.Prepend(settings.Filter).Where(static filter => filter.Length > 0))}: "
-            + "check the topic, the rights at the broker, and that the sensors send",
-        { Waiting: { } waiting, DroppedPercent: 0 } => $"{waiting}: wait longer ('rounds.patience')",
-        { DroppedByField.Count: > 0 } => $"{status.Messages} messages have come, of which were dropped: {string.Join(", ", status.DroppedByField.Select(drop => $"{drop.Key} {drop.Value}"))}. The log explains each kind",
-        _ => $"{status.Messages} messages have come: wait longer ('rounds.patience'), or lower 'reservoir.least'",
-    };
+    private static string Advice(TelemetryStatus status, TelemetrySettings settings) =>
+        status switch
+        {
+            { Messages: 0 } => "no message has come on "
+                + $"{string.Join(", ", settings.Topics.Values.Prepend(settings.Filter).Where(static filter => filter.Length > 0))}: "
+                + "check the topic, the rights at the broker, and that the sensors send",
+            { Waiting: { } waiting, DroppedPercent: 0 } => $"{waiting}: wait longer ('rounds.patience')",
+            { DroppedByField.Count: > 0 } =>
+                $"{status.Messages} messages have come, of which were dropped: {string.Join(", ", status.DroppedByField.Select(drop => $"{drop.Key} {drop.Value}"))}. The log explains each kind",
+            _ => $"{status.Messages} messages have come: wait longer ('rounds.patience'), or lower 'reservoir.least'",
+        };
 
     private static string TextOf(TelemetrySettings settings) => JsonSerializer.Serialize(settings, TelemetryJson.Default.TelemetrySettings);
 

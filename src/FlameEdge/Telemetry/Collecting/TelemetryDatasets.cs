@@ -14,7 +14,9 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <param name="collector">What collects; null where nothing is collected.</param>
 /// <param name="patience">How long rows are waited for.</param>
 /// <param name="files">Reads the others.</param>
-public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan patience, IDescribedDatasets files) : IDescribedDatasets, IFollowedDatasets
+public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan patience, IDescribedDatasets files)
+    : IDescribedDatasets,
+        IFollowedDatasets
 {
     private readonly DatasetLoader _loader = new();
 
@@ -45,7 +47,10 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         Predicate<string>? isOfJob = description is { Classes: var agreed } ? name => IndexOf(agreed, name) >= 0 : null;
         var (settings, rows) = await collector!.RowsAsync(dataset, patience, isOfJob, cancellationToken); // As above.
         description ??= settings.LearnsNumbers ? TelemetryReports.DescriptionOf(dataset, settings, rows) : null;
-        return new(description is null ? _loader.Load(dataset, rows) : _loader.Load(dataset, Arrange(rows, settings, description), description), []);
+        return new(
+            description is null ? _loader.Load(dataset, rows) : _loader.Load(dataset, Arrange(rows, settings, description), description),
+            []
+        );
     }
 
     /// <inheritdoc/>
@@ -53,12 +58,16 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         files.CompleteAsync(dataset, description, cancellationToken);
 
     /// <inheritdoc/>
-    Task IFollowedDatasets.FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken) => IsCollected(dataset)
-        ? collector!.FollowAsync(dataset.Id, learner, withPast, cancellationToken)
-        : throw new DatasetException($"dataset '{dataset.Id}' is not telemetry of this agent, and only that is live; name it in the section telemetry of the agent's configuration");
+    Task IFollowedDatasets.FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken) =>
+        IsCollected(dataset)
+            ? collector!.FollowAsync(dataset.Id, learner, withPast, cancellationToken)
+            : throw new DatasetException(
+                $"dataset '{dataset.Id}' is not telemetry of this agent, and only that is live; name it in the section telemetry of the agent's configuration"
+            );
 
     /// <inheritdoc/>
-    Task IFollowedDatasets.TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) => collector?.TellAnswersAsync(dataset.Id, cancellationToken) ?? Task.CompletedTask;
+    Task IFollowedDatasets.TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+        collector?.TellAnswersAsync(dataset.Id, cancellationToken) ?? Task.CompletedTask;
 
     /// <inheritdoc/>
     Task<string?> IFollowedDatasets.AddClassAsync(DatasetSpec dataset, string name, CancellationToken cancellationToken) =>
@@ -71,13 +80,16 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
     {
         if (description.Measured is null == settings.LearnsNumbers)
         {
-            throw new DatasetException($"telemetry '{settings.Name}' has {(settings.LearnsNumbers ? "measured values" : "classes")} as labels, and the job learns {(settings.LearnsNumbers ? "classes" : "measured values")}; use the same 'classes' and 'label' in the settings of all devices");
+            throw new DatasetException(
+                $"telemetry '{settings.Name}' has {(settings.LearnsNumbers ? "measured values" : "classes")} as labels, and the job learns {(settings.LearnsNumbers ? "classes" : "measured values")}; use the same 'classes' and 'label' in the settings of all devices"
+            );
         }
 
         if (description.Window is { IsOfFiles: true } window && WindowBuffer.Described(settings)?.Samples != window.Samples)
         {
             throw new DatasetException(
-                $"telemetry '{settings.Name}': the job learns from windows of {window.Samples} samples; write the same 'window' here");
+                $"telemetry '{settings.Name}': the job learns from windows of {window.Samples} samples; write the same 'window' here"
+            );
         }
 
         string[] names = [.. LearnedColumns.Of(settings).All.Select(static column => column.Input)];
@@ -85,10 +97,17 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         int[] classes = [.. settings.Classes.Select(name => IndexOf(description.Classes, name))];
         if (classes.Contains(-1))
         {
-            throw new DatasetException($"telemetry '{settings.Name}' has the class '{settings.Classes[Array.IndexOf(classes, -1)]}'; the job's classes are {string.Join(", ", description.Classes)}. Use the same list in the settings of all devices.");
+            throw new DatasetException(
+                $"telemetry '{settings.Name}' has the class '{settings.Classes[Array.IndexOf(classes, -1)]}'; the job's classes are {string.Join(", ", description.Classes)}. Use the same list in the settings of all devices."
+            );
         }
 
-        if (columns.Length == names.Length && classes.Length == description.Count && columns.Index().All(pair => pair.Item == pair.Index) && classes.Index().All(pair => pair.Item == pair.Index))
+        if (
+            columns.Length == names.Length
+            && classes.Length == description.Count
+            && columns.Index().All(pair => pair.Item == pair.Index)
+            && classes.Index().All(pair => pair.Item == pair.Index)
+        )
         {
             return rows;
         }
@@ -100,7 +119,16 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             features[at] = column < 0 ? float.NaN : rows.Features.Span[(at / columns.Length * names.Length) + column];
         }
 
-        return new(rows.Name, [columns.Length], description.Count, features, Array.ConvertAll(rows.Labels.ToArray(), label => settings.LearnsNumbers ? label : classes[label])) { Measured = rows.Measured };
+        return new(
+            rows.Name,
+            [columns.Length],
+            description.Count,
+            features,
+            Array.ConvertAll(rows.Labels.ToArray(), label => settings.LearnsNumbers ? label : classes[label])
+        )
+        {
+            Measured = rows.Measured,
+        };
     }
 
     private static int IndexOf(IReadOnlyList<string> classes, string name)

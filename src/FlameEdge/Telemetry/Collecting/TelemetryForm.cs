@@ -10,17 +10,22 @@ namespace FlameEdge.Telemetry.Collecting;
 internal sealed record TelemetryForm(string[] Features, string[] Classes, string Sampling)
 {
     /// <summary>The form of rows that these settings make.</summary>
-    public static TelemetryForm Of(TelemetrySettings settings) => new(
-        [.. LearnedColumns.Of(settings).All.Select(static column => column.Input)],
-        NumberTerms.Of(settings) is { } numbers ? [TextOf(numbers) + CountersOf(numbers, settings)] : [.. settings.Classes],
-        FormattableString.Invariant(
-            $"{RowForm.Of(settings).Sampling}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}"));
+    public static TelemetryForm Of(TelemetrySettings settings) =>
+        new(
+            [.. LearnedColumns.Of(settings).All.Select(static column => column.Input)],
+            NumberTerms.Of(settings) is { } numbers ? [TextOf(numbers) + CountersOf(numbers, settings)] : [.. settings.Classes],
+            FormattableString.Invariant(
+                $"{RowForm.Of(settings).Sampling}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}"
+            )
+        );
 
     /// <summary>True where a row means the same in both, value by value.</summary>
-    public bool Matches(TelemetryForm other) => Sampling == other.Sampling && Features.SequenceEqual(other.Features) && Classes.SequenceEqual(other.Classes);
+    public bool Matches(TelemetryForm other) =>
+        Sampling == other.Sampling && Features.SequenceEqual(other.Features) && Classes.SequenceEqual(other.Classes);
 
     /// <summary>True where rows of this form can be read as rows of the other.</summary>
-    public bool CanBecome(TelemetryForm other) => Sampling == other.Sampling
+    public bool CanBecome(TelemetryForm other) =>
+        Sampling == other.Sampling
         && Features.Any(name => PlaceOf(name, other.Features) >= 0)
         && Classes.Any(name => PlaceOf(name, other.Classes) >= 0);
 
@@ -30,10 +35,10 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
         int[] columns = [.. other.Features.Select(name => PlaceOf(name, Features))];
         int[] labels = [.. Classes.Select(name => PlaceOf(name, other.Classes))];
         return from entry in rows
-               where labels[entry.Row.Label] >= 0
-               let features = Array.ConvertAll(columns, column => column < 0 ? float.NaN : entry.Row.Features[column])
-               where !Array.TrueForAll(features, float.IsNaN)
-               select (entry.Place, entry.Row with { Features = features, Label = labels[entry.Row.Label] });
+            where labels[entry.Row.Label] >= 0
+            let features = Array.ConvertAll(columns, column => column < 0 ? float.NaN : entry.Row.Features[column])
+            where !Array.TrueForAll(features, float.IsNaN)
+            select (entry.Place, entry.Row with { Features = features, Label = labels[entry.Row.Label] });
     }
 
     /// <summary>Counts by class in the order of the other form; a count for all classes together stays.</summary>
@@ -43,14 +48,16 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
             : [.. other.Classes.Select(name => PlaceOf(name, Classes) is var at and >= 0 ? seen[at] : 0)];
 
     // An editor may save the settings in another Unicode form.
-    private static int PlaceOf(string name, string[] names) => Array.IndexOf(names, name) is >= 0 and var exact
-        ? exact
-        : Array.FindIndex(names, other => ComposedText.Of(other) == ComposedText.Of(name));
+    private static int PlaceOf(string name, string[] names) =>
+        Array.IndexOf(names, name) is >= 0 and var exact
+            ? exact
+            : Array.FindIndex(names, other => ComposedText.Of(other) == ComposedText.Of(name));
 
     // The increase of a counter is another label than its value.
     private static string CountersOf(NumberTerms numbers, TelemetrySettings settings) =>
         string.Concat(numbers.Labels.Where(one => settings.Counters.Contains(one.Column)).Select(static one => $"\n{one.Column}/h"));
 
     // No class can have such a name.
-    private static string TextOf(NumberTerms numbers) => $"{string.Join('\n', numbers.Labels.Select(static label => $"{label.Column}\t{label.Unit}"))}\n{(numbers.Ahead is { } ahead ? Durations.Text(ahead) : string.Empty)}";
+    private static string TextOf(NumberTerms numbers) =>
+        $"{string.Join('\n', numbers.Labels.Select(static label => $"{label.Column}\t{label.Unit}"))}\n{(numbers.Ahead is { } ahead ? Durations.Text(ahead) : string.Empty)}";
 }

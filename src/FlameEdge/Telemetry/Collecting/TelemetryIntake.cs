@@ -107,9 +107,10 @@ internal sealed class TelemetryIntake
     public bool IsHolding => _messages.IsHolding;
 
     /// <summary>How far the dataset is on the way to its first window or row; null if it does not wait for time or samples.</summary>
-    public string? Waiting => Windows > 0
-        ? _rows.Numbers?.Waiting
-        : FirstWindow.Progress(_settings, _places.All.Select(static device => device.Windows.Filled).DefaultIfEmpty().Max());
+    public string? Waiting =>
+        Windows > 0
+            ? _rows.Numbers?.Waiting
+            : FirstWindow.Progress(_settings, _places.All.Select(static device => device.Windows.Filled).DefaultIfEmpty().Max());
 
     /// <inheritdoc cref="WindowRows.Latest"/>
     public IReadOnlyCollection<float[]> Latest() => _rows.Latest();
@@ -213,8 +214,11 @@ internal sealed class TelemetryIntake
             return;
         }
 
-        Drops.Add(DropReason.Malformed, "offlineTopic",
-            $"{ReceivedText.Quote(payload)} on {ReceivedText.Quote(message.Topic)} means neither offline nor online; check 'offlineTopic'");
+        Drops.Add(
+            DropReason.Malformed,
+            "offlineTopic",
+            $"{ReceivedText.Quote(payload)} on {ReceivedText.Quote(message.Topic)} means neither offline nor online; check 'offlineTopic'"
+        );
     }
 
     // Nothing has been measured, but the last value of a field with its own topic is known from here on.
@@ -223,8 +227,11 @@ internal sealed class TelemetryIntake
         Drops.Count(DropReason.Repeated);
         foreach (var field in route.Own)
         {
-            if (_reader.ReadValue(field, payload, new()) is { } value
-                && _places.Admit(message.Name, message.Arrival) is { } device && device.Counters[field] is null)
+            if (
+                _reader.ReadValue(field, payload, new()) is { } value
+                && _places.Admit(message.Name, message.Arrival) is { } device
+                && device.Counters[field] is null
+            )
             {
                 device.Latest.Take(field, value, isReading: false);
             }
@@ -236,15 +243,18 @@ internal sealed class TelemetryIntake
         Messages++;
         if (!_allowance.TryTake(message.Arrival))
         {
-            Lose(DropReason.TooMany, string.Empty,
-                $"more than {_settings.MaximumRate} messages a second have come; raise 'maximumRate' where the device can keep up");
+            Lose(
+                DropReason.TooMany,
+                string.Empty,
+                $"more than {_settings.MaximumRate} messages a second have come; raise 'maximumRate' where the device can keep up"
+            );
             return;
         }
 
         var faults = new PayloadFaults();
         var samples = route.IsShared ? _reader.Read(message.Topic, payload, faults) : [];
         var isUsed = samples.Count > 0;
-var unreadable = default(FieldSigns);
+        var unreadable = default(FieldSigns);
         foreach (var field in route.Own)
         {
             if (_reader.ReadValue(field, payload, faults) is { } value)
@@ -295,7 +305,8 @@ var unreadable = default(FieldSigns);
     private void TakeFaults(ArrivedMessage message, PayloadFaults faults, bool isUsed)
     {
         var found = faults.All.ToList();
-        var damage = found.Exists(static fault => fault.Field.Length == 0) ? MessageDamage.Unreadable
+        var damage =
+            found.Exists(static fault => fault.Field.Length == 0) ? MessageDamage.Unreadable
             : found.Exists(fault => fault.Field == _settings.TimeField) ? MessageDamage.Time
             : MessageDamage.None;
         var isOfDataset = isUsed || faults.Offline.Count > 0;
@@ -313,9 +324,12 @@ var unreadable = default(FieldSigns);
 
         if (!isOfDataset && _places.HasAny)
         {
-            Drops.Add(DropReason.OtherDevice, string.Empty,
+            Drops.Add(
+                DropReason.OtherDevice,
+                string.Empty,
                 $"{ReceivedText.Quote(message.Topic)} has never brought any of the fields, so it counts as another kind of device"
-                + (found.Count > 0 ? $" ({found[0].Why})" : string.Empty));
+                    + (found.Count > 0 ? $" ({found[0].Why})" : string.Empty)
+            );
             return;
         }
 
@@ -330,8 +344,11 @@ var unreadable = default(FieldSigns);
     // Three values without a rate may as well be the phases or axes of one moment.
     private void NotePhases(IReadOnlyList<TelemetrySamples> samples, string topic)
     {
-        if (samples is [{ Count: not Phases }] || _settings is not { Format: "json", RateHz: null }
-            || samples.FirstOrDefault(static one => one.Count == Phases) is not { } three)
+        if (
+            samples is [{ Count: not Phases }]
+            || _settings is not { Format: "json", RateHz: null }
+            || samples.FirstOrDefault(static one => one.Count == Phases) is not { } three
+        )
         {
             return;
         }
@@ -339,9 +356,11 @@ var unreadable = default(FieldSigns);
         var field = Array.FindIndex(three.Fields, static values => values.Distinct().Count() > 1);
         if (field >= 0 && _reader.Fields[field] is var name)
         {
-            Drops.Warn("three values",
+            Drops.Warn(
+                "three values",
                 $"'{name}' holds three values on {topic}, which count as samples taken one after the other. "
-                + $"If they are phases or axes of one moment, name '{name}.0', '{name}.1' and '{name}.2' in 'fields'");
+                    + $"If they are phases or axes of one moment, name '{name}.0', '{name}.1' and '{name}.2' in 'fields'"
+            );
         }
     }
 

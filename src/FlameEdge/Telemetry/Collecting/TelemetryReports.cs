@@ -40,14 +40,17 @@ internal static class TelemetryReports
             Standardize = dataset.Standardize.Kind,
             Window = WindowBuffer.Described(settings),
         };
-        report = !settings.LearnsNumbers ? report : report with
-        {
-            Labels = LabelKind.Measured,
-            Measured = Array.ConvertAll(
-                MeasuredTelemetry.LabelsOf(settings, rows.Measured!, chosen.Rows), // Such rows have values.
-                label => label with { Column = NameOf(label.Column) }),
-            Ahead = NumberTerms.Of(settings)?.Ahead?.TotalSeconds,
-        };
+        report = !settings.LearnsNumbers
+            ? report
+            : report with
+            {
+                Labels = LabelKind.Measured,
+                Measured = Array.ConvertAll(
+                    MeasuredTelemetry.LabelsOf(settings, rows.Measured!, chosen.Rows), // Such rows have values.
+                    label => label with { Column = NameOf(label.Column) }
+                ),
+                Ahead = NumberTerms.Of(settings)?.Ahead?.TotalSeconds,
+            };
         return dataset.ReportsSums && report.Standardize == "pooled" ? TableMoments.AddTo(report, chosen.Table, chosen.Rows) : report;
 
         string NameOf(string column) => composes ? ComposedText.Of(column) : column;

@@ -56,8 +56,9 @@ internal sealed class TelemetrySource : IAsyncDisposable
 
     /// <summary>The settings with the added classes: all of them, or those that a job has.</summary>
     public TelemetrySettings WithAdded(Predicate<string>? isOfJob = null) =>
-        _settings.With(_added.After(_settings.Classes)
-            .Where((name, label) => label < _settings.Classes.Count || isOfJob?.Invoke(name) != false));
+        _settings.With(
+            _added.After(_settings.Classes).Where((name, label) => label < _settings.Classes.Count || isOfJob?.Invoke(name) != false)
+        );
 
     /// <summary>Sets the observer of all later windows. Null removes it.</summary>
     public async Task ObserveAsync(IWindowObserver? observer, CancellationToken cancellationToken)
@@ -89,9 +90,18 @@ internal sealed class TelemetrySource : IAsyncDisposable
     public async Task<Dataset> WindowsAsync(CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
-        IReadOnlyList<float[]> windows = [.. _numbers is null ? _reservoir.Rows.Select(static row => row.Features) : [], .. _intake.Latest()];
-        return new(_settings.Name, [WindowFeatures.CountOf(_settings)], Math.Max(1, _settings.Classes.Count),
-            windows.SelectMany(static window => window).ToArray(), new int[windows.Count]);
+        IReadOnlyList<float[]> windows =
+        [
+            .. _numbers is null ? _reservoir.Rows.Select(static row => row.Features) : [],
+            .. _intake.Latest(),
+        ];
+        return new(
+            _settings.Name,
+            [WindowFeatures.CountOf(_settings)],
+            Math.Max(1, _settings.Classes.Count),
+            windows.SelectMany(static window => window).ToArray(),
+            new int[windows.Count]
+        );
     }
 
     /// <summary>Hands the learner the answers that it lacks.</summary>
@@ -111,7 +121,8 @@ internal sealed class TelemetrySource : IAsyncDisposable
         IStateStore state,
         TimeProvider time,
         Action<string> tell,
-        CancellationToken cancellationToken)
+        CancellationToken cancellationToken
+    )
     {
         var source = new TelemetrySource(settings, added, state, time, tell);
         if (await source._store.LoadAsync(source._reservoir, source._intake.Taken, cancellationToken) is > 0 and var count)
@@ -126,8 +137,9 @@ internal sealed class TelemetrySource : IAsyncDisposable
 
     /// <summary>Collects until it is disposed. A refused subscription may be allowed later, so it is tried again.</summary>
     public void Start(ITopicFeed feed) =>
-        _tasks.StartAndRestart(
-            s_restartAfter, _time, token => TaskGroup.RunAsync(token, all => CollectAsync(feed, all), SaveAsync, ReleaseAsync));
+        _tasks.StartAndRestart(s_restartAfter, _time, token =>
+            TaskGroup.RunAsync(token, all => CollectAsync(feed, all), SaveAsync, ReleaseAsync)
+        );
 
     /// <summary>Stops, and writes what is not on disk yet. A job may still be loading, and a failed write can be tried again.</summary>
     public async ValueTask DisposeAsync()
@@ -153,7 +165,11 @@ internal sealed class TelemetrySource : IAsyncDisposable
     /// <param name="isInOrder">Puts the rows in the order in which they came, so that the newest can be held out; else they stand as they are kept.</param>
     /// <param name="cancellationToken">Gives up.</param>
     public async Task<Dataset> SnapshotAsync(
-        IReadOnlyList<string> classes, bool isComplete, bool isInOrder, CancellationToken cancellationToken)
+        IReadOnlyList<string> classes,
+        bool isComplete,
+        bool isInOrder,
+        CancellationToken cancellationToken
+    )
     {
         using var held = await _gate.EnterAsync(cancellationToken);
         TelemetryRow[] kept = [.. isInOrder || _numbers is not null ? _reservoir.Rows.OrderBy(row => row.Number) : _reservoir.Rows];
@@ -161,15 +177,19 @@ internal sealed class TelemetrySource : IAsyncDisposable
         foreach (var name in _added.After(_settings.Classes).Except(classes, StringComparer.Ordinal))
         {
             _intake.Drops.Warn(
-                $"added {name}", $"the class '{name}' was added after a job began; its rows count from the job's next run on");
+                $"added {name}",
+                $"the class '{name}' was added after a job began; its rows count from the job's next run on"
+            );
         }
 
         TelemetryRow[] rows = [.. all.Where(row => !isComplete || !row.Features.Any(float.IsNaN))];
         if (rows.Length < all.Length)
         {
-            _intake.Drops.Warn("incomplete rows",
+            _intake.Drops.Warn(
+                "incomplete rows",
                 $"{all.Length - rows.Length} of {all.Length} rows lack a value, and a job without 'standardize' leaves them out; "
-                + "with 'standardize: local' the mean stands for a missing value");
+                    + "with 'standardize: local' the mean stands for a missing value"
+            );
         }
 
         if (_numbers is not null)
@@ -178,8 +198,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
 
         float[] features = [.. rows.SelectMany(row => row.Features)];
-        return new(
-            _settings.Name, [WindowFeatures.CountOf(_settings)], classes.Count, features, Array.ConvertAll(rows, row => row.Label));
+        return new(_settings.Name, [WindowFeatures.CountOf(_settings)], classes.Count, features, Array.ConvertAll(rows, row => row.Label));
     }
 
     /// <summary>Its figures.</summary>
@@ -195,7 +214,9 @@ internal sealed class TelemetrySource : IAsyncDisposable
         if (_numbers is not null && _reservoir.Count > 0)
         {
             byClass = new(StringComparer.Ordinal)
-                { [string.Join(" and ", _numbers.Labels.Select(static label => label.Column))] = _reservoir.Count };
+            {
+                [string.Join(" and ", _numbers.Labels.Select(static label => label.Column))] = _reservoir.Count,
+            };
         }
 
         return new(_settings.Name, byClass.Values.Sum(), byClass, _intake.Windows, _intake.Messages, _intake.Drops.ByReason, _intake.Gaps)

@@ -9,7 +9,14 @@ namespace FlameEdge.Hosting.Telemetry;
 /// <param name="Dropped">Messages and windows since the start that were not used, by reason, such as <c>malformed</c>.</param>
 /// <param name="Gaps">Windows given up because messages were missing.</param>
 public sealed record TelemetryStatus(
-    string Name, int Rows, IReadOnlyDictionary<string, int> RowsByClass, long Windows, long Messages, IReadOnlyDictionary<string, long> Dropped, long Gaps)
+    string Name,
+    int Rows,
+    IReadOnlyDictionary<string, int> RowsByClass,
+    long Windows,
+    long Messages,
+    IReadOnlyDictionary<string, long> Dropped,
+    long Gaps
+)
 {
     /// <summary>True where something gives labels, so that jobs can learn from it.</summary>
     public bool IsLearnable { get; init; } = true;

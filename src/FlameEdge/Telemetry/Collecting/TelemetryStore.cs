@@ -52,7 +52,10 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
             return;
         }
 
-        await state.CommitAsync([Head(seen, taken), .. _changed.Select(entry => new StateChange(Collection, KeyOf(entry.Key), Write(entry.Value)))], cancellationToken);
+        await state.CommitAsync(
+            [Head(seen, taken), .. _changed.Select(entry => new StateChange(Collection, KeyOf(entry.Key), Write(entry.Value)))],
+            cancellationToken
+        );
         _changed.Clear();
     }
 
@@ -61,11 +64,21 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     private string KeyOf(int place) => string.Create(CultureInfo.InvariantCulture, $"{settings.Name}.{place}");
 
     private StateChange Head(IReadOnlyList<long> seen, TakenReadings taken) =>
-        new(Collection, HeadKey, JsonSerializer.SerializeToUtf8Bytes(new TelemetryHead(Meaning(), [.. seen], taken.ToBytes(), _form), TelemetryStoreJson.Default.TelemetryHead));
+        new(
+            Collection,
+            HeadKey,
+            JsonSerializer.SerializeToUtf8Bytes(
+                new TelemetryHead(Meaning(), [.. seen], taken.ToBytes(), _form),
+                TelemetryStoreJson.Default.TelemetryHead
+            )
+        );
 
     // All rows change their form together: a kill leaves the old ones or the new ones.
     private List<StateChange> Rewritten(
-        IReadOnlyList<KeyValuePair<string, byte[]>> documents, TelemetryReservoir reservoir, TakenReadings taken)
+        IReadOnlyList<KeyValuePair<string, byte[]>> documents,
+        TelemetryReservoir reservoir,
+        TakenReadings taken
+    )
     {
         var rows = reservoir.Placed.ToDictionary(entry => KeyOf(entry.Place), entry => entry.Row, StringComparer.Ordinal);
         return
@@ -78,7 +91,11 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
 
     // Returns the changes that bring the store to today's settings, and how many rows they delete.
     private (List<StateChange> All, int Deleted) Restore(
-        byte[] json, IReadOnlyList<KeyValuePair<string, byte[]>> documents, TelemetryReservoir reservoir, TakenReadings taken)
+        byte[] json,
+        IReadOnlyList<KeyValuePair<string, byte[]>> documents,
+        TelemetryReservoir reservoir,
+        TakenReadings taken
+    )
     {
         var head = JsonSerializer.Deserialize(json, TelemetryStoreJson.Default.TelemetryHead);
 
@@ -104,7 +121,11 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     private static StateChange Deletion(KeyValuePair<string, byte[]> document) => new(Collection, document.Key, null);
 
     private async Task<IReadOnlyList<KeyValuePair<string, byte[]>>> RowsAsync(CancellationToken cancellationToken) =>
-        [.. (await state.ListAsync(Collection, cancellationToken)).Where(entry => entry.Key.StartsWith($"{settings.Name}.", StringComparison.Ordinal))];
+        [
+            .. (await state.ListAsync(Collection, cancellationToken)).Where(entry =>
+                entry.Key.StartsWith($"{settings.Name}.", StringComparison.Ordinal)
+            ),
+        ];
 
     // What a number in a row stands for, as version 6f28c15 writes and reads it.
     private string Meaning() =>
@@ -113,8 +134,19 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     private (int Place, TelemetryRow Row)? Read(KeyValuePair<string, byte[]> document, TelemetryForm stored)
     {
         var row = JsonSerializer.Deserialize(document.Value, TelemetryStoreJson.Default.TelemetryDocument);
-        return row is not null && row.Label >= 0 && row.Label < stored.Classes.Length && row.Features.Length == stored.Features.Length * sizeof(float) && (_labels == 0 || (row.Values?.Length / sizeof(double)) is { } values && (values == _labels || values == 2 * _labels))
-            ? (int.Parse(document.Key.AsSpan(settings.Name.Length + 1), CultureInfo.InvariantCulture), WithValues(new TelemetryRow(MemoryMarshal.Cast<byte, float>(row.Features).ToArray(), row.Label) { Number = row.Number }, row))
+        return
+            row is not null
+            && row.Label >= 0
+            && row.Label < stored.Classes.Length
+            && row.Features.Length == stored.Features.Length * sizeof(float)
+            && (_labels == 0 || (row.Values?.Length / sizeof(double)) is { } values && (values == _labels || values == 2 * _labels))
+            ? (
+                int.Parse(document.Key.AsSpan(settings.Name.Length + 1), CultureInfo.InvariantCulture),
+                WithValues(
+                    new TelemetryRow(MemoryMarshal.Cast<byte, float>(row.Features).ToArray(), row.Label) { Number = row.Number },
+                    row
+                )
+            )
             : null;
     }
 
@@ -126,16 +158,24 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
         }
 
         var values = MemoryMarshal.Cast<byte, double>(stored.Values);
-        return row with { Values = values[.._labels].ToArray(), Last = values.Length > _labels ? values[_labels..].ToArray() : null, Waited = stored.Waited };
+        return row with
+        {
+            Values = values[.._labels].ToArray(),
+            Last = values.Length > _labels ? values[_labels..].ToArray() : null,
+            Waited = stored.Waited,
+        };
     }
 
     // JSON of floats would be four times as long.
     private static byte[] Write(TelemetryRow row) =>
-        JsonSerializer.SerializeToUtf8Bytes(new TelemetryDocument(row.Label, MemoryMarshal.AsBytes(row.Features.AsSpan()).ToArray(), row.Number)
-        {
-            Values = row.Values is { } values ? MemoryMarshal.AsBytes<double>([.. values, .. row.Last ?? []]).ToArray() : null,
-            Waited = row.Waited,
-        }, TelemetryStoreJson.Default.TelemetryDocument);
+        JsonSerializer.SerializeToUtf8Bytes(
+            new TelemetryDocument(row.Label, MemoryMarshal.AsBytes(row.Features.AsSpan()).ToArray(), row.Number)
+            {
+                Values = row.Values is { } values ? MemoryMarshal.AsBytes<double>([.. values, .. row.Last ?? []]).ToArray() : null,
+                Waited = row.Waited,
+            },
+            TelemetryStoreJson.Default.TelemetryDocument
+        );
 }
 
 /// <summary>What a stored reservoir's rows mean, how many were offered, which readings they are made of, and the names of their values; older heads lack the last two.</summary>

@@ -10,7 +10,10 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
 
     // The classes of stored open windows. They label nothing, because the class may have changed while the agent was away.
     private readonly Dictionary<string, int> _restored = new(StringComparer.Ordinal);
-    private readonly int[] _ruleFields = [.. settings.Label.Rules.Select(rule => Enumerable.Range(0, fields.Count).First(index => fields[index] == rule.Field))];
+    private readonly int[] _ruleFields =
+    [
+        .. settings.Label.Rules.Select(rule => Enumerable.Range(0, fields.Count).First(index => fields[index] == rule.Field)),
+    ];
 
     /// <summary>The class that a text means; null for none, which is counted and reported.</summary>
     /// <param name="text">What came.</param>
@@ -20,15 +23,21 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
     {
         if (_names.Find(text) is not { } label)
         {
-            drops.Add(DropReason.UnknownLabel, field,
+            drops.Add(
+                DropReason.UnknownLabel,
+                field,
                 $"the label {ReceivedText.Quote(text)} on {topic} is none of the classes {_names.All}{_names.Hint(text)}; "
-                + "correct it, or add it to 'classes'");
+                    + "correct it, or add it to 'classes'"
+            );
             return null;
         }
 
         if (!_names.IsExact(text, label))
         {
-            drops.Warn("label in other case", $"the label {ReceivedText.Quote(text)} on {topic} counts as the class '{settings.Classes[label]}', which differs in upper and lower case only; write both alike");
+            drops.Warn(
+                "label in other case",
+                $"the label {ReceivedText.Quote(text)} on {topic} counts as the class '{settings.Classes[label]}', which differs in upper and lower case only; write both alike"
+            );
         }
 
         return label;
@@ -102,12 +111,18 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
             return settings.Classes.IndexOf(otherwise);
         }
 
-        drops.Add(DropReason.NoLabel, settings.Label.Field ?? string.Empty, settings.Label switch
-        {
-            { Topic: { } topic } => $"a window has no class, since none has come on {topic}; publish one there, retained, or give 'label.otherwise'",
-            { Field: { } name } => $"a window has no class, since '{name}' is missing or null in its messages; give 'label.otherwise' to keep such windows",
-            _ => "no rule holds for a window; give 'label.otherwise' to keep such windows",
-        });
+        drops.Add(
+            DropReason.NoLabel,
+            settings.Label.Field ?? string.Empty,
+            settings.Label switch
+            {
+                { Topic: { } topic } =>
+                    $"a window has no class, since none has come on {topic}; publish one there, retained, or give 'label.otherwise'",
+                { Field: { } name } =>
+                    $"a window has no class, since '{name}' is missing or null in its messages; give 'label.otherwise' to keep such windows",
+                _ => "no rule holds for a window; give 'label.otherwise' to keep such windows",
+            }
+        );
         return null;
     }
 }

@@ -33,9 +33,11 @@ internal sealed class WindowNumbers
         var taken = _windows.Take(device.Name, window.EndSeconds, Array.ConvertAll(_fields, window.MeanOf), features, window.IsLate);
         if (_windows.NeedsHold)
         {
-            _drops.Warn("hold",
+            _drops.Warn(
+                "hold",
                 "more than half of the windows find no value at the times of 'ahead' or 'lags'. If the sensor sends only changes, "
-                + "set 'hold' to its longest pause, such as \"12h\": a value then counts until the next one");
+                    + "set 'hold' to its longest pause, such as \"12h\": a value then counts until the next one"
+            );
         }
 
         return taken;

@@ -121,9 +121,11 @@ internal sealed class WindowRows(TelemetrySettings settings, IReadOnlyList<strin
             }
             else if (WarnsOfEmptyFields && !settings.Counters.Contains(field))
             {
-                drops.Warn($"empty {field}",
+                drops.Warn(
+                    $"empty {field}",
                     $"field '{field}' has had no value for a whole window and counts as missing there; "
-                    + $"check that {settings.Topics.GetValueOrDefault(field, settings.Filter)} brings it");
+                        + $"check that {settings.Topics.GetValueOrDefault(field, settings.Filter)} brings it"
+                );
             }
         }
 

@@ -21,8 +21,11 @@ internal static class CsvValues
             return null;
         }
 
-        var hasHead = lines.Count > 1 && Array.TrueForAll(first, static cell => cell is [var start, ..] && char.IsLetter(start))
-            && !Array.Exists(first, IsValue) && first.Distinct(StringComparer.Ordinal).Count() == first.Length;
+        var hasHead =
+            lines.Count > 1
+            && Array.TrueForAll(first, static cell => cell is [var start, ..] && char.IsLetter(start))
+            && !Array.Exists(first, IsValue)
+            && first.Distinct(StringComparer.Ordinal).Count() == first.Length;
         var names = hasHead ? first : NamesOf(first);
         var readings = lines.Skip(hasHead ? 1 : 0).Select(line => names.Zip(line, SeenValue.Of).ToList()).ToList();
         return 2 * lines[^1].Count(IsValue) >= first.Length ? new("csv", readings) : null;
@@ -34,6 +37,14 @@ internal static class CsvValues
     {
         var time = Array.FindIndex(cells, FieldTrace.MayBeTime);
         var device = Array.FindIndex(cells, static cell => !IsValue(cell) && TopicWords.IsNumbered(cell));
-        return [.. cells.Select((_, column) => column == time ? "time" : column == device ? "device" : $"column{column + 1}")];
+        return
+        [
+            .. cells.Select(
+                (_, column) =>
+                    column == time ? "time"
+                    : column == device ? "device"
+                    : $"column{column + 1}"
+            ),
+        ];
     }
 }

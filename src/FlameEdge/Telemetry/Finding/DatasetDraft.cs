@@ -20,9 +20,11 @@ internal sealed class DatasetDraft(JsonObject json)
     public List<string> Filters => field ??= [.. FilterNodes(json).Select(static node => $"{node}").Distinct(StringComparer.Ordinal)];
 
     /// <summary>The levels at which all filters have a wildcard that may be replaced by a name.</summary>
-    public IEnumerable<int> OpenLevels => Enumerable.Range(0, Filters[0].Split('/').Length)
-        .Where(level => Filters.TrueForAll(filter => filter.Split('/').ElementAtOrDefault(level) == "+"))
-        .Where(level => level != SparkplugValues.KindLevel || Settings.Format != "sparkplug");
+    public IEnumerable<int> OpenLevels =>
+        Enumerable
+            .Range(0, Filters[0].Split('/').Length)
+            .Where(level => Filters.TrueForAll(filter => filter.Split('/').ElementAtOrDefault(level) == "+"))
+            .Where(level => level != SparkplugValues.KindLevel || Settings.Format != "sparkplug");
 
     /// <summary>A filter as the agent accepts it: its first level cannot be empty.</summary>
     public static string Accepted(string filter) => filter.StartsWith('/') ? $"+{filter}" : filter;
@@ -31,8 +33,8 @@ internal sealed class DatasetDraft(JsonObject json)
     public bool Matches(string topic) => Filters.Exists(filter => TopicFilter.Matches(Accepted(filter), topic));
 
     /// <summary>The same with a name in place of the wildcard at a level.</summary>
-    public DatasetDraft Narrowed(int level, string name) => WithFilters(filter =>
-        string.Join('/', filter.Split('/').Select((text, at) => at == level && text == "+" ? name : text)));
+    public DatasetDraft Narrowed(int level, string name) =>
+        WithFilters(filter => string.Join('/', filter.Split('/').Select((text, at) => at == level && text == "+" ? name : text)));
 
     /// <summary>The same with other keys. Null removes a key.</summary>
     public DatasetDraft With(params (string Key, JsonNode? Value)[] keys)
@@ -65,18 +67,36 @@ internal sealed class DatasetDraft(JsonObject json)
         var (known, topic) = topics.First();
         var levels = $"{topic}".Split('/');
         var place = Array.LastIndexOf(levels, known);
-        return draft.With(("topics", new JsonObject(fields.Select(name => KeyValuePair.Create(name, (JsonNode?)(topics[name]?.DeepClone()
-            ?? string.Join('/', levels.Select((text, level) => level == place ? name : text))))))));
+        return draft.With(
+            (
+                "topics",
+                new JsonObject(
+                    fields.Select(name =>
+                        KeyValuePair.Create(
+                            name,
+                            (JsonNode?)(
+                                topics[name]?.DeepClone() ?? string.Join('/', levels.Select((text, level) => level == place ? name : text))
+                            )
+                        )
+                    )
+                )
+            )
+        );
     }
 
     /// <summary>Why the agent would refuse these settings; null if it accepts them.</summary>
-    public string? Refusal() => TelemetryReading.Read(Encoding.UTF8.GetBytes($"[{ToJson().ToJsonString()}]")).Refused is [var first, ..]
-        ? $"{first.Key[(first.Key.IndexOf('.', StringComparison.Ordinal) + 1)..]}: {first.Why}"
-        : null;
+    public string? Refusal() =>
+        TelemetryReading.Read(Encoding.UTF8.GetBytes($"[{ToJson().ToJsonString()}]")).Refused is [var first, ..]
+            ? $"{first.Key[(first.Key.IndexOf('.', StringComparison.Ordinal) + 1)..]}: {first.Why}"
+            : null;
 
     /// <summary>The item of <c>telemetry</c>, with its name first.</summary>
-    public JsonObject ToJson() => new(Changed(Accepted).OrderBy(static key => key.Key != "name")
-        .Select(static key => KeyValuePair.Create(key.Key, key.Value?.DeepClone())));
+    public JsonObject ToJson() =>
+        new(
+            Changed(Accepted)
+                .OrderBy(static key => key.Key != "name")
+                .Select(static key => KeyValuePair.Create(key.Key, key.Value?.DeepClone()))
+        );
 
     private static JsonArray ListOf(IEnumerable<string> names) => new([.. names.Select(static name => (JsonNode?)name)]);
 

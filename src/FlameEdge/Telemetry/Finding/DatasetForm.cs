@@ -22,7 +22,8 @@ internal sealed record DatasetForm(string Agent, IReadOnlyList<string> Fields, I
         return new(
             agent,
             [.. fields.Select(static name => $"{name}").Distinct(StringComparer.Ordinal)],
-            [.. given.Select(static key => (key.Key, key.Value!.ToJsonString()))]); // not null: chosen above
+            [.. given.Select(static key => (key.Key, key.Value!.ToJsonString()))]
+        ); // not null: chosen above
     }
 
     /// <summary>A draft with this form; null if the agent would refuse it, or would get no value of one of the devices.</summary>

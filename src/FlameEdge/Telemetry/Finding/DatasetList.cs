@@ -17,9 +17,10 @@ internal sealed class DatasetList(SurveyTerms terms)
     public List<string> Notes { get; } = [];
 
     /// <summary>Why no further dataset can be added; null if one can.</summary>
-    public string? WhyFull => terms.Names.Count + All.Count < TelemetryReading.MaximumCount
-        ? null
-        : $"an agent has at most {TelemetryReading.MaximumCount} datasets";
+    public string? WhyFull =>
+        terms.Names.Count + All.Count < TelemetryReading.MaximumCount
+            ? null
+            : $"an agent has at most {TelemetryReading.MaximumCount} datasets";
 
     /// <summary>Adds a dataset. Returns the reason if that is not possible, else null.</summary>
     public string? Add(DatasetDraft draft, List<TopicTrial> topics)
@@ -30,11 +31,15 @@ internal sealed class DatasetList(SurveyTerms terms)
         }
 
         var pace = SendingPace.Of(topics, terms.Seconds);
-        var devices = topics.SelectMany(static topic => topic.Devices).Distinct(StringComparer.Ordinal)
+        var devices = topics
+            .SelectMany(static topic => topic.Devices)
+            .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal)
             .ToList();
         draft = (draft.Profile is null ? draft.With(pace.Window()) : draft).With(("classes", new JsonArray(HealthyClass)));
-        var (named, source) = DatasetNames.Of(draft, devices).Where(name => !_names.Contains(name))
+        var (named, source) = DatasetNames
+            .Of(draft, devices)
+            .Where(name => !_names.Contains(name))
             .SelectMany(name => Named(draft, name, topics))
             .First();
         if (named.Refusal() is { } refusal)
@@ -53,8 +58,10 @@ internal sealed class DatasetList(SurveyTerms terms)
 
         if (devices.Count > DeviceLimit.Default)
         {
-            Notes.Add($"{name} has {devices.Count} devices, and no level of the topics divides them. "
-                + $"An agent watches the first {DeviceLimit.Default}, unless you raise 'maxDevices'.");
+            Notes.Add(
+                $"{name} has {devices.Count} devices, and no level of the topics divides them. "
+                    + $"An agent watches the first {DeviceLimit.Default}, unless you raise 'maxDevices'."
+            );
         }
 
         if (named.Settings.Format == "sparkplug")

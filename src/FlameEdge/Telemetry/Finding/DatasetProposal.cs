@@ -25,7 +25,7 @@ internal sealed class DatasetProposal
     public DatasetProposal(List<HeardTopic> topics, SurveyTerms terms)
     {
         _topics = topics;
-_terms = terms;
+        _terms = terms;
         _filters = new(terms.Filters, DeviceLimit.Default);
         _list = new(terms);
         NoteRead(terms.Existing.SelectMany(settings => new DatasetTrial(settings, topics).Topics));
@@ -57,15 +57,18 @@ _terms = terms;
         }
     }
 
-    private bool HasRate(DatasetDraft draft, List<TopicTrial> read) => draft.Settings.RateHz is not { } rate
+    private bool HasRate(DatasetDraft draft, List<TopicTrial> read) =>
+        draft.Settings.RateHz is not { } rate
         || SendingPace.Of(read, _terms.Seconds) is not { Pause: { } pause } pace
         || Math.Abs((pause * rate / pace.Samples) - 1) < RateTolerance;
 
     private void SkipOtherValues(DatasetDraft draft, List<TopicTrial> read)
     {
         var devices = read.Where(topic => _settled.Contains(topic.Topic.Name)).SelectMany(static topic => topic.Devices).ToHashSet();
-        var others = _topics.Where(topic => draft.Profile?.OwnTopics.Any(filter => TopicFilter.Matches(filter, topic.Name)) == true
-            && devices.Contains(topic.Name.Split('/')[draft.Settings.DeviceLevel ?? 0]));
+        var others = _topics.Where(topic =>
+            draft.Profile?.OwnTopics.Any(filter => TopicFilter.Matches(filter, topic.Name)) == true
+            && devices.Contains(topic.Name.Split('/')[draft.Settings.DeviceLevel ?? 0])
+        );
         LeaveOut(others.Select(static topic => topic.Name), NotInProfile);
     }
 
@@ -82,8 +85,14 @@ _terms = terms;
             unread.AddRange(group.Sources.Where(source => !IsSettled(source)).Select(source => new LeftOut(source.Name, why)));
         }
 
-        _leftOut.AddRange(sources.Where(source => source is not { IsLive: true, Fields.Count: > 0 } && !IsSettled(source))
-            .Select(static source => new LeftOut(source.Name, source.Fields.Count == 0 ? "measures nothing" : "only a retained message")));
+        _leftOut.AddRange(
+            sources
+                .Where(source => source is not { IsLive: true, Fields.Count: > 0 } && !IsSettled(source))
+                .Select(static source => new LeftOut(
+                    source.Name,
+                    source.Fields.Count == 0 ? "measures nothing" : "only a retained message"
+                ))
+        );
         _leftOut.AddRange(unread);
     }
 
@@ -138,13 +147,15 @@ _terms = terms;
 
     private bool IsWatched(TopicTrial topic)
     {
-        var watched = topic.Devices.Select(device => (Device: device, Agent: _terms.Others.WatcherOf(device, topic.Fields)))
+        var watched = topic
+            .Devices.Select(device => (Device: device, Agent: _terms.Others.WatcherOf(device, topic.Fields)))
             .Where(static one => one.Agent is not null)
             .ToList();
         if (watched.Count > 0 && _settled.Add(topic.Topic.Name))
         {
-            _leftOut.AddRange(watched.Select(one =>
-                new LeftOut(one.Device.Length == 0 ? topic.Topic.Name : one.Device, $"watched by {one.Agent}")));
+            _leftOut.AddRange(
+                watched.Select(one => new LeftOut(one.Device.Length == 0 ? topic.Topic.Name : one.Device, $"watched by {one.Agent}"))
+            );
         }
 
         return watched.Count > 0;
@@ -153,10 +164,16 @@ _terms = terms;
     private static IEnumerable<LeftOut> ShownOthers(SensorSource source) =>
         source.Others.Where(static other => other.Why is not (FieldKinds.Text or FieldKinds.Ids));
 
-    private IEnumerable<LeftOut> UnreadFields(SensorSource source) => source.Form is SeenMessage.Plain or "csv" ? [] : source.Fields
-        .Where(trace => !source.Topics.Exists(topic => _read[topic.Name].Contains(trace.Name)))
-        .Select(static trace => new LeftOut(trace.Name, FieldKinds.IsCounter(trace.Name, [trace]) ? FieldKinds.Counters : NotInProfile))
-        .Concat(ShownOthers(source));
+    private IEnumerable<LeftOut> UnreadFields(SensorSource source) =>
+        source.Form is SeenMessage.Plain or "csv"
+            ? []
+            : source
+                .Fields.Where(trace => !source.Topics.Exists(topic => _read[topic.Name].Contains(trace.Name)))
+                .Select(static trace => new LeftOut(
+                    trace.Name,
+                    FieldKinds.IsCounter(trace.Name, [trace]) ? FieldKinds.Counters : NotInProfile
+                ))
+                .Concat(ShownOthers(source));
 
     private bool IsSettled(SensorSource source) => source.Topics.Exists(topic => _settled.Contains(topic.Name));
 

@@ -24,7 +24,8 @@ internal sealed class DatasetTrial
         _reader = new(settings);
         _devices = new(settings);
         var routes = new TopicRoutes(settings, _reader.Fields);
-        var matching = topics.Select(topic => (Trial: new TopicTrial(topic), Route: routes.Of(topic.Name)))
+        var matching = topics
+            .Select(topic => (Trial: new TopicTrial(topic), Route: routes.Of(topic.Name)))
             .Where(static topic => topic.Route.HasReadings)
             .ToList();
         var messages = matching.SelectMany(static topic => topic.Trial.Topic.Messages.Select((message, at) => (topic, message, at)));

@@ -5,7 +5,8 @@ internal static class DeviceKeys
 {
     private const int MostKeys = 3;
     private static readonly HashSet<string> s_plain = Words.Set(
-        "device deviceid devicename devid deveui sensor sensorid machine machineid node nodeid host mac serial bn");
+        "device deviceid devicename devid deveui sensor sensorid machine machineid node nodeid host mac serial bn"
+    );
 
     // These may also number the messages.
     private static readonly HashSet<string> s_doubtful = Words.Set("id name");
@@ -15,7 +16,10 @@ internal static class DeviceKeys
     public static List<string> Of(string form, string[] levels, List<List<SeenValue>> readings)
     {
         // Only what every reading has can name its device.
-        var keys = readings[0].Where(value => MayName(form, value)).Select(static value => value.Name).Distinct(StringComparer.Ordinal)
+        var keys = readings[0]
+            .Where(value => MayName(form, value))
+            .Select(static value => value.Name)
+            .Distinct(StringComparer.Ordinal)
             .Select(name => (Name: name, Texts: readings.ConvertAll(reading => TextIn(reading, name))))
             .Where(static key => !key.Texts.Contains(string.Empty))
             .Select(static key => (key.Name, First: key.Texts[0], Count: key.Texts.Distinct(StringComparer.Ordinal).Count()))
@@ -41,10 +45,15 @@ internal static class DeviceKeys
     /// <summary>The text of a field; empty if the reading lacks it.</summary>
     public static string TextIn(List<SeenValue> reading, string name) => reading.Find(value => value.Name == name).Text ?? string.Empty;
 
-    private static bool MayName(string form, SeenValue value) => TelemetryChecks.IsName(value.Name) && (form == "influx"
-        ? value.Number is null
-        : form != "sparkplug" && (value.Number is not { } number || double.IsInteger(number))
-            && (value.Name == "model" || s_doubtful.Contains(value.Name) || s_plain.Contains(WordOf(value.Name))));
+    private static bool MayName(string form, SeenValue value) =>
+        TelemetryChecks.IsName(value.Name)
+        && (
+            form == "influx"
+                ? value.Number is null
+                : form != "sparkplug"
+                    && (value.Number is not { } number || double.IsInteger(number))
+                    && (value.Name == "model" || s_doubtful.Contains(value.Name) || s_plain.Contains(WordOf(value.Name)))
+        );
 
     private static string WordOf(string path) => string.Concat(Words.Of(path[(path.LastIndexOf('.') + 1)..]));
 }

@@ -20,10 +20,12 @@ internal static class FieldKinds
 
     private static readonly HashSet<string> s_quantities = Words.Set(
         "temp temperature heat humidity hum pressure bar power apower watts voltage volts current amps frequency freq load speed rpm "
-        + "flow level vibration vib rms torque force weight co pm voc illuminance lux moisture position factor rate");
+            + "flow level vibration vib rms torque force weight co pm voc illuminance lux moisture position factor rate"
+    );
 
     private static readonly HashSet<string> s_counters = Words.Set(
-        "energy aenergy total count counter parts pieces cycles kwh wh odometer today yesterday");
+        "energy aenergy total count counter parts pieces cycles kwh wh odometer today yesterday"
+    );
 
     private static readonly HashSet<string> s_meters = Words.Set("energy aenergy kwh wh");
     private static readonly HashSet<string> s_radio = Words.Set("linkquality lqi rssi snr wifi rsrp rsrq rx tx dr airtime lora cnt");
@@ -32,13 +34,16 @@ internal static class FieldKinds
     private static readonly HashSet<string> s_times = Words.Set("t ts time timestamp stamp date datetime epoch at seen updated utc");
     private static readonly HashSet<string> s_clocks = Words.Set("ts time timestamp date datetime epoch");
     private static readonly HashSet<string> s_ids = Words.Set(
-        "id uuid eui mac serial version firmware model channel port address addr seq sequence unit quality");
+        "id uuid eui mac serial version firmware model channel port address addr seq sequence unit quality"
+    );
 
     private static readonly HashSet<string> s_settings = Words.Set(
-        "brightness dimmer color colour setpoint target preset calibration sensitivity timeout threshold countdown update config led");
+        "brightness dimmer color colour setpoint target preset calibration sensitivity timeout threshold countdown update config led"
+    );
 
     private static readonly HashSet<string> s_switches = Words.Set(
-        "state status online connected available availability lwt power relay switch output light on enabled lock confirmed adr");
+        "state status online connected available availability lwt power relay switch output light on enabled lock confirmed adr"
+    );
 
     /// <summary>True if the name has a word such as <c>temperature</c>.</summary>
     public static bool IsQuantity(string name) => Words.Of(name).Exists(s_quantities.Contains);
@@ -78,8 +83,13 @@ internal static class FieldKinds
             return false;
         }
 
-        return Words.Of(name).Exists(s_counters.Contains) || (!IsQuantity(name) && devices.Any(static field =>
-            field.Rises >= LeastRises || field is { IsWhole: true, Rises: > 0, Count: >= LeastWholeValues }));
+        return Words.Of(name).Exists(s_counters.Contains)
+            || (
+                !IsQuantity(name)
+                && devices.Any(static field =>
+                    field.Rises >= LeastRises || field is { IsWhole: true, Rises: > 0, Count: >= LeastWholeValues }
+                )
+            );
     }
 
     /// <summary>True for a counter that measures, such as that of an energy meter. Others count messages or parts.</summary>

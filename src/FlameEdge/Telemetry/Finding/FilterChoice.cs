@@ -28,13 +28,19 @@ internal sealed class FilterChoice(IReadOnlyList<string> allowed, int mostDevice
 
     private List<(DatasetDraft Draft, List<TopicTrial> Topics)> Divided(DatasetDraft draft, List<TopicTrial> own, List<TopicTrial> blocked)
     {
-        var fewest = draft.OpenLevels
-            .Select(level => (Level: level, Parts: own.ToLookup(topic => topic.Topic.Name.Split('/')[level], StringComparer.Ordinal)))
+        var fewest = draft
+            .OpenLevels.Select(level =>
+                (Level: level, Parts: own.ToLookup(topic => topic.Topic.Name.Split('/')[level], StringComparer.Ordinal))
+            )
             .OrderBy(static choice => choice.Parts.Count)
             .Take(1)
             .Where(static choice => choice.Parts.Count <= TelemetryReading.MaximumCount);
-        return [.. fewest.SelectMany(choice =>
-            choice.Parts.SelectMany(part => Parts(draft.Narrowed(choice.Level, part.Key), [.. part], blocked)))];
+        return
+        [
+            .. fewest.SelectMany(choice =>
+                choice.Parts.SelectMany(part => Parts(draft.Narrowed(choice.Level, part.Key), [.. part], blocked))
+            ),
+        ];
     }
 
     private bool HasTooMany(IEnumerable<TopicTrial> topics) =>
@@ -52,8 +58,11 @@ internal sealed class FilterChoice(IReadOnlyList<string> allowed, int mostDevice
         }
 
         // The birth and the death of a Sparkplug node count for its devices too.
-        return draft.Settings.Format == "sparkplug" && draft.Filters[0].Split('/') is [_, _, _, _, "+"]
-            && $"{draft.Filters[0][..^1]}#" is var whole && IsUsable(whole)
+        return
+            draft.Settings.Format == "sparkplug"
+            && draft.Filters[0].Split('/') is [_, _, _, _, "+"]
+            && $"{draft.Filters[0][..^1]}#" is var whole
+            && IsUsable(whole)
             ? draft.With(("filter", whole))
             : draft;
     }

@@ -17,12 +17,15 @@ internal static class GroupSettings
         }
 
         var first = group.Sources[0];
-var filter = string.Join('/', group.Pattern());
+        var filter = string.Join('/', group.Pattern());
         JsonObject json = [];
         if (first.Form == SeenMessage.Plain)
         {
-            json["topics"] = new JsonObject(fields.Select(name =>
-                KeyValuePair.Create(name, (JsonNode?)filter.Replace(SensorSource.FieldPlace, name, StringComparison.Ordinal))));
+            json["topics"] = new JsonObject(
+                fields.Select(name =>
+                    KeyValuePair.Create(name, (JsonNode?)filter.Replace(SensorSource.FieldPlace, name, StringComparison.Ordinal))
+                )
+            );
         }
         else
         {
@@ -47,16 +50,18 @@ var filter = string.Join('/', group.Pattern());
         }
     }
 
-    private static IEnumerable<string> TimesOf(List<SensorSource> sources) => sources
-        .SelectMany(static source => source.Times)
-        .GroupBy(static time => time.Name, StringComparer.Ordinal)
-        .Where(time => time.Count() == sources.Count && time.Any(static trace => trace.Rises > 0))
-        .Select(static time => time.Key);
+    private static IEnumerable<string> TimesOf(List<SensorSource> sources) =>
+        sources
+            .SelectMany(static source => source.Times)
+            .GroupBy(static time => time.Name, StringComparer.Ordinal)
+            .Where(time => time.Count() == sources.Count && time.Any(static trace => trace.Rises > 0))
+            .Select(static time => time.Key);
 
     // A meter has nothing but counters. The agent then watches their increase.
     private static (List<string> Names, bool AreCounters) FieldsOf(List<SensorSource> sources, List<LeftOut> leftOut)
     {
-        var all = sources.SelectMany(static source => source.Fields)
+        var all = sources
+            .SelectMany(static source => source.Fields)
             .GroupBy(static trace => trace.Name, static (name, traces) => (Name: name, Traces: traces.ToList()), StringComparer.Ordinal)
             .ToList();
         var counters = all.FindAll(static one => FieldKinds.IsCounter(one.Name, one.Traces));

@@ -13,7 +13,12 @@ internal static class JsonValues
 
     // A short array holds phases or axes. A longer one holds samples.
     private const int MostPlaces = 8;
-    private static readonly JsonReaderOptions s_bounds = new() { MaxDepth = 16, AllowMultipleValues = true, AllowTrailingCommas = true };
+    private static readonly JsonReaderOptions s_bounds = new()
+    {
+        MaxDepth = 16,
+        AllowMultipleValues = true,
+        AllowTrailingCommas = true,
+    };
 
     /// <summary>Reads a message that begins as JSON does.</summary>
     /// <param name="levels">The levels of its topic.</param>
@@ -128,7 +133,9 @@ internal static class JsonValues
     }
 
     // In {"u":230,"v":231,"w":229} the key v is a phase.
-    private static bool IsWrapper(JsonElement item) => JsonItem.HasName(item) || !item.TryGetProperty("v"u8, out _)
+    private static bool IsWrapper(JsonElement item) =>
+        JsonItem.HasName(item)
+        || !item.TryGetProperty("v"u8, out _)
         || !item.EnumerateObject().Any(static member => member.Value.ValueKind == JsonValueKind.Number && member.Name is not ("v" or "t"));
 
     private static void AddList(List<SeenValue> values, string path, JsonElement list, bool isWrapped)
@@ -142,7 +149,10 @@ internal static class JsonValues
 
         foreach (var (place, item) in list.EnumerateArray().Take(isWrapped ? 0 : SeenValue.Most).Index())
         {
-            var level = JsonItem.NameOf(item) is { } name ? JsonItem.LevelOf(name) : place < MostPlaces ? $"{place}" : null;
+            var level =
+                JsonItem.NameOf(item) is { } name ? JsonItem.LevelOf(name)
+                : place < MostPlaces ? $"{place}"
+                : null;
             if (level is not null)
             {
                 Add(values, $"{path}.{level}", item, isWrapped: false);

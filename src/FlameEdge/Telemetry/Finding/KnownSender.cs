@@ -15,8 +15,11 @@ internal sealed record KnownSender(string Name, JsonObject Telemetry, JsonObject
     /// <summary>Reads a <c>profile.json</c> that is known to be right; null if it has no <c>settings</c>.</summary>
     public static KnownSender? Of(JsonNode? profile)
     {
-        if (profile?["settings"] is not { } settings
-            || settings["telemetry"]?[0] is not JsonObject dataset || settings["monitors"]?[0] is not JsonObject monitor)
+        if (
+            profile?["settings"] is not { } settings
+            || settings["telemetry"]?[0] is not JsonObject dataset
+            || settings["monitors"]?[0] is not JsonObject monitor
+        )
         {
             return null;
         }

@@ -58,9 +58,13 @@ internal sealed class OtherAgents(string self)
     {
         lock (_gate)
         {
-            return [.. _forms.Where(form => form.Key.Dataset == dataset)
-                .OrderBy(static form => form.Key.Agent, StringComparer.Ordinal)
-                .Select(static form => form.Value)];
+            return
+            [
+                .. _forms
+                    .Where(form => form.Key.Dataset == dataset)
+                    .OrderBy(static form => form.Key.Agent, StringComparer.Ordinal)
+                    .Select(static form => form.Value),
+            ];
         }
     }
 
@@ -70,8 +74,12 @@ internal sealed class OtherAgents(string self)
         if (topic.Kind == LiveKind.Model)
         {
             _forms.Remove(key);
-            if (_forms.Count < MostModels && payload.Length is > 0 and <= LargestModelBytes && SafeName.IsSafe(key.Dataset)
-                && DatasetForm.Of(key.Agent, JsonNode.Parse(payload.Span)) is { } form)
+            if (
+                _forms.Count < MostModels
+                && payload.Length is > 0 and <= LargestModelBytes
+                && SafeName.IsSafe(key.Dataset)
+                && DatasetForm.Of(key.Agent, JsonNode.Parse(payload.Span)) is { } form
+            )
             {
                 _forms[key] = form;
             }

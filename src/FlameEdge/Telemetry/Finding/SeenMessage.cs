@@ -37,7 +37,14 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
 
         var text = Encoding.UTF8.GetString(payload);
         var alone = SeenValue.Of(Plain, text.Trim('"'));
-        return alone.Number is null ? OfInflux(text) ?? CsvValues.Of(text) ?? new(FieldKinds.Text, []) : new(Plain, [[alone]]);
+        return alone.Number is null
+            ? OfInflux(text) ?? CsvValues.Of(text) ?? new(FieldKinds.Text, [])
+            : new(
+                Plain,
+                [
+                    [alone],
+                ]
+            );
     }
 
     // Tags are texts, even if they look like numbers.
@@ -47,7 +54,8 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
         var at = 0;
         while (readings.Count < SeenValue.Most && InfluxLine.SkipToLine(text, ref at) && InfluxLine.Read(text, ref at) is { } line)
         {
-            var tags = line.Tags.Prepend((Key: Measurement, Text: line.Measurement))
+            var tags = line
+                .Tags.Prepend((Key: Measurement, Text: line.Measurement))
                 .Select(static tag => new SeenValue(tag.Key, tag.Text, null));
             var fields = line.Fields.Select(static field => new SeenValue(field.Key, field.Number is null ? "" : field.Text, field.Number));
             readings.Add([.. tags.Concat(fields).Take(SeenValue.Most)]);

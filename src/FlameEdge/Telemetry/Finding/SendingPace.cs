@@ -32,8 +32,11 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
     {
         // A device with a topic for each field has a sample as often as its fastest topic sends.
         var devices = topics
-            .SelectMany(static topic => topic.Readings.Where(static reading => !reading.Message.IsRetained)
-                .GroupBy(static reading => reading.Device, StringComparer.Ordinal))
+            .SelectMany(static topic =>
+                topic
+                    .Readings.Where(static reading => !reading.Message.IsRetained)
+                    .GroupBy(static reading => reading.Device, StringComparer.Ordinal)
+            )
             .GroupBy(static readings => readings.Key, readings => OfSeries([.. readings], now), StringComparer.Ordinal)
             .Select(static series => series.MinBy(static one => one.Pause ?? double.MaxValue))
             .ToList();
@@ -45,9 +48,12 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
 
     /// <summary>The value of <c>silentAfter</c>; null for the default.</summary>
     /// <param name="interval">A profile's longest pause, in seconds. Such a device sends faster while its values change.</param>
-    public string? SilentAfter(double interval) => SteadyPause is { } pause && pause <= TimeSpan.SecondsPerDay
-        ? Durations.Text(TimeSpan.FromSeconds(Math.Round(Math.Max(SilentPauses * pause, Math.Max(MinuteSeconds, Intervals * interval)))))
-        : null;
+    public string? SilentAfter(double interval) =>
+        SteadyPause is { } pause && pause <= TimeSpan.SecondsPerDay
+            ? Durations.Text(
+                TimeSpan.FromSeconds(Math.Round(Math.Max(SilentPauses * pause, Math.Max(MinuteSeconds, Intervals * interval))))
+            )
+            : null;
 
     /// <summary>The keys <c>window</c> and <c>features</c>. Gateways that measure a little differently get the same length.</summary>
     public (string Key, JsonNode? Value)[] Window()
@@ -59,7 +65,9 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
     }
 
     private static (double? Pause, bool IsSteady) OfSeries(
-        List<(string Device, HeardMessage Message, double? Time, int Samples)> readings, double now)
+        List<(string Device, HeardMessage Message, double? Time, int Samples)> readings,
+        double now
+    )
     {
         // The sensor's own times are right also in a backlog.
         var steps = Steps(readings.Select(static reading => reading.Time).OfType<double>()).FindAll(static step => step > 0);

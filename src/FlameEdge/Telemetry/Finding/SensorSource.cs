@@ -37,8 +37,9 @@ internal sealed class SensorSource
     public bool IsLive => Topics.Exists(static topic => topic.IsLive);
 
     /// <summary>The same text for all sources that one dataset can read.</summary>
-    public string Kind => field ??=
-        $"{Form} {Levels.Length} {Array.IndexOf(Levels, FieldPlace)} {string.Join(',', DeviceFields)} {string.Join(',', Columns)}";
+    public string Kind =>
+        field ??=
+            $"{Form} {Levels.Length} {Array.IndexOf(Levels, FieldPlace)} {string.Join(',', DeviceFields)} {string.Join(',', Columns)}";
 
     /// <summary>The levels that may name a device.</summary>
     public IEnumerable<int> OpenLevels => Enumerable.Range(0, Levels.Length).Where(level => Levels[level] is not (FieldPlace or "+" or ""));

@@ -37,7 +37,8 @@ internal static class SensorSources
 
     private static SeenMessage UsualForm(string[] levels, HeardTopic topic)
     {
-        var usual = topic.Messages.Select(message => SeenMessage.Of(levels, message.Payload.Span))
+        var usual = topic
+            .Messages.Select(message => SeenMessage.Of(levels, message.Payload.Span))
             .GroupBy(static message => (message.Form, Columns: message.Form == "csv" ? message.Readings[0].Count : 0))
             .OrderBy(static form => form.Count())
             .Last();
@@ -62,7 +63,8 @@ internal static class SensorSources
             }
         }
 
-        var kinds = traces.Values.Where(trace => !keys.Contains(trace.Name))
+        var kinds = traces
+            .Values.Where(trace => !keys.Contains(trace.Name))
             .Select(trace => (Trace: trace, Why: FieldKinds.WhyNot(trace, traces.ContainsKey("battery"))))
             .ToList();
         return new()
@@ -80,14 +82,21 @@ internal static class SensorSources
     }
 
     // Only a reading that comes twice may have the time of the one before.
-    private static bool IsClock(FieldTrace trace, int readings, int repeats) => FieldKinds.IsTime(trace)
-        && TelemetryChecks.IsName(trace.Name) && trace.Count == readings && trace.Stays <= repeats
+    private static bool IsClock(FieldTrace trace, int readings, int repeats) =>
+        FieldKinds.IsTime(trace)
+        && TelemetryChecks.IsName(trace.Name)
+        && trace.Count == readings
+        && trace.Stays <= repeats
         && trace.Falls * RisesForAFall <= trace.Rises;
 
     // {"value":52.1} is a plain value too, if its topic has a level left for the field.
-    private static bool IsOneValue(SensorSource source, SeenMessage seen) => seen.Form == SeenMessage.Plain
-        || (source is { Form: "json", Fields: [{ Samples: 0 } only], DeviceFields: [], Levels.Length: > 1 }
-            && JsonItem.IsValueKey(only.Name) && seen.Readings.Count <= source.Topics[0].Messages.Length);
+    private static bool IsOneValue(SensorSource source, SeenMessage seen) =>
+        seen.Form == SeenMessage.Plain
+        || (
+            source is { Form: "json", Fields: [{ Samples: 0 } only], DeviceFields: [], Levels.Length: > 1 }
+            && JsonItem.IsValueKey(only.Name)
+            && seen.Readings.Count <= source.Topics[0].Messages.Length
+        );
 
     private static SensorSource AsPlain(SensorSource source, SeenMessage seen)
     {
@@ -117,7 +126,8 @@ internal static class SensorSources
     {
         var plain = sources.FindAll(static source => source.Form == SeenMessage.Plain);
         leftOut.AddRange(plain.SelectMany(static source => source.Others));
-        return plain.Where(static source => source.Fields.Count > 0)
+        return plain
+            .Where(static source => source.Fields.Count > 0)
             .GroupBy(static source => (string.Join('/', source.Levels), source.IsLive))
             .Select(static siblings => new SensorSource
             {

@@ -14,7 +14,9 @@ internal sealed class SourceGroup(List<SensorSource> sources)
     public static IEnumerable<SourceGroup> Of(List<SensorSource> all)
     {
         var alike = all.GroupBy(static source => (source.Kind, FieldsOf(source), source.Levels[0])).ToList();
-        var alone = alike.Where(static group => group.Count() == 1).Select(static group => group.First())
+        var alone = alike
+            .Where(static group => group.Count() == 1)
+            .Select(static group => group.First())
             .GroupBy(static source => (source.Kind, FieldsOf(source), string.Join('/', source.Levels.Skip(1))));
         var free = all.ToHashSet();
         foreach (var found in alike.Where(static group => group.Count() > 1).Concat(alone).OrderByDescending(static group => group.Count()))
@@ -32,7 +34,7 @@ internal sealed class SourceGroup(List<SensorSource> sources)
     public List<int> DeviceLevels()
     {
         var first = sources[0];
-var varying = VaryingLevels();
+        var varying = VaryingLevels();
         if (first.DeviceFields.Count > 0)
         {
             var devices = sources.SelectMany(static source => source.Devices).ToList();
@@ -68,10 +70,13 @@ var varying = VaryingLevels();
     private void Adopt(List<SensorSource> all, HashSet<SensorSource> free)
     {
         var pattern = Pattern();
-        var near = all.FindAll(source => source.Kind == sources[0].Kind && free.Contains(source)
-            && pattern.Zip(source.Levels).All(static level => level.First == "+" || level.First == level.Second));
+        var near = all.FindAll(source =>
+            source.Kind == sources[0].Kind
+            && free.Contains(source)
+            && pattern.Zip(source.Levels).All(static level => level.First == "+" || level.First == level.Second)
+        );
         var fields = sources[0].Fields.Select(static field => field.Name).ToHashSet(StringComparer.Ordinal);
-        for (var before = 0; before < sources.Count && fields.Count <= TelemetryChecks.MaximumFields;)
+        for (var before = 0; before < sources.Count && fields.Count <= TelemetryChecks.MaximumFields; )
         {
             before = sources.Count;
             sources.AddRange(near.Where(source => source.Fields.Exists(field => fields.Contains(field.Name)) && free.Remove(source)));

@@ -34,9 +34,9 @@ internal static class SparkplugValues
             }
 
             if (message.Metrics.Exists(known.IsUnknown))
-{
-why = "Sparkplug aliases without a birth; request a rebirth of the node";
-}
+            {
+                why = "Sparkplug aliases without a birth; request a rebirth of the node";
+            }
 
             if (ValuesOf(known, message).Take(SeenValue.Most).ToList() is [_, ..] values)
             {
@@ -51,8 +51,11 @@ why = "Sparkplug aliases without a birth; request a rebirth of the node";
     {
         foreach (var (name, metric) in sender.Named(message.Metrics))
         {
-            if (name is not null && name.Split('/')[0] is not ("bdSeq" or "Node Control" or "Device Control" or "Properties")
-                && metric.ValuesOf(sender.TypeOf(name, metric)) is { } values)
+            if (
+                name is not null
+                && name.Split('/')[0] is not ("bdSeq" or "Node Control" or "Device Control" or "Properties")
+                && metric.ValuesOf(sender.TypeOf(name, metric)) is { } values
+            )
             {
                 var text = metric.Holder == SparkplugMetric.Holders.Boolean ? "yes or no" : string.Empty;
                 yield return new(name, text, values[^1]) { Samples = values.Length > 1 ? values.Length : 0 };

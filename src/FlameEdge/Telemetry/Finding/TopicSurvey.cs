@@ -65,10 +65,12 @@ internal sealed class TopicSurvey(string prefix)
     {
         lock (_gate)
         {
-            var topics = _topics.Where(static topic => topic.Value.Messages.Count > 0)
+            var topics = _topics
+                .Where(static topic => topic.Value.Messages.Count > 0)
                 .Select(static topic => new HeardTopic(topic.Key, topic.Value.FirstSeconds, [.. topic.Value.Messages]))
                 .OrderBy(static topic => topic.Name, StringComparer.Ordinal);
-            var skipped = _skipped.Where(topic => !_topics.ContainsKey(topic.Key))
+            var skipped = _skipped
+                .Where(topic => !_topics.ContainsKey(topic.Key))
                 .Select(static topic => new LeftOut(topic.Key, topic.Value))
                 .OrderBy(static topic => topic.What, StringComparer.Ordinal);
             return ([.. topics], [.. skipped], [.. _limits]);

@@ -10,36 +10,42 @@ internal static class TopicWords
     // They name neither a device nor a quantity.
     private static readonly HashSet<string> s_common = Words.Set(
         "data state status stat tele telemetry sensor sensors device devices dev node event events up uplink value values json "
-        + "reading readings measurement measurements metrics raw out pub v eui spbv1.0 binary_sensor");
+            + "reading readings measurement measurements metrics raw out pub v eui spbv1.0 binary_sensor"
+    );
 
     private static readonly HashSet<string> s_places = Words.Set("hall line site floor building area plant zone cell factory v");
 
     /// <summary>Why no sensor sends on this topic; null if one may.</summary>
-    public static string? WhyNoSensor(string topic) => topic.Split('/') switch
-    {
-        [.., "config"] or ["tasmota" or "esphome", "discovery" or "discover", ..] or ["homeassistant", "status"] => "discovery",
-        [_, "bridge", ..] and [var first, ..] when first.Contains("2mqtt", StringComparison.Ordinal) => "a program's own state",
-        ["spBv1.0", "STATE", ..] or ["tele", _, "STATE" or "INFO1" or "INFO2" or "INFO3"] => "a program's own state",
-        var levels when Array.Exists(levels, static level => level.StartsWith('$')) => "a program's own state",
-        var levels when Array.Exists(levels, s_commands.Contains) => "commands",
-        ["stat", _, _] => "commands",
-        _ => null,
-    };
+    public static string? WhyNoSensor(string topic) =>
+        topic.Split('/') switch
+        {
+            [.., "config"] or ["tasmota" or "esphome", "discovery" or "discover", ..] or ["homeassistant", "status"] => "discovery",
+            [_, "bridge", ..] and [var first, ..] when first.Contains("2mqtt", StringComparison.Ordinal) => "a program's own state",
+            ["spBv1.0", "STATE", ..] or ["tele", _, "STATE" or "INFO1" or "INFO2" or "INFO3"] => "a program's own state",
+            var levels when Array.Exists(levels, static level => level.StartsWith('$')) => "a program's own state",
+            var levels when Array.Exists(levels, s_commands.Contains) => "commands",
+            ["stat", _, _] => "commands",
+            _ => null,
+        };
 
     /// <summary>True for a level that can name a device or a quantity.</summary>
     public static bool IsName(string level) => level.Any(char.IsLetter) && !s_common.Contains(level);
 
     /// <summary>True for a name such as <c>cnc-2</c>, but not for a place such as <c>hall-1</c> or a quantity such as <c>co2</c>.</summary>
-    public static bool IsNumbered(string level) => IsName(level) && level.Any(char.IsAsciiDigit)
-        && !s_places.Contains(Words.Of(level).FirstOrDefault(string.Empty)) && !FieldKinds.IsQuantity(level);
+    public static bool IsNumbered(string level) =>
+        IsName(level)
+        && level.Any(char.IsAsciiDigit)
+        && !s_places.Contains(Words.Of(level).FirstOrDefault(string.Empty))
+        && !FieldKinds.IsQuantity(level);
 
     /// <summary>Of some levels of a topic, the one that most likely names the device; null for none.</summary>
-    public static int? DeviceLevel(string[] levels, IEnumerable<int> among) => among
-        .OrderBy(level => IsNumbered(levels[level]))
-        .ThenBy(level => IsName(levels[level]) || IsNumberOfName(levels, level))
-        .ThenBy(static level => level)
-        .Select(static level => (int?)level)
-        .LastOrDefault();
+    public static int? DeviceLevel(string[] levels, IEnumerable<int> among) =>
+        among
+            .OrderBy(level => IsNumbered(levels[level]))
+            .ThenBy(level => IsName(levels[level]) || IsNumberOfName(levels, level))
+            .ThenBy(static level => level)
+            .Select(static level => (int?)level)
+            .LastOrDefault();
 
     /// <summary>The level that names the quantity, in the topic of a plain value.</summary>
     public static int FieldLevel(string[] levels)
@@ -52,7 +58,7 @@ internal static class TopicWords
 
         // In temperature/kitchen and in level/tank-1, the device comes last.
         var before = levels[last - 1];
-var own = levels[last];
+        var own = levels[last];
         return FieldKinds.IsQuantity(before) && !FieldKinds.IsQuantity(own) && !before.Any(char.IsAsciiDigit) ? last - 1 : last;
     }
 

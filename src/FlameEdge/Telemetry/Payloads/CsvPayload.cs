@@ -31,7 +31,8 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
             if (rows.Count == PayloadReader.MostSamples)
             {
                 faults.Add(string.Empty, static () =>
-                    $"a message holds more than {PayloadReader.MostSamples} lines; send them in several messages");
+                    $"a message holds more than {PayloadReader.MostSamples} lines; send them in several messages"
+                );
                 return [];
             }
 
@@ -75,7 +76,12 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
 
     private Reading ReadingOf(ReadOnlySpan<Row> rows)
     {
-        var reading = new Reading(_columns.Length) { Device = rows[0].Device, Time = rows[0].Time, Label = rows[0].Label };
+        var reading = new Reading(_columns.Length)
+        {
+            Device = rows[0].Device,
+            Time = rows[0].Time,
+            Label = rows[0].Label,
+        };
         for (var field = 0; field < _columns.Length; field++)
         {
             var values = reading.Values[field] = _columns[field] < 0 ? null : new double[rows.Length];
@@ -104,7 +110,8 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
             var shown = ReceivedText.Quote(line);
             faults.Add(string.Empty, () =>
                 $"line {number} of a message is {shown}, but 'columns' names {settings.Columns.Count}: "
-                + $"{ReceivedText.List(settings.Columns)}. Separate as many values with commas, or correct 'columns'");
+                + $"{ReceivedText.List(settings.Columns)}. Separate as many values with commas, or correct 'columns'"
+            );
             return null;
         }
 
@@ -185,7 +192,8 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
                 continue;
             }
 
-            var why = $"field '{settings.Columns[column]}' holds {ReceivedText.Quote(cell)} in line {number} of a message, "
+            var why =
+                $"field '{settings.Columns[column]}' holds {ReceivedText.Quote(cell)} in line {number} of a message, "
                 + "which is no number; write a decimal point, and nothing for a missing value";
             row.Unreadable ??= [];
             row.Unreadable.Add((field, why));
@@ -214,8 +222,12 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
     // Some loggers repeat the names of the columns in every message.
     private bool IsHead(ReadOnlySpan<byte> line) =>
         line is [not ((>= (byte)'0' and <= (byte)'9') or (byte)'-'), ..]
-        && Encoding.UTF8.GetString(line).TrimEnd(' ', ',', ';', '\t').Split(',', ';', '\t')
-            .Select(static name => name.Trim(' ', '"')).SequenceEqual(settings.Columns, StringComparer.OrdinalIgnoreCase);
+        && Encoding
+            .UTF8.GetString(line)
+            .TrimEnd(' ', ',', ';', '\t')
+            .Split(',', ';', '\t')
+            .Select(static name => name.Trim(' ', '"'))
+            .SequenceEqual(settings.Columns, StringComparer.OrdinalIgnoreCase);
 
     private sealed record Row(double[] Values, string?[] DeviceParts)
     {

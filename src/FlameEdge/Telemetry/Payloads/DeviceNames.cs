@@ -57,12 +57,15 @@ internal sealed class DeviceNames(TelemetrySettings settings)
         return name;
     }
 
-    private string NameIn(string topic) => _levels switch
-    {
-        [] when _isSparkplug => ComposedText.Of(SparkplugTopic.Of(topic)?.Name ?? string.Empty),
-        [SparkplugTopic.NodeLevel + 1] when _isSparkplug && SparkplugTopic.Of(topic) is { Device: null } own => ComposedText.Of(own.Node),
-        _ => ComposedText.Of(string.Join('/', _levels.Select(level => topic.Split('/').ElementAtOrDefault(level)))),
-    };
+    private string NameIn(string topic) =>
+        _levels switch
+        {
+            [] when _isSparkplug => ComposedText.Of(SparkplugTopic.Of(topic)?.Name ?? string.Empty),
+            [SparkplugTopic.NodeLevel + 1] when _isSparkplug && SparkplugTopic.Of(topic) is { Device: null } own => ComposedText.Of(
+                own.Node
+            ),
+            _ => ComposedText.Of(string.Join('/', _levels.Select(level => topic.Split('/').ElementAtOrDefault(level)))),
+        };
 
     private static string Unfit(string field, string text) =>
         $"'{field}' holds {ReceivedText.Quote(text)}, which cannot name a device; send 1 to {LongestPart} characters that can be printed";

@@ -34,10 +34,8 @@ internal sealed class InfluxLine
     public static InfluxLine? Read(string text, ref int at)
     {
         var line = new InfluxLine { Measurement = ReadName(text, ref at, endsAtEquals: false) };
-        var isSound = line.Measurement.Length > 0
-            && line.TryReadTags(text, ref at)
-            && line.TryReadFields(text, ref at)
-            && line.TryReadTime(text, at);
+        var isSound =
+            line.Measurement.Length > 0 && line.TryReadTags(text, ref at) && line.TryReadFields(text, ref at) && line.TryReadTime(text, at);
         at = EndOfLine(text, at);
         return isSound ? line : null;
     }
@@ -82,13 +80,14 @@ internal sealed class InfluxLine
         return null;
     }
 
-    private static double? NumberOf(string word) => word switch
-    {
-        "t" or "T" => 1,
-        "f" or "F" => 0,
-        [.., >= '0' and <= '9', 'i' or 'u'] => ReadingValue.Of(word[..^1]),
-        _ => ReadingValue.Of(word),
-    };
+    private static double? NumberOf(string word) =>
+        word switch
+        {
+            "t" or "T" => 1,
+            "f" or "F" => 0,
+            [.., >= '0' and <= '9', 'i' or 'u'] => ReadingValue.Of(word[..^1]),
+            _ => ReadingValue.Of(word),
+        };
 
     private bool TryReadTags(string text, ref int at)
     {
@@ -125,8 +124,7 @@ internal sealed class InfluxLine
             }
 
             Fields.Add((key, value, isQuoted ? ReadingValue.Of(value) : NumberOf(value)));
-        }
-        while (Skip(text, ref at, ','));
+        } while (Skip(text, ref at, ','));
 
         return true;
     }

@@ -51,11 +51,14 @@ internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker make
 
     private static int IndexOf(string name, InfluxLine line) => line.Fields.FindLastIndex(field => Names(name, line, field.Key));
 
-    private static bool Names(string name, InfluxLine line, string key) => name == key
-        || (name.Length == line.Measurement.Length + 1 + key.Length
+    private static bool Names(string name, InfluxLine line, string key) =>
+        name == key
+        || (
+            name.Length == line.Measurement.Length + 1 + key.Length
             && name[line.Measurement.Length] == '.'
             && name.StartsWith(line.Measurement, StringComparison.Ordinal)
-            && name.EndsWith(key, StringComparison.Ordinal));
+            && name.EndsWith(key, StringComparison.Ordinal)
+        );
 
     private static string? TextOf(string field, InfluxLine line)
     {
@@ -65,7 +68,9 @@ internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker make
             return line.Tags[tag].Text;
         }
 
-        return IndexOf(name, line) is >= 0 and var index ? line.Fields[index].Text : name == MeasurementKey ? line.Measurement : null;
+        return IndexOf(name, line) is >= 0 and var index ? line.Fields[index].Text
+            : name == MeasurementKey ? line.Measurement
+            : null;
     }
 
     private static IEnumerable<string> NumbersIn(List<InfluxLine> lines) =>
@@ -83,7 +88,12 @@ internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker make
         }
 
         var label = settings.ClassField is { } key ? TextOf(key, line) : null;
-        var part = new Reading(_fields.Length) { Device = device, Time = TimeOf(line), Label = label };
+        var part = new Reading(_fields.Length)
+        {
+            Device = device,
+            Time = TimeOf(line),
+            Label = label,
+        };
         var series = SeriesOf(line);
         for (var field = 0; field < _fields.Length; field++)
         {
@@ -109,12 +119,14 @@ internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker make
             : ReadingValue.TimeOf(line.Time);
 
     // The class may be a tag, and changes without another sensor.
-    private string SeriesOf(InfluxLine line) => string.Join(
-        ',',
-        line.Tags.Where(tag => tag.Key != settings.ClassField)
-            .Select(static tag => $"{tag.Key}={tag.Text}")
-            .Order(StringComparer.Ordinal)
-            .Prepend(line.Measurement));
+    private string SeriesOf(InfluxLine line) =>
+        string.Join(
+            ',',
+            line.Tags.Where(tag => tag.Key != settings.ClassField)
+                .Select(static tag => $"{tag.Key}={tag.Text}")
+                .Order(StringComparer.Ordinal)
+                .Prepend(line.Measurement)
+        );
 
     private void NoteSeries(string device, int field, string series, PayloadFaults faults)
     {
@@ -123,7 +135,8 @@ internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker make
             faults.Warn(
                 $"mixed {_fields[field]}",
                 $"field '{_fields[field]}' mixes the values of {ReceivedText.QuoteWhole(other)} and {ReceivedText.QuoteWhole(series)}. "
-                + "Name the tag that differs in 'deviceField', or write the measurement and a dot before the field");
+                    + "Name the tag that differs in 'deviceField', or write the measurement and a dot before the field"
+            );
         }
     }
 }

@@ -68,9 +68,11 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
     private void CountTime(JsonElement? found, JsonElement item, PayloadFaults faults)
     {
         var name = settings.TimeField ?? string.Empty;
-        faults.Add(name, () => found is { } element
-            ? $"the time '{name}' is {ReceivedText.Quote(element.GetRawText())}; {ReadingValue.TimeRemedy}"
-            : AbsentField.Explain(name, JsonNames.OfTexts(item)));
+        faults.Add(name, () =>
+            found is { } element
+                ? $"the time '{name}' is {ReceivedText.Quote(element.GetRawText())}; {ReadingValue.TimeRemedy}"
+                : AbsentField.Explain(name, JsonNames.OfTexts(item))
+        );
     }
 
     private double[] SamplesIn(JsonElement list, Reading reading, int field)
@@ -109,8 +111,9 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
             faults.Warn(
                 $"mixed {path}",
                 $"'{path[..placed.End]}' is {ReceivedText.Quote(other)} in one message and {ReceivedText.Quote(placed.Name)} in another, "
-                + $"so field '{path}' mixes their values. Write the item's name in place of the number, "
-                + $"such as '{path[..placed.Start]}{other}{path[placed.End..]}'");
+                    + $"so field '{path}' mixes their values. Write the item's name in place of the number, "
+                    + $"such as '{path[..placed.Start]}{other}{path[placed.End..]}'"
+            );
         }
     }
 }

@@ -41,9 +41,11 @@ internal static class JsonNames
         return element.ValueKind switch
         {
             _ when path is not null && fits(element) => [path],
-            JsonValueKind.Object => element.EnumerateObject()
+            JsonValueKind.Object => element
+                .EnumerateObject()
                 .SelectMany(property => Paths(property.Value, path is null ? property.Name : $"{path}.{property.Name}", depth - 1, fits)),
-            JsonValueKind.Array => element.EnumerateArray()
+            JsonValueKind.Array => element
+                .EnumerateArray()
                 .SelectMany((item, place) => Paths(item, $"{path}.{LevelOf(item, place)}", depth - 1, fits)),
             _ => [],
         };
@@ -51,9 +53,13 @@ internal static class JsonNames
 
     private static string LevelOf(JsonElement item, int place) => JsonItem.NameOf(item) is { } name ? JsonItem.LevelOf(name) : $"{place}";
 
-    private static bool IsNumber(JsonElement? found) => found is { } element && (element.ValueKind == JsonValueKind.Array
-        ? element.GetArrayLength() > 0 && element.EnumerateArray().All(static part => ReadingValue.Of(part) is not null)
-        : ReadingValue.Of(element) is not null);
+    private static bool IsNumber(JsonElement? found) =>
+        found is { } element
+        && (
+            element.ValueKind == JsonValueKind.Array
+                ? element.GetArrayLength() > 0 && element.EnumerateArray().All(static part => ReadingValue.Of(part) is not null)
+                : ReadingValue.Of(element) is not null
+        );
 
     private static bool IsText(JsonElement? found) => found?.ValueKind is JsonValueKind.String or JsonValueKind.Number;
 }

@@ -8,7 +8,12 @@ namespace FlameEdge.Telemetry.Payloads;
 /// <remarks>A field holds one value, or an array of samples.</remarks>
 internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat
 {
-    private static readonly JsonReaderOptions s_bounds = new() { MaxDepth = 16, AllowMultipleValues = true, AllowTrailingCommas = true };
+    private static readonly JsonReaderOptions s_bounds = new()
+    {
+        MaxDepth = 16,
+        AllowMultipleValues = true,
+        AllowTrailingCommas = true,
+    };
     private readonly JsonFields _fields = new(settings, maker);
 
     /// <inheritdoc/>
@@ -69,7 +74,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
             return;
         }
 
-        for (var items = list.EnumerateArray(); room >= 0 && items.MoveNext();)
+        for (var items = list.EnumerateArray(); room >= 0 && items.MoveNext(); )
         {
             Keep(ReadItem(topic, items.Current, isInList: true, faults), samples, ref room);
         }
@@ -81,7 +86,8 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         {
             faults.Add(string.Empty, () =>
                 $"a message holds {ReceivedText.Quote(item.GetRawText())}, not an object with {string.Join(", ", settings.Fields)}; "
-                + "where each field comes alone, name its topic under 'topics'");
+                + "where each field comes alone, name its topic under 'topics'"
+            );
             return null;
         }
 

@@ -41,7 +41,8 @@ internal sealed class JsonTagList(string topic, JsonElement list, JsonFields fie
         return hasFields ? maker.MakeOfParts(topic, parts, Names, faults) : WithoutFields();
     }
 
-    private static bool IsTag(JsonElement item, JsonFields fields) => JsonItem.NameOf(item) is not null
+    private static bool IsTag(JsonElement item, JsonFields fields) =>
+        JsonItem.NameOf(item) is not null
         && (JsonItem.ValueOf(item) is not null || Array.Exists(fields.Paths, path => path?.InNamed(item) is not null));
 
     private IEnumerable<JsonElement> Items() => list.EnumerateArray().Where(static item => item.ValueKind == JsonValueKind.Object);
@@ -149,7 +150,8 @@ internal sealed class JsonTagList(string topic, JsonElement list, JsonFields fie
         faults.Warn(
             $"mixed {name}",
             $"field '{name}' mixes the values of items with different names, {ReceivedText.Quote(other)} and {ReceivedText.Quote(source)}. "
-            + remedy);
+                + remedy
+        );
     }
 
     private IEnumerable<string> Names()

@@ -68,8 +68,9 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
             faults.Warn(
                 "ids of one device",
                 $"messages with {ReceivedText.Quote(text)} and {ReceivedText.Quote(seen[^1])} in '{key}' count as one device. "
-                + $"If they come from different sensors, set 'deviceField' to \"{key}\". "
-                + "If they are different quantities, write the name and a dot before the field");
+                    + $"If they come from different sensors, set 'deviceField' to \"{key}\". "
+                    + "If they are different quantities, write the name and a dot before the field"
+            );
         }
 
         seen.Add(text);
@@ -78,8 +79,9 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
     private void WarnOfTopics(string first, string second, PayloadFaults faults)
     {
         var one = first.Split('/');
-var other = second.Split('/');
-        var differing = Enumerable.Range(0, Math.Max(one.Length, other.Length))
+        var other = second.Split('/');
+        var differing = Enumerable
+            .Range(0, Math.Max(one.Length, other.Length))
             .Where(level => one.ElementAtOrDefault(level) != other.ElementAtOrDefault(level))
             .ToList();
         var levels = differing.Union(settings.DeviceLevels).Order().ToList();
@@ -88,7 +90,8 @@ var other = second.Split('/');
         faults.Warn(
             "topics of one device",
             $"the topics {ReceivedText.QuoteWhole(first)} and {ReceivedText.QuoteWhole(second)} count as one device, "
-            + $"and their values are mixed. If they are different devices, set 'deviceLevel' to {value}");
+                + $"and their values are mixed. If they are different devices, set 'deviceLevel' to {value}"
+        );
     }
 
     private string?[]? KnownOf(Dictionary<string, string?[]> byDevice, string device) =>

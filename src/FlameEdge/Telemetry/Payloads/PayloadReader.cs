@@ -76,9 +76,10 @@ internal sealed class PayloadReader
     public double? ReadValue(int field, ReadOnlySpan<byte> payload, PayloadFaults faults) =>
         TryFit(ref payload, faults) && _values[field] is { } own ? ValueIn(own, Fields[field], payload, faults) : null;
 
-    private ValuePayload? OwnReaderOf(string field) => _settings.Topics.TryGetValue(field, out var topic)
-        ? new(field, isAlone: _settings.Topics.Values.Append(_settings.Filter).Count(other => other == topic) == 1)
-        : null;
+    private ValuePayload? OwnReaderOf(string field) =>
+        _settings.Topics.TryGetValue(field, out var topic)
+            ? new(field, isAlone: _settings.Topics.Values.Append(_settings.Filter).Count(other => other == topic) == 1)
+            : null;
 
     private IReadOnlyList<TelemetrySamples> ReadText(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
@@ -134,9 +135,9 @@ internal sealed class PayloadReader
         }
 
         if (payload[0] is (byte)'{' or (byte)'[')
-{
-payload = WithoutNaN(payload);
-}
+        {
+            payload = WithoutNaN(payload);
+        }
 
         return true;
     }
@@ -167,9 +168,9 @@ payload = WithoutNaN(payload);
 
                 // The C library of Linux writes a sign too.
                 if (written[at - 1] == (byte)'-')
-{
-written[at - 1] = (byte)' ';
-}
+                {
+                    written[at - 1] = (byte)' ';
+                }
 
                 at += 2;
             }

@@ -161,9 +161,11 @@ internal sealed class SampleMaker
         foreach (var part in ordered)
         {
             var device = part.Device ?? string.Empty;
-            if (open.TryGetValue(device, out var last)
+            if (
+                open.TryGetValue(device, out var last)
                 && !(Math.Abs(SecondsOf(part) - SecondsOf(last)) >= SameMomentSeconds)
-                && last.TryJoin(part))
+                && last.TryJoin(part)
+            )
             {
                 last.Time ??= part.Time;
                 continue;
@@ -204,7 +206,8 @@ internal sealed class SampleMaker
         {
             if (reading.Values[field] is { Length: > 1 and var length } && length != count)
             {
-                var why = $"field '{NameOf(field)}' has {length} samples, another field of the message has {count}; "
+                var why =
+                    $"field '{NameOf(field)}' has {length} samples, another field of the message has {count}; "
                     + "send as many of each, or one value";
                 faults.Add(NameOf(field), () => why);
                 return false;

@@ -21,18 +21,22 @@ internal sealed class SenmlRecords
     public string WholeName { get; private set; } = string.Empty;
 
     /// <summary>True for a list that begins as SenML does: with a base name, or with a name and a value.</summary>
-    public static bool Are(JsonElement list) => list.EnumerateArray().Take(2).Any(static record =>
-        record.ValueKind == JsonValueKind.Object
-        && (TextIn(record, "bn") is not null || (TextIn(record, "n") is not null && HasValue(record))));
+    public static bool Are(JsonElement list) =>
+        list.EnumerateArray()
+            .Take(2)
+            .Any(static record =>
+                record.ValueKind == JsonValueKind.Object
+                && (TextIn(record, "bn") is not null || (TextIn(record, "n") is not null && HasValue(record)))
+            );
 
     /// <summary>Goes on to the next record, which is an object.</summary>
     public void Enter(JsonElement record)
     {
         _record = record;
         if (TextIn(record, "bn") is { } name)
-{
-_baseName = ReceivedText.Key(name);
-}
+        {
+            _baseName = ReceivedText.Key(name);
+        }
 
         _baseTime = NumberIn(record, "bt") ?? _baseTime;
         _baseValue = NumberIn(record, "bv") ?? _baseValue;
@@ -56,7 +60,9 @@ _baseName = ReceivedText.Key(name);
     /// <summary>What to add to a value that a path has found in the record.</summary>
     public double BaseValueOf(JsonPath path, JsonHit hit) =>
         path.Text == "v" || path.Text.EndsWith(".v", StringComparison.Ordinal) || hit.Element.ValueKind == JsonValueKind.Object
-            ? hit.Unwrapped.Element.ValueKind == JsonValueKind.Number ? _baseValue : 0
+            ? hit.Unwrapped.Element.ValueKind == JsonValueKind.Number
+                ? _baseValue
+                : 0
             : 0;
 
     private static bool HasValue(JsonElement record) =>

@@ -14,10 +14,13 @@ internal sealed class ValuePayload(string field, bool isAlone)
 
     /// <summary>The value; NaN for a missing one, null for what is no value.</summary>
     public double? Read(ReadOnlySpan<byte> payload) =>
-        payload[0] == (byte)'{' ? InObject(payload) : payload.Length <= LongestNumber ? ReadingValue.Of(Encoding.UTF8.GetString(payload).Trim('"')) : null;
+        payload[0] == (byte)'{' ? InObject(payload)
+        : payload.Length <= LongestNumber ? ReadingValue.Of(Encoding.UTF8.GetString(payload).Trim('"'))
+        : null;
 
     /// <summary>Explains what is no value.</summary>
-    public string Fault(ReadOnlySpan<byte> payload) => $"{ReceivedText.Quote(payload)} arrived for field '{field}', which is neither a number nor an object with '{field}'; {ReadingValue.Remedy}";
+    public string Fault(ReadOnlySpan<byte> payload) =>
+        $"{ReceivedText.Quote(payload)} arrived for field '{field}', which is neither a number nor an object with '{field}'; {ReadingValue.Remedy}";
 
     private double? InObject(ReadOnlySpan<byte> payload)
     {
@@ -26,7 +29,11 @@ internal sealed class ValuePayload(string field, bool isAlone)
             var reader = new Utf8JsonReader(payload, s_bounds);
             using var document = JsonDocument.ParseValue(ref reader);
             var found = _path.Locate(document.RootElement) ?? (isAlone ? new JsonHit(document.RootElement) : null);
-            return found?.Unwrapped is { } hit ? hit.IsBad ? double.NaN : ReadingValue.Of(hit.Element) : null;
+            return found?.Unwrapped is { } hit
+                ? hit.IsBad
+                    ? double.NaN
+                    : ReadingValue.Of(hit.Element)
+                : null;
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
         {

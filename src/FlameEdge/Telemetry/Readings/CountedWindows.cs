@@ -44,8 +44,8 @@ internal sealed class CountedWindows(TelemetrySettings settings, int fieldCount)
     /// <inheritdoc/>
     public bool TryInsert(TimedReading reading, List<SampleWindow> complete)
     {
-        var fits = reading.Samples.Count == 1 && reading.Behind < _length
-            && (settings.RateHz is null || reading.Behind <= MostBehindWithRate);
+        var fits =
+            reading.Samples.Count == 1 && reading.Behind < _length && (settings.RateHz is null || reading.Behind <= MostBehindWithRate);
         if (fits)
         {
             Collect(_buffer.Insert(reading.Samples, reading.Behind), complete);
@@ -75,7 +75,7 @@ internal sealed class CountedWindows(TelemetrySettings settings, int fieldCount)
     public void Restore(BinaryReader reader)
     {
         _newest = reader.ReadDouble();
-_unused = reader.ReadInt32();
+        _unused = reader.ReadInt32();
         _buffer.Restore(reader);
     }
 

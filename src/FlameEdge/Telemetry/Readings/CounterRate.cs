@@ -24,8 +24,12 @@ internal sealed class CounterRate
 
         // Some meters report 0 once while they start, and then their total again.
         var before = value >= _beforeFall?.Value ? _beforeFall : _last;
-        if (before is { } recent && value >= recent.Value && seconds - recent.Seconds is >= 0 and var span
-            && (isArrival ? span < LeastBetweenArrivals : span == 0))
+        if (
+            before is { } recent
+            && value >= recent.Value
+            && seconds - recent.Seconds is >= 0 and var span
+            && (isArrival ? span < LeastBetweenArrivals : span == 0)
+        )
         {
             return _rate;
         }
@@ -33,9 +37,10 @@ internal sealed class CounterRate
         _beforeFall = value < before?.Value ? before : null;
         _last = (seconds, value);
         _isArrival = isArrival;
-        _rate = before is { } known && value >= known.Value && seconds > known.Seconds
-            ? (value - known.Value) / (seconds - known.Seconds) * ReadingTimes.Hour
-            : double.NaN;
+        _rate =
+            before is { } known && value >= known.Value && seconds > known.Seconds
+                ? (value - known.Value) / (seconds - known.Seconds) * ReadingTimes.Hour
+                : double.NaN;
         return _rate;
     }
 

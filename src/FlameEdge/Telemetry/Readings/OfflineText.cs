@@ -43,10 +43,12 @@ internal static class OfflineText
     }
 
     // "lost", "ready", "init" and "sleeping" are states of the Homie convention.
-    private static bool? OfWord(string word) => word.Trim().ToLowerInvariant() switch
-    {
-        "offline" or "false" or "0" or "off" or "disconnected" or "lost" or "connection lost" or "down" or "dead" or "unavailable" => true,
-        "online" or "true" or "1" or "on" or "connected" or "ready" or "init" or "sleeping" or "up" or "alive" or "available" => false,
-        _ => null,
-    };
+    private static bool? OfWord(string word) =>
+        word.Trim().ToLowerInvariant() switch
+        {
+            "offline" or "false" or "0" or "off" or "disconnected" or "lost" or "connection lost" or "down" or "dead" or "unavailable" =>
+                true,
+            "online" or "true" or "1" or "on" or "connected" or "ready" or "init" or "sleeping" or "up" or "alive" or "available" => false,
+            _ => null,
+        };
 }

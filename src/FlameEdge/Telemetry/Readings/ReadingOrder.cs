@@ -27,9 +27,13 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     public double Step => _times.Step;
 
     // If a wrong time so far ahead were used, all readings up to it would count as late, and a monitor would not judge them.
-    private double Leap => Math.Min(
-        _times.Reach,
-        Step == 0 ? double.MaxValue : _times.IsSteady ? (MostMissing + 1.5) * Step : Math.Max(20 * Step, MostMissing * _times.LongestStep));
+    private double Leap =>
+        Math.Min(
+            _times.Reach,
+            Step == 0 ? double.MaxValue
+                : _times.IsSteady ? (MostMissing + 1.5) * Step
+                : Math.Max(20 * Step, MostMissing * _times.LongestStep)
+        );
 
     // A gap in a backlog looks like a wrong time, until more readings follow or none does.
     private bool HasLeapt => _doubted is [var first, ..] && first.Seconds > _times.Newest && first.Seconds - _times.Newest <= _times.Reach;
@@ -100,7 +104,7 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     public void Restore(BinaryReader reader)
     {
         _patience = reader.ReadDouble();
-_shift = reader.ReadDouble();
+        _shift = reader.ReadDouble();
         _times.Restore(reader);
     }
 
@@ -155,7 +159,8 @@ _shift = reader.ReadDouble();
         }
 
         // A slow sensor has fewer than three readings in the doubled hour, so the next ones count too.
-        return after >= 0 && after <= _times.Reach + reading.Arrival - last.Arrival
+        return after >= 0
+            && after <= _times.Reach + reading.Arrival - last.Arrival
             && (reading.Seconds <= _times.Newest || (IsAnHourBack(_doubted[0]) && Math.Abs(after - Step) <= Step / 4));
     }
 

@@ -95,7 +95,9 @@ internal sealed class ReadingTimes(double? rateHz)
     public bool IsInGap(double seconds)
     {
         var at = After(seconds);
-        return at > 0 && at < _known.Count && _known[at - 1].Seconds < seconds
+        return at > 0
+            && at < _known.Count
+            && _known[at - 1].Seconds < seconds
             && _known[at].Seconds - _known[at - 1].Seconds > (IsSteady ? 1.5 : 20) * Step;
     }
 
@@ -123,9 +125,9 @@ internal sealed class ReadingTimes(double? rateHz)
     public void Restore(BinaryReader reader)
     {
         NewestArrival = reader.ReadDouble();
-Step = reader.ReadDouble();
-LongestStep = reader.ReadDouble();
-Reach = reader.ReadDouble();
+        Step = reader.ReadDouble();
+        LongestStep = reader.ReadDouble();
+        Reach = reader.ReadDouble();
         IsSteady = reader.ReadBoolean();
         for (var left = reader.ReadCount(); left > 0; left--)
         {
@@ -137,7 +139,7 @@ Reach = reader.ReadDouble();
     private int After(double seconds)
     {
         var low = 0;
-var high = _known.Count;
+        var high = _known.Count;
         while (low < high)
         {
             var middle = (low + high) / 2;

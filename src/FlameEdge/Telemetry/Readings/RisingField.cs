@@ -29,7 +29,7 @@ internal sealed class RisingField
         if (double.IsNaN(_last) || value < _last || seconds < _since)
         {
             _since = seconds;
-_rises = 0;
+            _rises = 0;
         }
         else if (value > _last)
         {

@@ -42,13 +42,18 @@ internal sealed class TimedWindows : IWindowCutter
     public int? Add(TimedReading reading, List<SampleWindow> complete)
     {
         // The limit of samples keeps memory bounded if the sensor's clock stands still.
-        var isGap = _readings.Count > 0 && (reading.Seconds < _readings[^1].Seconds
-            || reading.Seconds - _readings[^1].Seconds > _longestPause || _samples >= WindowChecks.MaximumSamples);
+        var isGap =
+            _readings.Count > 0
+            && (
+                reading.Seconds < _readings[^1].Seconds
+                || reading.Seconds - _readings[^1].Seconds > _longestPause
+                || _samples >= WindowChecks.MaximumSamples
+            );
         int? lost = isGap ? Clear() : null;
         if (_readings.Count == 0)
-{
-_start = reading.Seconds;
-}
+        {
+            _start = reading.Seconds;
+        }
 
         Keep(_readings.Count, reading);
         while (reading.Seconds >= _start + _length)
@@ -73,7 +78,10 @@ _start = reading.Seconds;
     /// <inheritdoc/>
     public bool TryInsert(TimedReading reading, List<SampleWindow> complete)
     {
-        var fits = _readings.Count > 0 && reading.Seconds >= _readings[0].Seconds && reading.Seconds <= _readings[^1].Seconds
+        var fits =
+            _readings.Count > 0
+            && reading.Seconds >= _readings[0].Seconds
+            && reading.Seconds <= _readings[^1].Seconds
             && _samples < WindowChecks.MaximumSamples;
         if (fits)
         {
@@ -90,7 +98,7 @@ _start = reading.Seconds;
         var lost = _unused;
         _readings.Clear();
         _samples = 0;
-_unused = 0;
+        _unused = 0;
         return lost;
     }
 
@@ -111,7 +119,7 @@ _unused = 0;
     public void Restore(BinaryReader reader)
     {
         _start = reader.ReadDouble();
-_unused = reader.ReadInt32();
+        _unused = reader.ReadInt32();
         for (var left = reader.ReadCount(); left > 0; left--)
         {
             _readings.Add((reader.ReadDouble(), Array.ConvertAll(_isCounter, _ => reader.ReadNumbers())));
@@ -146,7 +154,7 @@ _unused = reader.ReadInt32();
         for (var at = 0; at + 1 < _readings.Count; at++)
         {
             var reading = _readings[at];
-var next = _readings[at + 1];
+            var next = _readings[at + 1];
             var count = reading.Fields[0].Length;
             weights.AddRange(Enumerable.Repeat((Math.Min(next.Seconds, end) - Math.Max(reading.Seconds, _start)) / count, count));
             for (var field = 0; field < fields.Length; field++)

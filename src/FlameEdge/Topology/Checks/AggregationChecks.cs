@@ -9,7 +9,7 @@ internal static class AggregationChecks
     {
         var job = graph.Job;
         var spec = job.OptimizerSpec;
-var at = job.Optimizer?.Node ?? job.Root;
+        var at = job.Optimizer?.Node ?? job.Root;
         var asynchronous = job.Roles.Where(role => role.Program?.Value == Programs.AsynchronousAggregator).ToList();
         foreach (var role in asynchronous)
         {
@@ -24,11 +24,22 @@ var at = job.Optimizer?.Node ?? job.Root;
 
     private static void CheckTiers(GraphIndex graph, RoleDraft role, List<RoleDraft> asynchronous)
     {
-        var above = graph.ChannelsOf(role).Where(channel => (channel.FunctionTags ?? []).Any(entry => entry.Role.Value == role.Name.Value && entry.Tags.Any(tag => tag.Value == FunctionTags.Fetch)))
-            .SelectMany(channel => channel.Pair).Where(end => end.Value != role.Name.Value && !asynchronous.Exists(other => other.Name.Value == end.Value)).ToList();
+        var above = graph
+            .ChannelsOf(role)
+            .Where(channel =>
+                (channel.FunctionTags ?? []).Any(entry =>
+                    entry.Role.Value == role.Name.Value && entry.Tags.Any(tag => tag.Value == FunctionTags.Fetch)
+                )
+            )
+            .SelectMany(channel => channel.Pair)
+            .Where(end => end.Value != role.Name.Value && !asynchronous.Exists(other => other.Name.Value == end.Value))
+            .ToList();
         if (above is [var upper, ..])
         {
-            graph.Problems.Add(role.Name.Node, $"{role} does not wait for its workers, but '{upper.Value}' above it needs rounds that end together; give '{upper.Value}' the program {Programs.AsynchronousAggregator} too, or this one {Programs.MiddleAggregator}");
+            graph.Problems.Add(
+                role.Name.Node,
+                $"{role} does not wait for its workers, but '{upper.Value}' above it needs rounds that end together; give '{upper.Value}' the program {Programs.AsynchronousAggregator} too, or this one {Programs.MiddleAggregator}"
+            );
         }
     }
 
@@ -39,27 +50,42 @@ var at = job.Optimizer?.Node ?? job.Root;
     {
         if (spec.Kind is OptimizerSpec.Scaffold or OptimizerSpec.FedNova && (training.Optimizer != OptimizerKind.Sgd || training.Nesterov))
         {
-            graph.Problems.Add(at, $"optimizer: {spec.Kind} counts plain gradient steps, but {where} trains with {(training.Nesterov ? "nesterov" : training.Optimizer)}; set training.optimizer: sgd without nesterov");
+            graph.Problems.Add(
+                at,
+                $"optimizer: {spec.Kind} counts plain gradient steps, but {where} trains with {(training.Nesterov ? "nesterov" : training.Optimizer)}; set training.optimizer: sgd without nesterov"
+            );
         }
 
         if (spec.Kind is OptimizerSpec.FedGft && training is { Loss: not LossKind.CrossEntropy, PredictsNumbers: false })
         {
-            graph.Problems.Add(at, $"optimizer: fedgft adds to the cross-entropy, but {where} trains with another loss; set training.loss: cross-entropy");
+            graph.Problems.Add(
+                at,
+                $"optimizer: fedgft adds to the cross-entropy, but {where} trains with another loss; set training.loss: cross-entropy"
+            );
         }
 
         if (spec.Kind is OptimizerSpec.Scaffold && training.Momentum > 0)
         {
-            graph.Problems.Add(at, $"optimizer: scaffold reads the gradients from the local steps, which {where}'s momentum changes; set training.momentum: 0");
+            graph.Problems.Add(
+                at,
+                $"optimizer: scaffold reads the gradients from the local steps, which {where}'s momentum changes; set training.momentum: 0"
+            );
         }
 
         if (spec.Kind is OptimizerSpec.FedNova && training is { Momentum: > 0, Proximal: > 0 })
         {
-            graph.Problems.Add(at, $"optimizer: fednova is defined for momentum or a proximal term, and {where} has both; remove one of them");
+            graph.Problems.Add(
+                at,
+                $"optimizer: fednova is defined for momentum or a proximal term, and {where} has both; remove one of them"
+            );
         }
 
         if (spec.Kind is OptimizerSpec.FedNova && training.LearningRate * training.Proximal >= 1)
         {
-            graph.Problems.Add(at, $"optimizer: fednova needs learningRate × proximal below 1, and {where} has {training.LearningRate * training.Proximal:0.###}; lower one of them");
+            graph.Problems.Add(
+                at,
+                $"optimizer: fednova needs learningRate × proximal below 1, and {where} has {training.LearningRate * training.Proximal:0.###}; lower one of them"
+            );
         }
 
         if (spec.Kind is OptimizerSpec.FedProx or OptimizerSpec.FedDyn && training.Proximal > 0)

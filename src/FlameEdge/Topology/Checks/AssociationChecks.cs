@@ -24,7 +24,10 @@ internal static class AssociationChecks
 
             if (associations.Count == 0)
             {
-                graph.Problems.Add(role.Name.Node, $"{role} makes no worker: it has no groupAssociation; name its group on each of its channels ({NamesOf(channels)})");
+                graph.Problems.Add(
+                    role.Name.Node,
+                    $"{role} makes no worker: it has no groupAssociation; name its group on each of its channels ({NamesOf(channels)})"
+                );
                 continue;
             }
 
@@ -35,7 +38,12 @@ internal static class AssociationChecks
         }
     }
 
-    private static ResolvedAssociation Resolve(GraphIndex graph, RoleDraft role, IReadOnlyList<ChannelDraft> channels, AssociationDraft association)
+    private static ResolvedAssociation Resolve(
+        GraphIndex graph,
+        RoleDraft role,
+        IReadOnlyList<ChannelDraft> channels,
+        AssociationDraft association
+    )
     {
         var named = new Dictionary<string, LocatedName>(StringComparer.Ordinal);
         foreach (var (channel, group) in association.Groups)
@@ -55,14 +63,20 @@ internal static class AssociationChecks
                 // Flame silently falls back to 'default', even where the channel does not allow it.
                 if (!allowed.Contains(GroupName.Default.Value))
                 {
-                    graph.Problems.Add(association.Node, $"{role}: this groupAssociation names no group for {channel}; name one of {Few(allowed)}");
+                    graph.Problems.Add(
+                        association.Node,
+                        $"{role}: this groupAssociation names no group for {channel}; name one of {Few(allowed)}"
+                    );
                 }
 
                 group = new(GroupName.Default.Value, association.Node);
             }
             else if (!allowed.Contains(group.Value))
             {
-                graph.Problems.Add(group.Node, $"{role}: unknown group '{group.Value}' of {channel}; add it to the channel's groupBy, or use one of {Few(allowed)}{graph.Problems.Hint(group.Value, allowed)}");
+                graph.Problems.Add(
+                    group.Node,
+                    $"{role}: unknown group '{group.Value}' of {channel}; add it to the channel's groupBy, or use one of {Few(allowed)}{graph.Problems.Hint(group.Value, allowed)}"
+                );
             }
 
             groups.TryAdd(new(channel.Name.Value), new(group.Value));
@@ -78,9 +92,12 @@ internal static class AssociationChecks
             return true;
         }
 
-        graph.Problems.Add(name.Node, graph.Channel(name.Value) is null
-            ? $"{role}: unknown channel '{name.Value}' in its groupAssociation; its channels are {NamesOf(channels)}{graph.Problems.Hint(name.Value, graph.ChannelNames)}"
-            : $"{role}: its groupAssociation names channel '{name.Value}', whose pair does not name the role; its channels are {NamesOf(channels)}");
+        graph.Problems.Add(
+            name.Node,
+            graph.Channel(name.Value) is null
+                ? $"{role}: unknown channel '{name.Value}' in its groupAssociation; its channels are {NamesOf(channels)}{graph.Problems.Hint(name.Value, graph.ChannelNames)}"
+                : $"{role}: its groupAssociation names channel '{name.Value}', whose pair does not name the role; its channels are {NamesOf(channels)}"
+        );
         return false;
     }
 

@@ -37,7 +37,10 @@ internal static class AssociationDerivation
         if (several.Count > 1 || (several.Count == 1 && labelled.Count > 0))
         {
             var names = string.Join(" and ", several.Concat(labelled).Select(channel => $"'{channel.Name.Value}'"));
-            graph.Problems.Add(role.Name.Node, $"{role}: its groups cannot be derived, since channels {names} both have several; write its groupAssociation");
+            graph.Problems.Add(
+                role.Name.Node,
+                $"{role}: its groups cannot be derived, since channels {names} both have several; write its groupAssociation"
+            );
             return null;
         }
 
@@ -47,11 +50,21 @@ internal static class AssociationDerivation
         }
 
         var choices = several is [var only] ? only.Groups : [new LocatedName("", role.Name.Node)];
-        return [.. choices.Select(choice => Association(role, channels, channel => channel.Groups.Count > 1 ? choice.Value : FirstGroup(channel)))];
+        return
+        [
+            .. choices.Select(choice =>
+                Association(role, channels, channel => channel.Groups.Count > 1 ? choice.Value : FirstGroup(channel))
+            ),
+        ];
     }
 
     private static List<AssociationDraft>? FromLabels(
-        GraphIndex graph, RoleDraft role, IReadOnlyList<ChannelDraft> channels, List<ChannelDraft> labelled, DatasetLabels labels)
+        GraphIndex graph,
+        RoleDraft role,
+        IReadOnlyList<ChannelDraft> channels,
+        List<ChannelDraft> labelled,
+        DatasetLabels labels
+    )
     {
         var kinds = new Dictionary<string, string[]>(StringComparer.Ordinal);
         foreach (var dataset in role.IsDataConsumer ? labels.DatasetsOf(role) : labels.Datasets)
@@ -68,8 +81,14 @@ internal static class AssociationDerivation
             RefuseTwoParents(graph, role, labelled, kinds.Values);
         }
 
-        return kinds.Count == 0 ? null : [.. kinds.Values.Select(values => Association(role, channels, channel =>
-            labelled.IndexOf(channel) is var at and >= 0 ? values[at] : FirstGroup(channel)))];
+        return kinds.Count == 0
+            ? null
+            :
+            [
+                .. kinds.Values.Select(values =>
+                    Association(role, channels, channel => labelled.IndexOf(channel) is var at and >= 0 ? values[at] : FirstGroup(channel))
+                ),
+            ];
     }
 
     /// <summary>A worker above a group must be one worker: its label value may not lead to two groups further up.</summary>
@@ -86,15 +105,24 @@ internal static class AssociationDerivation
             var twice = kinds.GroupBy(values => values[at], StringComparer.Ordinal).FirstOrDefault(group => group.Count() > 1);
             if (twice is not null)
             {
-                var parents = string.Join(" and ", twice.Select(values => $"'{string.Join('/', values.Where((_, other) => other != at))}'"));
+                var parents = string.Join(
+                    " and ",
+                    twice.Select(values => $"'{string.Join('/', values.Where((_, other) => other != at))}'")
+                );
                 var label = channel.GroupLabel!;
-                graph.Problems.Add(label.Node, $"{channel}: '{twice.Key}' of label '{label.Value}' is ambiguous for {role}: it leads to {parents}; give its datasets one parent, or write groupAssociation");
+                graph.Problems.Add(
+                    label.Node,
+                    $"{channel}: '{twice.Key}' of label '{label.Value}' is ambiguous for {role}: it leads to {parents}; give its datasets one parent, or write groupAssociation"
+                );
             }
         }
     }
 
     private static AssociationDraft Association(RoleDraft role, IReadOnlyList<ChannelDraft> channels, Func<ChannelDraft, string?> group) =>
-        new(role.Name.Node, [.. channels.Select(channel => (channel.Name, new LocatedName(group(channel) ?? GroupName.Default.Value, role.Name.Node)))]);
+        new(
+            role.Name.Node,
+            [.. channels.Select(channel => (channel.Name, new LocatedName(group(channel) ?? GroupName.Default.Value, role.Name.Node)))]
+        );
 
     private static List<DatasetGroupDraft>? DatasetGroups(GraphIndex graph, RoleDraft role, DatasetLabels labels)
     {
@@ -119,22 +147,30 @@ internal static class AssociationDerivation
         var labelled = graph.ChannelsOf(role).FirstOrDefault(channel => channel.GroupLabel is not null && IsKey(channel, associations));
         if (labelled?.GroupLabel is not { } key)
         {
-            graph.Problems.Add(role.Name.Node, $"{role}: it has several kinds of worker; say under its datasets which group learns from which, as in datasets: {{ eu: [d-0], us: [d-1] }}");
+            graph.Problems.Add(
+                role.Name.Node,
+                $"{role}: it has several kinds of worker; say under its datasets which group learns from which, as in datasets: {{ eu: [d-0], us: [d-1] }}"
+            );
             return null;
         }
 
         // A dataset that does not exist has no label either; any group will do to have it reported.
         var fallback = labels.ValuesOf(key).FirstOrDefault(GroupName.Default.Value);
-        return [.. datasets
-            .GroupBy(dataset => labels.ValueOf(dataset, key) ?? fallback, StringComparer.Ordinal)
-            .Select(group => new DatasetGroupDraft(new(group.Key, role.Name.Node), [.. group]))];
+        return
+        [
+            .. datasets
+                .GroupBy(dataset => labels.ValueOf(dataset, key) ?? fallback, StringComparer.Ordinal)
+                .Select(group => new DatasetGroupDraft(new(group.Key, role.Name.Node), [.. group])),
+        ];
     }
 
     private static string? FirstGroup(ChannelDraft channel) => channel.Groups is [var first, ..] ? first.Value : null;
 
     private static bool IsKey(ChannelDraft channel, List<AssociationDraft> associations)
     {
-        var values = associations.Select(association => association.Groups.FirstOrDefault(entry => entry.Channel.Value == channel.Name.Value).Group.Value).ToList();
+        var values = associations
+            .Select(association => association.Groups.FirstOrDefault(entry => entry.Channel.Value == channel.Name.Value).Group.Value)
+            .ToList();
         return values.Distinct(StringComparer.Ordinal).Count() == values.Count;
     }
 }

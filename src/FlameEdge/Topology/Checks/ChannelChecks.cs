@@ -13,7 +13,12 @@ internal static class ChannelChecks
             CheckGroups(graph, channel);
             CheckFunctionTags(graph, channel);
             CheckWord(graph, $"{channel}: unknown backend", channel.Backend, graph.Job.Words.Backends);
-            CheckWord(graph, $"{channel}: unknown selector", channel.SelectorSpec.Own is null ? channel.Selector : null, [.. graph.Job.Words.Selectors, .. graph.Job.Kinds.Names(BuiltInKinds.Selector)]);
+            CheckWord(
+                graph,
+                $"{channel}: unknown selector",
+                channel.SelectorSpec.Own is null ? channel.Selector : null,
+                [.. graph.Job.Words.Selectors, .. graph.Job.Kinds.Names(BuiltInKinds.Selector)]
+            );
         }
 
         foreach (var channel in graph.Channels.Where(channel => channel.DownCodec.IsDelta))
@@ -22,7 +27,12 @@ internal static class ChannelChecks
         }
 
         CheckWord(graph, "unknown backend", graph.Job.Backend, graph.Job.Words.Backends);
-        CheckWord(graph, "unknown optimizer", graph.Job.OptimizerSpec.Own is null ? graph.Job.Optimizer : null, [.. graph.Job.Words.Optimizers, .. graph.Job.Kinds.Names(BuiltInKinds.Optimizer)]);
+        CheckWord(
+            graph,
+            "unknown optimizer",
+            graph.Job.OptimizerSpec.Own is null ? graph.Job.Optimizer : null,
+            [.. graph.Job.Words.Optimizers, .. graph.Job.Kinds.Names(BuiltInKinds.Optimizer)]
+        );
     }
 
     /// <summary>Reports a word that is not among <paramref name="known"/>.</summary>
@@ -30,7 +40,10 @@ internal static class ChannelChecks
     {
         if (word is { } given && !known.Contains(given.Value))
         {
-            graph.Problems.Add(given.Node, $"{what} '{given.Value}'; use {string.Join(", ", known)}{graph.Problems.Hint(given.Value, known)}");
+            graph.Problems.Add(
+                given.Node,
+                $"{what} '{given.Value}'; use {string.Join(", ", known)}{graph.Problems.Hint(given.Value, known)}"
+            );
         }
     }
 
@@ -41,7 +54,10 @@ internal static class ChannelChecks
         {
             if (channel.RolesWith(FunctionTags.Distribute).Intersect(above.RolesWith(FunctionTags.Fetch)).FirstOrDefault() is { } middle)
             {
-                graph.Problems.Add(channel.Name.Node, $"{channel}: codec '{channel.DownCodec}' goes down from role '{middle}', which itself fetches '{above.DownCodec}'; give {above} the same codec down, or leave delta out here");
+                graph.Problems.Add(
+                    channel.Name.Node,
+                    $"{channel}: codec '{channel.DownCodec}' goes down from role '{middle}', which itself fetches '{above.DownCodec}'; give {above} the same codec down, or leave delta out here"
+                );
             }
         }
     }
@@ -50,12 +66,18 @@ internal static class ChannelChecks
     {
         if (channel.Pair.Count != 2)
         {
-            graph.Problems.Add(channel.PairNode, $"{channel}: pair names {channel.Pair.Count} roles; name exactly two (the same twice for a channel among equals)");
+            graph.Problems.Add(
+                channel.PairNode,
+                $"{channel}: pair names {channel.Pair.Count} roles; name exactly two (the same twice for a channel among equals)"
+            );
         }
 
         foreach (var end in channel.Pair.Where(end => graph.Role(end.Value) is null))
         {
-            graph.Problems.Add(end.Node, $"{channel}: pair names the unknown role '{end.Value}'; declare it under roles{graph.Problems.Hint(end.Value, graph.RoleNames)}");
+            graph.Problems.Add(
+                end.Node,
+                $"{channel}: pair names the unknown role '{end.Value}'; declare it under roles{graph.Problems.Hint(end.Value, graph.RoleNames)}"
+            );
         }
     }
 
@@ -75,7 +97,10 @@ internal static class ChannelChecks
         {
             if (channel.Pair.All(end => end.Value != role.Value))
             {
-                graph.Problems.Add(role.Node, $"{channel}: funcTags names '{role.Value}', which is not of its pair; name the roles of the pair{graph.Problems.Hint(role.Value, channel.Pair.Select(end => end.Value))}");
+                graph.Problems.Add(
+                    role.Node,
+                    $"{channel}: funcTags names '{role.Value}', which is not of its pair; name the roles of the pair{graph.Problems.Hint(role.Value, channel.Pair.Select(end => end.Value))}"
+                );
             }
 
             // A program of the user's own may speak tags of its own.
@@ -84,11 +109,16 @@ internal static class ChannelChecks
             {
                 if (graph.Problems.Hint(tag.Value, FunctionTags.Known) is { Length: > 0 } hint)
                 {
-                    graph.Problems.Add(tag.Node, $"{channel}: unknown function tag '{tag.Value}' of role '{role.Value}'; use {string.Join(", ", FunctionTags.Known.Take(11))}{hint}");
+                    graph.Problems.Add(
+                        tag.Node,
+                        $"{channel}: unknown function tag '{tag.Value}' of role '{role.Value}'; use {string.Join(", ", FunctionTags.Known.Take(11))}{hint}"
+                    );
                 }
                 else
                 {
-                    graph.Problems.Note($"{tag.Node.Position}: {channel}: no included program knows the function tag '{tag.Value}' of role '{role.Value}'; nothing is sent for it");
+                    graph.Problems.Note(
+                        $"{tag.Node.Position}: {channel}: no included program knows the function tag '{tag.Value}' of role '{role.Value}'; nothing is sent for it"
+                    );
                 }
             }
         }
@@ -97,7 +127,10 @@ internal static class ChannelChecks
         {
             if (!channel.FunctionTags.Any(entry => entry.Role.Value == end.Value && entry.Tags.Count > 0))
             {
-                graph.Problems.Add(channel.Name.Node, $"{channel}: funcTags are missing for role '{end.Value}'; say what it does here, such as [fetch, upload]");
+                graph.Problems.Add(
+                    channel.Name.Node,
+                    $"{channel}: funcTags are missing for role '{end.Value}'; say what it does here, such as [fetch, upload]"
+                );
             }
         }
     }
@@ -111,7 +144,11 @@ internal static class ChannelChecks
 
         return lower.Value == upper.Value
             ? [(lower, Tags(channel, FunctionTags.RingAllReduce))]
-            : [(lower, Tags(channel, FunctionTags.Fetch, FunctionTags.Upload)), (upper, Tags(channel, FunctionTags.Distribute, FunctionTags.Aggregate))];
+            :
+            [
+                (lower, Tags(channel, FunctionTags.Fetch, FunctionTags.Upload)),
+                (upper, Tags(channel, FunctionTags.Distribute, FunctionTags.Aggregate)),
+            ];
     }
 
     private static IReadOnlyList<LocatedName> Tags(ChannelDraft channel, params string[] tags) =>

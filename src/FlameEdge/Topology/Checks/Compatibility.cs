@@ -34,7 +34,7 @@ internal static class Compatibility
             for (var second = first + 1; second < stands.Count; second++)
             {
                 var one = stands[first];
-var other = stands[second];
+                var other = stands[second];
                 if (Overlap(one.On, other.On) && (Conflict(one, other) ?? Conflict(other, one)) is { } conflict)
                 {
                     var alternative = one.Alternative ?? other.Alternative;
@@ -44,9 +44,11 @@ var other = stands[second];
         }
     }
 
-    private static bool Overlap(IReadOnlyList<ChannelDraft>? one, IReadOnlyList<ChannelDraft>? other) => one is null || other is null || one.Intersect(other).Any();
+    private static bool Overlap(IReadOnlyList<ChannelDraft>? one, IReadOnlyList<ChannelDraft>? other) =>
+        one is null || other is null || one.Intersect(other).Any();
 
-    private static string? Conflict(Stand needing, Stand breaking) => (needing.Needs & breaking.Breaks) is var missing and not Traits.None
-        ? $"{needing.Name} needs {s_phrases[(Traits)(1 << BitOperations.TrailingZeroCount((int)missing))]}, which {breaking.Name} prevents"
-        : null;
+    private static string? Conflict(Stand needing, Stand breaking) =>
+        (needing.Needs & breaking.Breaks) is var missing and not Traits.None
+            ? $"{needing.Name} needs {s_phrases[(Traits)(1 << BitOperations.TrailingZeroCount((int)missing))]}, which {breaking.Name} prevents"
+            : null;
 }

@@ -14,8 +14,13 @@ internal static class CoordinationChecks
         }
 
         var (coordinator, other) = IsCoordinator(first) ? (first, second) : (second, first);
-        var isLower = graph.Channels.Any(edge => edge.Pair is [var lower, var upper] && lower.Value == other.Value && upper.Value != other.Value && !IsCoordinator(upper));
-        var towards = graph.Role(other.Value) is { IsDataConsumer: true } ? FunctionTags.CoordinateWithTrainer : isLower ? FunctionTags.CoordinateWithMiddle : FunctionTags.CoordinateWithTop;
+        var isLower = graph.Channels.Any(edge =>
+            edge.Pair is [var lower, var upper] && lower.Value == other.Value && upper.Value != other.Value && !IsCoordinator(upper)
+        );
+        var towards =
+            graph.Role(other.Value) is { IsDataConsumer: true } ? FunctionTags.CoordinateWithTrainer
+            : isLower ? FunctionTags.CoordinateWithMiddle
+            : FunctionTags.CoordinateWithTop;
         return [(other, [new(FunctionTags.Coordinate, channel.Name.Node)]), (coordinator, [new(towards, channel.Name.Node)])];
 
         bool IsCoordinator(LocatedName end) => graph.Role(end.Value)?.Program?.Value == Programs.Coordinator;
@@ -23,7 +28,11 @@ internal static class CoordinationChecks
 
     public static void Check(GraphIndex graph)
     {
-        foreach (var role in graph.Roles.Where(role => (role.Program?.Value ?? Programs.ThatFits(new(role.Name.Value), graph.TagsOf(role))) == Programs.Coordinator))
+        foreach (
+            var role in graph.Roles.Where(role =>
+                (role.Program?.Value ?? Programs.ThatFits(new(role.Name.Value), graph.TagsOf(role))) == Programs.Coordinator
+            )
+        )
         {
             CheckRole(graph, role);
         }
@@ -32,19 +41,32 @@ internal static class CoordinationChecks
     private static void CheckRole(GraphIndex graph, RoleDraft role)
     {
         var tags = graph.TagsOf(role).ToList();
-        foreach (var (tag, whom) in new[] { (FunctionTags.CoordinateWithTop, "the top aggregator"), (FunctionTags.CoordinateWithMiddle, "the aggregators in the middle"), (FunctionTags.CoordinateWithTrainer, "the trainers") })
+        foreach (
+            var (tag, whom) in new[]
+            {
+                (FunctionTags.CoordinateWithTop, "the top aggregator"),
+                (FunctionTags.CoordinateWithMiddle, "the aggregators in the middle"),
+                (FunctionTags.CoordinateWithTrainer, "the trainers"),
+            }
+        )
         {
             var count = tags.Count(word => word == tag);
             if (count != 1)
             {
-                graph.Problems.Add(role.Name.Node, $"{role}: it coordinates and has {count} channels to {whom} ({tag}); give it one, as in {{ name: plans, pair: [{role.Name.Value}, …] }}");
+                graph.Problems.Add(
+                    role.Name.Node,
+                    $"{role}: it coordinates and has {count} channels to {whom} ({tag}); give it one, as in {{ name: plans, pair: [{role.Name.Value}, …] }}"
+                );
             }
         }
 
         var workers = role.Replica * (role.Associations?.Count ?? 1);
         if (workers != 1)
         {
-            graph.Problems.Add(role.Name.Node, $"{role}: {workers} coordinators would decide about the same workers; keep one, with replica 1 and one groupAssociation");
+            graph.Problems.Add(
+                role.Name.Node,
+                $"{role}: {workers} coordinators would decide about the same workers; keep one, with replica 1 and one groupAssociation"
+            );
         }
     }
 }

@@ -16,7 +16,10 @@ internal static class DatasetChecks
 
         if (job.Evaluation is { } evaluation && !job.Datasets.ContainsKey(new(evaluation.Value)))
         {
-            graph.Problems.Add(evaluation.Node, $"evaluation names the unknown dataset '{evaluation.Value}'; declare it under datasets{Hint(graph, evaluation.Value)}");
+            graph.Problems.Add(
+                evaluation.Node,
+                $"evaluation names the unknown dataset '{evaluation.Value}'; declare it under datasets{Hint(graph, evaluation.Value)}"
+            );
         }
 
         foreach (var role in graph.Roles)
@@ -30,7 +33,10 @@ internal static class DatasetChecks
             role.Resolved.ForEach(association => association.WorkerCount = role.Replica);
             if (role.DatasetGroups is [var first, ..])
             {
-                graph.Problems.Add(first.Group.Node, $"{role} consumes no data but is given datasets; set isDataConsumer: true, or give them to another role");
+                graph.Problems.Add(
+                    first.Group.Node,
+                    $"{role} consumes no data but is given datasets; set isDataConsumer: true, or give them to another role"
+                );
             }
         }
     }
@@ -60,11 +66,17 @@ internal static class DatasetChecks
             var found = byLabel.Find(group.Group.Value, out var isAmbiguous);
             if (found is null)
             {
-                graph.Problems.Add(group.Group.Node, $"{role}: no groupAssociation knows the dataset group '{group.Group.Value}'; add one that names it, or rename the group{graph.Problems.Hint(group.Group.Value, byLabel.Labels)}");
+                graph.Problems.Add(
+                    group.Group.Node,
+                    $"{role}: no groupAssociation knows the dataset group '{group.Group.Value}'; add one that names it, or rename the group{graph.Problems.Hint(group.Group.Value, byLabel.Labels)}"
+                );
             }
             else if (isAmbiguous)
             {
-                graph.Problems.Add(group.Group.Node, $"{role}: the dataset group '{group.Group.Value}' fits several groupAssociations; use a label that only one of them names");
+                graph.Problems.Add(
+                    group.Group.Node,
+                    $"{role}: the dataset group '{group.Group.Value}' fits several groupAssociations; use a label that only one of them names"
+                );
             }
             else
             {
@@ -82,7 +94,9 @@ internal static class DatasetChecks
             var kept = groups[at].Datasets.Where(dataset => taken.Add(dataset.Value)).ToList();
             foreach (var again in groups[at].Datasets.Except(kept))
             {
-                graph.Problems.Note($"{again.Node.Position}: {role}: the dataset '{again.Value}' is given twice; one worker learns from it");
+                graph.Problems.Note(
+                    $"{again.Node.Position}: {role}: the dataset '{again.Value}' is given twice; one worker learns from it"
+                );
             }
 
             if (kept.Count == 0 && groups[at].Datasets.Count > 0)
@@ -100,14 +114,20 @@ internal static class DatasetChecks
     {
         if (group.Datasets.Count == 0)
         {
-            graph.Problems.Add(group.Group.Node, $"{role}: the dataset group '{group.Group.Value}' is empty; name its datasets, or remove it");
+            graph.Problems.Add(
+                group.Group.Node,
+                $"{role}: the dataset group '{group.Group.Value}' is empty; name its datasets, or remove it"
+            );
         }
 
         foreach (var dataset in group.Datasets)
         {
             if (!graph.Job.Datasets.ContainsKey(new(dataset.Value)))
             {
-                graph.Problems.Add(dataset.Node, $"{role}: unknown dataset '{dataset.Value}' in group '{group.Group.Value}'; declare it under datasets{Hint(graph, dataset.Value)}");
+                graph.Problems.Add(
+                    dataset.Node,
+                    $"{role}: unknown dataset '{dataset.Value}' in group '{group.Group.Value}'; declare it under datasets{Hint(graph, dataset.Value)}"
+                );
             }
         }
     }
@@ -126,7 +146,11 @@ internal sealed class AssociationLookup
         {
             foreach (var label in association.Groups.Values.Select(group => group.Value).Distinct(StringComparer.Ordinal))
             {
-                if (!_byLabel.TryAdd(label, (association, false)) && !_byLabel[label].IsAmbiguous && !_byLabel[label].First.IsSameAs(association))
+                if (
+                    !_byLabel.TryAdd(label, (association, false))
+                    && !_byLabel[label].IsAmbiguous
+                    && !_byLabel[label].First.IsSameAs(association)
+                )
                 {
                     _byLabel[label] = (_byLabel[label].First, true);
                 }

@@ -15,16 +15,15 @@ internal sealed class DatasetLabels(GraphIndex graph)
     private IReadOnlyList<LocatedName>? _all;
 
     /// <summary>Every dataset somebody learns from.</summary>
-    public IReadOnlyList<LocatedName> Datasets => _all ??= [.. graph.Roles.Where(role => role.IsDataConsumer).SelectMany(DatasetsOf).DistinctBy(dataset => dataset.Value)];
+    public IReadOnlyList<LocatedName> Datasets =>
+        _all ??= [.. graph.Roles.Where(role => role.IsDataConsumer).SelectMany(DatasetsOf).DistinctBy(dataset => dataset.Value)];
 
     /// <summary>The datasets given to a data consumer; where none are named, all but the evaluation's go to the only one.</summary>
     public IReadOnlyList<LocatedName> DatasetsOf(RoleDraft role)
     {
         if (!_byRole.TryGetValue(role.Name.Value, out var datasets))
         {
-            datasets = role.DatasetGroups is { } groups
-                ? [.. groups.SelectMany(group => group.Datasets)]
-                : role.Datasets ?? AllOf(role);
+            datasets = role.DatasetGroups is { } groups ? [.. groups.SelectMany(group => group.Datasets)] : role.Datasets ?? AllOf(role);
             _byRole.Add(role.Name.Value, datasets);
         }
 
@@ -51,7 +50,10 @@ internal sealed class DatasetLabels(GraphIndex graph)
 
         if (!labels.TryGetValue(label.Value, out var value))
         {
-            ReportOnce(label, $"groupBy label '{label.Value}': dataset '{dataset.Value}' has no such label; add it under the dataset's labels{graph.Problems.Hint(label.Value, labels.Keys)}");
+            ReportOnce(
+                label,
+                $"groupBy label '{label.Value}': dataset '{dataset.Value}' has no such label; add it under the dataset's labels{graph.Problems.Hint(label.Value, labels.Keys)}"
+            );
             return null;
         }
 
@@ -62,13 +64,19 @@ internal sealed class DatasetLabels(GraphIndex graph)
     {
         if (SafeName.From(value) is not { } name)
         {
-            ReportOnce(label, $"groupBy label '{label.Value}': its value '{value}' cannot name a group; use letters a-z, digits and dashes, and none of {string.Join(", ", SafeName.Reserved)}");
+            ReportOnce(
+                label,
+                $"groupBy label '{label.Value}': its value '{value}' cannot name a group; use letters a-z, digits and dashes, and none of {string.Join(", ", SafeName.Reserved)}"
+            );
             return null;
         }
 
         if (!_original.TryAdd(name, value))
         {
-            ReportOnce(label, $"groupBy label '{label.Value}': '{value}' and '{_original[name]}' would both be the group '{name}'; rename one of them");
+            ReportOnce(
+                label,
+                $"groupBy label '{label.Value}': '{value}' and '{_original[name]}' would both be the group '{name}'; rename one of them"
+            );
         }
         else if (name != value)
         {
@@ -87,7 +95,13 @@ internal sealed class DatasetLabels(GraphIndex graph)
         }
     }
 
-    private IReadOnlyList<LocatedName> AllOf(RoleDraft role) => graph.Roles.Any(other => other.IsDataConsumer && other != role)
-        ? []
-        : [.. graph.Job.Datasets.Keys.Where(id => id.Value != graph.Job.Evaluation?.Value).Select(id => new LocatedName(id.Value, role.Name.Node))];
+    private IReadOnlyList<LocatedName> AllOf(RoleDraft role) =>
+        graph.Roles.Any(other => other.IsDataConsumer && other != role)
+            ? []
+            :
+            [
+                .. graph
+                    .Job.Datasets.Keys.Where(id => id.Value != graph.Job.Evaluation?.Value)
+                    .Select(id => new LocatedName(id.Value, role.Name.Node)),
+            ];
 }

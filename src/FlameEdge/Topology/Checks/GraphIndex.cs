@@ -58,5 +58,9 @@ internal sealed class GraphIndex
 
     /// <summary>The tags a role carries over all its channels.</summary>
     public IEnumerable<string> TagsOf(RoleDraft role) =>
-        Channels.SelectMany(channel => channel.FunctionTags ?? []).Where(entry => entry.Role.Value == role.Name.Value).SelectMany(entry => entry.Tags).Select(tag => tag.Value);
+        Channels
+            .SelectMany(channel => channel.FunctionTags ?? [])
+            .Where(entry => entry.Role.Value == role.Name.Value)
+            .SelectMany(entry => entry.Tags)
+            .Select(tag => tag.Value);
 }

@@ -30,7 +30,10 @@ internal static class GroupChecks
                 if (here.Count > 0 != there.Count > 0)
                 {
                     var (present, presentRole, absentRole) = here.Count > 0 ? (here, first, second) : (there, second, first);
-                    graph.Problems.Add(present.Node!, $"{channel}: group '{group.Value}' has {present.Count} of role '{presentRole.Value}' but none of role '{absentRole.Value}'; let '{absentRole.Value}' join it too, or remove it");
+                    graph.Problems.Add(
+                        present.Node!,
+                        $"{channel}: group '{group.Value}' has {present.Count} of role '{presentRole.Value}' but none of role '{absentRole.Value}'; let '{absentRole.Value}' join it too, or remove it"
+                    );
                 }
             }
         }
@@ -39,19 +42,35 @@ internal static class GroupChecks
     }
 
     // An aggregator for a group that has no trainer in this job would wait for ever; those of the other groups have work.
-    private static bool LeaveOutOne(GraphIndex graph, Dictionary<(string Channel, string Group, string Role), (int Count, SpecNode? Node)> members)
+    private static bool LeaveOutOne(
+        GraphIndex graph,
+        Dictionary<(string Channel, string Group, string Role), (int Count, SpecNode? Node)> members
+    )
     {
         foreach (var role in graph.Roles.Where(role => !role.IsDataConsumer && role.Resolved.Count > 1))
         {
-            foreach (var channel in graph.ChannelsOf(role).Where(channel => channel.Pair is [var first, var second] && first.Value != second.Value))
+            foreach (
+                var channel in graph
+                    .ChannelsOf(role)
+                    .Where(channel => channel.Pair is [var first, var second] && first.Value != second.Value)
+            )
             {
                 var other = channel.Pair.First(end => end.Value != role.Name.Value).Value;
-                var distributes = (channel.FunctionTags ?? []).Any(entry => entry.Role.Value == role.Name.Value && entry.Tags.Any(tag => tag.Value == FunctionTags.Distribute));
-                var lonely = !distributes ? null : role.Resolved.Find(association => association.Groups.TryGetValue(new(channel.Name.Value), out var group) && !members.ContainsKey((channel.Name.Value, group.Value, other)));
+                var distributes = (channel.FunctionTags ?? []).Any(entry =>
+                    entry.Role.Value == role.Name.Value && entry.Tags.Any(tag => tag.Value == FunctionTags.Distribute)
+                );
+                var lonely = !distributes
+                    ? null
+                    : role.Resolved.Find(association =>
+                        association.Groups.TryGetValue(new(channel.Name.Value), out var group)
+                        && !members.ContainsKey((channel.Name.Value, group.Value, other))
+                    );
                 if (lonely is not null)
                 {
                     role.Resolved.Remove(lonely);
-                    graph.Problems.Note($"{channel}: group '{lonely.Groups[new(channel.Name.Value)].Value}' has no '{other}' in this job, so its {role} is left out");
+                    graph.Problems.Note(
+                        $"{channel}: group '{lonely.Groups[new(channel.Name.Value)].Value}' has no '{other}' in this job, so its {role} is left out"
+                    );
                     return true;
                 }
             }
@@ -79,23 +98,37 @@ internal static class GroupChecks
         return members;
     }
 
-    private static void CheckQuorum(GraphIndex graph, Dictionary<(string Channel, string Group, string Role), (int Count, SpecNode? Node)> members)
+    private static void CheckQuorum(
+        GraphIndex graph,
+        Dictionary<(string Channel, string Group, string Role), (int Count, SpecNode? Node)> members
+    )
     {
         // How many datasets a pattern stands for is known on the fleet.
-        if (graph.Job is not { QuorumNode: { } node, Rounds.Quorum: { } quorum } || members.Count == 0 || graph.Job.Datasets.Values.Any(dataset => dataset.OnBoard is not null))
+        if (
+            graph.Job is not { QuorumNode: { } node, Rounds.Quorum: { } quorum }
+            || members.Count == 0
+            || graph.Job.Datasets.Values.Any(dataset => dataset.OnBoard is not null)
+        )
         {
             return;
         }
 
-        var uploaders = graph.Channels
-            .SelectMany(channel => channel.FunctionTags ?? [], (channel, entry) => (channel, entry))
+        var uploaders = graph
+            .Channels.SelectMany(channel => channel.FunctionTags ?? [], (channel, entry) => (channel, entry))
             .Where(pair => pair.entry.Tags.Any(tag => tag.Value == FunctionTags.Upload))
             .Select(pair => (pair.channel.Name.Value, pair.entry.Role.Value))
             .ToHashSet();
-        var largest = members.Where(entry => uploaders.Contains((entry.Key.Channel, entry.Key.Role))).Select(entry => entry.Value.Count).DefaultIfEmpty().Max();
+        var largest = members
+            .Where(entry => uploaders.Contains((entry.Key.Channel, entry.Key.Role)))
+            .Select(entry => entry.Value.Count)
+            .DefaultIfEmpty()
+            .Max();
         if (largest > 0 && quorum > largest)
         {
-            graph.Problems.Add(node, $"rounds: quorum is {quorum}, but no aggregator has more than {largest} workers; lower it, or write 'all' or a share such as 80%");
+            graph.Problems.Add(
+                node,
+                $"rounds: quorum is {quorum}, but no aggregator has more than {largest} workers; lower it, or write 'all' or a share such as 80%"
+            );
         }
     }
 }

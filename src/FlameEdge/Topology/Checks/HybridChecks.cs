@@ -21,7 +21,7 @@ internal static class HybridChecks
     private static void Check(GraphIndex graph, RoleDraft role, List<ChannelDraft> rings, List<ChannelDraft> uppers)
     {
         var name = role.Name.Value;
-var at = role.Program?.Node ?? role.Name.Node;
+        var at = role.Program?.Node ?? role.Name.Node;
         if (!role.IsDataConsumer)
         {
             graph.Problems.Add(at, $"{role}: a role that sums around a ring learns from data; set isDataConsumer: true");
@@ -29,31 +29,57 @@ var at = role.Program?.Node ?? role.Name.Node;
 
         if (rings is not [var ring])
         {
-            graph.Problems.Add(at, $"{role}: {Programs.HybridTrainer} sums over one channel among equals, and the job has {rings.Count}; give it one with pair: [{name}, {name}]");
+            graph.Problems.Add(
+                at,
+                $"{role}: {Programs.HybridTrainer} sums over one channel among equals, and the job has {rings.Count}; give it one with pair: [{name}, {name}]"
+            );
             return;
         }
 
         if (uppers is not [var upper])
         {
-            graph.Problems.Add(at, $"{role}: the leader of a ring sends its group's update over one channel, and the job has {uppers.Count}; give it one with pair: [{name}, aggregator]");
+            graph.Problems.Add(
+                at,
+                $"{role}: the leader of a ring sends its group's update over one channel, and the job has {uppers.Count}; give it one with pair: [{name}, aggregator]"
+            );
             return;
         }
 
         if (!Tagged(graph, role, FunctionTags.Upload).Contains(upper))
         {
-            graph.Problems.Add(upper.Name.Node, $"{upper}: role '{name}' fetches here and must upload here too; give it funcTags [fetch, upload]");
+            graph.Problems.Add(
+                upper.Name.Node,
+                $"{upper}: role '{name}' fetches here and must upload here too; give it funcTags [fetch, upload]"
+            );
         }
 
-        foreach (var group in role.Resolved.Where(association => association.WorkerCount > 0).GroupBy(association => association.Groups.GetValueOrDefault(new(ring.Name.Value))))
+        foreach (
+            var group in role
+                .Resolved.Where(association => association.WorkerCount > 0)
+                .GroupBy(association => association.Groups.GetValueOrDefault(new(ring.Name.Value)))
+        )
         {
-            var above = group.Select(association => association.Groups.GetValueOrDefault(new(upper.Name.Value)).Value).Distinct(StringComparer.Ordinal).ToList();
+            var above = group
+                .Select(association => association.Groups.GetValueOrDefault(new(upper.Name.Value)).Value)
+                .Distinct(StringComparer.Ordinal)
+                .ToList();
             if (above.Count > 1)
             {
-                graph.Problems.Add(group.First().Node, $"{ring}: group '{group.Key}' has members in the groups {string.Join(" and ", above.Select(each => $"'{each}'"))} of {upper}, and only one leader; put its members into one of them");
+                graph.Problems.Add(
+                    group.First().Node,
+                    $"{ring}: group '{group.Key}' has members in the groups {string.Join(" and ", above.Select(each => $"'{each}'"))} of {upper}, and only one leader; put its members into one of them"
+                );
             }
         }
     }
 
     private static List<ChannelDraft> Tagged(GraphIndex graph, RoleDraft role, string tag) =>
-        [.. graph.ChannelsOf(role).Where(channel => channel.FunctionTags?.Any(entry => entry.Role.Value == role.Name.Value && entry.Tags.Any(word => word.Value == tag)) == true)];
+        [
+            .. graph
+                .ChannelsOf(role)
+                .Where(channel =>
+                    channel.FunctionTags?.Any(entry => entry.Role.Value == role.Name.Value && entry.Tags.Any(word => word.Value == tag))
+                    == true
+                ),
+        ];
 }

@@ -9,7 +9,12 @@ internal static class JobAssembly
     /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
     /// <param name="problems">Takes what is found.</param>
     /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
-    public static JobSpec? Assemble(JobDraft draft, IReadOnlySet<string>? programs, SpecProblems problems, IReadOnlySet<RoleName>? rolesHere)
+    public static JobSpec? Assemble(
+        JobDraft draft,
+        IReadOnlySet<string>? programs,
+        SpecProblems problems,
+        IReadOnlySet<RoleName>? rolesHere
+    )
     {
         RolesWithoutData.LeaveOut(draft, problems);
         var graph = new GraphIndex(draft, problems);
@@ -84,53 +89,72 @@ internal static class JobAssembly
     // A dataset that finds its own features must not find more than the model takes.
     private static Dictionary<DatasetId, DatasetSpec> DatasetsOf(JobDraft draft)
     {
-        var inputs = draft.Model?.Input is [var count] ? count : draft.Model?.Path is null ? (int?)null : 0;
-        return inputs is null ? draft.Datasets : draft.Datasets.ToDictionary(
-            static pair => pair.Key,
-            pair => pair.Value.Source is null or { Format: "csv", Features.Count: 0 }
-                ? pair.Value with { ModelInputs = inputs }
-                : pair.Value);
+        var inputs =
+            draft.Model?.Input is [var count] ? count
+            : draft.Model?.Path is null ? (int?)null
+            : 0;
+        return inputs is null
+            ? draft.Datasets
+            : draft.Datasets.ToDictionary(
+                static pair => pair.Key,
+                pair =>
+                    pair.Value.Source is null or { Format: "csv", Features.Count: 0 }
+                        ? pair.Value with
+                        {
+                            ModelInputs = inputs,
+                        }
+                        : pair.Value
+            );
     }
 
     // Of measured values the job itself tells how many a model gives, unless the data are on board of agents.
     private static ModelSpec? ModelOf(JobDraft draft) =>
-        draft is { Model: { } model, Training.PredictsNumbers: true } && draft.Datasets.Values.Select(static dataset => dataset.Source?.Numbers.Count ?? 0).Distinct().ToArray() is [> 0 and var labels]
-            ? model with { Classes = labels }
+        draft is { Model: { } model, Training.PredictsNumbers: true }
+        && draft.Datasets.Values.Select(static dataset => dataset.Source?.Numbers.Count ?? 0).Distinct().ToArray() is [> 0 and var labels]
+            ? model with
+            {
+                Classes = labels,
+            }
             : draft.Model;
 
-    private static RoleSpec BuildRole(GraphIndex graph, RoleDraft role) => new()
-    {
-        Name = new(role.Name.Value),
-        Program = role.Program?.Value ?? Programs.ThatFits(new(role.Name.Value), graph.TagsOf(role)),
-        IsDataConsumer = role.IsDataConsumer,
-        Replica = role.Replica,
-        GroupAssociation = [.. role.Resolved.Select(association => association.Groups)],
-        DatasetGroups = (role.DatasetGroups ?? []).ToDictionary(
-            group => new GroupName(group.Group.Value),
-            group => (IReadOnlyList<DatasetId>)[.. group.Datasets.Select(dataset => new DatasetId(dataset.Value))]),
-        Needs = role.Needs,
-        Settings = role.Settings,
-    };
+    private static RoleSpec BuildRole(GraphIndex graph, RoleDraft role) =>
+        new()
+        {
+            Name = new(role.Name.Value),
+            Program = role.Program?.Value ?? Programs.ThatFits(new(role.Name.Value), graph.TagsOf(role)),
+            IsDataConsumer = role.IsDataConsumer,
+            Replica = role.Replica,
+            GroupAssociation = [.. role.Resolved.Select(association => association.Groups)],
+            DatasetGroups = (role.DatasetGroups ?? []).ToDictionary(
+                group => new GroupName(group.Group.Value),
+                group => (IReadOnlyList<DatasetId>)[.. group.Datasets.Select(dataset => new DatasetId(dataset.Value))]
+            ),
+            Needs = role.Needs,
+            Settings = role.Settings,
+        };
 
-    private static ChannelSpec BuildChannel(ChannelDraft channel) => new()
-    {
-        Name = new(channel.Name.Value),
-        Pair = (new(channel.Pair[0].Value), new(channel.Pair[1].Value)),
-        Groups = [.. channel.Groups.Select(group => new GroupName(group.Value))],
-        FunctionTags = channel.FunctionTags!.ToDictionary(
-            entry => new RoleName(entry.Role.Value),
-            entry => (IReadOnlyList<string>)[.. entry.Tags.Select(tag => tag.Value)]),
-        Backend = BackendOf(channel.Backend),
-        UpCodec = channel.UpCodec,
-        DownCodec = channel.DownCodec,
-        Selector = channel.SelectorSpec,
-    };
+    private static ChannelSpec BuildChannel(ChannelDraft channel) =>
+        new()
+        {
+            Name = new(channel.Name.Value),
+            Pair = (new(channel.Pair[0].Value), new(channel.Pair[1].Value)),
+            Groups = [.. channel.Groups.Select(group => new GroupName(group.Value))],
+            FunctionTags = channel.FunctionTags!.ToDictionary(
+                entry => new RoleName(entry.Role.Value),
+                entry => (IReadOnlyList<string>)[.. entry.Tags.Select(tag => tag.Value)]
+            ),
+            Backend = BackendOf(channel.Backend),
+            UpCodec = channel.UpCodec,
+            DownCodec = channel.DownCodec,
+            Selector = channel.SelectorSpec,
+        };
 
     /// <summary>Of Flame's own backends p2p is direct here too; the others run over MQTT.</summary>
-    private static string? BackendOf(LocatedName? backend) => backend?.Value switch
-    {
-        null => null,
-        "p2p" => "tcp",
-        var word => Vocabulary.Own.Backends.Contains(word) ? word : "mqtt",
-    };
+    private static string? BackendOf(LocatedName? backend) =>
+        backend?.Value switch
+        {
+            null => null,
+            "p2p" => "tcp",
+            var word => Vocabulary.Own.Backends.Contains(word) ? word : "mqtt",
+        };
 }

@@ -12,8 +12,14 @@ public static class JobReader
     /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
     /// <param name="problems">Takes everything found.</param>
     /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
-    public static JobSpec? Read(SpecNode root, string folder, IReadOnlyList<SpecOverride> overrides, IReadOnlySet<string>? programs, SpecProblems problems, IReadOnlySet<RoleName>? rolesHere = null) =>
-        Read(root, folder, overrides, programs, new KindCatalog(), problems, rolesHere);
+    public static JobSpec? Read(
+        SpecNode root,
+        string folder,
+        IReadOnlyList<SpecOverride> overrides,
+        IReadOnlySet<string>? programs,
+        SpecProblems problems,
+        IReadOnlySet<RoleName>? rolesHere = null
+    ) => Read(root, folder, overrides, programs, new KindCatalog(), problems, rolesHere);
 
     /// <summary>The same for a program that brings selectors, rules, optimizers, formats or engines of its own.</summary>
     /// <param name="root">The file's tree.</param>
@@ -23,7 +29,15 @@ public static class JobReader
     /// <param name="kinds">The program's own kinds.</param>
     /// <param name="problems">Takes everything found.</param>
     /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
-    public static JobSpec? Read(SpecNode root, string folder, IReadOnlyList<SpecOverride> overrides, IReadOnlySet<string>? programs, KindCatalog kinds, SpecProblems problems, IReadOnlySet<RoleName>? rolesHere = null)
+    public static JobSpec? Read(
+        SpecNode root,
+        string folder,
+        IReadOnlyList<SpecOverride> overrides,
+        IReadOnlySet<string>? programs,
+        KindCatalog kinds,
+        SpecProblems problems,
+        IReadOnlySet<RoleName>? rolesHere = null
+    )
     {
         if (root is not SpecMapping file)
         {
@@ -60,9 +74,9 @@ public static class JobReader
         var model = SettingsReader.Model(job.Mapping("model"), folder, problems);
         var training = predictsNumbers ? TrainingReader.OfNumbers : new();
         if (model is { IsTrees: true })
-{
-training = TreeSettings.Above(training);
-}
+        {
+            training = TreeSettings.Above(training);
+        }
 
         var draft = new JobDraft
         {

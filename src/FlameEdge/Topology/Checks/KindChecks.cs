@@ -14,7 +14,10 @@ internal static class KindChecks
         {
             foreach (var kind in job.OwnKindsOf(role).Where(static kind => kind.Create is null))
             {
-                problems.Add(kind.Settings.Position, $"role '{role.Name}' needs the {kind.Title}, which this program does not have; run its workers with the program that adds it");
+                problems.Add(
+                    kind.Settings.Position,
+                    $"role '{role.Name}' needs the {kind.Title}, which this program does not have; run its workers with the program that adds it"
+                );
             }
         }
     }

@@ -6,7 +6,18 @@ namespace FlameEdge.Topology.Checks;
 internal static class LiveChecks
 {
     // What plays stored rows, or needs their end.
-    private static readonly string[] s_stored = ["stream", "streamData", "lockstep", "offers", "value", "warmUp", "batches", "batchesPerSecond", "scoreEvery"];
+    private static readonly string[] s_stored =
+    [
+        "stream",
+        "streamData",
+        "lockstep",
+        "offers",
+        "value",
+        "warmUp",
+        "batches",
+        "batchesPerSecond",
+        "scoreEvery",
+    ];
 
     public static void Check(GraphIndex graph)
     {
@@ -30,22 +41,35 @@ internal static class LiveChecks
 
         if (job.Model is null or not { Kind: "mlp" or "softmax", Activation: "relu" } || job.Training.Runtime is not null)
         {
-            graph.Problems.Add(root["model"] ?? root, "a live site needs a model of kind mlp or softmax with relu, without a runtime, such as: model: { kind: mlp, hidden: [64, 32] }");
+            graph.Problems.Add(
+                root["model"] ?? root,
+                "a live site needs a model of kind mlp or softmax with relu, without a runtime, such as: model: { kind: mlp, hidden: [64, 32] }"
+            );
         }
 
         foreach (var (id, dataset) in job.Datasets.ToList())
         {
             if (dataset.Source is not null)
             {
-                graph.Problems.Add(root["datasets"] ?? root, $"dataset '{id}': live data come from telemetry that agents collect, not from files; name only the dataset, and its agent or onBoard");
+                graph.Problems.Add(
+                    root["datasets"] ?? root,
+                    $"dataset '{id}': live data come from telemetry that agents collect, not from files; name only the dataset, and its agent or onBoard"
+                );
             }
             else if (dataset.Standardize.Kind == "local")
             {
-                graph.Problems.Add(root["datasets"] ?? root, $"dataset '{id}': with standardize: local a site would not understand its neighbours' models; remove it, for live sites share one scale");
+                graph.Problems.Add(
+                    root["datasets"] ?? root,
+                    $"dataset '{id}': with standardize: local a site would not understand its neighbours' models; remove it, for live sites share one scale"
+                );
             }
             else
             {
-                job.Datasets[id] = dataset with { IsLive = true, Standardize = dataset.Standardize.Kind == "none" ? new() { Kind = "pooled" } : dataset.Standardize };
+                job.Datasets[id] = dataset with
+                {
+                    IsLive = true,
+                    Standardize = dataset.Standardize.Kind == "none" ? new() { Kind = "pooled" } : dataset.Standardize,
+                };
             }
         }
     }

@@ -22,10 +22,17 @@ internal static class NumberChecks
         }
 
         // An entry may make a dataset for each of many devices.
-        foreach (var group in job.Datasets.Values.GroupBy(dataset => ProblemOf(dataset, job), StringComparer.Ordinal).Where(static group => group.Key is not null))
+        foreach (
+            var group in job
+                .Datasets.Values.GroupBy(dataset => ProblemOf(dataset, job), StringComparer.Ordinal)
+                .Where(static group => group.Key is not null)
+        )
         {
             var others = group.Count() - 1;
-            graph.Problems.Add(root["datasets"] ?? root, $"predict: number: dataset '{group.First().Id}'{(others == 0 ? "" : $" and {others} more")}: {group.Key}");
+            graph.Problems.Add(
+                root["datasets"] ?? root,
+                $"predict: number: dataset '{group.First().Id}'{(others == 0 ? "" : $" and {others} more")}: {group.Key}"
+            );
         }
     }
 
@@ -37,8 +44,12 @@ internal static class NumberChecks
             yield return ("training", "the cross-entropies are losses of classes; use loss: huber or mean-squared");
         }
 
-        foreach (var role in graph.Roles.Where(role => role.Settings.ContainsKey("loss")
-            && TrainingReader.Above(job.Training, role.Settings).Loss is LossKind.CrossEntropy or LossKind.BinaryCrossEntropy))
+        foreach (
+            var role in graph.Roles.Where(role =>
+                role.Settings.ContainsKey("loss")
+                && TrainingReader.Above(job.Training, role.Settings).Loss is LossKind.CrossEntropy or LossKind.BinaryCrossEntropy
+            )
+        )
         {
             yield return ("topology", $"{role}: the cross-entropies are losses of classes; use loss: huber or mean-squared");
         }
@@ -54,12 +65,23 @@ internal static class NumberChecks
         }
     }
 
-    private static string? ProblemOf(DatasetSpec dataset, JobDraft job) => dataset switch
-    {
-        { Source: { Format: "idx" or "vibration" } or { Own: not null } } => $"files of format {dataset.Source.Format} have classes only; use csv",
-        { Part.Kind: var kind } when s_byClass.Contains(kind) => $"partition '{kind}' cuts by classes; use blocks or iid",
-        { Source: { Ahead: null } source } when source.Features.FirstOrDefault(feature => feature.Kind == "value" && source.Numbers.Any(label => label.Column == feature.Column)) is { } told => $"the label '{told.Column}' is a feature of the same row, which tells the answer; remove it from 'features', or learn a later value with 'ahead'",
-        { Source: { } source } when (job.Privacy is not null || job.SecureAggregation is not null) && job.Evaluation is null && source.Numbers.FirstOrDefault(label => label.Mean is null) is { } open => $"{(job.Privacy is null ? "secureAggregation" : "privacy")} keeps the devices' sums secret: give 'mean' and 'deviation' of the label '{open.Column}', or name a dataset as 'evaluation'",
-        _ => null,
-    };
+    private static string? ProblemOf(DatasetSpec dataset, JobDraft job) =>
+        dataset switch
+        {
+            { Source: { Format: "idx" or "vibration" } or { Own: not null } } =>
+                $"files of format {dataset.Source.Format} have classes only; use csv",
+            { Part.Kind: var kind } when s_byClass.Contains(kind) => $"partition '{kind}' cuts by classes; use blocks or iid",
+            { Source: { Ahead: null } source }
+                when source.Features.FirstOrDefault(feature =>
+                    feature.Kind == "value" && source.Numbers.Any(label => label.Column == feature.Column)
+                )
+                    is { } told =>
+                $"the label '{told.Column}' is a feature of the same row, which tells the answer; remove it from 'features', or learn a later value with 'ahead'",
+            { Source: { } source }
+                when (job.Privacy is not null || job.SecureAggregation is not null)
+                    && job.Evaluation is null
+                    && source.Numbers.FirstOrDefault(label => label.Mean is null) is { } open =>
+                $"{(job.Privacy is null ? "secureAggregation" : "privacy")} keeps the devices' sums secret: give 'mean' and 'deviation' of the label '{open.Column}', or name a dataset as 'evaluation'",
+            _ => null,
+        };
 }

@@ -15,13 +15,21 @@ internal static class RepeatChecks
         var at = ((graph.Job.Root as SpecMapping)?["fleet"] as SpecMapping)?["repeat"] ?? graph.Job.Root;
         if (job.Privacy is not null)
         {
-            graph.Problems.Add(at, "fleet: repeat cannot stand beside privacy, because the budget would start anew with each run; remove one of them");
+            graph.Problems.Add(
+                at,
+                "fleet: repeat cannot stand beside privacy, because the budget would start anew with each run; remove one of them"
+            );
         }
 
-        var servers = job.Graph.Roles.Where(role => Has(job, role, FunctionTags.Distribute) && !Has(job, role, FunctionTags.Fetch)).Sum(Expansion.CountOf);
+        var servers = job
+            .Graph.Roles.Where(role => Has(job, role, FunctionTags.Distribute) && !Has(job, role, FunctionTags.Fetch))
+            .Sum(Expansion.CountOf);
         if (servers != 1)
         {
-            graph.Problems.Add(at, $"fleet: repeat needs one aggregator that keeps the model, and this job has {(servers == 0 ? "none" : $"{servers}")}; remove repeat, or change the topology");
+            graph.Problems.Add(
+                at,
+                $"fleet: repeat needs one aggregator that keeps the model, and this job has {(servers == 0 ? "none" : $"{servers}")}; remove repeat, or change the topology"
+            );
         }
     }
 

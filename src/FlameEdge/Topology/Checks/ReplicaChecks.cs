@@ -5,7 +5,12 @@ namespace FlameEdge.Topology.Checks;
 /// <summary>Which aggregators may share a group without a coordinator, and where.</summary>
 internal static class ReplicaChecks
 {
-    private static readonly HashSet<string> s_aggregators = [Programs.Aggregator, Programs.MiddleAggregator, Programs.AsynchronousAggregator];
+    private static readonly HashSet<string> s_aggregators =
+    [
+        Programs.Aggregator,
+        Programs.MiddleAggregator,
+        Programs.AsynchronousAggregator,
+    ];
 
     public static void Check(GraphIndex graph)
     {
@@ -29,7 +34,11 @@ internal static class ReplicaChecks
 
     private static IEnumerable<(RoleDraft Role, ChannelDraft Below)> Replicated(GraphIndex graph)
     {
-        foreach (var role in graph.Roles.Where(role => s_aggregators.Contains(ProgramOf(graph, role)) && !graph.TagsOf(role).Contains(FunctionTags.Coordinate)))
+        foreach (
+            var role in graph.Roles.Where(role =>
+                s_aggregators.Contains(ProgramOf(graph, role)) && !graph.TagsOf(role).Contains(FunctionTags.Coordinate)
+            )
+        )
         {
             if (Tagged(graph, role, FunctionTags.Distribute) is { } below && HasEquals(role, below))
             {
@@ -42,29 +51,52 @@ internal static class ReplicaChecks
     {
         if (Tagged(graph, role, FunctionTags.Fetch) is not { } above)
         {
-            graph.Problems.Add(role.Name.Node, $"{role}: several workers of it share a group of {below}, and each would keep a model and a record of its own; keep one (killed, it goes on with --resume), or give the replicas to a role between it and the trainers");
+            graph.Problems.Add(
+                role.Name.Node,
+                $"{role}: several workers of it share a group of {below}, and each would keep a model and a record of its own; keep one (killed, it goes on with --resume), or give the replicas to a role between it and the trainers"
+            );
             return;
         }
 
         var lower = below.Pair.Select(end => graph.Role(end.Value)).FirstOrDefault(other => other is not null && other != role);
-        if (lower is not null && ProgramOf(graph, lower) is Programs.MiddleAggregator or Programs.AsynchronousAggregator or Programs.HybridTrainer)
+        if (
+            lower is not null
+            && ProgramOf(graph, lower) is Programs.MiddleAggregator or Programs.AsynchronousAggregator or Programs.HybridTrainer
+        )
         {
-            graph.Problems.Add(role.Name.Node, $"{role}: its replicas share {lower}, and only trainers choose among replicas; give the replicas to the role right above the trainers, or add a coordinator");
+            graph.Problems.Add(
+                role.Name.Node,
+                $"{role}: its replicas share {lower}, and only trainers choose among replicas; give the replicas to the role right above the trainers, or add a coordinator"
+            );
         }
 
         var places = role.Resolved.GroupBy(association => association.Groups.GetValueOrDefault(new(below.Name.Value)));
-        if (places.FirstOrDefault(place => place.Select(association => association.Groups.GetValueOrDefault(new(above.Name.Value))).Distinct().Count() > 1) is { } split)
+        if (
+            places.FirstOrDefault(place =>
+                place.Select(association => association.Groups.GetValueOrDefault(new(above.Name.Value))).Distinct().Count() > 1
+            ) is
+            { } split
+        )
         {
-            graph.Problems.Add(split.First().Node, $"{role}: workers that share group '{split.Key}' of {below} replace each other, but are in different groups of {above}; put them into one");
+            graph.Problems.Add(
+                split.First().Node,
+                $"{role}: workers that share group '{split.Key}' of {below} replace each other, but are in different groups of {above}; put them into one"
+            );
         }
-
     }
 
-    private static string ProgramOf(GraphIndex graph, RoleDraft role) => role.Program?.Value ?? Programs.ThatFits(new(role.Name.Value), graph.TagsOf(role));
+    private static string ProgramOf(GraphIndex graph, RoleDraft role) =>
+        role.Program?.Value ?? Programs.ThatFits(new(role.Name.Value), graph.TagsOf(role));
 
     private static bool HasEquals(RoleDraft role, ChannelDraft below) =>
-        role.Resolved.GroupBy(association => association.Groups.GetValueOrDefault(new(below.Name.Value))).Any(group => group.Sum(association => association.WorkerCount) > 1);
+        role
+            .Resolved.GroupBy(association => association.Groups.GetValueOrDefault(new(below.Name.Value)))
+            .Any(group => group.Sum(association => association.WorkerCount) > 1);
 
     private static ChannelDraft? Tagged(GraphIndex graph, RoleDraft role, string tag) =>
-        graph.ChannelsOf(role).FirstOrDefault(channel => channel.FunctionTags?.Any(entry => entry.Role.Value == role.Name.Value && entry.Tags.Any(word => word.Value == tag)) == true);
+        graph
+            .ChannelsOf(role)
+            .FirstOrDefault(channel =>
+                channel.FunctionTags?.Any(entry => entry.Role.Value == role.Name.Value && entry.Tags.Any(word => word.Value == tag)) == true
+            );
 }

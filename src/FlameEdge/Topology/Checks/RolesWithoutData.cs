@@ -10,7 +10,10 @@ internal static class RolesWithoutData
         foreach (var role in job.Roles.Where(role => role is { IsDataConsumer: true, DatasetGroups.Count: 0 }).ToList())
         {
             var channels = job.Channels.Where(channel => channel.Pair.Any(end => end.Value == role.Name.Value)).ToList();
-            if (!job.Roles.Exists(other => other is { IsDataConsumer: true, DatasetGroups: null or { Count: > 0 } }) || !OthersKeepOne(job, role, channels))
+            if (
+                !job.Roles.Exists(other => other is { IsDataConsumer: true, DatasetGroups: null or { Count: > 0 } })
+                || !OthersKeepOne(job, role, channels)
+            )
             {
                 continue; // The checks say what is missing.
             }
@@ -20,7 +23,15 @@ internal static class RolesWithoutData
             var names = channels.Select(channel => channel.Name.Value).ToHashSet(StringComparer.Ordinal);
             foreach (var other in job.Roles.Where(other => other.Associations is not null))
             {
-                other.Associations = [.. other.Associations!.Select(association => association with { Groups = [.. association.Groups.Where(entry => !names.Contains(entry.Channel.Value))] })]; // not null: asked just now
+                other.Associations =
+                [
+                    .. other.Associations!.Select(association =>
+                        association with
+                        {
+                            Groups = [.. association.Groups.Where(entry => !names.Contains(entry.Channel.Value))],
+                        }
+                    ),
+                ]; // not null: asked just now
             }
 
             problems.Note($"{role} learns from data but has no datasets; it is left out, and with it {string.Join(", ", channels)}");
@@ -28,6 +39,8 @@ internal static class RolesWithoutData
     }
 
     private static bool OthersKeepOne(JobDraft job, RoleDraft role, List<ChannelDraft> channels) =>
-        channels.SelectMany(channel => channel.Pair).Where(end => end.Value != role.Name.Value)
+        channels
+            .SelectMany(channel => channel.Pair)
+            .Where(end => end.Value != role.Name.Value)
             .All(end => job.Channels.Exists(channel => !channels.Contains(channel) && channel.Pair.Any(other => other.Value == end.Value)));
 }

@@ -13,14 +13,28 @@ internal static class RunChecks
             var program = role.Program?.Value ?? Programs.ThatFits(new(role.Name.Value), tags);
             if (!programs.Contains(program))
             {
-                var why = role.Program is null ? $"this program has no program that fits its function tags ({string.Join(", ", tags)}); name one with program:" : $"this program does not include the program '{program}'; use";
-                graph.Problems.Add((role.Program ?? role.Name).Node, $"{role}: {why} {string.Join(", ", programs.Order(StringComparer.Ordinal))}{graph.Problems.Hint(program, programs)}");
+                var why = role.Program is null
+                    ? $"this program has no program that fits its function tags ({string.Join(", ", tags)}); name one with program:"
+                    : $"this program does not include the program '{program}'; use";
+                graph.Problems.Add(
+                    (role.Program ?? role.Name).Node,
+                    $"{role}: {why} {string.Join(", ", programs.Order(StringComparer.Ordinal))}{graph.Problems.Hint(program, programs)}"
+                );
             }
         }
 
         // Flame's jobs do not say which feature tells the groups of fedgft apart.
-        Implemented(graph, "optimizer", graph.Job.Optimizer, [.. Vocabulary.Own.Optimizers.Where(kind => kind != OptimizerSpec.FedGft || graph.Job.OptimizerSpec.Fairness is not null)]);
-        foreach (var channel in graph.Channels.Where(channel => channel.Selector?.Value != channel.SelectorSpec.Kind).DistinctBy(channel => channel.Selector?.Node))
+        Implemented(
+            graph,
+            "optimizer",
+            graph.Job.Optimizer,
+            [.. Vocabulary.Own.Optimizers.Where(kind => kind != OptimizerSpec.FedGft || graph.Job.OptimizerSpec.Fairness is not null)]
+        );
+        foreach (
+            var channel in graph
+                .Channels.Where(channel => channel.Selector?.Value != channel.SelectorSpec.Kind)
+                .DistinctBy(channel => channel.Selector?.Node)
+        )
         {
             // Flame's own words, and those that do not say how many.
             Implemented(graph, "selector", channel.Selector, [SelectorSpec.All, "default"]);
@@ -30,9 +44,16 @@ internal static class RunChecks
     private static void Implemented(GraphIndex graph, string what, LocatedName? word, string[] implemented)
     {
         // A word that no format knows has been reported already.
-        if (word is { } given && !implemented.Contains(given.Value) && (graph.Job.Words.Optimizers.Contains(given.Value) || graph.Job.Words.Selectors.Contains(given.Value)))
+        if (
+            word is { } given
+            && !implemented.Contains(given.Value)
+            && (graph.Job.Words.Optimizers.Contains(given.Value) || graph.Job.Words.Selectors.Contains(given.Value))
+        )
         {
-            graph.Problems.Add(given.Node, $"the {what} '{given.Value}' is Flame's and does not run here yet; use {string.Join(" or ", implemented)}");
+            graph.Problems.Add(
+                given.Node,
+                $"the {what} '{given.Value}' is Flame's and does not run here yet; use {string.Join(" or ", implemented)}"
+            );
         }
     }
 }

@@ -13,7 +13,7 @@ internal static class SamplingChecks
         }
 
         var kind = $"sampler: {sampler.Kind}";
-var at = graph.Job.SamplerNode ?? graph.Job.Root;
+        var at = graph.Job.SamplerNode ?? graph.Job.Root;
         foreach (var problem in graph.Roles.Where(role => role.IsDataConsumer).SelectMany(role => AgainstRole(graph, role, kind)))
         {
             graph.Problems.Add(at, problem);

@@ -18,7 +18,10 @@ internal static class SelectionChecks
         var ends = channel.Pair.Select(end => graph.Role(end.Value)).OfType<RoleDraft>().ToList();
         if (!(channel.FunctionTags ?? []).Any(entry => entry.Tags.Any(tag => tag.Value == FunctionTags.Distribute)))
         {
-            graph.Problems.Add(at, $"{channel}: selector: {kind} chooses which workers get the model, but no role distributes models here; remove it");
+            graph.Problems.Add(
+                at,
+                $"{channel}: selector: {kind} chooses which workers get the model, but no role distributes models here; remove it"
+            );
         }
 
         if (kind == SelectorSpec.Poisson)
@@ -32,12 +35,21 @@ internal static class SelectionChecks
     {
         if (graph.Job.Privacy is not { Kind: PrivacySpec.Server })
         {
-            graph.Problems.Add(at, $"{channel}: selector: poisson sometimes draws no client, which only privacy: {{ kind: server }} can use; add that, or use random");
+            graph.Problems.Add(
+                at,
+                $"{channel}: selector: poisson sometimes draws no client, which only privacy: {{ kind: server }} can use; add that, or use random"
+            );
         }
 
-        if (!ends.Exists(role => role.IsDataConsumer && !graph.TagsOf(role).Contains(FunctionTags.RingAllReduce)) || ends.Exists(role => !role.IsDataConsumer && graph.TagsOf(role).Contains(FunctionTags.Fetch)))
+        if (
+            !ends.Exists(role => role.IsDataConsumer && !graph.TagsOf(role).Contains(FunctionTags.RingAllReduce))
+            || ends.Exists(role => !role.IsDataConsumer && graph.TagsOf(role).Contains(FunctionTags.Fetch))
+        )
         {
-            graph.Problems.Add(at, $"{channel}: selector: poisson draws single clients for the aggregator that adds privacy's noise; put it on a channel from trainers straight to the top");
+            graph.Problems.Add(
+                at,
+                $"{channel}: selector: poisson draws single clients for the aggregator that adds privacy's noise; put it on a channel from trainers straight to the top"
+            );
         }
     }
 }

@@ -10,46 +10,65 @@ internal static class Stands
     /// <param name="graph">The job.</param>
     /// <param name="isToRun">False for a job that is only expanded: replicas are then no matter of who runs them.</param>
     public static IReadOnlyList<Stand> Of(GraphIndex graph, bool isToRun) =>
-    [
-        .. Samplers(graph),
-        .. graph.Channels.Where(static channel => channel.SelectorSpec.Kind != SelectorSpec.All).Select(Selector),
-        .. graph.Channels.SelectMany(Codecs),
-        .. Optimizers(graph),
-        .. graph.Roles.Where(static role => role.Program?.Value == Programs.AsynchronousAggregator).Select(role => Asynchronous(graph, role)),
-        .. Rings(graph),
-        .. Coordinators(graph),
-        .. isToRun ? ReplicaChecks.Shared(graph).SelectMany(static shared => Replicas(shared.Role, shared.Below, shared.Above)) : [],
-        .. OfTheJob(graph),
-    ];
-
-    private static IEnumerable<Stand> Samplers(GraphIndex graph) => graph.Job.Sampler is { } sampler
-        ?
         [
-            new($"sampler: {sampler.Kind}", graph.Job.SamplerNode ?? graph.Job.Root, Judging | Traits.KnownLosses, Traits.SameRows),
-            new($"sampler: {sampler.Kind}", graph.Job.SamplerNode ?? graph.Job.Root, Traits.CommonRounds, Traits.None, OfLearners(graph)),
-        ]
-        : [];
+            .. Samplers(graph),
+            .. graph.Channels.Where(static channel => channel.SelectorSpec.Kind != SelectorSpec.All).Select(Selector),
+            .. graph.Channels.SelectMany(Codecs),
+            .. Optimizers(graph),
+            .. graph
+                .Roles.Where(static role => role.Program?.Value == Programs.AsynchronousAggregator)
+                .Select(role => Asynchronous(graph, role)),
+            .. Rings(graph),
+            .. Coordinators(graph),
+            .. isToRun ? ReplicaChecks.Shared(graph).SelectMany(static shared => Replicas(shared.Role, shared.Below, shared.Above)) : [],
+            .. OfTheJob(graph),
+        ];
 
-    private static List<ChannelDraft> OfLearners(GraphIndex graph) => [.. graph.Roles.Where(static role => role.IsDataConsumer).SelectMany(graph.ChannelsOf).Distinct()];
+    private static IEnumerable<Stand> Samplers(GraphIndex graph) =>
+        graph.Job.Sampler is { } sampler
+            ?
+            [
+                new($"sampler: {sampler.Kind}", graph.Job.SamplerNode ?? graph.Job.Root, Judging | Traits.KnownLosses, Traits.SameRows),
+                new(
+                    $"sampler: {sampler.Kind}",
+                    graph.Job.SamplerNode ?? graph.Job.Root,
+                    Traits.CommonRounds,
+                    Traits.None,
+                    OfLearners(graph)
+                ),
+            ]
+            : [];
 
-    private static Stand Selector(ChannelDraft channel) => new(
-        $"{channel}: selector: {channel.SelectorSpec.Kind}",
-        channel.Selector?.Node ?? channel.Name.Node,
-        Traits.CommonRounds | channel.SelectorSpec.Kind switch
-        {
-            SelectorSpec.Oort or SelectorSpec.PowerOfChoice => Traits.KnownLosses,
-            SelectorSpec.Poisson => Traits.AllDrawn,
-            _ => Traits.None,
-        },
-        Traits.LastModel | Traits.SameMembers | Traits.OneChooser,
-        [channel]);
+    private static List<ChannelDraft> OfLearners(GraphIndex graph) =>
+        [.. graph.Roles.Where(static role => role.IsDataConsumer).SelectMany(graph.ChannelsOf).Distinct()];
+
+    private static Stand Selector(ChannelDraft channel) =>
+        new(
+            $"{channel}: selector: {channel.SelectorSpec.Kind}",
+            channel.Selector?.Node ?? channel.Name.Node,
+            Traits.CommonRounds
+                | channel.SelectorSpec.Kind switch
+                {
+                    SelectorSpec.Oort or SelectorSpec.PowerOfChoice => Traits.KnownLosses,
+                    SelectorSpec.Poisson => Traits.AllDrawn,
+                    _ => Traits.None,
+                },
+            Traits.LastModel | Traits.SameMembers | Traits.OneChooser,
+            [channel]
+        );
 
     private static IEnumerable<Stand> Codecs(ChannelDraft channel)
     {
         if (channel.UpCodec != CodecSpec.Plain)
         {
             var isLossy = channel.UpCodec.TopShare is not null || channel.UpCodec.Values == ValueKind.Sign;
-            yield return new($"{channel}: codec '{channel.UpCodec}' upwards", channel.Name.Node, Traits.None, Traits.UncodedUpdates | (isLossy ? Traits.AllValues : Traits.None), [channel]);
+            yield return new(
+                $"{channel}: codec '{channel.UpCodec}' upwards",
+                channel.Name.Node,
+                Traits.None,
+                Traits.UncodedUpdates | (isLossy ? Traits.AllValues : Traits.None),
+                [channel]
+            );
         }
 
         if (channel.DownCodec.IsDelta)
@@ -61,29 +80,49 @@ internal static class Stands
     private static IEnumerable<Stand> Optimizers(GraphIndex graph)
     {
         var kind = graph.Job.OptimizerSpec.Kind;
-var at = graph.Job.Optimizer?.Node ?? graph.Job.Root;
+        var at = graph.Job.Optimizer?.Node ?? graph.Job.Root;
         (Traits Needs, Traits Breaks)? traits = kind switch
         {
             OptimizerSpec.FedDyn => (Traits.CommonRounds | Traits.SharedTensors | Traits.SameRows, Traits.SilentClients),
-            OptimizerSpec.Scaffold => (Traits.CommonRounds | Traits.SharedTensors | Traits.SameRows, Traits.SilentClients | Traits.PlainUpdates),
+            OptimizerSpec.Scaffold => (
+                Traits.CommonRounds | Traits.SharedTensors | Traits.SameRows,
+                Traits.SilentClients | Traits.PlainUpdates
+            ),
             OptimizerSpec.FedNova => (Traits.CommonRounds | Traits.SharedTensors, Traits.SilentClients | Traits.PlainUpdates),
-            OptimizerSpec.FedGft => (Traits.CommonRounds | Traits.SameRows | Traits.AllValues | Traits.Classes, Traits.SilentClients | Traits.PlainUpdates),
+            OptimizerSpec.FedGft => (
+                Traits.CommonRounds | Traits.SameRows | Traits.AllValues | Traits.Classes,
+                Traits.SilentClients | Traits.PlainUpdates
+            ),
             _ => null,
         };
         return traits is var (needs, breaks) ? [new($"optimizer: {kind}", at, needs, breaks)] : [];
     }
 
     private static Stand Asynchronous(GraphIndex graph, RoleDraft role) =>
-        new($"{role} with the program {Programs.AsynchronousAggregator}", role.Name.Node, Traits.None, Traits.CommonRounds | Traits.LastModel, graph.ChannelsOf(role));
+        new(
+            $"{role} with the program {Programs.AsynchronousAggregator}",
+            role.Name.Node,
+            Traits.None,
+            Traits.CommonRounds | Traits.LastModel,
+            graph.ChannelsOf(role)
+        );
 
     // Sums of rings go up as one update where there is an aggregator above.
     private static IEnumerable<Stand> Rings(GraphIndex graph)
     {
-        foreach (var ring in graph.Channels.Where(static channel => channel.FunctionTags?.Any(static entry => entry.Tags.Any(static tag => tag.Value == FunctionTags.RingAllReduce)) == true))
+        foreach (
+            var ring in graph.Channels.Where(static channel =>
+                channel.FunctionTags?.Any(static entry => entry.Tags.Any(static tag => tag.Value == FunctionTags.RingAllReduce)) == true
+            )
+        )
         {
             var name = $"the ring on {ring}";
             yield return new(name, ring.Name.Node, Traits.SilentClients, Traits.OwnUpdates);
-            if (ring.Pair is [var member, ..] && graph.Role(member.Value) is { } role && graph.ChannelsOf(role).Where(channel => channel != ring).ToList() is { Count: > 0 } above)
+            if (
+                ring.Pair is [var member, ..]
+                && graph.Role(member.Value) is { } role
+                && graph.ChannelsOf(role).Where(channel => channel != ring).ToList() is { Count: > 0 } above
+            )
             {
                 yield return new(name, ring.Name.Node, Traits.CommonRounds | Traits.OneChooser, Traits.None, above);
             }
@@ -93,15 +132,25 @@ var at = graph.Job.Optimizer?.Node ?? graph.Job.Root;
     private static IEnumerable<Stand> Coordinators(GraphIndex graph)
     {
         var coordinated = graph.Roles.Where(role => graph.TagsOf(role).Contains(FunctionTags.Coordinate)).ToList();
-        return coordinated.Count == 0 ? []
-            : [new("the coordinator", coordinated[0].Name.Node, Traits.OneChooser, Traits.LastModel | Traits.SameMembers, [.. coordinated.SelectMany(graph.ChannelsOf).Distinct()])];
+        return coordinated.Count == 0
+            ? []
+            :
+            [
+                new(
+                    "the coordinator",
+                    coordinated[0].Name.Node,
+                    Traits.OneChooser,
+                    Traits.LastModel | Traits.SameMembers,
+                    [.. coordinated.SelectMany(graph.ChannelsOf).Distinct()]
+                ),
+            ];
     }
 
     private static IEnumerable<Stand> Replicas(RoleDraft role, ChannelDraft below, ChannelDraft above) =>
-    [
-        new($"{role} with replicas", role.Name.Node, Traits.OneChooser, Traits.None, [below, above]),
-        new($"{role} with replicas", role.Name.Node, Traits.None, Traits.LastModel | Traits.SameMembers, [below]),
-    ];
+        [
+            new($"{role} with replicas", role.Name.Node, Traits.OneChooser, Traits.None, [below, above]),
+            new($"{role} with replicas", role.Name.Node, Traits.None, Traits.LastModel | Traits.SameMembers, [below]),
+        ];
 
     private static IEnumerable<Stand> OfTheJob(GraphIndex graph)
     {
@@ -117,14 +166,25 @@ var at = graph.Job.Optimizer?.Node ?? graph.Job.Root;
             yield return new(
                 $"privacy: {{ kind: {privacy.Kind} }}",
                 At("privacy"),
-                Traits.OwnUpdates | Traits.CommonRounds | Traits.SilentClients | Traits.PlainMean | (isServer ? Traits.ReadableUpdates | Traits.AllValues : Traits.None),
-                Traits.KnownLosses);
+                Traits.OwnUpdates
+                    | Traits.CommonRounds
+                    | Traits.SilentClients
+                    | Traits.PlainMean
+                    | (isServer ? Traits.ReadableUpdates | Traits.AllValues : Traits.None),
+                Traits.KnownLosses
+            );
         }
 
         if (job.SecureAggregation is not null)
         {
             yield return new("secureAggregation", At("secureAggregation"), Traits.OwnUpdates | Traits.CommonRounds, Traits.ReadableUpdates);
-            yield return new("secureAggregation", At("secureAggregation"), Traits.SameMembers | Traits.UncodedUpdates, Traits.None, OfLearners(graph));
+            yield return new(
+                "secureAggregation",
+                At("secureAggregation"),
+                Traits.SameMembers | Traits.UncodedUpdates,
+                Traits.None,
+                OfLearners(graph)
+            );
         }
 
         if (job.Personal is { } personal)
@@ -133,7 +193,8 @@ var at = graph.Job.Optimizer?.Node ?? graph.Job.Root;
                 $"personal: {personal.Kind}",
                 At("personal"),
                 Traits.OwnUpdates | (personal.Kind == PersonalSpec.Ditto ? Traits.SameRows : Traits.None),
-                personal.Kind == PersonalSpec.FedPer ? Traits.SharedTensors : Traits.None);
+                personal.Kind == PersonalSpec.FedPer ? Traits.SharedTensors : Traits.None
+            );
         }
 
         if (job.Rounds.Eager)

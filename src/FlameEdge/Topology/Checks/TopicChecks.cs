@@ -24,7 +24,9 @@ public static class TopicLength
         var count = role.IsDataConsumer ? role.DatasetGroups.Values.Sum(ids => ids.Count) : role.Replica * role.GroupAssociation.Count;
         var worker = WorkerId.Of(name, Math.Max(0, count - 1)).Value.Length;
         var agent = datasets.Select(id => job.Datasets[id].Agent?.Value.Length ?? worker).DefaultIfEmpty(worker).Max();
-        return (agent + "/".Length + worker, worker, channel => role.GroupAssociation.Max(association => association[channel].Value.Length));
+        return (agent + "/".Length + worker, worker, channel =>
+            role.GroupAssociation.Max(association => association[channel].Value.Length)
+        );
     }
 }
 
@@ -38,7 +40,10 @@ internal static class TopicChecks
             if (TopicLength.OnChannel(job, channel) is var bytes and > TopicLength.Limit)
             {
                 var at = graph.Channel(channel.Name.Value)!.Name.Node;
-                graph.Problems.Add(at, $"channel '{channel.Name}': its longest topic has {bytes} bytes, above {TopicLength.Limit}; shorten the names of the job, channel, group, roles or devices");
+                graph.Problems.Add(
+                    at,
+                    $"channel '{channel.Name}': its longest topic has {bytes} bytes, above {TopicLength.Limit}; shorten the names of the job, channel, group, roles or devices"
+                );
             }
         }
     }

@@ -98,25 +98,29 @@ internal static class TreeChecks
             yield return (
                 channel.Name.Node,
                 $"{channel}: trees must go down unchanged, and codec '{down}' changes values; name a codec for 'up' only, "
-                + "such as codec: { up: bfloat16 }");
+                    + "such as codec: { up: bfloat16 }"
+            );
         }
     }
 
     private static void CheckRounds(GraphIndex graph, ModelSpec model, SpecNode at)
     {
         var count = graph.Job.Rounds.Count;
-var needed = TreeSettings.RoundsOf(model);
-var trees = model.Trees ?? TreeSettings.UsualTrees;
+        var needed = TreeSettings.RoundsOf(model);
+        var trees = model.Trees ?? TreeSettings.UsualTrees;
         if (count > needed)
         {
             graph.Problems.Add(
-                at, $"rounds: {trees} trees are complete after {needed} rounds; remove count, raise model.trees, or use {Network}");
+                at,
+                $"rounds: {trees} trees are complete after {needed} rounds; remove count, raise model.trees, or use {Network}"
+            );
         }
         else if (count < needed)
         {
             graph.Problems.Note(
                 $"{at.Position}: rounds: count {count} leaves {Math.Min(trees, needed - count)} of {trees} trees empty; "
-                + $"without count the job has the {needed} rounds that they need");
+                    + $"without count the job has the {needed} rounds that they need"
+            );
         }
     }
 

@@ -34,7 +34,8 @@ internal static class TreeDefaults
         {
             graph.Problems.Note(
                 $"{secure.Position}: secureAggregation: devices send no sums for the pooled scale of trees, so it needs all files "
-                + "in one place. On a fleet, write standardize: { mean: …, deviation: … } in the datasets");
+                    + "in one place. On a fleet, write standardize: { mean: …, deviation: … } in the datasets"
+            );
         }
 
         return new() { Kind = "pooled", Pool = [.. learned.Select(dataset => dataset.Source).OfType<SourceSpec>().Distinct()] };
@@ -44,8 +45,8 @@ internal static class TreeDefaults
     private static void SendChanges(GraphIndex graph, CodecSpec changes)
     {
         var breaking = Stands.Of(graph, isToRun: true).Where(stand => stand.Breaks.HasFlag(Traits.LastModel)).ToList();
-        var open = graph.Channels
-            .Where(channel => !channel.NamesDownCodec && channel.RolesWith(FunctionTags.Distribute).Any())
+        var open = graph
+            .Channels.Where(channel => !channel.NamesDownCodec && channel.RolesWith(FunctionTags.Distribute).Any())
             .Where(channel => !breaking.Exists(stand => stand.On?.Contains(channel) != false))
             .ToList();
         while (open.Find(channel => ChannelsAbove(graph, channel).All(above => above.DownCodec == changes)) is { } next)
@@ -55,6 +56,8 @@ internal static class TreeDefaults
         }
     }
 
-    private static IEnumerable<ChannelDraft> ChannelsAbove(GraphIndex graph, ChannelDraft channel) => graph.Channels.Where(other =>
-        other.RolesWith(FunctionTags.Fetch).Intersect(channel.RolesWith(FunctionTags.Distribute), StringComparer.Ordinal).Any());
+    private static IEnumerable<ChannelDraft> ChannelsAbove(GraphIndex graph, ChannelDraft channel) =>
+        graph.Channels.Where(other =>
+            other.RolesWith(FunctionTags.Fetch).Intersect(channel.RolesWith(FunctionTags.Distribute), StringComparer.Ordinal).Any()
+        );
 }

@@ -8,7 +8,17 @@ internal static class FlameDatasets
     private const string FileName = "datasets.json";
 
     private static readonly string[] s_keys =
-        ["id", "userId", "name", "description", "url", "dataFormat", "realm", "computeId", "isPublic"];
+    [
+        "id",
+        "userId",
+        "name",
+        "description",
+        "url",
+        "dataFormat",
+        "realm",
+        "computeId",
+        "isPublic",
+    ];
 
     public static Dictionary<DatasetId, DatasetSpec> Read(string folder, SpecProblems problems)
     {
@@ -23,7 +33,13 @@ internal static class FlameDatasets
         return datasets;
     }
 
-    private static void Add(Dictionary<DatasetId, DatasetSpec> datasets, Naming naming, SpecScalar key, SpecNode node, SpecProblems problems)
+    private static void Add(
+        Dictionary<DatasetId, DatasetSpec> datasets,
+        Naming naming,
+        SpecScalar key,
+        SpecNode node,
+        SpecProblems problems
+    )
     {
         if (SpecMapping.IsComment(key.Text))
         {
@@ -44,7 +60,9 @@ internal static class FlameDatasets
 
         // A safe id needs no record of what it was called before; a million of them would double the memory.
         var safe = SafeName.IsSafe(key.Text) ? key.Text : naming.Loose(key, "dataset").Value;
-        var agent = metadata.Scalar("computeId") is { Text.Length: > 0 } compute ? new AgentId(naming.Loose(compute, "agent").Value) : (AgentId?)null;
+        var agent = metadata.Scalar("computeId") is { Text.Length: > 0 } compute
+            ? new AgentId(naming.Loose(compute, "agent").Value)
+            : (AgentId?)null;
         if (!datasets.TryAdd(new(safe), new() { Id = new(safe), Agent = agent }))
         {
             problems.Add(key, $"two datasets would be named '{safe}'; rename one of them");

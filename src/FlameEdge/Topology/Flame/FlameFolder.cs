@@ -21,12 +21,22 @@ public static class FlameFolder
     /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
     /// <param name="problems">Takes everything found.</param>
     /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
-    public static JobSpec? Read(string folder, IReadOnlyList<SpecOverride> overrides, IReadOnlySet<string>? programs, SpecProblems problems, IReadOnlySet<RoleName>? rolesHere = null)
+    public static JobSpec? Read(
+        string folder,
+        IReadOnlyList<SpecOverride> overrides,
+        IReadOnlySet<string>? programs,
+        SpecProblems problems,
+        IReadOnlySet<RoleName>? rolesHere = null
+    )
     {
         var schema = SpecFile.ReadJson<SpecMapping>(Path.Combine(folder, SchemaFile), "a mapping with roles and channels", problems);
         var job = SpecFile.ReadJson<SpecMapping>(Path.Combine(folder, "job.json"), "a mapping with a name", problems);
-        var dataSpec = job is null ? null : Part<SpecSequence>(job, "dataSpec", folder, "a list of { role, datasetGroups }", isNeeded: true, problems);
-        var modelSpec = job is null ? null : Part<SpecMapping>(job, "modelSpec", folder, "a mapping with hyperparameters", isNeeded: false, problems);
+        var dataSpec = job is null
+            ? null
+            : Part<SpecSequence>(job, "dataSpec", folder, "a list of { role, datasetGroups }", isNeeded: true, problems);
+        var modelSpec = job is null
+            ? null
+            : Part<SpecMapping>(job, "modelSpec", folder, "a mapping with hyperparameters", isNeeded: false, problems);
         if (schema is null || job is null || dataSpec is null || !problems.IsEmpty)
         {
             // The table of datasets is worth a look even so: all problems at once.
@@ -34,7 +44,17 @@ public static class FlameFolder
             return null;
         }
 
-        Override(new(StringComparer.Ordinal) { ["schema"] = schema, ["job"] = job, ["dataSpec"] = dataSpec, ["modelSpec"] = modelSpec }, overrides, problems);
+        Override(
+            new(StringComparer.Ordinal)
+            {
+                ["schema"] = schema,
+                ["job"] = job,
+                ["dataSpec"] = dataSpec,
+                ["modelSpec"] = modelSpec,
+            },
+            overrides,
+            problems
+        );
         var draft = new FlameReader(problems).Read(schema, job, dataSpec, modelSpec, FlameDatasets.Read(folder, problems));
         return JobAssembly.Assemble(draft, programs, problems, rolesHere);
     }
@@ -71,7 +91,10 @@ public static class FlameFolder
         }
 
         var position = new SpecPosition("--set");
-        var root = new SpecMapping(position, files.Where(file => file.Value is not null).Select(file => new SpecEntry(new(position, file.Key), file.Value!)));
+        var root = new SpecMapping(
+            position,
+            files.Where(file => file.Value is not null).Select(file => new SpecEntry(new(position, file.Key), file.Value!))
+        );
         SpecOverrides.Apply(root, overrides, s_files, problems);
     }
 }

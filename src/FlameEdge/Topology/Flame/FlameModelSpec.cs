@@ -26,13 +26,25 @@ internal sealed class FlameModelSpec
         }
 
         Optimizer = Choice(spec, "optimizer");
-        OptimizerSpec = new() { Kind = Optimizer?.Value ?? OptimizerSpec.Kind, Mu = Kwarg(spec, "mu"), Alpha = Kwarg(spec, "alpha"), Beta1 = Kwarg(spec, "beta_1"), Beta2 = Kwarg(spec, "beta_2"), Tau = Kwarg(spec, "tau"), Rate = Kwarg(spec, "eta") };
+        OptimizerSpec = new()
+        {
+            Kind = Optimizer?.Value ?? OptimizerSpec.Kind,
+            Mu = Kwarg(spec, "mu"),
+            Alpha = Kwarg(spec, "alpha"),
+            Beta1 = Kwarg(spec, "beta_1"),
+            Beta2 = Kwarg(spec, "beta_2"),
+            Tau = Kwarg(spec, "tau"),
+            Rate = Kwarg(spec, "eta"),
+        };
         Selector = Choice(spec, "selector");
         SelectorSpec = SelectorOf(Selector?.Value, spec);
         if (spec.Mapping("hyperparameters") is { } hyperparameters)
         {
             Training = TrainingReader.Training(Only(hyperparameters, s_trainingKeys), Training, "hyperparameters", problems, kinds: new());
-            Rounds = new() { Count = new Fields(Only(hyperparameters, "rounds"), "hyperparameters", ["rounds"], problems).Whole("rounds", 1) ?? 1 };
+            Rounds = new()
+            {
+                Count = new Fields(Only(hyperparameters, "rounds"), "hyperparameters", ["rounds"], problems).Whole("rounds", 1) ?? 1,
+            };
         }
     }
 
@@ -64,14 +76,24 @@ internal sealed class FlameModelSpec
         return fields.Scalar("sort") is { Text.Length: > 0 } sort ? LocatedName.Of(sort) : null;
     }
 
-    private static SelectorSpec SelectorOf(string? sort, Fields spec) => (sort, Kwarg(spec, sort == SelectorSpec.Oort ? "aggr_num" : "k", "selector")) switch
-    {
-        (SelectorSpec.Random or SelectorSpec.Oort, { } count) when count >= 1 => new() { Kind = sort!, Count = (int)Math.Min(1_000_000, count) },
-        _ => SelectorSpec.Everybody,
-    };
+    private static SelectorSpec SelectorOf(string? sort, Fields spec) =>
+        (sort, Kwarg(spec, sort == SelectorSpec.Oort ? "aggr_num" : "k", "selector")) switch
+        {
+            (SelectorSpec.Random or SelectorSpec.Oort, { } count) when count >= 1 => new()
+            {
+                Kind = sort!,
+                Count = (int)Math.Min(1_000_000, count),
+            },
+            _ => SelectorSpec.Everybody,
+        };
 
     private static double? Kwarg(Fields spec, string key, string choice = "optimizer") =>
-        spec.Mapping(choice)?["kwargs"] is SpecMapping kwargs && kwargs[key] is SpecScalar scalar && Fields.TryNumber(scalar, out var value) && value > 0 ? value : null;
+        spec.Mapping(choice)?["kwargs"] is SpecMapping kwargs
+        && kwargs[key] is SpecScalar scalar
+        && Fields.TryNumber(scalar, out var value)
+        && value > 0
+            ? value
+            : null;
 
     /// <summary>Hyperparameters are a free map; these keys are ours.</summary>
     private static SpecMapping Only(SpecMapping node, params string[] keys) =>

@@ -7,7 +7,13 @@ internal sealed class FlameReader(SpecProblems problems)
 {
     private readonly Naming _naming = new(problems);
 
-    public JobDraft Read(SpecMapping schemaNode, SpecMapping jobNode, SpecSequence dataSpec, SpecMapping? modelSpec, Dictionary<DatasetId, DatasetSpec> datasets)
+    public JobDraft Read(
+        SpecMapping schemaNode,
+        SpecMapping jobNode,
+        SpecSequence dataSpec,
+        SpecMapping? modelSpec,
+        Dictionary<DatasetId, DatasetSpec> datasets
+    )
     {
         var schema = new Fields(schemaNode, "schema", FlameKeys.Schema, problems);
         var job = new Fields(jobNode, "job", FlameKeys.Job, problems);
@@ -39,7 +45,10 @@ internal sealed class FlameReader(SpecProblems problems)
 
         foreach (var (role, (name, _)) in dataGroups.Where(entry => draft.Roles.TrueForAll(role => role.Name.Value != entry.Key)))
         {
-            problems.Add(name, $"dataSpec: unknown role '{role}'; use a role of the schema{problems.Hint(role, draft.Roles.Select(known => known.Name.Value))}");
+            problems.Add(
+                name,
+                $"dataSpec: unknown role '{role}'; use a role of the schema{problems.Hint(role, draft.Roles.Select(known => known.Name.Value))}"
+            );
         }
 
         return draft;
@@ -69,13 +78,20 @@ internal sealed class FlameReader(SpecProblems problems)
         }
 
         var safe = _naming.Free(name, "role");
-        draft.Roles.Add(new(safe)
-        {
-            IsDataConsumer = role.Flag("isDataConsumer"),
-            Replica = Replica(role),
-            Associations = [.. (role.Sequence("groupAssociation")?.Items ?? []).Select(item => ReadAssociation(role, item)).OfType<AssociationDraft>()],
-            DatasetGroups = dataGroups.TryGetValue(safe.Value, out var given) ? given.Groups : [],
-        });
+        draft.Roles.Add(
+            new(safe)
+            {
+                IsDataConsumer = role.Flag("isDataConsumer"),
+                Replica = Replica(role),
+                Associations =
+                [
+                    .. (role.Sequence("groupAssociation")?.Items ?? [])
+                        .Select(item => ReadAssociation(role, item))
+                        .OfType<AssociationDraft>(),
+                ],
+                DatasetGroups = dataGroups.TryGetValue(safe.Value, out var given) ? given.Groups : [],
+            }
+        );
     }
 
     /// <summary>Flame counts anything below 1 as 1, and ignores the replicas of a data consumer.</summary>
@@ -85,7 +101,14 @@ internal sealed class FlameReader(SpecProblems problems)
     {
         if (item is SpecMapping mapping)
         {
-            return new(mapping, [.. TopologyReader.Texts(role, "groupAssociation", mapping).Select(entry => (Naming.Mention(entry.Key), Naming.Mention(entry.Value)))]);
+            return new(
+                mapping,
+                [
+                    .. TopologyReader
+                        .Texts(role, "groupAssociation", mapping)
+                        .Select(entry => (Naming.Mention(entry.Key), Naming.Mention(entry.Value))),
+                ]
+            );
         }
 
         role.Wrong(item, "groupAssociation", "a list of mappings (channel: group)");
@@ -99,16 +122,18 @@ internal sealed class FlameReader(SpecProblems problems)
             return;
         }
 
-        draft.Channels.Add(new(_naming.Free(name, "channel"))
-        {
-            Pair = [.. channel.Scalars("pair").Select(Naming.Mention)],
-            PairNode = channel["pair"] ?? name,
-            Groups = ReadGroups(channel),
-            FunctionTags = [.. ReadTags(channel)],
-            Backend = Backend(channel.Scalar("backend")),
-            Selector = model.Selector,
-            SelectorSpec = model.SelectorSpec,
-        });
+        draft.Channels.Add(
+            new(_naming.Free(name, "channel"))
+            {
+                Pair = [.. channel.Scalars("pair").Select(Naming.Mention)],
+                PairNode = channel["pair"] ?? name,
+                Groups = ReadGroups(channel),
+                FunctionTags = [.. ReadTags(channel)],
+                Backend = Backend(channel.Scalar("backend")),
+                Selector = model.Selector,
+                SelectorSpec = model.SelectorSpec,
+            }
+        );
     }
 
     private List<LocatedName> ReadGroups(Fields channel)

@@ -44,7 +44,9 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
 
         if (node is not SpecMapping mapping)
         {
-            return Word(node, "optimizer", Optimizers) is { } word ? (word, WithNeeded(word.Node, new OptimizerSpec { Kind = word.Value }, isAlone: true)) : (null, new());
+            return Word(node, "optimizer", Optimizers) is { } word
+                ? (word, WithNeeded(word.Node, new OptimizerSpec { Kind = word.Value }, isAlone: true))
+                : (null, new());
         }
 
         var fields = new Fields(mapping, "optimizer", JobKeys.Optimizer, problems);
@@ -100,7 +102,10 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
 
         if (needed.FirstOrDefault(key => fields[key] is null && key != "keep") is { } missing)
         {
-            problems.Add(node, $"robust: {kind} needs {missing}; write robust: {{ kind: {kind}, {missing}: {(missing == "norm" ? "1.0" : "1")} }}");
+            problems.Add(
+                node,
+                $"robust: {kind} needs {missing}; write robust: {{ kind: {kind}, {missing}: {(missing == "norm" ? "1.0" : "1")} }}"
+            );
             return null;
         }
 
@@ -114,14 +119,18 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
         };
     }
 
-    private OwnKind? OwnOf(string family, SpecNode? node) => kinds is null ? null : BuiltInKinds.OwnOf(family, node, family, kinds, problems);
+    private OwnKind? OwnOf(string family, SpecNode? node) =>
+        kinds is null ? null : BuiltInKinds.OwnOf(family, node, family, kinds, problems);
 
     // The strength of the pull has no default that would fit two datasets.
     private OptimizerSpec WithNeeded(SpecNode at, OptimizerSpec spec, bool isAlone = false)
     {
         if (isAlone && spec.Kind == OptimizerSpec.FedGft)
         {
-            problems.Add(at, "optimizer: fedgft needs fair and feature; write optimizer: { kind: fedgft, fair: sp, feature: age, above: 0.5 }");
+            problems.Add(
+                at,
+                "optimizer: fedgft needs fair and feature; write optimizer: { kind: fedgft, fair: sp, feature: age, above: 0.5 }"
+            );
         }
 
         if (spec is { Kind: OptimizerSpec.FedProx, Mu: null })
@@ -147,7 +156,11 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
 
         if (kinds.TryGetValue(Fields.Settle(kind, kinds.Keys).Text, out var known))
         {
-            foreach (var entry in fields.Node.Entries.Where(entry => entry.Key.Text != Kind && kinds.Values.Any(keys => keys.Contains(entry.Key.Text)) && !known.Contains(entry.Key.Text)))
+            foreach (
+                var entry in fields.Node.Entries.Where(entry =>
+                    entry.Key.Text != Kind && kinds.Values.Any(keys => keys.Contains(entry.Key.Text)) && !known.Contains(entry.Key.Text)
+                )
+            )
             {
                 var owners = kinds.Where(other => other.Value.Contains(entry.Key.Text)).Select(other => other.Key);
                 problems.Add(entry.Key, $"{fields.Element}: {entry.Key.Text} belongs to kind: {string.Join(" or ", owners)}; remove it");

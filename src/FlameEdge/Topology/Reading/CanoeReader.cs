@@ -11,11 +11,27 @@ internal static class CanoeReader
     // Key, least, most, whole.
     private static readonly (string Key, double Least, double Most, bool IsWhole)[] s_numbers =
     [
-        ("learningRate", 1e-6, 10, false), ("aloneRate", 1e-6, 10, false), ("aloneBatches", 0, 1e6, true), ("specialistRate", 1e-6, 10, false),
-        ("replayPerClass", 1, 1e5, true), ("replayedRows", 0, 1e5, true), ("handOver", 1, 1e6, true), ("hardeningSteps", 0, 1e5, true),
-        ("averaging", 1, 64, true), ("borrowAtRise", 0, 1, false), ("freezeBatches", 0, 1e4, true), ("timeoutBatches", 1, 1e6, true),
-        ("coldSpecialists", 0, 1e5, true), ("budgetBytes", 64, 1 << 20, true), ("examples", 8, 1e5, true), ("repairEpochs", 0, 1e4, true),
-        ("alignedDeltas", 0, 1e5, true), ("scatteredWeights", 0, 1e5, true), ("refreshedValues", 1, 65535, true), ("leastCount", 1, 1e6, false), ("leastRecall", 0, 1, false),
+        ("learningRate", 1e-6, 10, false),
+        ("aloneRate", 1e-6, 10, false),
+        ("aloneBatches", 0, 1e6, true),
+        ("specialistRate", 1e-6, 10, false),
+        ("replayPerClass", 1, 1e5, true),
+        ("replayedRows", 0, 1e5, true),
+        ("handOver", 1, 1e6, true),
+        ("hardeningSteps", 0, 1e5, true),
+        ("averaging", 1, 64, true),
+        ("borrowAtRise", 0, 1, false),
+        ("freezeBatches", 0, 1e4, true),
+        ("timeoutBatches", 1, 1e6, true),
+        ("coldSpecialists", 0, 1e5, true),
+        ("budgetBytes", 64, 1 << 20, true),
+        ("examples", 8, 1e5, true),
+        ("repairEpochs", 0, 1e4, true),
+        ("alignedDeltas", 0, 1e5, true),
+        ("scatteredWeights", 0, 1e5, true),
+        ("refreshedValues", 1, 65535, true),
+        ("leastCount", 1, 1e6, false),
+        ("leastRecall", 0, 1, false),
     ];
 
     // A live site sends its record after labels only, and may get none for months. The record counts while the site is there.
@@ -57,12 +73,15 @@ internal static class CanoeReader
             Classes = Distinct(fields, "classes"),
             WarmUp = fields.Whole("warmUp", 0) ?? basis.WarmUp,
             Batches = fields.Whole("batches", 1),
-            BatchesPerSecond = fields.Number("batchesPerSecond", value => value is >= 0 and <= 1e6, "a number from 0 to 1000000") ?? basis.BatchesPerSecond,
+            BatchesPerSecond = fields.Number("batchesPerSecond", value => value is >= 0 and <= 1e6, "a number from 0 to 1000000")
+                ?? basis.BatchesPerSecond,
             ScoreEvery = fields.Whole("scoreEvery", 0) ?? basis.ScoreEvery,
             SaveEvery = fields.Whole("saveEvery", 1) ?? basis.SaveEvery,
             Stream = PathOf(fields, "stream", folder),
             StreamData = PathOf(fields, "streamData", folder),
-            Lockstep = fields.Mapping("lockstep") is { } lockstep ? Lockstep(new Fields(lockstep, "lockstep", JobKeys.Lockstep, problems)) : null,
+            Lockstep = fields.Mapping("lockstep") is { } lockstep
+                ? Lockstep(new Fields(lockstep, "lockstep", JobKeys.Lockstep, problems))
+                : null,
             Offers = fields.Text("offers"),
             Value = fields.Mapping("value") is { } value ? Value(value, fields, problems) : null,
             Denied = Distinct(fields, "denied"),
@@ -88,7 +107,8 @@ internal static class CanoeReader
         return new ValueSpec(
             fields.Text("name") ?? "value",
             fields.Number("center", double.IsFinite, "a number") ?? 0,
-            fields.Number("deviation", number => number is > 0 and < double.PositiveInfinity, "a number above 0") ?? 1);
+            fields.Number("deviation", number => number is > 0 and < double.PositiveInfinity, "a number above 0") ?? 1
+        );
     }
 
     private static Dictionary<string, double> Numbers(Fields fields)
@@ -97,7 +117,14 @@ internal static class CanoeReader
         foreach (var (key, least, most, isWhole) in s_numbers)
         {
             var kind = isWhole ? "a whole number" : "a number";
-            if (fields.Number(key, value => value >= least && value <= most && (!isWhole || value == Math.Floor(value)), string.Create(CultureInfo.InvariantCulture, $"{kind} from {least:0.######} to {most:0.######}")) is { } number)
+            if (
+                fields.Number(
+                    key,
+                    value => value >= least && value <= most && (!isWhole || value == Math.Floor(value)),
+                    string.Create(CultureInfo.InvariantCulture, $"{kind} from {least:0.######} to {most:0.######}")
+                ) is
+                { } number
+            )
             {
                 numbers[key] = number;
             }
@@ -144,7 +171,10 @@ internal static class CanoeReader
         List<ulong> hashes = [];
         foreach (var scalar in fields.Scalars("revoked"))
         {
-            if (scalar.Text.Length == 16 && ulong.TryParse(scalar.Text, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var hash))
+            if (
+                scalar.Text.Length == 16
+                && ulong.TryParse(scalar.Text, NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var hash)
+            )
             {
                 hashes.Add(hash);
             }

@@ -10,7 +10,8 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
     private const string Delta = "delta";
     private const string TopK = "top-k";
 
-    private static readonly Dictionary<string, ValueKind> s_formats = Enum.GetValues<ValueKind>().ToDictionary(CodecSpec.NameOf, StringComparer.Ordinal);
+    private static readonly Dictionary<string, ValueKind> s_formats = Enum.GetValues<ValueKind>()
+        .ToDictionary(CodecSpec.NameOf, StringComparer.Ordinal);
 
     /// <summary>All steps.</summary>
     public static readonly string[] Words = [.. s_formats.Keys, TopK, Delta];
@@ -30,11 +31,18 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
     {
         var chain = CodecSpec.Plain;
         var step = 0;
-        foreach (var item in node is SpecSequence list ? list.Items : node is null ? [] : [node])
+        foreach (
+            var item in node is SpecSequence list ? list.Items
+            : node is null ? []
+            : [node]
+        )
         {
             if (item is not SpecScalar { IsNull: false } scalar)
             {
-                problems.Add(item, $"{channel}: codec is {item.Kind}, but must be steps such as top-k 1% + int8, or {{ up: ..., down: ... }}");
+                problems.Add(
+                    item,
+                    $"{channel}: codec is {item.Kind}, but must be steps such as top-k 1% + int8, or {{ up: ..., down: ... }}"
+                );
                 continue;
             }
 
@@ -43,10 +51,16 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
             {
                 // Before a delta comes nothing, before top-k only a delta, after a value format nothing.
                 var words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
-                var rank = words is [Delta, ..] ? 1 : words is [TopK, ..] ? 2 : 3;
+                var rank =
+                    words is [Delta, ..] ? 1
+                    : words is [TopK, ..] ? 2
+                    : 3;
                 if (rank <= step)
                 {
-                    problems.Add(item, $"{channel}: codec step '{text}' is not possible here; the order is delta, top-k, then one of {string.Join(", ", s_formats.Keys)}");
+                    problems.Add(
+                        item,
+                        $"{channel}: codec step '{text}' is not possible here; the order is delta, top-k, then one of {string.Join(", ", s_formats.Keys)}"
+                    );
                     continue;
                 }
 
@@ -65,28 +79,43 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
             case [Delta]:
                 if (isUp)
                 {
-                    problems.Add(scalar, $"{channel}: codec 'delta' cannot go up, where only the change is sent anyway; remove it, or write codec: {{ down: delta + ... }}");
+                    problems.Add(
+                        scalar,
+                        $"{channel}: codec 'delta' cannot go up, where only the change is sent anyway; remove it, or write codec: {{ down: delta + ... }}"
+                    );
                 }
 
-                return chain with { IsDelta = true };
+                return chain with
+                {
+                    IsDelta = true,
+                };
             case [TopK, var percent] when Share(percent) is { } share:
                 RequireChange(chain, scalar, text, isUp);
                 return chain with { TopShare = share };
             case [TopK, ..]:
-                problems.Add(scalar, $"{channel}: codec '{text}' must give the share of values that are sent, above 0% and up to 100%, such as top-k 1%");
+                problems.Add(
+                    scalar,
+                    $"{channel}: codec '{text}' must give the share of values that are sent, above 0% and up to 100%, such as top-k 1%"
+                );
                 return chain;
             case [var name] when s_formats.TryGetValue(name, out var format):
                 return WithValues(chain, scalar, text, format, null, isUp);
             case ["int8" or "sign", var length] when Block(length) is { } block:
                 return WithValues(chain, scalar, text, s_formats[words[0]], block, isUp);
             case ["int8" or "sign", ..]:
-                problems.Add(scalar, $"{channel}: codec '{text}' has no such block; write {words[0]}, or {words[0]} N with a multiple of {SmallestBlock} from {SmallestBlock} to {LargestBlock}");
+                problems.Add(
+                    scalar,
+                    $"{channel}: codec '{text}' has no such block; write {words[0]}, or {words[0]} N with a multiple of {SmallestBlock} from {SmallestBlock} to {LargestBlock}"
+                );
                 return chain;
             case [var name] when kinds.Read(BuiltInKinds.Codec, name, new($"{channel}: codec", scalar, problems)) is { } own:
                 return chain with { Own = own };
             default:
                 string[] known = [.. Words, .. kinds.Names(BuiltInKinds.Codec)];
-                problems.Add(scalar, $"{channel}: unknown codec '{text}'; use {string.Join(", ", known)}{problems.Hint(words.Length == 0 ? "" : words[0], known)}");
+                problems.Add(
+                    scalar,
+                    $"{channel}: unknown codec '{text}'; use {string.Join(", ", known)}{problems.Hint(words.Length == 0 ? "" : words[0], known)}"
+                );
                 return chain;
         }
     }
@@ -100,10 +129,17 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
 
         if (format == ValueKind.Sign && chain.TopShare is not null)
         {
-            problems.Add(scalar, $"{channel}: codec 'sign' after top-k would make all sent values equally large; use float32, float16, bfloat16 or int8");
+            problems.Add(
+                scalar,
+                $"{channel}: codec 'sign' after top-k would make all sent values equally large; use float32, float16, bfloat16 or int8"
+            );
         }
 
-        return chain with { Values = format, Block = block };
+        return chain with
+        {
+            Values = format,
+            Block = block,
+        };
     }
 
     // Most of a model's own values matter, however small; of a change the rest can follow later.
@@ -111,15 +147,24 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
     {
         if (!isUp && !chain.IsDelta)
         {
-            problems.Add(scalar, $"{channel}: codec '{text}' sends changes, but 'down' sends the model; put delta before it, or write codec: {{ up: {text}, down: float16 }}");
+            problems.Add(
+                scalar,
+                $"{channel}: codec '{text}' sends changes, but 'down' sends the model; put delta before it, or write codec: {{ up: {text}, down: float16 }}"
+            );
         }
     }
 
     private static int? Block(string text) =>
-        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var block) && block is >= SmallestBlock and <= LargestBlock && block % SmallestBlock == 0 ? block : null;
+        int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var block)
+        && block is >= SmallestBlock and <= LargestBlock
+        && block % SmallestBlock == 0
+            ? block
+            : null;
 
     private static double? Share(string text) =>
-        text.EndsWith('%') && double.TryParse(text.AsSpan(0, text.Length - 1), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var percent) && percent is > 0 and <= 100
+        text.EndsWith('%')
+        && double.TryParse(text.AsSpan(0, text.Length - 1), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var percent)
+        && percent is > 0 and <= 100
             ? percent / 100
             : null;
 }

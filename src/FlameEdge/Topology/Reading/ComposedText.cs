@@ -13,8 +13,13 @@ internal static class ComposedText
     private const char FirstMark = '\u0300';
 
     // Korean syllables are composed by arithmetic: The Unicode Standard, section 3.12.
-    private const int FirstSyllable = 0xAC00, FirstLead = 0x1100, FirstVowel = 0x1161, NoTail = 0x11A7;
-    private const int Leads = 19, Vowels = 21, Tails = 28;
+    private const int FirstSyllable = 0xAC00,
+        FirstLead = 0x1100,
+        FirstVowel = 0x1161,
+        NoTail = 0x11A7;
+    private const int Leads = 19,
+        Vowels = 21,
+        Tails = 28;
 
     /// <summary>The composed form of a text; the same instance if it is composed already. Half of a surrogate pair stays.</summary>
     public static string Of(string text) => text.AsSpan().ContainsAnyInRange(FirstMark, char.MaxValue) ? Composed(text) : text;
@@ -90,9 +95,9 @@ internal static class ComposedText
             }
 
             if (ClassOf(point) == 0)
-{
-starter = joined.Count;
-}
+            {
+                starter = joined.Count;
+            }
 
             joined.Add(point);
         }
@@ -107,8 +112,8 @@ starter = joined.Count;
             return FirstSyllable + ((((first - FirstLead) * Vowels) + second - FirstVowel) * Tails);
         }
 
-        var isOpenSyllable = first is >= FirstSyllable and < FirstSyllable + (Leads * Vowels * Tails)
-            && (first - FirstSyllable) % Tails == 0;
+        var isOpenSyllable =
+            first is >= FirstSyllable and < FirstSyllable + (Leads * Vowels * Tails) && (first - FirstSyllable) % Tails == 0;
         if (isOpenSyllable && second is > NoTail and < NoTail + Tails)
         {
             return first + second - NoTail;

@@ -1,7 +1,14 @@
 namespace FlameEdge.Topology.Reading;
 
 /// <summary>Reads the entries under <c>datasets</c>: each makes one dataset, one per device, or one per part of a partition.</summary>
-internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bool? predictsNumbers, KindCatalog kinds, SpecProblems problems)
+internal sealed class DatasetReader(
+    Naming naming,
+    string folder,
+    ulong seed,
+    bool? predictsNumbers,
+    KindCatalog kinds,
+    SpecProblems problems
+)
 {
     private readonly Dictionary<string, StandardizedEntry> _pools = new(StringComparer.Ordinal);
     private readonly DatasetTable _table = new(problems);
@@ -66,38 +73,73 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
         {
             if (fields["partition"] is { } partition)
             {
-                problems.Add(partition, $"dataset '{name.Text}': partition cuts one source, but devices make several; remove one of them, or write merge: true");
+                problems.Add(
+                    partition,
+                    $"dataset '{name.Text}': partition cuts one source, but devices make several; remove one of them, or write merge: true"
+                );
             }
 
             for (var at = 0; at < devices.Count; at++)
             {
                 var device = naming.Loose(devices[at].Key, "device").Value;
                 var own = at < sources.Count ? sources[at] : null;
-                drafts.Add((devices[at].Key.Text, new() { Id = new(device), Agent = new(device), Source = own }));
+                drafts.Add(
+                    (
+                        devices[at].Key.Text,
+                        new()
+                        {
+                            Id = new(device),
+                            Agent = new(device),
+                            Source = own,
+                        }
+                    )
+                );
             }
         }
         else if (fields.Mapping("partition") is { } cut)
         {
-            drafts.AddRange(new PartitionReader(cut, seed, problems).Read().Select(part => (part.Suffix, new DatasetSpec
-            {
-                Id = Id(name, $"{name.Text}-{part.Suffix}"),
-                Source = source,
-                Part = part.Part,
-            })));
+            drafts.AddRange(
+                new PartitionReader(cut, seed, problems)
+                    .Read()
+                    .Select(part =>
+                        (
+                            part.Suffix,
+                            new DatasetSpec
+                            {
+                                Id = Id(name, $"{name.Text}-{part.Suffix}"),
+                                Source = source,
+                                Part = part.Part,
+                            }
+                        )
+                    )
+            );
         }
         else
         {
             drafts.Add((name.Text, new() { Id = Id(name, name.Text), Source = source }));
         }
 
-        return new PerDataset(fields, naming, [.. drafts.Select(draft => (draft.Original, draft.Dataset with { Standardize = standardize, HoldOut = holdOut }))]).Complete();
+        return new PerDataset(
+            fields,
+            naming,
+            [.. drafts.Select(draft => (draft.Original, draft.Dataset with { Standardize = standardize, HoldOut = holdOut }))]
+        ).Complete();
     }
 
     private IReadOnlyList<DatasetSpec> OnBoard(SpecScalar name, SpecScalar pattern, Fields fields)
     {
-        if (fields.Node.Entries.FirstOrDefault(entry => entry.Key.Text is not ("name" or "onBoard" or "labels" or "holdOut" or "standardize" or "description") && !SpecMapping.IsComment(entry.Key.Text)) is { Key: { } other })
+        if (
+            fields.Node.Entries.FirstOrDefault(entry =>
+                entry.Key.Text is not ("name" or "onBoard" or "labels" or "holdOut" or "standardize" or "description")
+                && !SpecMapping.IsComment(entry.Key.Text)
+            ) is
+            { Key: { } other }
+        )
         {
-            problems.Add(other, $"dataset '{name.Text}': {other.Text} and onBoard exclude each other; write it under 'datasets' in the agents' configuration");
+            problems.Add(
+                other,
+                $"dataset '{name.Text}': {other.Text} and onBoard exclude each other; write it under 'datasets' in the agents' configuration"
+            );
         }
 
         if (!NamePattern.IsOne(pattern.Text))
@@ -105,7 +147,22 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
             fields.Wrong(pattern, "onBoard", "a dataset's name with * for any part of it, such as line-*");
         }
 
-        return new PerDataset(fields, naming, [(name.Text, new DatasetSpec { Id = Id(name, name.Text), OnBoard = pattern.Text, Standardize = new StandardizeReader(fields, _pools, []).Read(), HoldOut = ShareReader.Read(fields, "holdOut") })]).Complete();
+        return new PerDataset(
+            fields,
+            naming,
+            [
+                (
+                    name.Text,
+                    new DatasetSpec
+                    {
+                        Id = Id(name, name.Text),
+                        OnBoard = pattern.Text,
+                        Standardize = new StandardizeReader(fields, _pools, []).Read(),
+                        HoldOut = ShareReader.Read(fields, "holdOut"),
+                    }
+                ),
+            ]
+        ).Complete();
     }
 
     private SourceSpec[] Sources(SpecScalar name, Fields fields)
@@ -117,9 +174,17 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
             return source is null ? [] : [source];
         }
 
-        if (source.Format != "vibration" && !source.Paths.Concat([source.LabelsPath ?? ""]).Any(path => path.Contains(SourceReader.DevicePlace, StringComparison.Ordinal)))
+        if (
+            source.Format != "vibration"
+            && !source
+                .Paths.Concat([source.LabelsPath ?? ""])
+                .Any(path => path.Contains(SourceReader.DevicePlace, StringComparison.Ordinal))
+        )
         {
-            problems.Add(fields["path"] ?? fields["paths"] ?? name, $"dataset '{name.Text}': {SourceReader.DevicePlace} is missing in its path; write it where the device's name belongs");
+            problems.Add(
+                fields["path"] ?? fields["paths"] ?? name,
+                $"dataset '{name.Text}': {SourceReader.DevicePlace} is missing in its path; write it where the device's name belongs"
+            );
         }
 
         var perDevice = devices.Select((device, index) => SourceReader.OfDevice(source, device.Value.Text, index)).ToArray();
@@ -128,13 +193,16 @@ internal sealed class DatasetReader(Naming naming, string folder, ulong seed, bo
             return perDevice;
         }
 
-        return source.Format == "vibration" ? [source] : [source with { Paths = [.. perDevice.SelectMany(one => one.Paths)], FilesPerDevice = source.Paths.Count }];
+        return source.Format == "vibration"
+            ? [source]
+            : [source with { Paths = [.. perDevice.SelectMany(one => one.Paths)], FilesPerDevice = source.Paths.Count }];
     }
 
     // Each device's name, and its text in the path. A list gives one text for both.
-    private static IReadOnlyList<(SpecScalar Key, SpecScalar Value)> Devices(Fields fields) => fields["devices"] is SpecMapping named
-        ? [.. TopologyReader.Texts(fields, "devices", named)]
-        : [.. fields.Scalars("devices").Select(device => (device, device))];
+    private static IReadOnlyList<(SpecScalar Key, SpecScalar Value)> Devices(Fields fields) =>
+        fields["devices"] is SpecMapping named
+            ? [.. TopologyReader.Texts(fields, "devices", named)]
+            : [.. fields.Scalars("devices").Select(device => (device, device))];
 
     private DatasetId Id(SpecScalar at, string id)
     {

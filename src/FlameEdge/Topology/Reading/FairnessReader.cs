@@ -11,21 +11,29 @@ internal static class FairnessReader
     {
         if (fields["fair"] is null || fields["feature"] is null)
         {
-            problems.Add(fields.Node, "optimizer: fedgft needs fair and feature; write optimizer: { kind: fedgft, fair: sp, feature: age, above: 0.5 }");
+            problems.Add(
+                fields.Node,
+                "optimizer: fedgft needs fair and feature; write optimizer: { kind: fedgft, fair: sp, feature: age, above: 0.5 }"
+            );
             return null;
         }
 
         var fair = fields.OneOf("fair", [FairnessSpec.Parity, FairnessSpec.Opportunity, FairnessSpec.Calibration]);
         var penalty = fields.OneOf("reg", [FairnessSpec.Squared, FairnessSpec.Absolute]);
-        var gamma = fields["gamma"] is null || fields.Is("gamma", "auto") ? null : fields.Number("gamma", value => value >= 0, "auto, or a number of at least 0");
-        return fair is null || fields.Text("feature") is not { } feature ? null : new()
-        {
-            Fair = fair,
-            Feature = feature,
-            Above = fields.Number("above") ?? 0.5,
-            Gamma = gamma,
-            Penalty = penalty ?? FairnessSpec.Squared,
-            Positive = fields.Whole("positive", 0, 1_000_000) ?? 1,
-        };
+        var gamma =
+            fields["gamma"] is null || fields.Is("gamma", "auto")
+                ? null
+                : fields.Number("gamma", value => value >= 0, "auto, or a number of at least 0");
+        return fair is null || fields.Text("feature") is not { } feature
+            ? null
+            : new()
+            {
+                Fair = fair,
+                Feature = feature,
+                Above = fields.Number("above") ?? 0.5,
+                Gamma = gamma,
+                Penalty = penalty ?? FairnessSpec.Squared,
+                Positive = fields.Whole("positive", 0, 1_000_000) ?? 1,
+            };
     }
 }

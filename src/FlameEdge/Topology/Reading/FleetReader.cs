@@ -60,7 +60,10 @@ internal static class FleetReader
             Power = fields.OneOf("power", s_powers),
             DailyBytes = Bytes(fields, "dailyBytes"),
             Labels = fields.Mapping("labels") is { } labels
-                ? TopologyReader.Texts(fields, "labels", labels).DistinctBy(entry => entry.Key.Text).ToDictionary(entry => entry.Key.Text, entry => entry.Value.Text, StringComparer.Ordinal)
+                ? TopologyReader
+                    .Texts(fields, "labels", labels)
+                    .DistinctBy(entry => entry.Key.Text)
+                    .ToDictionary(entry => entry.Key.Text, entry => entry.Value.Text, StringComparer.Ordinal)
                 : new Dictionary<string, string>(StringComparer.Ordinal),
         };
     }

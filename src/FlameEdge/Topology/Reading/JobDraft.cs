@@ -151,14 +151,20 @@ internal sealed class ChannelDraft(LocatedName name)
 internal sealed record Vocabulary(
     IReadOnlyCollection<string> Backends,
     IReadOnlyCollection<string> Optimizers,
-    IReadOnlyCollection<string> Selectors)
+    IReadOnlyCollection<string> Selectors
+)
 {
     /// <summary>What runs here.</summary>
-    public static readonly Vocabulary Own = new(["mqtt", "tcp", "memory"], [.. AggregationReader.Optimizers.Keys], [.. SelectorReader.Kinds.Keys]);
+    public static readonly Vocabulary Own = new(
+        ["mqtt", "tcp", "memory"],
+        [.. AggregationReader.Optimizers.Keys],
+        [.. SelectorReader.Kinds.Keys]
+    );
 
     /// <summary>What Flame knows: its jobs can be expanded whether or not every word runs here.</summary>
     public static readonly Vocabulary Flame = new(
         ["mqtt", "p2p", "shm", "local"],
         ["fedavg", "fedadagrad", "fedadam", "fedyogi", "fedbuff", "fedprox", "feddyn", "scaffold", "fedgft"],
-        ["all", "default", "random", "fedbuff", "oort"]);
+        ["all", "default", "random", "fedbuff", "oort"]
+    );
 }

@@ -7,7 +7,10 @@ namespace FlameEdge.Topology.Reading;
 internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file, bool hasManyValues = false)
 {
     private readonly ReadOnlySpan<byte> _utf8 = utf8;
-    private Utf8JsonReader _reader = new(utf8, new JsonReaderOptions { MaxDepth = JsonSpecReader.MaxDepth, AllowMultipleValues = hasManyValues });
+    private Utf8JsonReader _reader = new(
+        utf8,
+        new JsonReaderOptions { MaxDepth = JsonSpecReader.MaxDepth, AllowMultipleValues = hasManyValues }
+    );
     private int _counted;
     private int _line = 1;
     private int _column = 1;
@@ -40,9 +43,7 @@ internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file, bool hasMan
     /// <summary>Reads on, so that anything after the value is refused as malformed.</summary>
     public void ExpectEnd()
     {
-        while (_reader.Read())
-        {
-        }
+        while (_reader.Read()) { }
     }
 
     /// <summary>The text of a string or key.</summary>

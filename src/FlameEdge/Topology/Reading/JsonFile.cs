@@ -14,13 +14,14 @@ public static class JsonFile
     public static byte[] ReadUtf8(string path) => ToUtf8(File.ReadAllBytes(path));
 
     /// <summary>The same text as UTF-8 without a byte-order mark. Text without a mark is returned as it is.</summary>
-    public static byte[] ToUtf8(byte[] text) => text switch
-    {
-        [0xEF, 0xBB, 0xBF, ..] => text[3..],
-        [0xFF, 0xFE, ..] => Encoding.Convert(Encoding.Unicode, Encoding.UTF8, text, 2, text.Length - 2),
-        [0xFE, 0xFF, ..] => Encoding.Convert(Encoding.BigEndianUnicode, Encoding.UTF8, text, 2, text.Length - 2),
-        _ => text,
-    };
+    public static byte[] ToUtf8(byte[] text) =>
+        text switch
+        {
+            [0xEF, 0xBB, 0xBF, ..] => text[3..],
+            [0xFF, 0xFE, ..] => Encoding.Convert(Encoding.Unicode, Encoding.UTF8, text, 2, text.Length - 2),
+            [0xFE, 0xFF, ..] => Encoding.Convert(Encoding.BigEndianUnicode, Encoding.UTF8, text, 2, text.Length - 2),
+            _ => text,
+        };
 
     /// <summary>The same for a serializer, which is stricter than people: comments and commas at an end are taken out, and 8.0 becomes 8.</summary>
     /// <exception cref="JsonException">This is no JSON; the message names the line.</exception>
@@ -40,8 +41,19 @@ public static class JsonFile
         var strict = new ArrayBufferWriter<byte>(text.Length + 1);
         try
         {
-            var reader = new Utf8JsonReader(text, new JsonReaderOptions { MaxDepth = JsonSpecReader.MaxDepth, CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true });
-            using var writer = new Utf8JsonWriter(strict, new JsonWriterOptions { MaxDepth = JsonSpecReader.MaxDepth, SkipValidation = true });
+            var reader = new Utf8JsonReader(
+                text,
+                new JsonReaderOptions
+                {
+                    MaxDepth = JsonSpecReader.MaxDepth,
+                    CommentHandling = JsonCommentHandling.Skip,
+                    AllowTrailingCommas = true,
+                }
+            );
+            using var writer = new Utf8JsonWriter(
+                strict,
+                new JsonWriterOptions { MaxDepth = JsonSpecReader.MaxDepth, SkipValidation = true }
+            );
             while (reader.Read())
             {
                 Copy(ref reader, writer);
@@ -114,6 +126,9 @@ public static class JsonFile
             at += length;
         }
 
-        return (text[..at].Count((byte)'\n') + 1, $"a character here is not UTF-8 (0x{text[at]:X2}), as in files saved as Windows-1252 or \"ANSI\"; save the file as UTF-8");
+        return (
+            text[..at].Count((byte)'\n') + 1,
+            $"a character here is not UTF-8 (0x{text[at]:X2}), as in files saved as Windows-1252 or \"ANSI\"; save the file as UTF-8"
+        );
     }
 }

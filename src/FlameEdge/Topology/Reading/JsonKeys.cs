@@ -57,7 +57,8 @@ public static class JsonKeys
 
     private static string Explained(JsonException error, ReadOnlySpan<byte> utf8)
     {
-        const string Missing = "missing required properties including: ", OfType = "' on type '";
+        const string Missing = "missing required properties including: ",
+            OfType = "' on type '";
         if (error.Message.IndexOf(Missing, StringComparison.Ordinal) is var at and >= 0)
         {
             return $"it lacks {error.Message[(at + Missing.Length)..].TrimEnd('.')}.";
@@ -68,7 +69,9 @@ public static class JsonKeys
             return $"'{JsonNamingPolicy.CamelCase.ConvertName(before.Split('\'')[^1])}' is null, but must have a value."; // A property's name.
         }
 
-        return error.Path is ['$', '.', .. var path] && ValueAt(path, utf8) is { } value ? $"'{path}' is {value}, which is of the wrong kind." : error.Message;
+        return error.Path is ['$', '.', .. var path] && ValueAt(path, utf8) is { } value
+            ? $"'{path}' is {value}, which is of the wrong kind."
+            : error.Message;
     }
 
     // The serializer's paths look like telemetry.fields[0].name.
@@ -79,7 +82,11 @@ public static class JsonKeys
         var value = json.RootElement;
         foreach (var step in path.Replace("]", string.Empty, StringComparison.Ordinal).Split('.', '['))
         {
-            if (value.ValueKind == JsonValueKind.Array && int.TryParse(step, CultureInfo.InvariantCulture, out var index) && index < value.GetArrayLength())
+            if (
+                value.ValueKind == JsonValueKind.Array
+                && int.TryParse(step, CultureInfo.InvariantCulture, out var index)
+                && index < value.GetArrayLength()
+            )
             {
                 value = value[index];
             }
@@ -107,7 +114,9 @@ public static class JsonKeys
             if (properties.Find(property => property.Name == entry.Name) is not { } known)
             {
                 var names = properties.ConvertAll(property => property.Name);
-                throw new JsonException($"there is no key '{entry.Name}'; known are {string.Join(", ", names)}{(NearestName.Of(entry.Name, names) is { } nearest ? $" (did you mean '{nearest}'?)" : "")}.");
+                throw new JsonException(
+                    $"there is no key '{entry.Name}'; known are {string.Join(", ", names)}{(NearestName.Of(entry.Name, names) is { } nearest ? $" (did you mean '{nearest}'?)" : "")}."
+                );
             }
 
             RequireKnown(entry.Value, type.Options.GetTypeInfo(known.PropertyType));

@@ -77,19 +77,29 @@ public static class JsonSpecReader
     internal static (SpecPosition Position, string Message) FaultOf(JsonException exception, string file)
     {
         // The reader counts lines and bytes from 0, and its message repeats both at the end.
-        var message = exception.Message.Split(" LineNumber:", 2)[0].Replace(" Change the reader options.", "", StringComparison.Ordinal).Replace(" which is not supported in this mode", "", StringComparison.Ordinal).TrimEnd('.', ' ');
+        var message = exception
+            .Message.Split(" LineNumber:", 2)[0]
+            .Replace(" Change the reader options.", "", StringComparison.Ordinal)
+            .Replace(" which is not supported in this mode", "", StringComparison.Ordinal)
+            .TrimEnd('.', ' ');
         var position = new SpecPosition(file, (int)(exception.LineNumber ?? 0) + 1, (int)(exception.BytePositionInLine ?? 0) + 1);
-        return (position, message.StartsWith("'/'", StringComparison.Ordinal) ? "malformed JSON: it has no comments; write \"//\": \"…\" in a mapping" : $"malformed JSON: {message}; correct the text here or just before");
+        return (
+            position,
+            message.StartsWith("'/'", StringComparison.Ordinal)
+                ? "malformed JSON: it has no comments; write \"//\": \"…\" in a mapping"
+                : $"malformed JSON: {message}; correct the text here or just before"
+        );
     }
 
-    private static SpecNode ReadNode(ref JsonCursor cursor, SpecProblems problems) => cursor.TokenType switch
-    {
-        JsonTokenType.StartObject => ReadMapping(ref cursor, problems),
-        JsonTokenType.StartArray => ReadSequence(ref cursor, problems),
-        JsonTokenType.Null => new SpecScalar(cursor.Position, "", isNull: true),
-        JsonTokenType.String => new SpecScalar(cursor.Position, cursor.Text(problems), isQuoted: true),
-        _ => new SpecScalar(cursor.Position, cursor.Raw()),
-    };
+    private static SpecNode ReadNode(ref JsonCursor cursor, SpecProblems problems) =>
+        cursor.TokenType switch
+        {
+            JsonTokenType.StartObject => ReadMapping(ref cursor, problems),
+            JsonTokenType.StartArray => ReadSequence(ref cursor, problems),
+            JsonTokenType.Null => new SpecScalar(cursor.Position, "", isNull: true),
+            JsonTokenType.String => new SpecScalar(cursor.Position, cursor.Text(problems), isQuoted: true),
+            _ => new SpecScalar(cursor.Position, cursor.Raw()),
+        };
 
     private static SpecMapping ReadMapping(ref JsonCursor cursor, SpecProblems problems)
     {

@@ -13,7 +13,8 @@ internal sealed record ReadLabel(
     IReadOnlyList<LabelSpec> Labels,
     TimeSpan? Ahead,
     IReadOnlyList<TimeSpan> Lags,
-    IReadOnlyList<string> Time)
+    IReadOnlyList<string> Time
+)
 {
     /// <summary>How long a value counts if no other one follows.</summary>
     public TimeSpan? Hold { get; init; }
@@ -62,7 +63,13 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         };
     }
 
-    private IReadOnlyList<SpecNode> Items() => fields["label"] switch { null => [], SpecSequence list => list.Items, var one => [one] };
+    private IReadOnlyList<SpecNode> Items() =>
+        fields["label"] switch
+        {
+            null => [],
+            SpecSequence list => list.Items,
+            var one => [one],
+        };
 
     private LabelSpec? Of(SpecNode item, List<double> bands)
     {
@@ -85,8 +92,8 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         }
 
         var unit = label.Text("unit");
-var mean = label.Number("mean");
-var deviation = label.Number("deviation", static value => value > 0, "a number above 0");
+        var mean = label.Number("mean");
+        var deviation = label.Number("deviation", static value => value > 0, "a number above 0");
         if (unit?.Length > LongestUnit)
         {
             label.Wrong(label["unit"]!, "unit", $"at most {LongestUnit} characters"); // It has a text.
@@ -94,11 +101,21 @@ var deviation = label.Number("deviation", static value => value > 0, "a number a
 
         if (mean is null != deviation is null)
         {
-            Add(label["mean"] ?? label["deviation"] ?? item, "the label's scale has two figures: give both 'mean' and 'deviation', or neither");
+            Add(
+                label["mean"] ?? label["deviation"] ?? item,
+                "the label's scale has two figures: give both 'mean' and 'deviation', or neither"
+            );
         }
 
         return label.Required("column", "name the label's column")?.Text is { } name
-            ? new() { Column = name, Unit = unit, Mean = mean, Deviation = deviation } : null;
+            ? new()
+            {
+                Column = name,
+                Unit = unit,
+                Mean = mean,
+                Deviation = deviation,
+            }
+            : null;
     }
 
     // Where a later value is learned, the present one is known.
@@ -129,7 +146,10 @@ var deviation = label.Number("deviation", static value => value > 0, "a number a
     {
         if (hasBands || fields["classes"] is not null)
         {
-            Add(fields[hasBands ? "label" : "classes"]!, $"'predict: number' learns the value itself; remove {(hasBands ? "bands" : "classes")}"); // Both have just been read.
+            Add(
+                fields[hasBands ? "label" : "classes"]!,
+                $"'predict: number' learns the value itself; remove {(hasBands ? "bands" : "classes")}"
+            ); // Both have just been read.
         }
 
         if (labels.Length > MostLabels || labels.DistinctBy(static label => label.Column).Count() < labels.Length)

@@ -23,7 +23,10 @@ internal sealed class Naming(SpecProblems problems)
         // A slash or a space only separates words; these mean something to every broker.
         if (scalar.Text.AsSpan().IndexOfAnyInRange('\0', '\u001f') >= 0 || scalar.Text.AsSpan().IndexOfAny('#', '+') >= 0)
         {
-            problems.Add(scalar, $"{kind} '{Visible(scalar.Text)}' is not valid as a topic level: it has a wildcard or a control character; {Rule}");
+            problems.Add(
+                scalar,
+                $"{kind} '{Visible(scalar.Text)}' is not valid as a topic level: it has a wildcard or a control character; {Rule}"
+            );
             return LocatedName.Of(scalar);
         }
 
@@ -49,7 +52,10 @@ internal sealed class Naming(SpecProblems problems)
         }
         else if (_originals[(kind, name)] != text)
         {
-            problems.Add(scalar, $"{kind} '{Visible(text)}' and '{Visible(_originals[(kind, name)])}' would both become '{name}'; rename one of them");
+            problems.Add(
+                scalar,
+                $"{kind} '{Visible(text)}' and '{Visible(_originals[(kind, name)])}' would both become '{name}'; rename one of them"
+            );
         }
 
         return new(name, scalar);
@@ -58,7 +64,8 @@ internal sealed class Naming(SpecProblems problems)
     /// <summary>A mention of a name declared elsewhere as free text.</summary>
     public static LocatedName Mention(SpecScalar scalar) => new(SafeName.From(scalar.Text) ?? scalar.Text, scalar);
 
-    private static string Rule => $"use 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}";
+    private static string Rule =>
+        $"use 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}";
 
     private static string Visible(string text) => string.Concat(text.Select(letter => char.IsControl(letter) ? '?' : letter));
 }

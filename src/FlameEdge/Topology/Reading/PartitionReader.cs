@@ -38,7 +38,9 @@ internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProbl
             problems.Add(node, "partition: parts is missing; say how many");
         }
 
-        return Enumerable.Range(0, parts ?? 0).Select(index => (index.ToString(CultureInfo.InvariantCulture), part with { Index = index, Parts = parts!.Value }));
+        return Enumerable
+            .Range(0, parts ?? 0)
+            .Select(index => (index.ToString(CultureInfo.InvariantCulture), part with { Index = index, Parts = parts!.Value }));
     }
 
     private IEnumerable<(string Suffix, PartSpec Part)> ByColumn(PartSpec part)
@@ -51,9 +53,19 @@ internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProbl
             problems.Add(node, "partition: values is missing; list the column's values that make a part each");
         }
 
-        return values.Select((value, index) => (
-            SafeName.From(value.Text) ?? value.Text,
-            part with { Index = index, Parts = values.Count, Column = column, Value = value.Text }));
+        return values.Select(
+            (value, index) =>
+                (
+                    SafeName.From(value.Text) ?? value.Text,
+                    part with
+                    {
+                        Index = index,
+                        Parts = values.Count,
+                        Column = column,
+                        Value = value.Text,
+                    }
+                )
+        );
     }
 
     private void Belongs(string key, bool isFit, string kind)

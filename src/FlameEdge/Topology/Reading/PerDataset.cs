@@ -15,11 +15,19 @@ internal sealed class PerDataset(Fields fields, Naming naming, IReadOnlyList<(st
             }
         }
 
-        return [.. made.Select((one, at) => one.Dataset with
-        {
-            Agent = agents.ElementAtOrDefault(at) is { } agent ? new AgentId(naming.Loose(agent, "agent").Value) : one.Dataset.Agent,
-            Labels = LabelsOf(labels, at) ?? one.Dataset.Labels,
-        })];
+        return
+        [
+            .. made.Select(
+                (one, at) =>
+                    one.Dataset with
+                    {
+                        Agent = agents.ElementAtOrDefault(at) is { } agent
+                            ? new AgentId(naming.Loose(agent, "agent").Value)
+                            : one.Dataset.Agent,
+                        Labels = LabelsOf(labels, at) ?? one.Dataset.Labels,
+                    }
+            ),
+        ];
     }
 
     private static Dictionary<string, string>? LabelsOf(List<(string Label, SpecScalar?[] Values)> labels, int at)
@@ -82,7 +90,10 @@ internal sealed class PerDataset(Fields fields, Naming naming, IReadOnlyList<(st
             }
             else
             {
-                fields.Problems.Add(name, $"dataset '{fields.Text("name")}': {key} names the unknown part or device '{name.Text}'; use one of this entry's{fields.Problems.Hint(name.Text, positions.Keys)}");
+                fields.Problems.Add(
+                    name,
+                    $"dataset '{fields.Text("name")}': {key} names the unknown part or device '{name.Text}'; use one of this entry's{fields.Problems.Hint(name.Text, positions.Keys)}"
+                );
             }
         }
     }

@@ -26,13 +26,19 @@ internal static class PersonalReader
 
         if (!s_kinds.TryGetValue(kind.Text, out var keys))
         {
-            problems.Add(kind, $"personal: unknown kind '{kind.Text}'; use {string.Join(", ", s_kinds.Keys)}{problems.Hint(kind.Text, s_kinds.Keys)}");
+            problems.Add(
+                kind,
+                $"personal: unknown kind '{kind.Text}'; use {string.Join(", ", s_kinds.Keys)}{problems.Hint(kind.Text, s_kinds.Keys)}"
+            );
             return null;
         }
 
         if (keys.FirstOrDefault(key => fields[key] is null) is { } missing)
         {
-            problems.Add(node, $"personal: {kind.Text} needs {missing}; write personal: {{ kind: {kind.Text}, {missing}: {(missing == "tensors" ? "[head]" : missing == "lambda" ? "0.1" : "20")} }}");
+            problems.Add(
+                node,
+                $"personal: {kind.Text} needs {missing}; write personal: {{ kind: {kind.Text}, {missing}: {(missing == "tensors" ? "[head]" : missing == "lambda" ? "0.1" : "20")} }}"
+            );
             return null;
         }
 

@@ -12,7 +12,7 @@ internal static class PrivacyReader
         }
 
         var fields = new Fields(node, "secureAggregation", JobKeys.SecureAggregation, problems);
-var usual = new SecureAggregationSpec();
+        var usual = new SecureAggregationSpec();
         return new()
         {
             Threshold = fields.Number("threshold", value => value is >= 0.5 and < 1, "a number from 0.5 to below 1") ?? usual.Threshold,
@@ -41,11 +41,21 @@ var usual = new SecureAggregationSpec();
 
         if (Fields.Settle(kind, [PrivacySpec.Server, PrivacySpec.Client]).Text is not (PrivacySpec.Server or PrivacySpec.Client))
         {
-            problems.Add(kind, $"privacy: unknown kind '{kind.Text}'; use server or client{problems.Hint(kind.Text, [PrivacySpec.Server, PrivacySpec.Client])}");
+            problems.Add(
+                kind,
+                $"privacy: unknown kind '{kind.Text}'; use server or client{problems.Hint(kind.Text, [PrivacySpec.Server, PrivacySpec.Client])}"
+            );
             return null;
         }
 
-        return new PrivacySpec { Kind = kind.Text, Clip = clip.Value, Noise = noise.Value, Epsilon = epsilon, Delta = delta };
+        return new PrivacySpec
+        {
+            Kind = kind.Text,
+            Clip = clip.Value,
+            Noise = noise.Value,
+            Epsilon = epsilon,
+            Delta = delta,
+        };
 
         double? Needed(string key, string example)
         {

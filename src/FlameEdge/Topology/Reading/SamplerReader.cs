@@ -17,7 +17,7 @@ internal static class SamplerReader
         }
 
         var words = new AggregationReader(problems);
-var usual = new SamplerSpec();
+        var usual = new SamplerSpec();
         var fields = new Fields(node as SpecMapping ?? new SpecMapping(node.Position, []), "sampler", JobKeys.Sampler, problems);
         var kind = node is SpecMapping ? words.KindOf(fields, s_kinds) : words.Word(node, "sampler", s_kinds)?.Node as SpecScalar;
         if (kind is null)
@@ -27,7 +27,10 @@ var usual = new SamplerSpec();
 
         if (!s_kinds.ContainsKey(kind.Text))
         {
-            problems.Add(kind, $"sampler: unknown kind '{kind.Text}'; use {string.Join(", ", s_kinds.Keys)}{problems.Hint(kind.Text, s_kinds.Keys)}");
+            problems.Add(
+                kind,
+                $"sampler: unknown kind '{kind.Text}'; use {string.Join(", ", s_kinds.Keys)}{problems.Hint(kind.Text, s_kinds.Keys)}"
+            );
             return null;
         }
 

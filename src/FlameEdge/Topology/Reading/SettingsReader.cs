@@ -28,12 +28,18 @@ internal static class SettingsReader
 
         if (kind is "onnx" != fields["path"] is not null)
         {
-            problems.Add(fields["path"] ?? node, $"model: path {(kind is "onnx" ? "is missing; name the ONNX file" : "belongs to kind: onnx; remove it")}");
+            problems.Add(
+                fields["path"] ?? node,
+                $"model: path {(kind is "onnx" ? "is missing; name the ONNX file" : "belongs to kind: onnx; remove it")}"
+            );
         }
 
         if (kind is "torch" != fields["module"] is not null)
         {
-            problems.Add(fields["module"] ?? node, $"model: module {(kind is "torch" ? "is missing; name a module of the program" : "belongs to kind: torch; remove it")}");
+            problems.Add(
+                fields["module"] ?? node,
+                $"model: module {(kind is "torch" ? "is missing; name a module of the program" : "belongs to kind: torch; remove it")}"
+            );
         }
 
         if (kind is not "mlp" && fields["hidden"] is { } hidden)
@@ -93,9 +99,16 @@ internal static class SettingsReader
         }
 
         scalar.Text = scalar.Text.Replace(" ", "", StringComparison.Ordinal);
-        if (scalar.Text.EndsWith('%')
-            && double.TryParse(scalar.Text.AsSpan(0, scalar.Text.Length - 1), NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out var percent)
-            && percent is > 0 and <= 100)
+        if (
+            scalar.Text.EndsWith('%')
+            && double.TryParse(
+                scalar.Text.AsSpan(0, scalar.Text.Length - 1),
+                NumberStyles.AllowDecimalPoint,
+                CultureInfo.InvariantCulture,
+                out var percent
+            )
+            && percent is > 0 and <= 100
+        )
         {
             return (null, percent / 100);
         }

@@ -14,7 +14,10 @@ internal static class ShareReader
         }
 
         var isPercent = scalar.Text.EndsWith('%');
-        if (double.TryParse(scalar.Text.AsSpan().TrimEnd('%').TrimEnd(), NumberStyles.Float, CultureInfo.InvariantCulture, out var value) && (isPercent ? value / 100 : value) is >= 0 and < 1 and var share)
+        if (
+            double.TryParse(scalar.Text.AsSpan().TrimEnd('%').TrimEnd(), NumberStyles.Float, CultureInfo.InvariantCulture, out var value)
+            && (isPercent ? value / 100 : value) is >= 0 and < 1 and var share
+        )
         {
             return share;
         }

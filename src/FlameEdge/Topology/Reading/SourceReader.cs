@@ -19,8 +19,16 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
     {
         var paths = fields.Scalars("path").Concat(fields.Scalars("paths")).ToArray();
         var generator = fields.Mapping("generator");
-        var own = BuiltInKinds.OwnOf(BuiltInKinds.Format, fields["format"], $"dataset '{fields.Text("name")}': format", kinds, fields.Problems);
-        var format = own?.Name ?? fields.OneOf("format", [.. BuiltInKinds.Of(BuiltInKinds.Format), .. kinds.Names(BuiltInKinds.Format)]) ?? (generator is not null ? "vibration" : "csv");
+        var own = BuiltInKinds.OwnOf(
+            BuiltInKinds.Format,
+            fields["format"],
+            $"dataset '{fields.Text("name")}': format",
+            kinds,
+            fields.Problems
+        );
+        var format = own?.Name
+            ?? fields.OneOf("format", [.. BuiltInKinds.Of(BuiltInKinds.Format), .. kinds.Names(BuiltInKinds.Format)])
+            ?? (generator is not null ? "vibration" : "csv");
         if (paths.Length == 0 && generator is null && fields["format"] is null)
         {
             return null;
@@ -59,7 +67,9 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
             Scale = fields.Number("scale", value => value != 0, "a number other than 0") ?? 1,
             Require = [.. fields.Scalars("require").Select(column => column.Text)],
             Rows = Rows(),
-            Generator = generator is null ? new Dictionary<string, double>(StringComparer.Ordinal) : new(NumbersOf(generator, "generator"), StringComparer.Ordinal),
+            Generator = generator is null
+                ? new Dictionary<string, double>(StringComparer.Ordinal)
+                : new(NumbersOf(generator, "generator"), StringComparer.Ordinal),
         };
     }
 
@@ -106,7 +116,12 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
 
     private IEnumerable<FeatureSpec> Features()
     {
-        var items = fields["features"] switch { null => [], SpecSequence list => list.Items, var one => [one] };
+        var items = fields["features"] switch
+        {
+            null => [],
+            SpecSequence list => list.Items,
+            var one => [one],
+        };
         foreach (var item in items)
         {
             var features = item switch
@@ -129,7 +144,8 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
         {
             fields.Problems.Add(
                 fields["ignore"] ?? fields.Node,
-                $"dataset '{fields.Text("name")}': ignore and features exclude each other; name the columns under only one of them");
+                $"dataset '{fields.Text("name")}': ignore and features exclude each other; name the columns under only one of them"
+            );
         }
 
         if (names.Length > MaxRange || Array.Exists(names, static name => name.Length is 0 or > LongestName))
@@ -164,8 +180,9 @@ internal sealed partial class SourceReader(Fields fields, string folder, bool? p
         }
 
         var stem = range.Groups["stem"].Value;
-var width = range.Groups["first"].Length;
-        return Enumerable.Range(first, last - first + 1)
+        var width = range.Groups["first"].Length;
+        return Enumerable
+            .Range(first, last - first + 1)
             .Select(number => stem + number.ToString($"D{width}", CultureInfo.InvariantCulture));
     }
 
@@ -185,7 +202,16 @@ var width = range.Groups["first"].Length;
             feature.Problems.Add(feature.Node, "feature: a cycle needs its period, such as period: 24");
         }
 
-        return [new() { Column = column, Kind = only == "column" ? "value" : only, Period = period ?? 1, Offset = feature.Number("offset") ?? 0 }];
+        return
+        [
+            new()
+            {
+                Column = column,
+                Kind = only == "column" ? "value" : only,
+                Period = period ?? 1,
+                Offset = feature.Number("offset") ?? 0,
+            },
+        ];
     }
 
     private RowsSpec Rows()
@@ -199,7 +225,10 @@ var width = range.Groups["first"].Length;
         return new()
         {
             Where = rows.Mapping("where") is { } where
-                ? TopologyReader.Texts(rows, "where", where).DistinctBy(entry => entry.Key.Text).ToDictionary(entry => entry.Key.Text, entry => entry.Value.Text, StringComparer.Ordinal)
+                ? TopologyReader
+                    .Texts(rows, "where", where)
+                    .DistinctBy(entry => entry.Key.Text)
+                    .ToDictionary(entry => entry.Key.Text, entry => entry.Value.Text, StringComparer.Ordinal)
                 : new Dictionary<string, string>(StringComparer.Ordinal),
             From = rows.Mapping("from") is { } from ? NumbersOf(from, "from") : [],
             Before = rows.Mapping("before") is { } before ? NumbersOf(before, "before") : [],
@@ -227,6 +256,10 @@ var width = range.Groups["first"].Length;
         return numbers;
     }
 
-    [GeneratedRegex(@"^(?<stem>.*?)(?<first>\d{1,9})\.\.\k<stem>(?<last>\d{1,9})$", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(
+        @"^(?<stem>.*?)(?<first>\d{1,9})\.\.\k<stem>(?<last>\d{1,9})$",
+        RegexOptions.ExplicitCapture,
+        matchTimeoutMilliseconds: 1000
+    )]
     private static partial Regex Range();
 }

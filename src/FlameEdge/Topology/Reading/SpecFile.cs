@@ -24,9 +24,13 @@ public static class SpecFile
         {
             problems.Add(new SpecPosition(path), "the file does not exist; check the path");
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
+        catch (Exception exception)
+            when (exception is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {
-            problems.Add(new SpecPosition(path), $"the file cannot be read ({exception.Message.ReplaceLineEndings(" ")}); check the path and its permissions");
+            problems.Add(
+                new SpecPosition(path),
+                $"the file cannot be read ({exception.Message.ReplaceLineEndings(" ")}); check the path and its permissions"
+            );
         }
 
         return null;

@@ -12,7 +12,12 @@ internal static class SpecOverrides
     /// <param name="overrides">What to set: a declared parameter, or a dotted path; items of a list are named by their <c>name</c> or index.</param>
     /// <param name="rootKeys">Known keys at the top.</param>
     /// <param name="problems">Takes paths that lead nowhere.</param>
-    public static void Apply(SpecMapping root, IEnumerable<SpecOverride> overrides, IReadOnlyCollection<string> rootKeys, SpecProblems problems)
+    public static void Apply(
+        SpecMapping root,
+        IEnumerable<SpecOverride> overrides,
+        IReadOnlyCollection<string> rootKeys,
+        SpecProblems problems
+    )
     {
         var parameters = root["parameters"] as SpecMapping;
         foreach (var one in overrides)
@@ -25,7 +30,10 @@ internal static class SpecOverrides
             else if (!rootKeys.Contains(steps[0]))
             {
                 var known = (parameters?.Entries.Select(entry => entry.Key.Text) ?? []).Concat(rootKeys).ToArray();
-                problems.Add(one.Value, $"unknown name '{steps[0]}'; set a parameter or a path that starts with one of {string.Join(", ", known)}{problems.Hint(steps[0], known)}");
+                problems.Add(
+                    one.Value,
+                    $"unknown name '{steps[0]}'; set a parameter or a path that starts with one of {string.Join(", ", known)}{problems.Hint(steps[0], known)}"
+                );
             }
             else if (Descend(root, steps, one, problems) is { } parent)
             {
@@ -84,7 +92,12 @@ internal static class SpecOverrides
             return items.Items[at];
         }
 
-        var names = items.Items.OfType<SpecMapping>().Select(item => item["name"]).OfType<SpecScalar>().Select(scalar => scalar.Text).ToArray();
+        var names = items
+            .Items.OfType<SpecMapping>()
+            .Select(item => item["name"])
+            .OfType<SpecScalar>()
+            .Select(scalar => scalar.Text)
+            .ToArray();
         problems.Add(one.Value, $"no item is named '{name}'; there are {string.Join(", ", names.Take(10))}{problems.Hint(name, names)}");
         return null;
     }

@@ -24,7 +24,10 @@ internal sealed class StandardizeReader(Fields dataset, Dictionary<string, Stand
     {
         if (!pools.TryGetValue(like.Text, out var pool))
         {
-            fields.Problems.Add(like, $"standardize: like names the unknown entry '{like.Text}'; use the name of an entry of datasets{fields.Problems.Hint(like.Text, pools.Keys)}");
+            fields.Problems.Add(
+                like,
+                $"standardize: like names the unknown entry '{like.Text}'; use the name of an entry of datasets{fields.Problems.Hint(like.Text, pools.Keys)}"
+            );
         }
 
         if (fields["mean"] is not null || fields["deviation"] is not null)
@@ -43,9 +46,17 @@ internal sealed class StandardizeReader(Fields dataset, Dictionary<string, Stand
         var deviation = fields.Numbers("deviation");
         if (mean.Count == 0 || mean.Count != deviation.Count)
         {
-            fields.Problems.Add(fields.Node, $"standardize: mean has {mean.Count} values and deviation {deviation.Count}; give one of each per feature");
+            fields.Problems.Add(
+                fields.Node,
+                $"standardize: mean has {mean.Count} values and deviation {deviation.Count}; give one of each per feature"
+            );
         }
 
-        return new() { Kind = "given", Mean = mean, Deviation = deviation };
+        return new()
+        {
+            Kind = "given",
+            Mean = mean,
+            Deviation = deviation,
+        };
     }
 }

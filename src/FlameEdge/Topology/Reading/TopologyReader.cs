@@ -43,21 +43,26 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
         var isDataConsumer = role.Flag("isDataConsumer");
         if (isDataConsumer && role["replica"] is { } replica)
         {
-            problems.Add(replica, $"role '{name.Text}': replica has no meaning for a role that consumes data (one worker per dataset); remove it");
+            problems.Add(
+                replica,
+                $"role '{name.Text}': replica has no meaning for a role that consumes data (one worker per dataset); remove it"
+            );
         }
 
         var program = role.Scalar("program") is { } scalar ? naming.Exact(scalar, "program") : (LocatedName?)null;
-        draft.Roles.Add(new(naming.Exact(name, "role"))
-        {
-            IsDataConsumer = isDataConsumer,
-            Replica = role.Whole("replica", 1, 1_000_000) ?? 1,
-            Program = program,
-            Associations = role.Sequence("groupAssociation") is { } associations ? ReadAssociations(role, associations) : null,
-            Datasets = role["datasets"] is { } list and not SpecMapping ? Mentions(role, list) : null,
-            DatasetGroups = role["datasets"] is SpecMapping byGroup ? ReadDatasetGroups(role, byGroup) : null,
-            Needs = FleetReader.Needs(role.Mapping("needs"), problems),
-            Settings = ReadSettings(role.Mapping("settings"), name.Text, program),
-        });
+        draft.Roles.Add(
+            new(naming.Exact(name, "role"))
+            {
+                IsDataConsumer = isDataConsumer,
+                Replica = role.Whole("replica", 1, 1_000_000) ?? 1,
+                Program = program,
+                Associations = role.Sequence("groupAssociation") is { } associations ? ReadAssociations(role, associations) : null,
+                Datasets = role["datasets"] is { } list and not SpecMapping ? Mentions(role, list) : null,
+                DatasetGroups = role["datasets"] is SpecMapping byGroup ? ReadDatasetGroups(role, byGroup) : null,
+                Needs = FleetReader.Needs(role.Mapping("needs"), problems),
+                Settings = ReadSettings(role.Mapping("settings"), name.Text, program),
+            }
+        );
     }
 
     private static List<AssociationDraft> ReadAssociations(Fields role, SpecSequence list)
@@ -67,7 +72,15 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
         {
             if (item is SpecMapping mapping)
             {
-                associations.Add(new(mapping, [.. Texts(role, "groupAssociation", mapping).Select(entry => (LocatedName.Of(entry.Key), LocatedName.Of(entry.Value)))]));
+                associations.Add(
+                    new(
+                        mapping,
+                        [
+                            .. Texts(role, "groupAssociation", mapping)
+                                .Select(entry => (LocatedName.Of(entry.Key), LocatedName.Of(entry.Value))),
+                        ]
+                    )
+                );
             }
             else
             {
@@ -79,9 +92,11 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
     }
 
     private List<DatasetGroupDraft> ReadDatasetGroups(Fields role, SpecMapping byGroup) =>
-        [.. byGroup.Entries
-            .Where(entry => !SpecMapping.IsComment(entry.Key.Text))
-            .Select(entry => new DatasetGroupDraft(LocatedName.Of(entry.Key), Mentions(role, entry.Value)))];
+        [
+            .. byGroup
+                .Entries.Where(entry => !SpecMapping.IsComment(entry.Key.Text))
+                .Select(entry => new DatasetGroupDraft(LocatedName.Of(entry.Key), Mentions(role, entry.Value))),
+        ];
 
     private List<LocatedName> Mentions(Fields role, SpecNode list)
     {
@@ -112,16 +127,24 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
         // A program of somebody's own may read keys of its own, but those of training mean the same to every program.
         var isOwn = program is { } named && !Programs.BuiltIn.Contains(named.Value);
         var more = Programs.SettingsOf(program?.Value);
-        var known = new SpecMapping(node.Position, node.Entries.Where(entry => isOwn ? JobKeys.Training.Contains(entry.Key.Text) : !more.Contains(entry.Key.Text)));
+        var known = new SpecMapping(
+            node.Position,
+            node.Entries.Where(entry => isOwn ? JobKeys.Training.Contains(entry.Key.Text) : !more.Contains(entry.Key.Text))
+        );
 
         // Bound once to be checked; the text is kept, because it only replaces what it names.
         TrainingReader.Training(known, new(), $"settings of role '{role}'", problems, kinds: draft.Kinds);
-        foreach (var (key, value) in node.Entries.Except(known.Entries).Where(entry => entry.Value is not SpecScalar && !SpecMapping.IsComment(entry.Key.Text)))
+        foreach (
+            var (key, value) in node
+                .Entries.Except(known.Entries)
+                .Where(entry => entry.Value is not SpecScalar && !SpecMapping.IsComment(entry.Key.Text))
+        )
         {
             problems.Add(value, $"settings of role '{role}': {key.Text} is {value.Kind}, but must be a single value");
         }
 
-        return node.Entries.Where(entry => entry.Value is SpecScalar { IsNull: false } && !SpecMapping.IsComment(entry.Key.Text))
+        return node
+            .Entries.Where(entry => entry.Value is SpecScalar { IsNull: false } && !SpecMapping.IsComment(entry.Key.Text))
             .GroupBy(entry => entry.Key.Text, StringComparer.Ordinal)
             .ToDictionary(entries => entries.Key, entries => ((SpecScalar)entries.First().Value).Text, StringComparer.Ordinal);
     }
@@ -136,20 +159,22 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
         var (groups, label) = ReadGroups(channel);
         var (up, down) = new CodecReader($"channel '{name.Text}'", draft.Kinds, problems).Read(channel["codec"]);
         var (selector, selectorSpec) = new SelectorReader($"channel '{name.Text}'", draft.Kinds, problems).Read(channel["selector"]);
-        draft.Channels.Add(new(naming.Exact(name, "channel"))
-        {
-            Pair = [.. channel.Scalars("pair").Select(LocatedName.Of)],
-            PairNode = channel["pair"] ?? name,
-            Groups = groups,
-            GroupLabel = label,
-            FunctionTags = channel.Mapping("funcTags") is { } tags ? ReadTags(channel, tags) : null,
-            Backend = channel.Scalar("backend") is { } backend ? LocatedName.Of(Fields.Settle(backend, Vocabulary.Own.Backends)) : null,
-            UpCodec = up,
-            DownCodec = down,
-            NamesDownCodec = (channel["codec"] is SpecMapping codec ? codec["down"] : channel["codec"]) is not null,
-            Selector = selector,
-            SelectorSpec = selectorSpec,
-        });
+        draft.Channels.Add(
+            new(naming.Exact(name, "channel"))
+            {
+                Pair = [.. channel.Scalars("pair").Select(LocatedName.Of)],
+                PairNode = channel["pair"] ?? name,
+                Groups = groups,
+                GroupLabel = label,
+                FunctionTags = channel.Mapping("funcTags") is { } tags ? ReadTags(channel, tags) : null,
+                Backend = channel.Scalar("backend") is { } backend ? LocatedName.Of(Fields.Settle(backend, Vocabulary.Own.Backends)) : null,
+                UpCodec = up,
+                DownCodec = down,
+                NamesDownCodec = (channel["codec"] is SpecMapping codec ? codec["down"] : channel["codec"]) is not null,
+                Selector = selector,
+                SelectorSpec = selectorSpec,
+            }
+        );
     }
 
     private (IReadOnlyList<LocatedName> Groups, LocatedName? Label) ReadGroups(Fields channel)
@@ -157,7 +182,10 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
         if (channel["groupBy"] is not SpecMapping node)
         {
             var names = channel.Scalars("groupBy");
-            return (names.Count == 0 ? [new(GroupName.Default.Value, channel.Node)] : [.. names.Select(name => naming.Exact(name, "group"))], null);
+            return (
+                names.Count == 0 ? [new(GroupName.Default.Value, channel.Node)] : [.. names.Select(name => naming.Exact(name, "group"))],
+                null
+            );
         }
 
         var fields = new Fields(node, "groupBy", JobKeys.GroupBy, problems);

@@ -25,13 +25,20 @@ internal static class WindowReader
 
     private static WindowSpec? Read(Fields fields)
     {
-        if (fields.Required("samples", "give the rows of one window, such as samples: 256") is null
-            || fields.Whole("samples", 1, WindowSpec.MostSamples) is not { } samples)
+        if (
+            fields.Required("samples", "give the rows of one window, such as samples: 256") is null
+            || fields.Whole("samples", 1, WindowSpec.MostSamples) is not { } samples
+        )
         {
             return null;
         }
 
-        var window = new WindowSpec { Samples = samples, Step = fields.Whole("step", 1, samples), Features = [.. Features(fields)] };
+        var window = new WindowSpec
+        {
+            Samples = samples,
+            Step = fields.Whole("step", 1, samples),
+            Features = [.. Features(fields)],
+        };
         if (window.Problem is var (key, wanted))
         {
             fields.Problems.Add(fields[key] ?? fields.Node, $"window: {key} must be {wanted}");
@@ -75,7 +82,8 @@ internal static class WindowReader
         {
             dataset.Problems.Add(
                 dataset["features"] ?? dataset.Node,
-                $"{name}: a window takes plain columns of numbers, not the {made.Kind} '{made.Column}'; remove it from features");
+                $"{name}: a window takes plain columns of numbers, not the {made.Kind} '{made.Column}'; remove it from features"
+            );
         }
     }
 }

@@ -38,7 +38,8 @@ internal sealed partial record MachineCase(string Set, MachineRows Target, Machi
             if (one.Helpers is not [{ Usual: [var first, ..], Labelled.Length: > 0 } helper, ..] || one.Target.Usual.Length == 0)
             {
                 throw new InvalidDataException(
-                    $"{path}, case {number + 1}: it needs usual rows, and a helper with usual and labelled rows");
+                    $"{path}, case {number + 1}: it needs usual rows, and a helper with usual and labelled rows"
+                );
             }
 
             if (helper.All.Concat(one.Target.All).Any(row => row.Length != first.Length))

@@ -53,10 +53,12 @@ internal sealed class PlayedCase
     }
 
     // A hint counts as named.
-    private static double Share(LiveRows rows, float[][] windows) => windows.Length == 0
-        ? double.NaN
-        : windows.Average(window =>
-            rows.Name(Device, window) is { Class: Fault, IsGuess: false, Confidence: > 0.5 } or { Hint.Class: Fault } ? 1 : 0);
+    private static double Share(LiveRows rows, float[][] windows) =>
+        windows.Length == 0
+            ? double.NaN
+            : windows.Average(window =>
+                rows.Name(Device, window) is { Class: Fault, IsGuess: false, Confidence: > 0.5 } or { Hint.Class: Fault } ? 1 : 0
+            );
 
     private static void Answer(SharedSite site, LiveRows rows, float[][] windows)
     {
@@ -69,19 +71,25 @@ internal sealed class PlayedCase
     }
 
     // The common scale, as the sites agree on it.
-    private static DataDescription DescriptionOf(float[][] usual) => new()
-    {
-        Classes = ["ok", Fault],
-        Standardize = "given",
-        Features = [.. Enumerable.Range(0, usual[0].Length).Select(value => FeatureOf(usual, value))],
-    };
+    private static DataDescription DescriptionOf(float[][] usual) =>
+        new()
+        {
+            Classes = ["ok", Fault],
+            Standardize = "given",
+            Features = [.. Enumerable.Range(0, usual[0].Length).Select(value => FeatureOf(usual, value))],
+        };
 
     private static DescribedFeature FeatureOf(float[][] usual, int value)
     {
         double[] column = [.. usual.Select(row => (double)row[value]).Where(double.IsFinite).DefaultIfEmpty()];
         var mean = column.Average();
         var deviation = Math.Sqrt(column.Average(one => (one - mean) * (one - mean)));
-        return new() { Column = $"value-{value} mean", Mean = [mean], Deviation = [deviation > 0 ? deviation : 1] };
+        return new()
+        {
+            Column = $"value-{value} mean",
+            Mean = [mean],
+            Deviation = [deviation > 0 ? deviation : 1],
+        };
     }
 
     private (SharedSite Site, LiveRows Rows) Open(string name, bool collaborates, float[][] usual)

@@ -33,9 +33,14 @@ internal static class RealMachines
             return 2;
         }
 
-        CaseScore[][] scores = [.. cases
-            .SelectMany((one, number) => Enumerable.Range(0, Seeds).Select(seed => (one, (number * Seeds) + seed)))
-            .AsParallel().AsOrdered().Select(static run => Play(run.one, run.Item2))];
+        CaseScore[][] scores =
+        [
+            .. cases
+                .SelectMany((one, number) => Enumerable.Range(0, Seeds).Select(seed => (one, (number * Seeds) + seed)))
+                .AsParallel()
+                .AsOrdered()
+                .Select(static run => Play(run.one, run.Item2)),
+        ];
         string[] sets = [.. cases.Select(static one => one.Set).Distinct(StringComparer.Ordinal)];
         output.WriteLine($"| site | local labels | {string.Join(" | ", sets)} | mean | hints only |");
         output.WriteLine($"|---|---:|{string.Concat(sets.Select(static _ => "---|"))}---|---:|");
@@ -46,7 +51,8 @@ internal static class RealMachines
 
         output.WriteLine();
         output.WriteLine(
-            $"{cases.Count} cases, {Seeds} seeds each. The largest packet has {scores.Max(static run => run[0].Bytes)} bytes.");
+            $"{cases.Count} cases, {Seeds} seeds each. The largest packet has {scores.Max(static run => run[0].Bytes)} bytes."
+        );
         return 0;
     }
 
@@ -59,11 +65,19 @@ internal static class RealMachines
     private static string Cells(CaseScore[] scores, string[] sets)
     {
         Func<CaseScore, double>[] figures =
-            [static one => one.Recall, static one => one.False, static one => one.Other, static one => one.HasHintsOnly ? 1 : 0];
+        [
+            static one => one.Recall,
+            static one => one.False,
+            static one => one.Other,
+            static one => one.HasHintsOnly ? 1 : 0,
+        ];
         double[][] bySet =
-            [.. sets.Select(set => figures.Select(figure => Mean(scores.Where(one => one.Set == set).Select(figure))).ToArray())];
+        [
+            .. sets.Select(set => figures.Select(figure => Mean(scores.Where(one => one.Set == set).Select(figure))).ToArray()),
+        ];
         double[] mean = [.. figures.Select((_, figure) => Mean(bySet.Select(set => set[figure])))];
-        var cells = bySet.Append(mean)
+        var cells = bySet
+            .Append(mean)
             .Select(static shares => $"{Percent(shares[0], "0")} / {Percent(shares[1], "0.0")} / {Percent(shares[2], "0")}");
         return $"{string.Join(" | ", cells)} | {Percent(mean[3], "0")}";
     }

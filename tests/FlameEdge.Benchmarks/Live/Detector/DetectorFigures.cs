@@ -10,7 +10,8 @@ namespace FlameEdge.Benchmarks.Live.Detector;
 internal static class DetectorFigures
 {
     // Beyond these the report names a set: so many times the false alarms that were asked for, and this share of sound time in alarm.
-    private const double MostFalse = 2, MostInAlarm = 0.05;
+    private const double MostFalse = 2,
+        MostInAlarm = 0.05;
 
     // Fewer found faults than so many times those of chance show little.
     private const double LeastGain = 1.5;
@@ -26,22 +27,25 @@ internal static class DetectorFigures
         if (names.Except(sets.Select(static set => set.Name)).FirstOrDefault() is { } unknown)
         {
             await error.WriteLineAsync(
-                $"There is no set '{unknown}'. Choose from {string.Join(", ", DetectorSet.All.Select(set => set.Name))}.");
+                $"There is no set '{unknown}'. Choose from {string.Join(", ", DetectorSet.All.Select(set => set.Name))}."
+            );
             return false;
         }
 
         if (sets.Find(set => !Directory.Exists(Path.Combine(data, set.Folder))) is { } lacking)
         {
             await error.WriteLineAsync(
-                $"The set '{lacking.Name}' needs the folder {lacking.Folder} in {data}. Name another folder with --data.");
+                $"The set '{lacking.Name}' needs the folder {lacking.Folder} in {data}. Name another folder with --data."
+            );
             return false;
         }
 
         var remarks = new List<string>();
-var own = new List<string>();
+        var own = new List<string>();
         await output.WriteLineAsync(
             "| set | faults | found | by chance | goal | false alarms | asked for | goal | sound time in alarm "
-            + "| average precision | by chance | goal | goals |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---|");
+                + "| average precision | by chance | goal | goals |\n|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---|"
+        );
         foreach (var set in sets)
         {
             var (score, asked, nab) = await PlayAsync(set, Path.Combine(data, set.Folder));
@@ -62,8 +66,8 @@ var own = new List<string>();
     private static async Task<(ReplayScore Score, double Asked, NabScore? Nab)> PlayAsync(DetectorSet set, string folder)
     {
         var devices = new List<DeviceScore>();
-var asked = 0.0;
-var faults = 0;
+        var asked = 0.0;
+        var faults = 0;
         var nab = set.Folder == "nab" ? new NabScore() : null;
         foreach (var fleet in set.Read(folder))
         {
@@ -75,13 +79,15 @@ var faults = 0;
         }
 
         var score = new ReplayScore(devices);
-        return score.Faults.Count == faults ? (score, asked, nab)
+        return score.Faults.Count == faults
+            ? (score, asked, nab)
             : throw new InvalidDataException($"a fault of {set.Name} names no device");
     }
 
     private static string RowOf(DetectorSet set, ReplayScore score, double asked)
     {
-        var verdict = set.Goal is not { } goal ? string.Empty
+        var verdict =
+            set.Goal is not { } goal ? string.Empty
             : string.Join(", ", Missed(score, goal)) is { Length: > 0 } missed ? $"**missed**: {missed}"
             : "met";
         return Invariant($"| `{set.Name}` | {score.Faults.Count} | {score.Found} | {score.Chance:0.0} | {set.Goal?.Found} ")
@@ -116,7 +122,8 @@ var faults = 0;
         if (score.Found < LeastGain * score.Chance)
         {
             yield return Invariant(
-                $"On `{set.Name}` the alarms find {score.Found} faults, and chance finds {score.Chance:0.0}: this shows little.");
+                $"On `{set.Name}` the alarms find {score.Found} faults, and chance finds {score.Chance:0.0}: this shows little."
+            );
         }
 
         if (score.Faults.Count(static fault => fault.Windows == 0) is > 0 and var unseen)
@@ -136,7 +143,7 @@ var faults = 0;
         return
         [
             Invariant($"| `{set.Name}` | F1 {skab.F1:0.00}, with {skab.False:0.0 %} of the sound rows in alarm and {skab.Missed:0.0 %} ")
-            + Invariant($"of the faulty ones missed. An alarm that never ends has F1 {skab.F1OfAlways:0.00} |"),
+                + Invariant($"of the faulty ones missed. An alarm that never ends has F1 {skab.F1OfAlways:0.00} |"),
         ];
     }
 }

@@ -51,8 +51,9 @@ internal sealed record DetectorSet(string Name, string Folder, Func<string, IEnu
     {
         var checks = isRangeAlone ? """, "checks": ["range"]""" : string.Empty;
         var alarm = $$"""{ "raiseAfter": "{{30 * SkabSlowed}}s", "clearAfter": "{{60 * SkabSlowed}}s"{{checks}} }""";
-        return (recording with { SampleSeconds = SkabSlowed })
-            .ToFleet(new(SkabWindow, 1, s_features, HoursOfWeek / SkabSlowed) { Alarm = alarm });
+        return (recording with { SampleSeconds = SkabSlowed }).ToFleet(
+            new(SkabWindow, 1, s_features, HoursOfWeek / SkabSlowed) { Alarm = alarm }
+        );
     }
 
     private static IEnumerable<RecordedFleet> Whole(string folder) => [RecordedFleet.Read(folder)];

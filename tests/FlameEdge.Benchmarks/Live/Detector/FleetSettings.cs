@@ -28,7 +28,12 @@ internal sealed record FleetSettings(int Samples, int Step, IReadOnlyList<string
     {
         var alarm = JsonSerializer.Deserialize<JsonObject>(Alarm) ?? [];
         alarm["falseAlarmsPerWeek"] = FalseAlarmsPerWeek;
-        var monitor = new JsonObject { ["dataset"] = "machines", ["peers"] = Peers, ["alarm"] = alarm };
+        var monitor = new JsonObject
+        {
+            ["dataset"] = "machines",
+            ["peers"] = Peers,
+            ["alarm"] = alarm,
+        };
         var dataset = new TelemetrySettings
         {
             Name = "machines",

@@ -12,7 +12,8 @@ internal sealed class NabScore
     private const int MostLearned = 750;
 
     // The curve of the points falls this steeply, and ends so many lengths of a fault behind it.
-    private const double Steepness = 5, Reach = 3;
+    private const double Steepness = 5,
+        Reach = 3;
 
     private double _points;
     private int _faults;
@@ -27,8 +28,11 @@ internal sealed class NabScore
     {
         var first = Math.Min((int)(LearnedShare * series.Rows.Count), MostLearned);
         var faults = series.Faults.Select(fault => new Fault(RowAt(fault.From), RowAt(fault.To))).ToList();
-        var posts = windows.Where(static window => window.Posted is not null).Select(window => RowAt(window.Time))
-            .Where(row => row >= first).ToList();
+        var posts = windows
+            .Where(static window => window.Posted is not null)
+            .Select(window => RowAt(window.Time))
+            .Where(row => row >= first)
+            .ToList();
         foreach (var (from, to) in faults.Where(fault => fault.Last >= first))
         {
             var hit = posts.FindIndex(row => row >= from && row <= to);

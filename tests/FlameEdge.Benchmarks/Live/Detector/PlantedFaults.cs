@@ -8,7 +8,9 @@ namespace FlameEdge.Benchmarks.Live.Detector;
 /// <param name="Change">The new value: of the old one, the share of the time that has passed, and the mean of the first window.</param>
 internal sealed record PlantedFaults(int Days, Func<double, double, double, double> Change)
 {
-    private const int FirstDay = 40, DaysBetweenDevices = 7, DaysBetweenFaults = 30;
+    private const int FirstDay = 40,
+        DaysBetweenDevices = 7,
+        DaysBetweenFaults = 30;
 
     // With fewer windows the turbine hardly ran, and no fault is made.
     private const int FewestWindows = 24;
@@ -16,8 +18,54 @@ internal sealed record PlantedFaults(int Days, Func<double, double, double, doub
     // The field of each fault in turn, drawn once from the temperatures. The goals were set with this draw.
     private static readonly int[] s_drawn =
     [
-        12, 12, 16, 19, 5, 7, 17, 19, 8, 9, 18, 11, 9, 17, 8, 11, 14, 13, 6, 5, 17, 16, 17, 13,
-        17, 9, 11, 16, 6, 9, 6, 11, 19, 7, 10, 11, 18, 8, 12, 8, 5, 16, 5, 9, 12, 12, 6, 19,
+        12,
+        12,
+        16,
+        19,
+        5,
+        7,
+        17,
+        19,
+        8,
+        9,
+        18,
+        11,
+        9,
+        17,
+        8,
+        11,
+        14,
+        13,
+        6,
+        5,
+        17,
+        16,
+        17,
+        13,
+        17,
+        9,
+        11,
+        16,
+        6,
+        9,
+        6,
+        11,
+        19,
+        7,
+        10,
+        11,
+        18,
+        8,
+        12,
+        8,
+        5,
+        16,
+        5,
+        9,
+        12,
+        12,
+        6,
+        19,
     ];
 
     /// <summary>5 degrees more for 5 days.</summary>
@@ -40,8 +88,10 @@ internal sealed record PlantedFaults(int Days, Func<double, double, double, doub
         var draw = 0;
         foreach (var (place, device) in fleet.Devices.Index())
         {
-            var windows = rows.Where(row => row.Device == place).Chunk(fleet.Settings.Samples)
-                .Where(window => window.Length == fleet.Settings.Samples).ToList();
+            var windows = rows.Where(row => row.Device == place)
+                .Chunk(fleet.Settings.Samples)
+                .Where(window => window.Length == fleet.Settings.Samples)
+                .ToList();
             var begin = windows[0][0].Time.AddDays(FirstDay + (DaysBetweenDevices * place));
             for (; begin.AddDays(Days) < windows[^1][^1].Time; begin = begin.AddDays(DaysBetweenFaults))
             {
@@ -57,7 +107,13 @@ internal sealed record PlantedFaults(int Days, Func<double, double, double, doub
             }
         }
 
-        return fleet with { Fields = [.. kept.Select(static field => field.Item)], Rows = rows, Faults = faults, Excused = fleet.Faults };
+        return fleet with
+        {
+            Fields = [.. kept.Select(static field => field.Item)],
+            Rows = rows,
+            Faults = faults,
+            Excused = fleet.Faults,
+        };
     }
 
     private void Plant(List<RecordedRow[]> windows, int field, DateTimeOffset begin)

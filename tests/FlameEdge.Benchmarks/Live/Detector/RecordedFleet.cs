@@ -11,7 +11,8 @@ internal sealed record RecordedFleet(
     IReadOnlyList<string> Devices,
     IReadOnlyList<RecordedRow> Rows,
     IReadOnlyList<KnownFault> Faults,
-    TimeSpan Pace)
+    TimeSpan Pace
+)
 {
     /// <inheritdoc cref="ScoreRules.Excused"/>
     public IReadOnlyList<KnownFault> Excused { get; init; } = [];
@@ -37,7 +38,9 @@ internal sealed record RecordedFleet(
             Excused = Excused,
         };
         DeviceScore[] scores =
-            [.. Devices.Select((name, place) => new DeviceScore(name, Rows.First(row => row.Device == place).Time, Faults, rules))];
+        [
+            .. Devices.Select((name, place) => new DeviceScore(name, Rows.First(row => row.Device == place).Time, Faults, rules)),
+        ];
         await new Replay(plan, Rows[0].Time, Take, static _ => { }).PlayAsync(Rows, CancellationToken.None);
         return scores;
 

@@ -16,19 +16,22 @@ internal sealed record Recording(
     double SampleSeconds,
     IReadOnlyList<double[]> Samples,
     IReadOnlyList<Fault> Faults,
-    IReadOnlyList<int> Parts)
+    IReadOnlyList<int> Parts
+)
 {
     /// <summary>When a sample is played. Gaps are closed, as the benchmarks' own scores do it.</summary>
     public DateTimeOffset TimeOf(int sample) => DateTimeOffset.UnixEpoch.AddSeconds((sample + 1) * SampleSeconds);
 
     /// <summary>The machine as a fleet of its own.</summary>
-    public RecordedFleet ToFleet(FleetSettings settings) => new(
-        settings,
-        Fields,
-        [Name],
-        [.. Samples.Select((values, sample) => new RecordedRow(TimeOf(sample), 0, values))],
-        [.. Faults.Select(fault => new KnownFault(Name, TimeOf(fault.First), TimeOf(fault.Last)))],
-        TimeSpan.FromSeconds(SampleSeconds));
+    public RecordedFleet ToFleet(FleetSettings settings) =>
+        new(
+            settings,
+            Fields,
+            [Name],
+            [.. Samples.Select((values, sample) => new RecordedRow(TimeOf(sample), 0, values))],
+            [.. Faults.Select(fault => new KnownFault(Name, TimeOf(fault.First), TimeOf(fault.Last)))],
+            TimeSpan.FromSeconds(SampleSeconds)
+        );
 }
 
 /// <summary>A stretch in which something was wrong: from the first sample to the last one.</summary>

@@ -27,9 +27,14 @@ internal sealed record SkabScore(double F1, double False, double Missed, double 
             }
         }
 
-        double faulty = rows.Count(static row => row.IsFaulty), alarmed = rows.Count(static row => row.IsInAlarm);
+        double faulty = rows.Count(static row => row.IsFaulty),
+            alarmed = rows.Count(static row => row.IsInAlarm);
         double both = rows.Count(static row => row is (true, true));
-        return new(2 * both / (faulty + alarmed), (alarmed - both) / (rows.Count - faulty),
-            1 - (both / faulty), 2 * faulty / (rows.Count + faulty));
+        return new(
+            2 * both / (faulty + alarmed),
+            (alarmed - both) / (rows.Count - faulty),
+            1 - (both / faulty),
+            2 * faulty / (rows.Count + faulty)
+        );
     }
 }

@@ -16,11 +16,16 @@ public class FreshStreamTests
     private static readonly Dictionary<(string Dataset, string Workload), IReadOnlyList<SeedStream>> s_seeds = [];
 
     // The sensors have no stored streams of their own; they have the classes and sites of the digits.
-    public static TheoryData<string, string> Datasets => SharedData.IsAbsent ? [] :
-        [.. from dataset in (string[])["digits", "sensors", "wisdm-har", "beijing-air", "beijing-air-bands", "mnist"]
-            let stored = dataset == "sensors" ? "digits" : dataset
-            where System.IO.Directory.Exists(Stored(stored))
-            select (dataset, stored)];
+    public static TheoryData<string, string> Datasets =>
+        SharedData.IsAbsent
+            ? []
+            :
+            [
+                .. from dataset in (string[])["digits", "sensors", "wisdm-har", "beijing-air", "beijing-air-bands", "mnist"]
+                let stored = dataset == "sensors" ? "digits" : dataset
+                where System.IO.Directory.Exists(Stored(stored))
+                select (dataset, stored),
+            ];
 
     // Sensors are generated: as many windows as wanted.
     public static TheoryData<string, string> Finite => [.. Datasets.Where(row => row.Data.Item1 != "sensors")];
@@ -35,9 +40,21 @@ public class FreshStreamTests
             var like = StreamFiles.Workload(SharedData.Stream(stored, workload));
             var made = Made(dataset, workload)[0];
 
-            Assert.Equal((golden.Batch, golden.ReplayPerClass, golden.ReplayedPerStep, golden.Momentum, golden.WeightDecay), (made.Data.Base.Batch, made.Data.Base.ReplayPerClass, made.Data.Base.ReplayedPerStep, made.Data.Base.Momentum, made.Data.Base.WeightDecay));
+            Assert.Equal(
+                (golden.Batch, golden.ReplayPerClass, golden.ReplayedPerStep, golden.Momentum, golden.WeightDecay),
+                (
+                    made.Data.Base.Batch,
+                    made.Data.Base.ReplayPerClass,
+                    made.Data.Base.ReplayedPerStep,
+                    made.Data.Base.Momentum,
+                    made.Data.Base.WeightDecay
+                )
+            );
             Assert.Equal(golden.Model.Layers.Skip(1), made.Data.Base.Model.Layers.Skip(1));
-            Assert.Equal(golden.Sites.Select(site => (site.Classes.Count, site.PretrainBatches, site.Sequence.Count)), made.Data.Base.Sites.Select(site => (site.Classes.Count, site.PretrainBatches, site.Sequence.Count)));
+            Assert.Equal(
+                golden.Sites.Select(site => (site.Classes.Count, site.PretrainBatches, site.Sequence.Count)),
+                made.Data.Base.Sites.Select(site => (site.Classes.Count, site.PretrainBatches, site.Sequence.Count))
+            );
             Assert.Equal(like.Batches, made.Workload.Batches);
             Assert.Equal(like.Streams.Select(Outline), made.Workload.Streams.Select(Outline));
             Assert.Equal(workload == "W7", made.Workload.Offers is not null);
@@ -51,7 +68,9 @@ public class FreshStreamTests
         var streams = System.IO.Directory.EnumerateFiles(Stored(stored), "W7-s*.json.gz").Select(StreamFiles.Workload).ToList();
 
         Assert.NotEmpty(streams);
-        Assert.All(streams.Concat(Made(dataset, "W7").Select(made => made.Workload)), stream => Assert.Equal(Offers(Schedule.Offers(stream.Seed)), Offers(stream.Offers)));
+        Assert.All(streams.Concat(Made(dataset, "W7").Select(made => made.Workload)), stream =>
+            Assert.Equal(Offers(Schedule.Offers(stream.Seed)), Offers(stream.Offers))
+        );
     }
 
     [Theory(SkipTestWithoutData = true)]
@@ -75,7 +94,9 @@ public class FreshStreamTests
         var made = Made(dataset, "W1")[0].Data.Base;
 
         // Classes and users differ in size from seed to seed.
-        Assert.All(golden.Sites.Zip(made.Sites), pair => Assert.InRange((double)pair.Second.Sequence.Distinct().Count() / pair.First.Sequence.Distinct().Count(), 0.6, 1.6));
+        Assert.All(golden.Sites.Zip(made.Sites), pair =>
+            Assert.InRange((double)pair.Second.Sequence.Distinct().Count() / pair.First.Sequence.Distinct().Count(), 0.6, 1.6)
+        );
         Assert.InRange((double)made.Sites[0].Test!.Count / golden.Sites[0].Test!.Count, 0.6, 1.6); // The target has test rows.
     }
 
@@ -85,8 +106,8 @@ public class FreshStreamTests
     {
         Assert.NotNull(stored);
         var even = Made(dataset, "W1")[0];
-var rare = Made(dataset, "W1b")[0];
-var calm = Made(dataset, "W6")[0];
+        var rare = Made(dataset, "W1b")[0];
+        var calm = Made(dataset, "W6")[0];
         var fresh = even.Data.Base.Roles.New;
         var present = fresh.Count + even.Data.Base.Roles.Base.Count;
 
@@ -94,8 +115,13 @@ var calm = Made(dataset, "W6")[0];
         Assert.All(fresh, label => Assert.Equal(1.0 / present, Share(even, label), 0.05));
         Assert.All(fresh, label => Assert.Equal(0.05, Share(rare, label), 0.018));
         Assert.All(fresh, label => Assert.Equal(0, Share(calm, label)));
-        Assert.All(even.Data.Base.Sites, site => Assert.Equal(site.Classes.Order(), even.Data.Rows.Labels(site.Sequence).Distinct().Order()));
-        Assert.Equal(fresh.Order(), even.Data.Rows.Labels(even.Workload.Streams[0].Rows).Distinct().Except(even.Data.Base.Roles.Base).Order());
+        Assert.All(even.Data.Base.Sites, site =>
+            Assert.Equal(site.Classes.Order(), even.Data.Rows.Labels(site.Sequence).Distinct().Order())
+        );
+        Assert.Equal(
+            fresh.Order(),
+            even.Data.Rows.Labels(even.Workload.Streams[0].Rows).Distinct().Except(even.Data.Base.Roles.Base).Order()
+        );
     }
 
     [Fact]
@@ -117,12 +143,14 @@ var calm = Made(dataset, "W6")[0];
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var seed = Made("beijing-air", "W1")[0];
         var rows = seed.Data.Rows;
-var target = seed.Data.Base.Sites[0];
+        var target = seed.Data.Base.Sites[0];
 
         var before = target.Sequence.Max(row => rows.Month(row));
         Assert.True(before < seed.Workload.Streams[0].Rows.Min(row => rows.Month(row)), "the change brings no later month");
         Assert.True(before < target.Test!.Min(row => rows.Month(row)), "tests are of the season before"); // The target has test rows.
-        Assert.All(seed.Data.Base.Sites.Skip(1), helper => Assert.True(helper.Sequence.Max(row => rows.Month(row)) < target.Sequence.Min(row => rows.Month(row))));
+        Assert.All(seed.Data.Base.Sites.Skip(1), helper =>
+            Assert.True(helper.Sequence.Max(row => rows.Month(row)) < target.Sequence.Min(row => rows.Month(row)))
+        );
     }
 
     [Fact]
@@ -134,7 +162,7 @@ var target = seed.Data.Base.Sites[0];
         Assert.All(seed.Workload.Streams[0].Rows, row => Assert.True(row >= rows.Count));
         Assert.Equal([false, true, false, true, false], seed.Data.Base.Sites.Select(site => site.Sequence.All(row => row >= rows.Count)));
         var plain = rows.Features([0]);
-var shifted = rows.Features([rows.Count]);
+        var shifted = rows.Features([rows.Count]);
         Assert.Equal(rows.Label(0), rows.Label(rows.Count));
         Assert.Contains(plain.Zip(shifted), pair => Math.Abs(pair.First - pair.Second) > 0.1);
         Assert.Equal(plain[5], shifted[5], 4); // Kurtosis knows no gain.
@@ -148,7 +176,9 @@ var shifted = rows.Features([rows.Count]);
         var golden = System.IO.Directory.EnumerateFiles(Stored(stored), "base-s*.json.gz").Select(StreamFiles.Base).ToArray();
 
         Assert.NotEqual(made[0].Data.Base.Sites[0].Sequence, made[1].Data.Base.Sites[0].Sequence);
-        Assert.All(golden, other => Assert.All(made, mine => Assert.NotEqual(other.Sites[0].Sequence.Take(16), mine.Data.Base.Sites[0].Sequence.Take(16))));
+        Assert.All(golden, other =>
+            Assert.All(made, mine => Assert.NotEqual(other.Sites[0].Sequence.Take(16), mine.Data.Base.Sites[0].Sequence.Take(16)))
+        );
         Assert.All(golden, other => Assert.All(made, mine => Assert.NotEqual(other.Seed, mine.Data.Base.Seed)));
     }
 
@@ -176,9 +206,14 @@ var shifted = rows.Features([rows.Count]);
         offers is null ? null : string.Join("; ", offers.Select(offer => $"{offer.Key}: {string.Join(',', offer.Value)}"));
 
     private static (int Site, int Rows, string Phases) Outline(SiteStream stream) =>
-        (stream.Site, stream.Rows.Count, string.Join(' ', stream.Phases.Select(phase => $"{phase.Batch}:+{phase.Appear.Count}-{phase.Disappear.Count}")));
+        (
+            stream.Site,
+            stream.Rows.Count,
+            string.Join(' ', stream.Phases.Select(phase => $"{phase.Batch}:+{phase.Appear.Count}-{phase.Disappear.Count}"))
+        );
 
-    private static double Share(SeedStream seed, int label) => (double)seed.Workload.Streams[0].Rows.Count(row => seed.Data.Rows.Label(row) == label) / seed.Workload.Streams[0].Rows.Count;
+    private static double Share(SeedStream seed, int label) =>
+        (double)seed.Workload.Streams[0].Rows.Count(row => seed.Data.Rows.Label(row) == label) / seed.Workload.Streams[0].Rows.Count;
 
     // All rows that a site ever learns, in any workload.
     private static HashSet<int>[] Owned(string dataset)

@@ -16,14 +16,30 @@ public class GoldenStreamTests
     private static readonly StreamBench s_bench = new(Streams, Data);
     private static readonly string[] s_quick = ["digits", "beijing-air", "beijing-air-bands"];
 
-    public static TheoryData<string> Files => SharedData.IsAbsent ? [] : [.. System.IO.Directory.EnumerateFiles(Streams, "*-s*.json.gz", SearchOption.AllDirectories).Select(path => Path.GetRelativePath(Streams, path)).Order(StringComparer.Ordinal)];
+    public static TheoryData<string> Files =>
+        SharedData.IsAbsent
+            ? []
+            :
+            [
+                .. System
+                    .IO.Directory.EnumerateFiles(Streams, "*-s*.json.gz", SearchOption.AllDirectories)
+                    .Select(path => Path.GetRelativePath(Streams, path))
+                    .Order(StringComparer.Ordinal),
+            ];
 
     /// <summary>What the folder holds of them.</summary>
-    public static TheoryData<string, string, string> Cases => SharedData.IsAbsent ? [] :
-        [.. from dataset in s_bench.Datasets.Intersect(s_quick)
-            from workload in s_bench.Workloads(dataset)
-            from method in workload != "W7" ? ["canoe"] : dataset == "digits" ? StreamBench.BadShares : []
-            select (dataset, workload, method)];
+    public static TheoryData<string, string, string> Cases =>
+        SharedData.IsAbsent
+            ? []
+            :
+            [
+                .. from dataset in s_bench.Datasets.Intersect(s_quick)
+                from workload in s_bench.Workloads(dataset)
+                from method in workload != "W7" ? ["canoe"]
+                : dataset == "digits" ? StreamBench.BadShares
+                : []
+                select (dataset, workload, method),
+            ];
 
     private static string Streams => SharedData.IsAbsent ? "" : SharedData.Path("golden", "canoe");
 
@@ -53,10 +69,13 @@ public class GoldenStreamTests
         var data = new StreamData(files, StreamRows.Load(Data, files.Dataset, files.Files, files.ClassNames, files.Seed));
 
         var first = new StreamRun(data, new RunOptions(new())).Run(workload);
-var second = new StreamRun(data, new RunOptions(new())).Run(workload);
+        var second = new StreamRun(data, new RunOptions(new())).Run(workload);
 
         Assert.Equal(first.Accuracies[0], second.Accuracies[0]);
-        Assert.Equal(first.Verdicts.Select(verdict => (verdict.Helper, verdict.Refusal)), second.Verdicts.Select(verdict => (verdict.Helper, verdict.Refusal)));
+        Assert.Equal(
+            first.Verdicts.Select(verdict => (verdict.Helper, verdict.Refusal)),
+            second.Verdicts.Select(verdict => (verdict.Helper, verdict.Refusal))
+        );
         Assert.NotEmpty(first.Verdicts);
     }
 

@@ -36,7 +36,8 @@ public class AcceptanceGateTests
         Assert.Equal([false, true, false, true, false], new long[] { 7, 9, 15, 16, 40 }.Select(stage.IsDueForTest));
     }
 
-    private static Stage NewStage(float weight) => new(0, Network(weight), InputAveraging.None(1), new PacketOrigin("north", 1, 1, DateTimeOffset.MaxValue));
+    private static Stage NewStage(float weight) =>
+        new(0, Network(weight), InputAveraging.None(1), new PacketOrigin("north", 1, 1, DateTimeOffset.MaxValue));
 
     private static DenseNetwork Network(float weight)
     {

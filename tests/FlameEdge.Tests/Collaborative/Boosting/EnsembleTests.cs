@@ -26,7 +26,7 @@ public class EnsembleTests
         var (ensemble, stage) = Served(label: 1);
         ensemble.SetOwnTrust(1, 1);
         var own = new float[3];
-var combined = new float[3];
+        var combined = new float[3];
 
         ensemble.Combine(s_row, own, combined);
 
@@ -44,14 +44,18 @@ var combined = new float[3];
         float[] rows = [.. s_row, 1f, 0.5f, -0.4f, -0.7f, 0.1f, 1.1f];
         int[] labels = [1, 0, 2];
         var own = ensemble.Model.Parameters.ToArray();
-var mine = stage.Network.Parameters.ToArray();
+        var mine = stage.Network.Parameters.ToArray();
         var expectedOwn = Slopes(own, parameters => Loss(parameters, mine, trust, rows, labels));
         var expectedStage = Slopes(mine, parameters => Loss(own, parameters, trust, rows, labels));
 
         ensemble.Learn(rows, labels, s_none);
 
-        Assert.All(expectedOwn.Zip(Moved(own, ensemble.Model.Parameters, ensemble.Model.LearningRate)), pair => Assert.Equal(pair.First, pair.Second, 5e-3)); // Float sums over a step of 1e-3.
-        Assert.All(expectedStage.Zip(Moved(mine, stage.Network.Parameters, ensemble.SpecialistRate)), pair => Assert.Equal(pair.First, pair.Second, 5e-3));
+        Assert.All(expectedOwn.Zip(Moved(own, ensemble.Model.Parameters, ensemble.Model.LearningRate)), pair =>
+            Assert.Equal(pair.First, pair.Second, 5e-3)
+        ); // Float sums over a step of 1e-3.
+        Assert.All(expectedStage.Zip(Moved(mine, stage.Network.Parameters, ensemble.SpecialistRate)), pair =>
+            Assert.Equal(pair.First, pair.Second, 5e-3)
+        );
     }
 
     [Fact]
@@ -59,7 +63,7 @@ var mine = stage.Network.Parameters.ToArray();
     {
         var (ensemble, first) = Served(label: 0);
         var second = NewStage(1, 21);
-var third = NewStage(2, 22);
+        var third = NewStage(2, 22);
         ensemble.Add(second);
         ensemble.Add(third);
         var before = ensemble.Model.Parameters.ToArray();
@@ -95,7 +99,7 @@ var third = NewStage(2, 22);
         var (ensemble, stage) = Served(label: 1);
         stage.Offset = 3;
         var own = new float[3];
-var combined = new float[3];
+        var combined = new float[3];
         ensemble.Combine(s_row, own, combined);
         var good = ensemble.Gain(stage, own, combined, [1], (1, 1));
         var bad = ensemble.Gain(stage, own, combined, [0], (1, 1));
@@ -126,8 +130,8 @@ var combined = new float[3];
     private static float[] Shares(Ensemble ensemble, float[] row)
     {
         var own = new float[3];
-var combined = new float[3];
-var shares = new float[3];
+        var combined = new float[3];
+        var shares = new float[3];
         ensemble.Combine(row, own, combined);
         Logits.Softmax(combined, shares);
         return shares;
@@ -144,24 +148,36 @@ var shares = new float[3];
     }
 
     private static Stage NewStage(int label, ulong seed) =>
-        new(label, DenseNetwork.Drawn(seed, [3, 2, 1], outputScale: 1), InputAveraging.None(3), new PacketOrigin("north", seed, seed, DateTimeOffset.MaxValue));
+        new(
+            label,
+            DenseNetwork.Drawn(seed, [3, 2, 1], outputScale: 1),
+            InputAveraging.None(3),
+            new PacketOrigin("north", seed, seed, DateTimeOffset.MaxValue)
+        );
 
     private static double Loss(float[] own, float[] mine, float trust, float[] rows, int[] labels)
     {
         var model = new DenseNetwork(3, 4, 3);
-var network = new DenseNetwork(3, 2, 1);
+        var network = new DenseNetwork(3, 2, 1);
         model.Load(own);
         network.Load(mine);
         var ensemble = new Ensemble(model);
         ensemble.Add(new Stage(1, network, InputAveraging.None(3), new PacketOrigin("north", 1, 1, DateTimeOffset.MaxValue)));
         ensemble.SetOwnTrust(1, trust);
         var z = new float[9];
-var combined = new float[9];
+        var combined = new float[9];
         ensemble.Combine(rows, z, combined);
-        return Enumerable.Range(0, 3).Average(row => (double)Logits.LogSumExp(combined.AsSpan(3 * row, 3)) - combined[(3 * row) + labels[row]]);
+        return Enumerable
+            .Range(0, 3)
+            .Average(row => (double)Logits.LogSumExp(combined.AsSpan(3 * row, 3)) - combined[(3 * row) + labels[row]]);
     }
 
-    private static double[] Slopes(float[] parameters, Func<float[], double> loss) => [.. Enumerable.Range(0, parameters.Length).Select(i => (loss(With(parameters, i, 1e-3f)) - loss(With(parameters, i, -1e-3f))) / 2e-3)];
+    private static double[] Slopes(float[] parameters, Func<float[], double> loss) =>
+        [
+            .. Enumerable
+                .Range(0, parameters.Length)
+                .Select(i => (loss(With(parameters, i, 1e-3f)) - loss(With(parameters, i, -1e-3f))) / 2e-3),
+        ];
 
     private static float[] With(float[] parameters, int place, float step)
     {
@@ -170,5 +186,6 @@ var combined = new float[9];
         return moved;
     }
 
-    private static double[] Moved(float[] before, ReadOnlySpan<float> after, float rate) => [.. before.Zip(after.ToArray(), (a, b) => (a - b) / (double)rate)];
+    private static double[] Moved(float[] before, ReadOnlySpan<float> after, float rate) =>
+        [.. before.Zip(after.ToArray(), (a, b) => (a - b) / (double)rate)];
 }

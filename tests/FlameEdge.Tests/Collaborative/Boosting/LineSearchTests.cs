@@ -34,7 +34,7 @@ public class LineSearchTests
     public void Two_equal_stages_share_what_one_would_have()
     {
         var first = NewStage();
-var second = NewStage();
+        var second = NewStage();
         float[] positives = [2, 3, 1];
         float[] negatives = [-2, -1, 0.5f];
 
@@ -55,10 +55,14 @@ var second = NewStage();
     private static double Loss(double slope, double offset, float[] positives, float[] negatives)
     {
         var weight = (double)positives.Length / negatives.Length;
-        return (2 * (slope - 1) * (slope - 1)) + (offset * offset / 2) + positives.Sum(score => Softplus(-((slope * score) + offset))) + (weight * negatives.Sum(score => Softplus((slope * score) + offset)));
+        return (2 * (slope - 1) * (slope - 1))
+            + (offset * offset / 2)
+            + positives.Sum(score => Softplus(-((slope * score) + offset)))
+            + (weight * negatives.Sum(score => Softplus((slope * score) + offset)));
     }
 
     private static double Softplus(double value) => Math.Log(1 + Math.Exp(value));
 
-    private static Stage NewStage() => new(0, new DenseNetwork(1, 1, 1), InputAveraging.None(1), new PacketOrigin("north", 1, 1, DateTimeOffset.MaxValue));
+    private static Stage NewStage() =>
+        new(0, new DenseNetwork(1, 1, 1), InputAveraging.None(1), new PacketOrigin("north", 1, 1, DateTimeOffset.MaxValue));
 }

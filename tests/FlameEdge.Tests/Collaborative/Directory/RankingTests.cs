@@ -19,7 +19,11 @@ public class RankingTests
     [Fact]
     public void The_helper_with_both_classes_and_the_targets_own_others_comes_first()
     {
-        var directory = Directory(Record("near", (1, 100, 0.9), (2, 100, 0.9), (3, 100, 0.9)), Record("far", (1, 100, 0.9), (2, 100, 0.9), (8, 100, 0.9)), Record("half", (1, 100, 0.95), (3, 100, 0.9)));
+        var directory = Directory(
+            Record("near", (1, 100, 0.9), (2, 100, 0.9), (3, 100, 0.9)),
+            Record("far", (1, 100, 0.9), (2, 100, 0.9), (8, 100, 0.9)),
+            Record("half", (1, 100, 0.95), (3, 100, 0.9))
+        );
 
         Assert.Equal(["near", "far", "half"], directory.Ask(Request(1, 2)).Select(helper => helper.Site));
     }
@@ -94,13 +98,24 @@ public class RankingTests
         directory.Ask(Request(1, 2));
         directory.Ask(Request(1));
 
-        Assert.Equal([[2UL], [1UL]], directory.Publish(Record("whole", (1, 100, 0.9), (2, 100, 0.9))).Select(answer => answer.Helper.Classes));
+        Assert.Equal(
+            [
+                [2UL],
+                [1UL],
+            ],
+            directory.Publish(Record("whole", (1, 100, 0.9), (2, 100, 0.9))).Select(answer => answer.Helper.Classes)
+        );
     }
 
     [Fact]
     public void The_second_helper_is_the_unlike_one()
     {
-        SiteRecord[] records = [Record("best", (1, 100, 1), (3, 100, 0.9)), Record("twin", (1, 100, 0.99), (3, 100, 0.9)), Record("unlike", (1, 100, 0.95), (3, 60, 0.9), (4, 60, 0.9))];
+        SiteRecord[] records =
+        [
+            Record("best", (1, 100, 1), (3, 100, 0.9)),
+            Record("twin", (1, 100, 0.99), (3, 100, 0.9)),
+            Record("unlike", (1, 100, 0.95), (3, 60, 0.9), (4, 60, 0.9)),
+        ];
         var ranked = Directory(records).Ask(Request(1));
 
         Assert.Equal(["best", "unlike"], HelperRanking.Pair(ranked, records).Select(helper => helper.Site));
@@ -129,23 +144,25 @@ public class RankingTests
         return directory;
     }
 
-    private SiteRecord Record(string site, params (ulong Label, int Count, double Recall)[] classes) => new()
-    {
-        Site = site,
-        ModelHash = 1,
-        Lineage = 1,
-        InputContract = 1,
-        Batches = 100,
-        At = _clock.GetUtcNow(),
-        Classes = [.. classes.Select(known => ClassRecord.Of(known.Label, known.Count, known.Recall))],
-    };
+    private SiteRecord Record(string site, params (ulong Label, int Count, double Recall)[] classes) =>
+        new()
+        {
+            Site = site,
+            ModelHash = 1,
+            Lineage = 1,
+            InputContract = 1,
+            Batches = 100,
+            At = _clock.GetUtcNow(),
+            Classes = [.. classes.Select(known => ClassRecord.Of(known.Label, known.Count, known.Recall))],
+        };
 
-    private static KnowledgeRequest Request(params ulong[] labels) => new()
-    {
-        Target = "target",
-        Classes = [.. labels.Select(label => new ClassDemand(label, 1))],
-        Counts = new Dictionary<ulong, double> { [3] = 100 },
-        InputContract = 1,
-        Lineage = 1,
-    };
+    private static KnowledgeRequest Request(params ulong[] labels) =>
+        new()
+        {
+            Target = "target",
+            Classes = [.. labels.Select(label => new ClassDemand(label, 1))],
+            Counts = new Dictionary<ulong, double> { [3] = 100 },
+            InputContract = 1,
+            Lineage = 1,
+        };
 }

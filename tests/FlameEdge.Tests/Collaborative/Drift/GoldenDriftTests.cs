@@ -8,22 +8,42 @@ namespace FlameEdge.Tests.Collaborative.Drift;
 [Trait("Category", "Golden")]
 public class GoldenDriftTests
 {
-    public static TheoryData<string> Streams => SharedData.IsAbsent ? [] : [.. Root().EnumerateArray().Select(stream => stream.GetProperty("name").GetString()!)]; // Every stream has a name.
+    public static TheoryData<string> Streams =>
+        SharedData.IsAbsent ? [] : [.. Root().EnumerateArray().Select(stream => stream.GetProperty("name").GetString()!)]; // Every stream has a name.
 
     [Theory(SkipTestWithoutData = true)]
     [MemberData(nameof(Streams))]
     public void Page_Hinkley_fires_where_the_reference_does(string name) =>
-        All(name, "page_hinkley", setting => new PageHinkley(Number(setting, "delta"), Number(setting, "lambda"), setting.GetProperty("minimum_observations").GetInt32()), setting => setting);
+        All(
+            name,
+            "page_hinkley",
+            setting => new PageHinkley(
+                Number(setting, "delta"),
+                Number(setting, "lambda"),
+                setting.GetProperty("minimum_observations").GetInt32()
+            ),
+            setting => setting
+        );
 
     [Theory(SkipTestWithoutData = true)]
     [MemberData(nameof(Streams))]
     public void Adwin_fires_where_the_reference_does_checked_at_every_value(string name) =>
-        All(name, "adwin", setting => new Adwin(Number(setting, "delta"), setting.GetProperty("minimum_subwindow").GetInt32()), setting => setting.GetProperty("buckets_M5_every_element"));
+        All(
+            name,
+            "adwin",
+            setting => new Adwin(Number(setting, "delta"), setting.GetProperty("minimum_subwindow").GetInt32()),
+            setting => setting.GetProperty("buckets_M5_every_element")
+        );
 
     [Theory(SkipTestWithoutData = true)]
     [MemberData(nameof(Streams))]
     public void Adwin_fires_where_the_reference_does_checked_at_every_32nd_value(string name) =>
-        All(name, "adwin", setting => new Adwin(Number(setting, "delta"), setting.GetProperty("minimum_subwindow").GetInt32(), checkEvery: 32), setting => setting.GetProperty("buckets_M5_every_32nd_element"));
+        All(
+            name,
+            "adwin",
+            setting => new Adwin(Number(setting, "delta"), setting.GetProperty("minimum_subwindow").GetInt32(), checkEvery: 32),
+            setting => setting.GetProperty("buckets_M5_every_32nd_element")
+        );
 
     [Theory(SkipTestWithoutData = true)]
     [MemberData(nameof(Streams))]
@@ -34,12 +54,20 @@ public class GoldenDriftTests
             return;
         }
 
-        var detector = new DriftDetectionMethod(Number(expected, "warning_level"), Number(expected, "drift_level"), expected.GetProperty("minimum_observations").GetInt32());
+        var detector = new DriftDetectionMethod(
+            Number(expected, "warning_level"),
+            Number(expected, "drift_level"),
+            expected.GetProperty("minimum_observations").GetInt32()
+        );
         List<int> fires = [];
         List<int> warnings = [];
         foreach (var (value, i) in Values(name).Select((value, i) => (value, i)))
         {
-            (detector.Add(value) ? fires : detector.IsWarning ? warnings : []).Add(i);
+            (
+                detector.Add(value) ? fires
+                : detector.IsWarning ? warnings
+                : []
+            ).Add(i);
         }
 
         Assert.Equal(Integers(expected, "fires_at"), fires);
@@ -51,7 +79,11 @@ public class GoldenDriftTests
         foreach (var setting in Stream(name).TryGetProperty(detector, out var settings) ? settings.EnumerateArray().ToArray() : [])
         {
             var detect = make(setting);
-            var fires = Values(name).Select((value, i) => (Fires: detect.Add(value), Index: i)).Where(step => step.Fires).Select(step => step.Index).ToArray();
+            var fires = Values(name)
+                .Select((value, i) => (Fires: detect.Add(value), Index: i))
+                .Where(step => step.Fires)
+                .Select(step => step.Index)
+                .ToArray();
 
             Assert.Equal(Integers(expected(setting), "fires_at"), fires);
         }
@@ -67,9 +99,14 @@ public class GoldenDriftTests
 
     private static double Number(JsonElement element, string name) => element.GetProperty(name).GetDouble();
 
-    private static int[] Integers(JsonElement element, string name) => [.. element.GetProperty(name).EnumerateArray().Select(value => value.GetInt32())];
+    private static int[] Integers(JsonElement element, string name) =>
+        [.. element.GetProperty(name).EnumerateArray().Select(value => value.GetInt32())];
 
-    private static JsonElement Stream(string name) => Root().EnumerateArray().Single(stream => stream.GetProperty("name").GetString() == name);
+    private static JsonElement Stream(string name) =>
+        Root().EnumerateArray().Single(stream => stream.GetProperty("name").GetString() == name);
 
-    private static JsonElement Root() => JsonDocument.Parse(File.ReadAllText(SharedData.Path("golden", "algorithms", "drift", "streams.json"))).RootElement.GetProperty("streams");
+    private static JsonElement Root() =>
+        JsonDocument
+            .Parse(File.ReadAllText(SharedData.Path("golden", "algorithms", "drift", "streams.json")))
+            .RootElement.GetProperty("streams");
 }

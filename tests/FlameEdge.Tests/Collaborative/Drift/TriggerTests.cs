@@ -48,7 +48,7 @@ public class TriggerTests
     public void A_new_class_is_asked_for_once_and_then_the_next_helper_at_once()
     {
         var book = new DemandBook(new CanoeSettings(), 3);
-var recent = new RecentBatches(3);
+        var recent = new RecentBatches(3);
         List<string> asked = [];
         for (var batch = 0; batch < 8; batch++)
         {
@@ -69,7 +69,7 @@ var recent = new RecentBatches(3);
     public void A_class_is_frozen_while_help_is_likely_and_never_longer_than_set()
     {
         var book = new DemandBook(new CanoeSettings { FreezeBatches = 3, RequestTimeoutBatches = 100 }, 2);
-var recent = new RecentBatches(2);
+        var recent = new RecentBatches(2);
         List<int> frozen = [];
         for (var batch = 0; batch < 6; batch++)
         {
@@ -86,7 +86,7 @@ var recent = new RecentBatches(2);
     public void After_two_refusals_a_class_is_not_frozen()
     {
         var book = new DemandBook(new CanoeSettings(), 2);
-var recent = new RecentBatches(2);
+        var recent = new RecentBatches(2);
         List<int> frozen = [];
         for (var batch = 0; batch < 3; batch++)
         {

@@ -37,7 +37,7 @@ public sealed class LiveClassesTests
     public void A_neighbours_outputs_are_read_by_their_names()
     {
         var ours = new LiveClasses(["healthy"]);
-var theirs = new LiveClasses(["healthy"]);
+        var theirs = new LiveClasses(["healthy"]);
         (_, _, _, _) = (ours.Find("crack"), ours.Find("loose"), theirs.Find("loose"), theirs.Find("crack"));
         var network = DenseNetwork.Drawn(1, [3, 8]);
         var row = new float[] { 1, -2, 3 };
@@ -53,7 +53,7 @@ var theirs = new LiveClasses(["healthy"]);
         }
 
         var before = Logits(model);
-var after = Logits(ordered);
+        var after = Logits(ordered);
         Assert.Equal([before[0], before[2], before[1]], after[..3]);
         Assert.Null(ModelOrder.Of(model, ours.LabelIds[..5], ours.Common));
         Assert.Null(ModelOrder.Of(model, new LiveClasses(["good"]).LabelIds, 1));

@@ -116,7 +116,16 @@ public class LiveRowsTests
     {
         _rows.Begin(new(["d"], ""));
         _rows.See(Device, [1]);
-        _rows.Learn([new(Device, "low", 1, [[1]])]);
+        _rows.Learn([
+            new(
+                Device,
+                "low",
+                1,
+                [
+                    [1],
+                ]
+            ),
+        ]);
 
         Assert.Null(_rows.Name(Device, [1]));
         Assert.False(_rows.IsDue);

@@ -17,7 +17,7 @@ public class LiveSiteTests
     public void A_neighbours_model_names_rows_before_any_label_has_come()
     {
         var site = Make("site");
-var neighbour = Make("neighbour");
+        var neighbour = Make("neighbour");
         Learn(neighbour, season: 0, rows: 3200);
         Learn(neighbour, season: 1, rows: 3200);
 
@@ -83,14 +83,18 @@ var neighbour = Make("neighbour");
     private LiveSite Disappointed()
     {
         var site = Make("site");
-var neighbour = Make("neighbour");
+        var neighbour = Make("neighbour");
         Learn(neighbour, season: 0, rows: 3200, isWrong: true);
         Learn(site, season: 0, rows: 1600);
         Play(site, neighbour, season: 1, rows: 200);
         var named = Enumerable.Range(0, 40 * Batch).Select(_ => Named(site, season: 0)).ToArray();
         foreach (var rows in named.Chunk(Batch))
         {
-            site.Learn(rows.SelectMany(static row => row.Values).ToArray(), [.. rows.Select(static row => row.Label)], [.. rows.Select(static row => (row.Naming, row.Row))]);
+            site.Learn(
+                rows.SelectMany(static row => row.Values).ToArray(),
+                [.. rows.Select(static row => row.Label)],
+                [.. rows.Select(static row => (row.Naming, row.Row))]
+            );
         }
 
         return site;
@@ -100,8 +104,20 @@ var neighbour = Make("neighbour");
 
     private static (LiveSite Live, Site Site) MakeWhole(string name)
     {
-        var setup = new SiteSetup { Name = name, Classes = ["low", "high"], SampleShape = [3], Inputs = "test", Seed = 7 };
-        var site = new Site(setup, DenseNetwork.Drawn(3, [3, 16, 2]), new() { Collaborates = false, ReplayAmong = 40 }, TimeProvider.System);
+        var setup = new SiteSetup
+        {
+            Name = name,
+            Classes = ["low", "high"],
+            SampleShape = [3],
+            Inputs = "test",
+            Seed = 7,
+        };
+        var site = new Site(
+            setup,
+            DenseNetwork.Drawn(3, [3, 16, 2]),
+            new() { Collaborates = false, ReplayAmong = 40 },
+            TimeProvider.System
+        );
         return (new(setup, site), site);
     }
 
@@ -153,7 +169,11 @@ var neighbour = Make("neighbour");
             var batch = Enumerable.Range(0, Batch).Select(_ => Row(season)).ToArray();
             Span<(Naming, long)> named = new (Naming, long)[Batch];
             named.Fill((new(-1, 0, (-1, -1, -1), null), 0));
-            site.Learn(batch.SelectMany(static one => one.Values).ToArray(), [.. batch.Select(one => isWrong ? 1 - one.Label : one.Label)], named);
+            site.Learn(
+                batch.SelectMany(static one => one.Values).ToArray(),
+                [.. batch.Select(one => isWrong ? 1 - one.Label : one.Label)],
+                named
+            );
         }
     }
 

@@ -13,12 +13,39 @@ internal static class LiveSites
 
     public static readonly DataDescription Description = new()
     {
-        Classes = Classes, Standardize = "given", Features = [.. new[] { "a", "b", "c" }.Select(static name => new DescribedFeature { Column = name, Mean = [0], Deviation = [1] })],
+        Classes = Classes,
+        Standardize = "given",
+        Features =
+        [
+            .. new[] { "a", "b", "c" }.Select(static name => new DescribedFeature
+            {
+                Column = name,
+                Mean = [0],
+                Deviation = [1],
+            }),
+        ],
     };
 
-    public static SiteSetup SetupOf(string name) => new() { Name = name, Classes = Classes, SampleShape = [3], Inputs = "test", Seed = 7 };
+    public static SiteSetup SetupOf(string name) =>
+        new()
+        {
+            Name = name,
+            Classes = Classes,
+            SampleShape = [3],
+            Inputs = "test",
+            Seed = 7,
+        };
 
-    public static SharedSite Make(string name = "site") => new(SetupOf(name), new Site(SetupOf(name), DenseNetwork.Drawn(3, [3, 16, 2]), new() { Collaborates = false, ReplayAmong = 40 }, TimeProvider.System));
+    public static SharedSite Make(string name = "site") =>
+        new(
+            SetupOf(name),
+            new Site(
+                SetupOf(name),
+                DenseNetwork.Drawn(3, [3, 16, 2]),
+                new() { Collaborates = false, ReplayAmong = 40 },
+                TimeProvider.System
+            )
+        );
 
     /// <summary>A row and its label.</summary>
     /// <param name="random">Draws it.</param>

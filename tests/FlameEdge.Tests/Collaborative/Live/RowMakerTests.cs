@@ -9,7 +9,9 @@ public class RowMakerTests
 {
     private static readonly DataDescription s_description = new()
     {
-        Classes = ["good", "bad"], Standardize = "given", Features = [Feature("load", mean: 10, deviation: 2), Feature("heat", mean: 50, deviation: 5)],
+        Classes = ["good", "bad"],
+        Standardize = "given",
+        Features = [Feature("load", mean: 10, deviation: 2), Feature("heat", mean: 50, deviation: 5)],
     };
 
     private readonly RowMaker _maker = new(s_description);
@@ -64,8 +66,18 @@ public class RowMakerTests
     {
         var description = s_description with { Features = [new() { Column = "load" }] };
 
-        Assert.Contains("no common scale", Assert.Throws<DatasetException>(() => new RowMaker(description)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "no common scale",
+            Assert.Throws<DatasetException>(() => new RowMaker(description)).Message,
+            StringComparison.Ordinal
+        );
     }
 
-    private static DescribedFeature Feature(string name, double mean, double deviation) => new() { Column = name, Mean = [mean], Deviation = [deviation] };
+    private static DescribedFeature Feature(string name, double mean, double deviation) =>
+        new()
+        {
+            Column = name,
+            Mean = [mean],
+            Deviation = [deviation],
+        };
 }

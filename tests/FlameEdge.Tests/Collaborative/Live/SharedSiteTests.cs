@@ -69,7 +69,8 @@ public class SharedSiteTests
         return System.Buffers.BuffersExtensions.ToArray(writer.Bytes);
     }
 
-    private static void Learn(SharedSite site, (float[] Row, int Label)[] rows) => site.Learn(new Batch(rows.SelectMany(static row => row.Row).ToArray(), rows.Select(static row => row.Label).ToArray()));
+    private static void Learn(SharedSite site, (float[] Row, int Label)[] rows) =>
+        site.Learn(new Batch(rows.SelectMany(static row => row.Row).ToArray(), rows.Select(static row => row.Label).ToArray()));
 
     private void Live(SharedSite site, int count)
     {

@@ -56,5 +56,6 @@ public class WishMessageTests
         Assert.Contains(why, Refusal(bytes, 3), StringComparison.Ordinal);
     }
 
-    private static string Refusal(byte[] bytes, int features) => Assert.Throws<PayloadException>(() => WishMessage.Read(bytes, features)).Message;
+    private static string Refusal(byte[] bytes, int features) =>
+        Assert.Throws<PayloadException>(() => WishMessage.Read(bytes, features)).Message;
 }

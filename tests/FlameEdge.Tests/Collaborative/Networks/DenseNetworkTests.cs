@@ -39,7 +39,12 @@ public class DenseNetworkTests
     [Fact]
     public void A_step_is_momentum_and_weight_decay()
     {
-        var network = new DenseNetwork(1, 1) { LearningRate = 0.1f, Momentum = 0.5f, WeightDecay = 0.1f };
+        var network = new DenseNetwork(1, 1)
+        {
+            LearningRate = 0.1f,
+            Momentum = 0.5f,
+            WeightDecay = 0.1f,
+        };
         network.Load([2, 0]);
         network.Forward(new float[] { 1 }, new float[1]);
 

@@ -10,9 +10,12 @@ public class PacketFormTests
 
     [Theory]
     [MemberData(nameof(Forms))]
-    public void The_bytes_of_every_form_are_pinned(string form) => Assert.Equal(
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Golden", $"knowledge-packet-{form}.hex")).Trim(),
-        Convert.ToHexString(PacketSamples.Bytes(form)), ignoreCase: true);
+    public void The_bytes_of_every_form_are_pinned(string form) =>
+        Assert.Equal(
+            File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Golden", $"knowledge-packet-{form}.hex")).Trim(),
+            Convert.ToHexString(PacketSamples.Bytes(form)),
+            ignoreCase: true
+        );
 
     [Theory]
     [MemberData(nameof(Forms))]
@@ -44,7 +47,7 @@ public class PacketFormTests
         var bytes = PacketSamples.Bytes(form);
         var random = new PortableRandom(12);
         var refused = 0;
-var most = 0L;
+        var most = 0L;
         for (var attempt = 0; attempt < 10_000; attempt++)
         {
             var altered = bytes.AsSpan(0, bytes.Length - 4).ToArray();
@@ -78,7 +81,14 @@ var most = 0L;
         var random = new PortableRandom(13);
         for (var attempt = 0; attempt < 10_000; attempt++)
         {
-            byte[] body = [0xCA, 1, (byte)(1 + (attempt % 3)), (byte)(attempt % 5 == 0 ? 1 : 0), .. Enumerable.Range(0, random.Below(200)).Select(_ => (byte)random.NextBits())];
+            byte[] body =
+            [
+                0xCA,
+                1,
+                (byte)(1 + (attempt % 3)),
+                (byte)(attempt % 5 == 0 ? 1 : 0),
+                .. Enumerable.Range(0, random.Below(200)).Select(_ => (byte)random.NextBits()),
+            ];
             Assert.Throws<PayloadException>(() => PacketReader.Read(PacketSamples.Sealed(body)));
         }
     }
@@ -89,7 +99,11 @@ var most = 0L;
         var huge = new ScatteredLayer(ushort.MaxValue, new SparseValues(31 * (ushort.MaxValue + 1), [1], (Half)1, [1]));
         var knowledge = PacketReader.Read(PacketSamples.Bytes("scattered")).Knowledge!.Classes[0]; // It holds one.
 
-        var refusal = Assert.Throws<PayloadException>(() => PacketReader.Read(PacketWriter.Write(PacketSamples.Packet(ushort.MaxValue, knowledge with { Scattered = [huge, knowledge.Scattered[^1]] }))));
+        var refusal = Assert.Throws<PayloadException>(() =>
+            PacketReader.Read(
+                PacketWriter.Write(PacketSamples.Packet(ushort.MaxValue, knowledge with { Scattered = [huge, knowledge.Scattered[^1]] }))
+            )
+        );
 
         Assert.Contains("parameters", refusal.Message, StringComparison.Ordinal);
     }
@@ -99,9 +113,16 @@ var most = 0L;
     {
         var channels = PacketReader.Read(PacketSamples.Bytes("channels")).Knowledge!.Classes[0]; // It holds one.
         var layer = channels.Channels[0];
-        var wide = layer with { Shape = layer.Shape with { Channels = 64, Height = 64, Width = 64 }, Units = new UnitChoice(40, [.. Enumerable.Range(0, 40)]), Layer = new QuantizedLayer(576, new Half[40], new sbyte[40], new sbyte[40 * 576]) };
+        var wide = layer with
+        {
+            Shape = layer.Shape with { Channels = 64, Height = 64, Width = 64 },
+            Units = new UnitChoice(40, [.. Enumerable.Range(0, 40)]),
+            Layer = new QuantizedLayer(576, new Half[40], new sbyte[40], new sbyte[40 * 576]),
+        };
 
-        var refusal = Assert.Throws<PayloadException>(() => PacketReader.Read(PacketWriter.Write(PacketSamples.Packet(64 * 64 * 64, channels with { Channels = [wide] }))));
+        var refusal = Assert.Throws<PayloadException>(() =>
+            PacketReader.Read(PacketWriter.Write(PacketSamples.Packet(64 * 64 * 64, channels with { Channels = [wide] })))
+        );
 
         Assert.Contains("multiplications", refusal.Message, StringComparison.Ordinal);
     }

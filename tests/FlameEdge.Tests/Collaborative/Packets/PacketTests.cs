@@ -10,9 +10,12 @@ namespace FlameEdge.Tests.Collaborative.Packets;
 public class PacketTests
 {
     [Fact]
-    public void The_bytes_of_a_packet_are_pinned() => Assert.Equal(
-        File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Golden", "knowledge-packet.hex")).Trim(),
-        Convert.ToHexString(PacketWriter.Write(Sample())), ignoreCase: true);
+    public void The_bytes_of_a_packet_are_pinned() =>
+        Assert.Equal(
+            File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "Golden", "knowledge-packet.hex")).Trim(),
+            Convert.ToHexString(PacketWriter.Write(Sample())),
+            ignoreCase: true
+        );
 
     [Fact]
     public void What_is_read_is_what_was_written()
@@ -38,7 +41,13 @@ public class PacketTests
             for (var unit = 0; unit < model.Layers[layer].Outputs; unit++)
             {
                 var step = (float)packet.Layers[layer].Scales[unit];
-                foreach (var (before, after) in model.Layers[layer].Row(model.Parameters, unit).ToArray().Zip(model.Layers[layer].Row(restored, unit).ToArray()))
+                foreach (
+                    var (before, after) in model
+                        .Layers[layer]
+                        .Row(model.Parameters, unit)
+                        .ToArray()
+                        .Zip(model.Layers[layer].Row(restored, unit).ToArray())
+                )
                 {
                     Assert.InRange(Math.Abs(before - after), 0, (step / 2) + 1e-6f);
                 }
@@ -124,8 +133,16 @@ public class PacketTests
             LifetimeSeconds = 3600,
             Classes =
             [
-                first with { Claims = new KnowledgeClaims(0.9, 0.8, 240, 70_000, [0, 3, 9]) },
-                first with { LabelId = 99, Origin = 7, Aligned = new AlignedDelta([1, 4, 9], (Half)0.25, [1, -2, 3], (Half)0.5, [4, -5], 0.75f) },
+                first with
+                {
+                    Claims = new KnowledgeClaims(0.9, 0.8, 240, 70_000, [0, 3, 9]),
+                },
+                first with
+                {
+                    LabelId = 99,
+                    Origin = 7,
+                    Aligned = new AlignedDelta([1, 4, 9], (Half)0.25, [1, -2, 3], (Half)0.5, [4, -5], 0.75f),
+                },
             ],
         };
     }

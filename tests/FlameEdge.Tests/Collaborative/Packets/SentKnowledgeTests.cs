@@ -15,11 +15,16 @@ public class SentKnowledgeTests
         var first = Distance(sent.Held, goal);
 
         // Three places of fifteen at a time: after five the target has it all, up to what int8 rounds; without the residual it would stay behind.
-        List<double> distances = [.. Enumerable.Range(0, 8).Select(_ =>
-        {
-            sent.Next(goal, s_claims, count: 3);
-            return Distance(sent.Held, goal);
-        })];
+        List<double> distances =
+        [
+            .. Enumerable
+                .Range(0, 8)
+                .Select(_ =>
+                {
+                    sent.Next(goal, s_claims, count: 3);
+                    return Distance(sent.Held, goal);
+                }),
+        ];
 
         Assert.True(distances[0] < first && distances[0] > 0.3 * first, $"{first} → {distances[0]}");
         Assert.True(distances[^1] < 1e-3 * first, $"{first} → {distances[^1]}");
@@ -44,7 +49,8 @@ public class SentKnowledgeTests
         Assert.Equal(SentKnowledge.HashOf(target), sent.Hash);
     }
 
-    private static double Distance(ReadOnlySpan<float> held, float[] goal) => held.ToArray().Zip(goal, (one, other) => Math.Abs((double)one - other)).Sum();
+    private static double Distance(ReadOnlySpan<float> held, float[] goal) =>
+        held.ToArray().Zip(goal, (one, other) => Math.Abs((double)one - other)).Sum();
 
     private static ClassKnowledge Whole()
     {

@@ -8,24 +8,28 @@ public class SparseValuesTests
     private static readonly Gen<float[]> s_vectors = Gen.Float[-4, 4].Array[1, 400];
 
     [Fact]
-    public void The_largest_values_survive_within_half_a_step_and_the_others_are_zero() => s_vectors.SelectMany(vector => Gen.Int[0, vector.Length].Select(count => (vector, count))).Sample(
-        sample =>
-        {
-            var sparse = SparseValues.Largest(sample.vector, sample.count);
-            var restored = new float[sample.vector.Length];
-            sparse.AddTo(restored);
+    public void The_largest_values_survive_within_half_a_step_and_the_others_are_zero() =>
+        s_vectors
+            .SelectMany(vector => Gen.Int[0, vector.Length].Select(count => (vector, count)))
+            .Sample(
+                sample =>
+                {
+                    var sparse = SparseValues.Largest(sample.vector, sample.count);
+                    var restored = new float[sample.vector.Length];
+                    sparse.AddTo(restored);
 
-            Assert.Equal(sample.count, sparse.Places.Count);
-            var least = sample.count == 0 ? float.MaxValue : sparse.Places.Min(place => Math.Abs(sample.vector[place]));
-            for (var i = 0; i < restored.Length; i++)
-            {
-                var isKept = sparse.Places.Contains(i);
-                Assert.True(isKept || Math.Abs(sample.vector[i]) <= least);
-                Assert.InRange(Math.Abs(restored[i] - (isKept ? sample.vector[i] : 0)), 0, ((float)sparse.Scale / 2) + 1e-6f);
-            }
-        },
-        iter: 200,
-        threads: 1);
+                    Assert.Equal(sample.count, sparse.Places.Count);
+                    var least = sample.count == 0 ? float.MaxValue : sparse.Places.Min(place => Math.Abs(sample.vector[place]));
+                    for (var i = 0; i < restored.Length; i++)
+                    {
+                        var isKept = sparse.Places.Contains(i);
+                        Assert.True(isKept || Math.Abs(sample.vector[i]) <= least);
+                        Assert.InRange(Math.Abs(restored[i] - (isKept ? sample.vector[i] : 0)), 0, ((float)sparse.Scale / 2) + 1e-6f);
+                    }
+                },
+                iter: 200,
+                threads: 1
+            );
 
     [Theory]
     [InlineData(10, true)] // 10 gaps of a byte against a mask of 5: every place costs a bit.
@@ -42,13 +46,23 @@ public class SparseValuesTests
     }
 
     [Fact]
-    public void Any_refresh_comes_back() => s_vectors.SelectMany(vector => Gen.Int[0, vector.Length].Select(count => (vector, count))).Sample(
-        sample =>
-        {
-            var refresh = new RefreshPacket(1, 2, 3, 4, [new ClassRefresh(5, 6, new KnowledgeClaims(0, 0, 0, 0, [2, 9]), SparseValues.Largest(sample.vector, sample.count))]);
-            var bytes = PacketWriter.Write(refresh);
-            Assert.Equal(bytes, PacketSamples.Written(PacketReader.Read(bytes)));
-        },
-        iter: 200,
-        threads: 1);
+    public void Any_refresh_comes_back() =>
+        s_vectors
+            .SelectMany(vector => Gen.Int[0, vector.Length].Select(count => (vector, count)))
+            .Sample(
+                sample =>
+                {
+                    var refresh = new RefreshPacket(
+                        1,
+                        2,
+                        3,
+                        4,
+                        [new ClassRefresh(5, 6, new KnowledgeClaims(0, 0, 0, 0, [2, 9]), SparseValues.Largest(sample.vector, sample.count))]
+                    );
+                    var bytes = PacketWriter.Write(refresh);
+                    Assert.Equal(bytes, PacketSamples.Written(PacketReader.Read(bytes)));
+                },
+                iter: 200,
+                threads: 1
+            );
 }

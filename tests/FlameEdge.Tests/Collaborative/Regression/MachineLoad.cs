@@ -9,7 +9,7 @@ internal static class MachineLoad
     public static (float[] Features, float Load) Row(bool isHigh, PortableRandom random)
     {
         var first = (float)random.NextDouble();
-var second = (float)((isHigh ? 1 : -1) + (0.3 * random.Normal()));
+        var second = (float)((isHigh ? 1 : -1) + (0.3 * random.Normal()));
         return ([first, second], isHigh ? 3 + first : 0.8f * first);
     }
 

@@ -27,8 +27,8 @@ public class RegionSiteTests
     public void A_region_new_to_a_site_is_predicted_at_once_with_a_helpers_packet()
     {
         var target = Learned("target", isWhole: false);
-var alone = Learned("target", isWhole: false);
-var helper = Learned("helper", isWhole: true);
+        var alone = Learned("target", isWhole: false);
+        var helper = Learned("helper", isWhole: true);
 
         var state = _random.State;
         var request = Assert.Single(Batch(target, isWhole: true).Requests);
@@ -50,7 +50,7 @@ var helper = Learned("helper", isWhole: true);
     public void A_site_that_came_back_decides_and_learns_to_the_last_bit_as_if_it_had_never_been_away()
     {
         var one = Learned("target", isWhole: false);
-var helper = Learned("helper", isWhole: true);
+        var helper = Learned("helper", isWhole: true);
         one.Revoke(7);
         one.Deliver(helper.Help(Batch(one, isWhole: true).Requests[0])!, "helper"); // It knows the region.
         var waiting = Copy(one);
@@ -61,7 +61,10 @@ var helper = Learned("helper", isWhole: true);
         var later = Later(one);
         _random.State = state;
         Assert.Equal(later, Later(working));
-        Assert.Equal(one.Ensemble.Stages.Select(stage => (stage.Gain, stage.Origin)), working.Ensemble.Stages.Select(stage => (stage.Gain, stage.Origin)));
+        Assert.Equal(
+            one.Ensemble.Stages.Select(stage => (stage.Gain, stage.Origin)),
+            working.Ensemble.Stages.Select(stage => (stage.Gain, stage.Origin))
+        );
         Assert.True(Assert.Single(Batch(waiting, isWhole: true).Verdicts).IsAccepted);
         Assert.Equal([7UL], waiting.Revoked);
     }
@@ -70,7 +73,7 @@ var helper = Learned("helper", isWhole: true);
     public void What_was_cut_from_a_revoked_model_is_dropped_and_not_taken_again()
     {
         var target = Learned("target", isWhole: false);
-var helper = Learned("helper", isWhole: true);
+        var helper = Learned("helper", isWhole: true);
         var packet = helper.Help(Batch(target, isWhole: true).Requests[0])!; // It knows the region.
         target.Deliver(packet, "helper");
         Batch(target, isWhole: true);
@@ -88,7 +91,7 @@ var helper = Learned("helper", isWhole: true);
     public void A_regions_score_tells_its_rows_from_others()
     {
         var target = Learned("target", isWhole: false);
-var helper = Learned("helper", isWhole: true);
+        var helper = Learned("helper", isWhole: true);
         target.Deliver(helper.Help(Batch(target, isWhole: true).Requests[0])!, "helper"); // It knows the region.
         Batch(target, isWhole: true);
 
@@ -102,7 +105,7 @@ var helper = Learned("helper", isWhole: true);
     public void An_inverted_region_is_refused_and_the_next_helper_asked()
     {
         var target = Learned("target", isWhole: false);
-var helper = Learned("helper", isWhole: true);
+        var helper = Learned("helper", isWhole: true);
         var packet = PacketReader.Read(helper.Help(Batch(target, isWhole: true).Requests[0])!).Knowledge!; // It knows the region.
         var knowledge = packet.Classes[0];
         var inverted = knowledge with { Output = [.. knowledge.Output.Select(value => (sbyte)-value)], OutputBias = -knowledge.OutputBias };
@@ -120,10 +123,20 @@ var helper = Learned("helper", isWhole: true);
     {
         var site = Learned("target", isWhole: false);
         var knowledge = ClassKnowledge.Of(1, DenseNetwork.Drawn(1, [2, 3, 1]), [new UnitChoice(8, [1, 2, 5])]);
-        var packet = new KnowledgePacket { ModelHash = 1, Lineage = 2, InputContract = 3, Inputs = 2, CreatedMilliseconds = 0, Classes = [knowledge] };
+        var packet = new KnowledgePacket
+        {
+            ModelHash = 1,
+            Lineage = 2,
+            InputContract = 3,
+            Inputs = 2,
+            CreatedMilliseconds = 0,
+            Classes = [knowledge],
+        };
 
         Assert.Throws<PayloadException>(() => site.Deliver(PacketWriter.Write(packet), "helper"));
-        Assert.Throws<ModelMismatchException>(() => new RegionSite(Setup("target"), s_regions, DenseNetwork.Drawn(1, [2, 8, 2]), new CanoeSettings(), TimeProvider.System));
+        Assert.Throws<ModelMismatchException>(() =>
+            new RegionSite(Setup("target"), s_regions, DenseNetwork.Drawn(1, [2, 8, 2]), new CanoeSettings(), TimeProvider.System)
+        );
     }
 
     [Fact]
@@ -141,12 +154,15 @@ var helper = Learned("helper", isWhole: true);
 
         ensemble.Learn(rows, values, s_regions);
 
-        Assert.All(expected.Zip(before.Zip(ensemble.Model.Parameters.ToArray(), (old, now) => (old - now) / ensemble.Model.LearningRate)), pair => Assert.Equal(pair.First, pair.Second, 5e-3)); // Float sums over a step of 1e-3.
+        Assert.All(
+            expected.Zip(before.Zip(ensemble.Model.Parameters.ToArray(), (old, now) => (old - now) / ensemble.Model.LearningRate)),
+            pair => Assert.Equal(pair.First, pair.Second, 5e-3)
+        ); // Float sums over a step of 1e-3.
 
         double Slope(int place)
         {
             var up = (float[])before.Clone();
-var down = (float[])before.Clone();
+            var down = (float[])before.Clone();
             up[place] += 1e-3f;
             down[place] -= 1e-3f;
             var slope = (Loss(up) - Loss(down)) / 2e-3;
@@ -163,7 +179,10 @@ var down = (float[])before.Clone();
 
     private RegionSite Learned(string name, bool isWhole)
     {
-        var site = new RegionSite(Setup(name), s_regions, DenseNetwork.Drawn(1, [2, 24, 12, 1]), new CanoeSettings(), TimeProvider.System) { IsAsking = false };
+        var site = new RegionSite(Setup(name), s_regions, DenseNetwork.Drawn(1, [2, 24, 12, 1]), new CanoeSettings(), TimeProvider.System)
+        {
+            IsAsking = false,
+        };
         for (var batch = 0; batch < 120; batch++)
         {
             Batch(site, isWhole);
@@ -177,7 +196,16 @@ var down = (float[])before.Clone();
     {
         var writer = new SnapshotWriter();
         ((IRemembered)site).Write(writer);
-        var copy = new RegionSite(Setup(site.Name), s_regions, DenseNetwork.Drawn(1, [2, 24, 12, 1]), new CanoeSettings(), TimeProvider.System) { IsAsking = site.IsAsking };
+        var copy = new RegionSite(
+            Setup(site.Name),
+            s_regions,
+            DenseNetwork.Drawn(1, [2, 24, 12, 1]),
+            new CanoeSettings(),
+            TimeProvider.System
+        )
+        {
+            IsAsking = site.IsAsking,
+        };
         ((IRemembered)copy).Read(new SnapshotReader(System.Buffers.BuffersExtensions.ToArray(writer.Bytes)));
         return copy;
     }
@@ -193,7 +221,15 @@ var down = (float[])before.Clone();
         return [.. site.Predict(new float[] { 0.5f, 1, 0.2f, -1 }), .. site.Record().Classes.Select(known => (float)known.Recall)];
     }
 
-    private static SiteSetup Setup(string name) => new() { Name = name, Classes = s_regions.Names, SampleShape = [2], Inputs = "sensors", Seed = (ulong)name.Length };
+    private static SiteSetup Setup(string name) =>
+        new()
+        {
+            Name = name,
+            Classes = s_regions.Names,
+            SampleShape = [2],
+            Inputs = "sensors",
+            Seed = (ulong)name.Length,
+        };
 
     private SiteStep Batch(RegionSite site, bool isWhole)
     {
@@ -204,7 +240,9 @@ var down = (float[])before.Clone();
     private double Error(RegionSite site)
     {
         var rows = Enumerable.Range(0, 100).Select(_ => Row(isHigh: true)).ToArray();
-        return site.Predict(rows.SelectMany(row => row.Features).ToArray()).Zip(rows, (value, row) => Math.Abs((double)value - row.Load)).Average();
+        return site.Predict(rows.SelectMany(row => row.Features).ToArray())
+            .Zip(rows, (value, row) => Math.Abs((double)value - row.Load))
+            .Average();
     }
 
     private (float[] Features, float Load) Row(bool isHigh) => MachineLoad.Row(isHigh, _random);

@@ -41,7 +41,15 @@ public sealed class AlarmDelayTests
     {
         var played = new PlayedRun(
             new() { Dataset = "plant", Model = "plant" },
-            new() { Name = "plant", Fields = [.. Fields], Features = ["mean"], DeviceLevel = 1, Classes = [.. TestSite.Classes] });
+            new()
+            {
+                Name = "plant",
+                Fields = [.. Fields],
+                Features = ["mean"],
+                DeviceLevel = 1,
+                Classes = [.. TestSite.Classes],
+            }
+        );
         var site = new TestSite(seed, settings, played.Time);
         var helper = TestSite.Knowing(Seeds + (2 * seed), 60);
         played.Learner = site.Rows;
@@ -69,7 +77,8 @@ public sealed class AlarmDelayTests
         return Never;
     }
 
-    private static bool HasAlarm(PlayedRun played) => played.Board.Retained.TryGetValue((TestSite.Device, LiveKind.Alarm), out var json)
+    private static bool HasAlarm(PlayedRun played) =>
+        played.Board.Retained.TryGetValue((TestSite.Device, LiveKind.Alarm), out var json)
         && JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) is { Kind: "class" } alarm
         && alarm.Text.Contains("leak", StringComparison.Ordinal);
 

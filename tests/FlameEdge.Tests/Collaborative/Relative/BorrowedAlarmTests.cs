@@ -15,7 +15,15 @@ public sealed class BorrowedAlarmTests
     private static readonly TimeSpan s_slow = TimeSpan.FromMinutes(10);
     private readonly PlayedRun _played = new(
         new() { Dataset = "plant", Model = "plant" },
-        new() { Name = "plant", Fields = [.. Fields], Features = ["mean"], DeviceLevel = 1, Classes = [.. TestSite.Classes] });
+        new()
+        {
+            Name = "plant",
+            Fields = [.. Fields],
+            Features = ["mean"],
+            DeviceLevel = 1,
+            Classes = [.. TestSite.Classes],
+        }
+    );
 
     private readonly TestSite _site;
     private readonly HashSet<string> _classAlarms = [];
@@ -26,8 +34,11 @@ public sealed class BorrowedAlarmTests
         _played.Learner = _site.Rows;
     }
 
-    private LiveAlarm? Alarm => _played.Board.Retained.TryGetValue((TestSite.Device, LiveKind.Alarm), out var json)
-        && JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) is { Kind: "class" } alarm ? alarm : null;
+    private LiveAlarm? Alarm =>
+        _played.Board.Retained.TryGetValue((TestSite.Device, LiveKind.Alarm), out var json)
+        && JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) is { Kind: "class" } alarm
+            ? alarm
+            : null;
 
     [Fact]
     public async Task A_borrowed_fault_is_a_warning_until_a_label_confirms_it()

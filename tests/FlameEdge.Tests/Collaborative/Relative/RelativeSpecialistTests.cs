@@ -123,7 +123,8 @@ public sealed class RelativeSpecialistTests
 
         Assert.Equal(
             [("site_0", null), ("site_0", Refusal.DoesNotSeparate), ("site_2", (Refusal?)null)],
-            _target.Verdicts.Select(static verdict => (verdict.Helper, verdict.Refusal)));
+            _target.Verdicts.Select(static verdict => (verdict.Helper, verdict.Refusal))
+        );
         Assert.InRange(_target.ShareOf("leak", Bearing), 0, 0.05);
     }
 
@@ -147,8 +148,9 @@ public sealed class RelativeSpecialistTests
             var target = TestSite.Knowing(1, 0);
             target.Borrow(helper);
 
-            Assert.All([helper, target],
-                static site => Assert.InRange(site.ShareOf("leak", Leak) - site.ShareOf("leak", Healthy), 0.97, 1));
+            Assert.All([helper, target], static site =>
+                Assert.InRange(site.ShareOf("leak", Leak) - site.ShareOf("leak", Healthy), 0.97, 1)
+            );
         }
     }
 
@@ -278,7 +280,13 @@ public sealed class RelativeSpecialistTests
         var random = new PortableRandom(3);
         float[][] Rows(float shift) =>
             [.. Enumerable.Range(0, 30).Select(_ => Enumerable.Range(0, Width).Select(_ => shift + (float)random.Normal()).ToArray())];
-        var setup = new SiteSetup { Name = "site", Classes = ["ok", "leak"], SampleShape = [Width], Inputs = "wide" };
+        var setup = new SiteSetup
+        {
+            Name = "site",
+            Classes = ["ok", "leak"],
+            SampleShape = [Width],
+            Inputs = "wide",
+        };
         var cut = new RelativeCut([64, 32], new()).Cut(1, new(Rows(45), Rows(0), []), 1);
 
         var packet = new RelativePackets(setup).Write([cut!], DateTimeOffset.UnixEpoch);

@@ -41,7 +41,10 @@ public sealed class SiteClassTests
         var other = new Compressor(2);
         helper.SetUsual(helper.Machine.Windows(60, Healthy));
         AnsweredWindows[] answers =
-            [new(TestSite.Device, "leak", 1, helper.Machine.Windows(30, Leak)), new("young", "bearing", 1, other.Windows(30, Bearing))];
+        [
+            new(TestSite.Device, "leak", 1, helper.Machine.Windows(30, Leak)),
+            new("young", "bearing", 1, other.Windows(30, Bearing)),
+        ];
         helper.Rows.Learn(answers);
         helper.Work();
         var site = TestSite.Knowing(1, 0);
@@ -82,8 +85,10 @@ public sealed class SiteClassTests
     [InlineData("01 0200 61")]
     [InlineData("01 0100 61 00")]
     [InlineData("ff 0100 61")]
-    public void A_list_of_classes_that_cannot_be_is_refused(string hex) => Assert.Throws<PayloadException>(
-        () => ClassesMessage.Read(Convert.FromHexString(hex.Replace(" ", string.Empty, StringComparison.Ordinal))));
+    public void A_list_of_classes_that_cannot_be_is_refused(string hex) =>
+        Assert.Throws<PayloadException>(() =>
+            ClassesMessage.Read(Convert.FromHexString(hex.Replace(" ", string.Empty, StringComparison.Ordinal)))
+        );
 
     private static IReadOnlyList<SiteClass> Known(TestSite site) => site.Site.Known(40, site.Rows.AgentOf);
 }

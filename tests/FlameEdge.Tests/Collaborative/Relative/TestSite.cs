@@ -32,12 +32,13 @@ internal sealed class TestSite
         Rows.Begin(new([.. Description.Features.Select(static feature => feature.Column)], string.Empty));
     }
 
-    public static DataDescription Description { get; } = new()
-    {
-        Classes = Classes,
-        Standardize = "given",
-        Features = [.. Compressor.Fields.Select(static (name, value) => FeatureOf(name, value))],
-    };
+    public static DataDescription Description { get; } =
+        new()
+        {
+            Classes = Classes,
+            Standardize = "given",
+            Features = [.. Compressor.Fields.Select(static (name, value) => FeatureOf(name, value))],
+        };
 
     public FakeTimeProvider Time { get; }
 
@@ -104,8 +105,9 @@ internal sealed class TestSite
         foreach (var sent in Requests.Concat(Site.TakeRequests()).ToList())
         {
             var request = RequestMessage.Read(RequestMessage.Write(sent), Site.Name);
-            if (HelperRanking.Rank(request, records, static _ => 0.5, Time.GetUtcNow(), CanoeTerms.DirectoryOf(Job.Canoe))
-                is [var best, ..])
+            if (
+                HelperRanking.Rank(request, records, static _ => 0.5, Time.GetUtcNow(), CanoeTerms.DirectoryOf(Job.Canoe)) is [var best, ..]
+            )
             {
                 request = request with { Classes = [.. request.Classes.Where(demand => best.Classes.Contains(demand.LabelId))] };
                 Site.NoteAnswer(request, best.Site);
@@ -126,22 +128,32 @@ internal sealed class TestSite
     public SiteRecord Record() => RecordMessage.Read(RecordMessage.Write(Site.Record()), Site.Name, 1) with { At = Time.GetUtcNow() };
 
     /// <summary>The share of 200 windows with these shifts that a monitor would take for a class.</summary>
-    public double ShareOf(string name, params float[][] shifts) => Machine.Windows(200, shifts)
-        .Average(window => Rows.Name(Device, window) is { IsGuess: false, Confidence: > 0.5 } named && named.Class == name ? 1 : 0);
+    public double ShareOf(string name, params float[][] shifts) =>
+        Machine
+            .Windows(200, shifts)
+            .Average(window => Rows.Name(Device, window) is { IsGuess: false, Confidence: > 0.5 } named && named.Class == name ? 1 : 0);
 
     private static DescribedFeature FeatureOf(string name, int value) =>
-        new() { Column = $"{name} mean", Mean = [25 * (value + 1)], Deviation = [2 * (value + 1)] };
-
-    private static JobSpec JobOf(string settings) => JobTexts.Sound($$"""
+        new()
         {
-          "job": "plant",
-          "topology": {
-            "roles": [ { "name": "site", "isDataConsumer": true }, { "name": "directory" } ],
-            {{Testing.CanoeJobs.WithDirectory}}
-          },
-          "datasets": ["one", "two"],
-          "model": { "kind": "mlp", "hidden": [64, 32] },
-          "canoe": { "live": true, "preset": "sensors" {{settings}} }
-        }
-        """);
+            Column = $"{name} mean",
+            Mean = [25 * (value + 1)],
+            Deviation = [2 * (value + 1)],
+        };
+
+    private static JobSpec JobOf(string settings) =>
+        JobTexts.Sound(
+            $$"""
+            {
+              "job": "plant",
+              "topology": {
+                "roles": [ { "name": "site", "isDataConsumer": true }, { "name": "directory" } ],
+                {{Testing.CanoeJobs.WithDirectory}}
+              },
+              "datasets": ["one", "two"],
+              "model": { "kind": "mlp", "hidden": [64, 32] },
+              "canoe": { "live": true, "preset": "sensors" {{settings}} }
+            }
+            """
+        );
 }

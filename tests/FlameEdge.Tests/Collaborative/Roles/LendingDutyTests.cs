@@ -39,18 +39,35 @@ public sealed class LendingDutyTests : IAsyncLifetime
     {
         var plan = Expansion.Expand(JobTexts.Sound(CanoeJobs.OfCorners("lending", "memory", "\"rows-0\", \"rows-1\"")));
         var worker = plan.Workers[0];
-var channel = new ChannelName("packet");
+        var channel = new ChannelName("packet");
         var packets = await _backend.OpenAsync(
             new ChannelEndpoint
             {
-                Job = plan.Job.Name, Channel = channel, Group = GroupName.Default, Self = worker.Id, Agent = worker.RunsOn, Role = worker.Role, OtherRole = worker.Role, Incarnation = 1,
+                Job = plan.Job.Name,
+                Channel = channel,
+                Group = GroupName.Default,
+                Self = worker.Id,
+                Agent = worker.RunsOn,
+                Role = worker.Role,
+                OtherRole = worker.Role,
+                Incarnation = 1,
                 Placement = new Dictionary<WorkerId, AgentId> { [s_neighbour] = plan.Find(s_neighbour)!.RunsOn }, // The job has two sites.
             },
-            TestContext.Current.CancellationToken);
+            TestContext.Current.CancellationToken
+        );
         var context = new RoleContext
         {
-            Plan = plan, Worker = worker, Channels = new Dictionary<ChannelName, IChannel> { [channel] = packets }, Engine = new SoftmaxEngine(), Compute = _compute, Training = plan.Job.TrainingOf(worker.Role),
-            LoadAsync = static (dataset, _) => throw new InvalidOperationException($"{dataset}"), State = new MemoryStateStore(), Time = _time, Observer = _observer, Logger = NullLogger.Instance,
+            Plan = plan,
+            Worker = worker,
+            Channels = new Dictionary<ChannelName, IChannel> { [channel] = packets },
+            Engine = new SoftmaxEngine(),
+            Compute = _compute,
+            Training = plan.Job.TrainingOf(worker.Role),
+            LoadAsync = static (dataset, _) => throw new InvalidOperationException($"{dataset}"),
+            State = new MemoryStateStore(),
+            Time = _time,
+            Observer = _observer,
+            Logger = NullLogger.Instance,
         };
         _neighbour = new(plan, _backend, s_neighbour);
         _theirs = await _neighbour.JoinAsync("packet", "site");
@@ -112,12 +129,7 @@ var channel = new ChannelName("packet");
     [Fact]
     public async Task A_model_for_other_classes_values_or_features_is_refused()
     {
-        ModelPacket[] wrong =
-        [
-            Model() with { LabelIds = [1, 2] },
-            Model() with { InputContract = 1 },
-            Model(features: 4),
-        ];
+        ModelPacket[] wrong = [Model() with { LabelIds = [1, 2] }, Model() with { InputContract = 1 }, Model(features: 4)];
         foreach (var model in wrong)
         {
             Assert.Contains("other values or classes", Refusal(s_neighbour, Loan(await AskAsync(), model)), StringComparison.Ordinal);
@@ -130,7 +142,11 @@ var channel = new ChannelName("packet");
     [Fact]
     public async Task A_neighbour_that_asks_gets_an_answer_and_no_model_where_none_is_closer()
     {
-        _duty!.Answer(s_neighbour, new Message { Kind = MessageKind.Wish, Head = WishMessage.Write(7, new(Conditions.Of([0, 0, 0]), 1)) }, 0);
+        _duty!.Answer(
+            s_neighbour,
+            new Message { Kind = MessageKind.Wish, Head = WishMessage.Write(7, new(Conditions.Of([0, 0, 0]), 1)) },
+            0
+        );
 
         var (number, wish) = WishMessage.Read(await ScriptedSite.NextAsync(_theirs!, MessageKind.Loan), 3); // There since the start.
         Assert.Equal(7u, number);
@@ -140,14 +156,23 @@ var channel = new ChannelName("packet");
     private int Asked => _observer.Events.Count(static entry => CanoeEvent.Read(entry.Event.Json.Span)!.Event == "request");
 
     private static ModelPacket Model(int features = 3) =>
-        ModelPacket.Of(DenseNetwork.Drawn(5, [features, 16, 2]), 0, LiveSites.SetupOf("site_1").InputContract, [.. LiveSites.Classes.Select(FlameEdge.Collaborative.SiteSetup.LabelId)]);
+        ModelPacket.Of(
+            DenseNetwork.Drawn(5, [features, 16, 2]),
+            0,
+            LiveSites.SetupOf("site_1").InputContract,
+            [.. LiveSites.Classes.Select(FlameEdge.Collaborative.SiteSetup.LabelId)]
+        );
 
-    private static Message Loan(uint number, ModelPacket model) => new()
-    {
-        Kind = MessageKind.Loan, Head = WishMessage.Write(number, new(Conditions.Of([0, -7, 0]), 0)), Body = new ReadOnlySequence<byte>(PacketWriter.Write(model)),
-    };
+    private static Message Loan(uint number, ModelPacket model) =>
+        new()
+        {
+            Kind = MessageKind.Loan,
+            Head = WishMessage.Write(number, new(Conditions.Of([0, -7, 0]), 0)),
+            Body = new ReadOnlySequence<byte>(PacketWriter.Write(model)),
+        };
 
-    private string Refusal(WorkerId from, Message message) => Assert.Throws<PayloadException>(() => _duty!.Receive(from, message, 0)).Message;
+    private string Refusal(WorkerId from, Message message) =>
+        Assert.Throws<PayloadException>(() => _duty!.Receive(from, message, 0)).Message;
 
     // Its data never stay as they are, so no model is ever close.
     private void Change()
@@ -162,7 +187,7 @@ var channel = new ChannelName("packet");
     // After a refusal it waits for more rows.
     private async Task<uint> AskAsync()
     {
-        for (var before = Asked; Asked == before;)
+        for (var before = Asked; Asked == before; )
         {
             Change();
             _duty!.Ask(0);

@@ -30,13 +30,24 @@ public class LockstepTests
 
         // Batch by batch, and within it one target after the other.
         Assert.Equal(
-            Enumerable.Range(0, expected.Accuracies[0].Count).SelectMany(batch => targets.Select(target => ((long)batch, $"site_{target}"))),
-            all.Where(happened => happened.Event == "score").Select(happened => (happened.Batch, happened.Site)));
+            Enumerable
+                .Range(0, expected.Accuracies[0].Count)
+                .SelectMany(batch => targets.Select(target => ((long)batch, $"site_{target}"))),
+            all.Where(happened => happened.Event == "score").Select(happened => (happened.Batch, happened.Site))
+        );
         foreach (var (i, target) in targets.Index())
         {
             var events = all.Where(happened => happened.Site == $"site_{target}").ToArray();
-            Assert.Equal(expected.Verdicts.Where(verdict => verdict.Target == $"site-{target}").Select(verdict => (verdict.Helper.Replace('-', '_'), verdict.Refusal?.ToString())), events.Where(happened => happened.Event == "verdict").Select(happened => (happened.Peer!, happened.Reason)));
-            Assert.Equal(expected.Accuracies[i], events.Where(happened => happened.Event == "score").Select(happened => happened.Accuracy!.Value));
+            Assert.Equal(
+                expected
+                    .Verdicts.Where(verdict => verdict.Target == $"site-{target}")
+                    .Select(verdict => (verdict.Helper.Replace('-', '_'), verdict.Refusal?.ToString())),
+                events.Where(happened => happened.Event == "verdict").Select(happened => (happened.Peer!, happened.Reason))
+            );
+            Assert.Equal(
+                expected.Accuracies[i],
+                events.Where(happened => happened.Event == "score").Select(happened => happened.Accuracy!.Value)
+            );
         }
     }
 
@@ -45,6 +56,12 @@ public class LockstepTests
         var path = SharedData.Stream(dataset, name);
         var workload = StreamFiles.Workload(path);
         var files = StreamFiles.Base(Path.Combine(Path.GetDirectoryName(path)!, workload.Base));
-        return (new StreamRun(new StreamData(files, StreamRows.Load(SharedData.Path("data"), files.Dataset, files.Files, files.ClassNames, files.Seed)), new RunOptions(StreamBench.SettingsFor(dataset)) { Offers = badPackets }).Run(workload), [.. workload.Streams.Select(streamed => streamed.Site)]);
+        return (
+            new StreamRun(
+                new StreamData(files, StreamRows.Load(SharedData.Path("data"), files.Dataset, files.Files, files.ClassNames, files.Seed)),
+                new RunOptions(StreamBench.SettingsFor(dataset)) { Offers = badPackets }
+            ).Run(workload),
+            [.. workload.Streams.Select(streamed => streamed.Site)]
+        );
     }
 }

@@ -22,7 +22,8 @@ public sealed class RecordPauseTests
         Assert.Equal(pauses, ManySites.Has(plan, site));
         Assert.Equal(
             watchesOnDemand ? ["packet"] : [],
-            plan.Job.Graph.Channels.Where(channel => ManySites.WatchOnDemand(plan, site, channel)).Select(static one => one.Name.Value));
+            plan.Job.Graph.Channels.Where(channel => ManySites.WatchOnDemand(plan, site, channel)).Select(static one => one.Name.Value)
+        );
     }
 
     [Fact]
@@ -33,7 +34,15 @@ public sealed class RecordPauseTests
         List<uint> sent = [];
         for (var second = 0U; second < 60; second++, time.Advance(TimeSpan.FromSeconds(1)))
         {
-            var record = new SiteRecord { Site = "a", ModelHash = 1, Lineage = second, InputContract = 1, Classes = [], Batches = second };
+            var record = new SiteRecord
+            {
+                Site = "a",
+                ModelHash = 1,
+                Lineage = second,
+                InputContract = 1,
+                Classes = [],
+                Batches = second,
+            };
             if (!publisher.IsPausing && publisher.IsDue(record))
             {
                 sent.Add(second);

@@ -22,8 +22,8 @@ public class RevocationTests
         await using var third = new ScriptedSite(sites.Plan, backend, new("site_2"));
         var helper = Helper();
         var packets = await giver.JoinAsync("packet", "site");
-var metadata = await giver.JoinAsync("metadata", "directory");
-var others = await third.JoinAsync("packet", "site");
+        var metadata = await giver.JoinAsync("metadata", "directory");
+        var others = await third.JoinAsync("packet", "site");
 
         await ScriptedSite.SendAsync(metadata, "directory_0", MessageKind.Record, RecordMessage.Write(helper.Record()));
         var pull = RequestMessage.Read(await ScriptedSite.NextAsync(packets, MessageKind.Pull), "site_0");
@@ -44,7 +44,14 @@ var others = await third.JoinAsync("packet", "site");
 
     private static Site Helper()
     {
-        var setup = new SiteSetup { Name = "site_1", Classes = ["c0", "c1", "c2"], SampleShape = [2], Inputs = "corners", Seed = 5 };
+        var setup = new SiteSetup
+        {
+            Name = "site_1",
+            Classes = ["c0", "c1", "c2"],
+            SampleShape = [2],
+            Inputs = "corners",
+            Seed = 5,
+        };
         var site = new Site(setup, DenseNetwork.Drawn(1, [2, 24, 12, 3]), new CanoeSettings(), TimeProvider.System) { IsAsking = false };
         var rows = Corners.Stream("rows-1", [0, 1, 2], after: 0);
         for (var batch = 0; batch < Corners.WarmUp; batch++)

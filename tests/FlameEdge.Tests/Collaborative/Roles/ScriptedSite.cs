@@ -18,10 +18,18 @@ internal sealed class ScriptedSite(JobPlan plan, MemoryChannelBackend backend, W
         var end = await backend.OpenAsync(
             new ChannelEndpoint
             {
-                Job = plan.Job.Name, Channel = new(channel), Group = GroupName.Default, Self = self, Agent = worker.RunsOn, Role = worker.Role, OtherRole = new(otherRole), Incarnation = 9,
+                Job = plan.Job.Name,
+                Channel = new(channel),
+                Group = GroupName.Default,
+                Self = self,
+                Agent = worker.RunsOn,
+                Role = worker.Role,
+                OtherRole = new(otherRole),
+                Incarnation = 9,
                 Placement = others.ToDictionary(other => other.Id, other => other.RunsOn),
             },
-            TestContext.Current.CancellationToken);
+            TestContext.Current.CancellationToken
+        );
         _channels.Add(end);
         await end.JoinAsync(new PeerCard(0), TestContext.Current.CancellationToken);
         return end;
@@ -31,7 +39,16 @@ internal sealed class ScriptedSite(JobPlan plan, MemoryChannelBackend backend, W
     public static async Task SendAsync(IChannel channel, string to, MessageKind kind, byte[] head, byte[]? body = null)
     {
         await Eventually.HoldsAsync(() => channel.Peers.Any(peer => peer.Worker.Value == to));
-        await channel.SendAsync(new WorkerId(to), new Message { Kind = kind, Head = head, Body = new ReadOnlySequence<byte>(body ?? []) }, TestContext.Current.CancellationToken);
+        await channel.SendAsync(
+            new WorkerId(to),
+            new Message
+            {
+                Kind = kind,
+                Head = head,
+                Body = new ReadOnlySequence<byte>(body ?? []),
+            },
+            TestContext.Current.CancellationToken
+        );
     }
 
     /// <summary>The head of the next message of a kind.</summary>

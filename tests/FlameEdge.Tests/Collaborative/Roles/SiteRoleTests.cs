@@ -18,7 +18,9 @@ public class SiteRoleTests
 
         Assert.True(verdict.Accepted, verdict.Reason);
         Assert.Equal(["c2"], sites.Told("site_0").First(happened => happened.Event == "request").Classes!);
-        var ranking = sites.Told(hasDirectory ? "directory_0" : "site_0").Last(happened => happened is { Event: "ranking", Helpers.Count: > 0 });
+        var ranking = sites
+            .Told(hasDirectory ? "directory_0" : "site_0")
+            .Last(happened => happened is { Event: "ranking", Helpers.Count: > 0 });
         Assert.All(ranking.Helpers!, helper => Assert.Contains(helper.Site, new[] { "site_1", "site_2" }));
         Assert.Contains(sites.Told(verdict.Peer!), happened => happened.Event == "sent" && happened.Content == verdict.Content);
     }
@@ -50,7 +52,9 @@ public class SiteRoleTests
 
         await sites.EndAsync();
 
-        Assert.All(new[] { "site_0", "site_1", "site_2" }, site => Assert.Equal(5, Assert.Single(sites.Told(site), happened => happened.Event == "done").Batch));
+        Assert.All(new[] { "site_0", "site_1", "site_2" }, site =>
+            Assert.Equal(5, Assert.Single(sites.Told(site), happened => happened.Event == "done").Batch)
+        );
     }
 
     [Fact]
@@ -86,7 +90,10 @@ public class SiteRoleTests
 
         Assert.Equal("site_1", (await sites.UntilAsync("site_0", happened => happened.Event == "verdict")).Peer);
         await sites.UntilAsync("site_0", happened => happened is { Event: "refused", Count: 10 });
-        Assert.Equal([1L, 10L], sites.Told("site_0").Where(happened => happened.Event == "refused").Select(happened => happened.Count!.Value));
+        Assert.Equal(
+            [1L, 10L],
+            sites.Told("site_0").Where(happened => happened.Event == "refused").Select(happened => happened.Count!.Value)
+        );
         Assert.DoesNotContain(sites.Told("site_0"), happened => happened is { Event: "received", Peer: "site_2" });
     }
 }

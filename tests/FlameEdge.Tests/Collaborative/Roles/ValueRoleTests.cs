@@ -25,7 +25,11 @@ public class ValueRoleTests
             Assert.Equal([High], sites.Told("site_0").First(happened => happened.Event == "request").Classes!);
 
             // High loads lie about 1.25 from where the site's low ones do, scaled; half of the regions' mean is what not knowing them costs.
-            var scores = sites.Told("site_0").Where(happened => happened.Event == "score").Select(happened => happened.Error!.Value).ToArray();
+            var scores = sites
+                .Told("site_0")
+                .Where(happened => happened.Event == "score")
+                .Select(happened => happened.Error!.Value)
+                .ToArray();
             Assert.True(scores[^1] < scores[0] / 2, $"error {scores[0]:0.00} when high loads came, {scores[^1]:0.00} after help");
         }
 
@@ -34,7 +38,10 @@ public class ValueRoleTests
 
         Assert.True(verdict.Accepted, verdict.Reason);
         Assert.Equal([High], restored.Classes!);
-        Assert.True(restored.Batch > verdict.Batch, $"it came back at batch {restored.Batch}, before batch {verdict.Batch} in which it had accepted");
+        Assert.True(
+            restored.Batch > verdict.Batch,
+            $"it came back at batch {restored.Batch}, before batch {verdict.Batch} in which it had accepted"
+        );
     }
 
     [Fact]
@@ -47,23 +54,25 @@ public class ValueRoleTests
         Assert.Contains("are classes, but canoe.value is to be predicted", error.Message, StringComparison.Ordinal);
     }
 
-    private static string Job => $$"""
-        {
-          "job": "load", "seed": 1, "backend": "memory",
-          "topology": { "roles": [ { "name": "site", "isDataConsumer": true }, { "name": "directory" } ], {{CanoeJobs.WithDirectory}} },
-          "datasets": [ "rows-0", "rows-1", "rows-2", "test" ],
-          "evaluation": "test",
-          "model": { "kind": "mlp", "hidden": [24, 12] },
-          "training": { "batchSize": 16 },
-          "rounds": { "patience": "20s" },
-          "canoe": { "warmUp": {{WarmUp}}, "batches": 100000, "batchesPerSecond": 20, "scoreEvery": 1, "value": { "name": "load", "center": 1, "deviation": 2 } }
-        }
-        """;
+    private static string Job =>
+        $$"""
+            {
+              "job": "load", "seed": 1, "backend": "memory",
+              "topology": { "roles": [ { "name": "site", "isDataConsumer": true }, { "name": "directory" } ], {{CanoeJobs.WithDirectory}} },
+              "datasets": [ "rows-0", "rows-1", "rows-2", "test" ],
+              "evaluation": "test",
+              "model": { "kind": "mlp", "hidden": [24, 12] },
+              "training": { "batchSize": 16 },
+              "rounds": { "patience": "20s" },
+              "canoe": { "warmUp": {{WarmUp}}, "batches": 100000, "batchesPerSecond": 20, "scoreEvery": 1, "value": { "name": "load", "center": 1, "deviation": 2 } }
+            }
+            """;
 
-    private static FlameEdge.Models.Dataset Load(DatasetSpec spec) => spec.Id.Value switch
-    {
-        "rows-0" => MachineLoad.Stream("rows-0", WarmUp + 100, highFrom: WarmUp),
-        "test" => MachineLoad.Stream("test", 10, highFrom: 0),
-        var other => MachineLoad.Stream(other, WarmUp + 100, highFrom: 0),
-    };
+    private static FlameEdge.Models.Dataset Load(DatasetSpec spec) =>
+        spec.Id.Value switch
+        {
+            "rows-0" => MachineLoad.Stream("rows-0", WarmUp + 100, highFrom: WarmUp),
+            "test" => MachineLoad.Stream("test", 10, highFrom: 0),
+            var other => MachineLoad.Stream(other, WarmUp + 100, highFrom: 0),
+        };
 }

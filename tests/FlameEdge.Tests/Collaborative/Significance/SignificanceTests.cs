@@ -26,7 +26,13 @@ public class SignificanceTests
 
     [Fact]
     public void Magnitude_is_taken_in_by_a_large_unit_that_says_nothing() =>
-        Assert.Equal(2, Array.IndexOf(new MagnitudeSignificance().Score(Network(), s_sample)[0], new MagnitudeSignificance().Score(Network(), s_sample)[0].Max()));
+        Assert.Equal(
+            2,
+            Array.IndexOf(
+                new MagnitudeSignificance().Score(Network(), s_sample)[0],
+                new MagnitudeSignificance().Score(Network(), s_sample)[0].Max()
+            )
+        );
 
     [Fact]
     public void Activation_by_hand() => Assert.Equal([2f, 1f, 0f], new ActivationSignificance().Score(Network(), s_sample)[0]);
@@ -48,7 +54,14 @@ public class SignificanceTests
     public void Every_criterion_cuts_a_specialist_that_knows_its_class_after_repair(string name)
     {
         var (model, examples) = Trained();
-        ISignificance criterion = name switch { "taylor" => new TaylorSignificance(), "fisher" => new FisherSignificance(), "activation" => new ActivationSignificance(), "magnitude" => new MagnitudeSignificance(), _ => new RandomSignificance(4) };
+        ISignificance criterion = name switch
+        {
+            "taylor" => new TaylorSignificance(),
+            "fisher" => new FisherSignificance(),
+            "activation" => new ActivationSignificance(),
+            "magnitude" => new MagnitudeSignificance(),
+            _ => new RandomSignificance(4),
+        };
         var extractor = new SpecialistExtractor(criterion, new ExtractionSettings { Units = [6, 4] });
 
         var knowledge = extractor.Extract(1, 2, model, null, examples, InputAveraging.None(4), new PortableRandom(5))!; // There are examples.
@@ -62,7 +75,17 @@ public class SignificanceTests
     {
         var (model, examples) = Trained();
 
-        Assert.Null(new SpecialistExtractor(new TaylorSignificance(), new ExtractionSettings()).Extract(1, 3, model, null, examples, InputAveraging.None(4), new PortableRandom(5)));
+        Assert.Null(
+            new SpecialistExtractor(new TaylorSignificance(), new ExtractionSettings()).Extract(
+                1,
+                3,
+                model,
+                null,
+                examples,
+                InputAveraging.None(4),
+                new PortableRandom(5)
+            )
+        );
     }
 
     [Fact]
@@ -84,9 +107,18 @@ public class SignificanceTests
         var (helper, examples) = Trained();
         var target = DenseNetwork.Drawn(1, [4, 16, 8, 4]);
         var lineage = new Lineage(target);
-        var sample = new ClassSample(2, BinaryTraining.Stack(examples.Rows(2)), BinaryTraining.Stack([.. examples.Rows(0), .. examples.Rows(1)]));
+        var sample = new ClassSample(
+            2,
+            BinaryTraining.Stack(examples.Rows(2)),
+            BinaryTraining.Stack([.. examples.Rows(0), .. examples.Rows(1)])
+        );
         var aligned = AlignedExtractor.Extract(helper, lineage.Ancestor, sample, 100);
-        var stage = new Stage(2, new DenseNetwork(4, 2, 1), InputAveraging.None(4), new PacketOrigin("north", 1, 1, DateTimeOffset.MaxValue));
+        var stage = new Stage(
+            2,
+            new DenseNetwork(4, 2, 1),
+            InputAveraging.None(4),
+            new PacketOrigin("north", 1, 1, DateTimeOffset.MaxValue)
+        );
         var before = target.Parameters.ToArray();
 
         Assert.False(lineage.Accept(aligned, target, stage, examples.Rows(0), examples, _ => true)); // The rows of another class do not become likelier.
@@ -114,7 +146,7 @@ public class SignificanceTests
         for (var batch = 0; batch < 150; batch++)
         {
             var rows = new float[64];
-var labels = new int[16];
+            var labels = new int[16];
             for (var row = 0; row < 16; row++)
             {
                 labels[row] = random.Below(3);

@@ -24,7 +24,7 @@ internal sealed class Climate(ulong seed)
     public double Mean(int label, int value, double season)
     {
         var cos = Math.Cos(season);
-var sin = Math.Sin(season);
+        var sin = Math.Sin(season);
         return _steady[label][value] + (cos * (_winter[label][value] + _cold[value])) + (sin * (_spring[label][value] + _wet[value]));
     }
 

@@ -19,19 +19,11 @@ internal sealed class CountedEvents : IJobObserver
         _counts.AddOrUpdate(told.Event == "request" && told.WholeModel == true ? "wish" : told.Event, 1, static (_, count) => count + 1);
     }
 
-    public void Say(WorkerId worker, string line)
-    {
-    }
+    public void Say(WorkerId worker, string line) { }
 
-    public void RoundEnded(WorkerId worker, RoundResult round)
-    {
-    }
+    public void RoundEnded(WorkerId worker, RoundResult round) { }
 
-    public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
-    {
-    }
+    public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected) { }
 
-    public void JobEnded(WorkerId worker, JobEnd end)
-    {
-    }
+    public void JobEnded(WorkerId worker, JobEnd end) { }
 }

@@ -28,9 +28,11 @@ internal sealed class CountedState : IStateStore
 
     public IBlobStore BlobsOf(WorkerId worker) => new Blobs(this, _inner.BlobsOf(worker));
 
-    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) => _inner.ReadAsync(collection, key, cancellationToken);
+    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) =>
+        _inner.ReadAsync(collection, key, cancellationToken);
 
-    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) => _inner.ListAsync(collection, cancellationToken);
+    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) =>
+        _inner.ListAsync(collection, cancellationToken);
 
     public ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken)
     {

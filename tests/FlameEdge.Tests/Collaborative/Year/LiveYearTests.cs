@@ -27,7 +27,10 @@ public class LiveYearTests(ITestOutputHelper output)
     [Trait("long", "live-year")]
     public async Task Many_sites_need_no_more_after_a_year_and_none_is_worse_than_alone()
     {
-        var sites = int.Parse(Environment.GetEnvironmentVariable("LIVE_YEAR_SITES") ?? "30", System.Globalization.CultureInfo.InvariantCulture);
+        var sites = int.Parse(
+            Environment.GetEnvironmentVariable("LIVE_YEAR_SITES") ?? "30",
+            System.Globalization.CultureInfo.InvariantCulture
+        );
         List<string> broken = [];
         List<double[]> gains = [];
         for (var seed = 1; seed <= 5; seed++)
@@ -49,11 +52,23 @@ public class LiveYearTests(ITestOutputHelper output)
         var start = Stopwatch.GetTimestamp();
         await using var year = new SimulatedYear(sites, days, seed);
         await year.RunAsync(output.WriteLine);
-        output.WriteLine($"seed {seed}: a site sent {year.SentADay / 1000:0.0} kB and wrote {year.WrittenADay / 1e6:0.0} MB a day; {year.Events["wish"]} models were asked for, {year.Events["received"]} models and packets came");
+        output.WriteLine(
+            $"seed {seed}: a site sent {year.SentADay / 1000:0.0} kB and wrote {year.WrittenADay / 1e6:0.0} MB a day; {year.Events["wish"]} models were asked for, {year.Events["received"]} models and packets came"
+        );
         var compared = await year.CompareAsync();
         double[] gains = [.. compared.Select(static site => site.Gain)];
-        output.WriteLine($"  named rightly alone: {compared.Average(static site => site.Alone):0.000}; gain by neighbours: {gains.Average():+0.000;-0.000}, of single sites {gains.Min():+0.000;-0.000} to {gains.Max():+0.000;-0.000} ({Stopwatch.GetElapsedTime(start).TotalSeconds:0} s)");
+        output.WriteLine(
+            $"  named rightly alone: {compared.Average(static site => site.Alone):0.000}; gain by neighbours: {gains.Average():+0.000;-0.000}, of single sites {gains.Min():+0.000;-0.000} to {gains.Max():+0.000;-0.000} ({Stopwatch.GetElapsedTime(start).TotalSeconds:0} s)"
+        );
         var first = year.Months[0];
-        return ([.. year.Months.Index().Where(entry => entry.Item.Exceeds(first, most)).Select(entry => $"seed {seed}, month {entry.Index + 1}: {entry.Item}, and in the first {first}")], gains);
+        return (
+            [
+                .. year
+                    .Months.Index()
+                    .Where(entry => entry.Item.Exceeds(first, most))
+                    .Select(entry => $"seed {seed}, month {entry.Index + 1}: {entry.Item}, and in the first {first}"),
+            ],
+            gains
+        );
     }
 }

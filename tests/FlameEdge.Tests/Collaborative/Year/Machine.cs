@@ -43,7 +43,9 @@ internal sealed class Machine(Climate climate, ulong seed, int number, int first
         var values = new float[Climate.Values];
         for (var value = 0; value < values.Length; value++)
         {
-            values[value] = (float)(20 + (5 * (_offsets[value] + (_gains[value] * (climate.Mean(Doing, value, season) + (1.3 * _random.Normal()))))));
+            values[value] = (float)(
+                20 + (5 * (_offsets[value] + (_gains[value] * (climate.Mean(Doing, value, season) + (1.3 * _random.Normal())))))
+            );
         }
 
         return values;

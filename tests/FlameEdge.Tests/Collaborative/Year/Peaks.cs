@@ -11,7 +11,8 @@ internal readonly record struct Peaks(long Memory, long Disk, int Keys, int Card
     private const long Site = 800_000;
 
     /// <summary>True where something is more than so many times as much.</summary>
-    public bool Exceeds(Peaks other, double times) => Memory - other.Memory > Site * (times - 1) || Disk > other.Disk * times || Keys > other.Keys * times || Cards > other.Cards * times;
+    public bool Exceeds(Peaks other, double times) =>
+        Memory - other.Memory > Site * (times - 1) || Disk > other.Disk * times || Keys > other.Keys * times || Cards > other.Cards * times;
 
-    public override string ToString() => $"{Memory / 1000,6} kB memory, {Disk / 1000,5} kB disk, {Keys,2} keys, {Cards} cards";
+    public override string ToString() => $"{Memory / 1000, 6} kB memory, {Disk / 1000, 5} kB disk, {Keys, 2} keys, {Cards} cards";
 }

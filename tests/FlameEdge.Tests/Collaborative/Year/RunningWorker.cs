@@ -89,8 +89,18 @@ internal sealed class RunningWorker(SimulatedYear fleet, WorkerPlan worker, IFol
         var other = spec.OtherThan(worker.Role);
         return new()
         {
-            Job = fleet.Plan.Job.Name, Channel = spec.Name, Group = worker.Groups[spec.Name], Self = worker.Id, Agent = worker.RunsOn, Role = worker.Role, OtherRole = other, Incarnation = _runs,
-            Placement = fleet.Plan.Members(spec.Name, worker.Groups[spec.Name], other).Where(member => member.Id != worker.Id).ToDictionary(static member => member.Id, static member => member.RunsOn),
+            Job = fleet.Plan.Job.Name,
+            Channel = spec.Name,
+            Group = worker.Groups[spec.Name],
+            Self = worker.Id,
+            Agent = worker.RunsOn,
+            Role = worker.Role,
+            OtherRole = other,
+            Incarnation = _runs,
+            Placement = fleet
+                .Plan.Members(spec.Name, worker.Groups[spec.Name], other)
+                .Where(member => member.Id != worker.Id)
+                .ToDictionary(static member => member.Id, static member => member.RunsOn),
         };
     }
 }

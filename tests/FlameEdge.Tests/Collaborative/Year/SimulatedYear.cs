@@ -32,8 +32,8 @@ internal sealed class SimulatedYear : IAsyncDisposable
     public SimulatedYear(int sites, int days, int seed)
     {
         _sites = sites;
-_days = days;
-_seed = (ulong)seed;
+        _days = days;
+        _seed = (ulong)seed;
         _climate = new((ulong)seed);
         Plan = Expansion.Expand(JobTexts.Sound(JobOf(sites + ((days - 1) / Month), seed)));
         _directory = new(this, Plan.Workers.Single(static worker => worker.Role.Value == "directory"), null);
@@ -41,10 +41,21 @@ _seed = (ulong)seed;
     }
 
     /// <summary>What the machines' windows hold.</summary>
-    public static DataDescription Description { get; } = new()
-    {
-        Classes = Climate.Classes, Standardize = "given", Features = [.. WatchedMachine.Values.Select(static name => new DescribedFeature { Column = name, Mean = [20], Deviation = [8] })],
-    };
+    public static DataDescription Description { get; } =
+        new()
+        {
+            Classes = Climate.Classes,
+            Standardize = "given",
+            Features =
+            [
+                .. WatchedMachine.Values.Select(static name => new DescribedFeature
+                {
+                    Column = name,
+                    Mean = [20],
+                    Deviation = [8],
+                }),
+            ],
+        };
 
     public JobPlan Plan { get; }
 
@@ -98,7 +109,7 @@ _seed = (ulong)seed;
             Measure(day / Month);
             if ((day + 1) % Month == 0)
             {
-                tell($"month {Months.Count,2}: {Months[^1]}");
+                tell($"month {Months.Count, 2}: {Months[^1]}");
             }
         }
 
@@ -107,11 +118,23 @@ _seed = (ulong)seed;
     }
 
     /// <summary>How much better each site was than the same site without neighbours: the difference of the shares of windows named rightly.</summary>
-    public async Task<(double Alone, double Gain)[]> CompareAsync() => await Task.WhenAll(_left.Concat(_members).Select(member => Task.Run(async () =>
-    {
-        var alone = await AloneSite.RunAsync(MachineOf(member.Number, member.Since), member.Plan.Id, Plan.Job, member.Machine.Named.Of);
-        return (alone, member.Machine.Accuracy - alone);
-    })));
+    public async Task<(double Alone, double Gain)[]> CompareAsync() =>
+        await Task.WhenAll(
+            _left
+                .Concat(_members)
+                .Select(member =>
+                    Task.Run(async () =>
+                    {
+                        var alone = await AloneSite.RunAsync(
+                            MachineOf(member.Number, member.Since),
+                            member.Plan.Id,
+                            Plan.Job,
+                            member.Machine.Named.Of
+                        );
+                        return (alone, member.Machine.Accuracy - alone);
+                    })
+                )
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -124,19 +147,20 @@ _seed = (ulong)seed;
         Compute.Dispose();
     }
 
-    private static string JobOf(int datasets, int seed) => $$"""
-        {
-          "job": "year", "seed": {{seed}}, "backend": "memory",
-          "topology": {
-            "roles": [ { "name": "site", "isDataConsumer": true }, { "name": "directory" } ],
-            {{Testing.CanoeJobs.WithDirectory}}
-          },
-          "datasets": [ {{string.Join(", ", Enumerable.Range(0, datasets).Select(static number => $"\"machine-{number}\""))}} ],
-          "model": { "kind": "mlp", "hidden": [32, 16] },
-          "rounds": { "patience": "1h" },
-          "canoe": { "live": true, "classes": ["{{string.Join("\", \"", Climate.Classes)}}"] }
-        }
-        """;
+    private static string JobOf(int datasets, int seed) =>
+        $$"""
+            {
+              "job": "year", "seed": {{seed}}, "backend": "memory",
+              "topology": {
+                "roles": [ { "name": "site", "isDataConsumer": true }, { "name": "directory" } ],
+                {{Testing.CanoeJobs.WithDirectory}}
+              },
+              "datasets": [ {{string.Join(", ", Enumerable.Range(0, datasets).Select(static number => $"\"machine-{number}\""))}} ],
+              "model": { "kind": "mlp", "hidden": [32, 16] },
+              "rounds": { "patience": "1h" },
+              "canoe": { "live": true, "classes": ["{{string.Join("\", \"", Climate.Classes)}}"] }
+            }
+            """;
 
     private WatchedMachine MachineOf(int number, int since) => new(_climate, _seed, number, since * Machine.Day);
 
@@ -144,7 +168,7 @@ _seed = (ulong)seed;
     {
         var number = _left.Count + _members.Count;
         var plan = Plan.Workers.Where(static worker => worker.Role.Value == "site").ElementAt(number);
-var machine = MachineOf(number, day);
+        var machine = MachineOf(number, day);
         var member = new Member(number, day, plan, machine, new RunningWorker(this, plan, machine));
         _members.Add(member);
         member.Worker.Start();
@@ -185,8 +209,18 @@ var machine = MachineOf(number, day);
         // The disks are in memory too.
         var disk = _members.Sum(static member => member.Worker.Disk.Bytes);
         _memories.Add((GC.GetTotalMemory(forceFullCollection: true) - _before - disk) / _sites);
-        var now = new Peaks(_memories.Min(), _members.Sum(static member => member.Worker.Disk.Peak) / _sites, _members.Max(static member => member.Worker.Disk.Keys), _directory.Cards + _members.Sum(static member => member.Worker.Cards));
-        Months[month] = now with { Disk = Math.Max(now.Disk, Months[month].Disk), Keys = Math.Max(now.Keys, Months[month].Keys), Cards = Math.Max(now.Cards, Months[month].Cards) };
+        var now = new Peaks(
+            _memories.Min(),
+            _members.Sum(static member => member.Worker.Disk.Peak) / _sites,
+            _members.Max(static member => member.Worker.Disk.Keys),
+            _directory.Cards + _members.Sum(static member => member.Worker.Cards)
+        );
+        Months[month] = now with
+        {
+            Disk = Math.Max(now.Disk, Months[month].Disk),
+            Keys = Math.Max(now.Keys, Months[month].Keys),
+            Cards = Math.Max(now.Cards, Months[month].Cards),
+        };
     }
 
     // Sites compute on threads of their own. A worker is done when it has set its timer and waits for news.

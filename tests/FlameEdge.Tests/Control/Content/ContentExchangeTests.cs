@@ -26,10 +26,18 @@ public class ContentExchangeTests
         await using var keeper = await OpenAsync(ContentEndpoint.OfController(s_job, s_controllers, [], 1), s_model);
         await using var reader = await OpenAsync(ContentEndpoint.OfAgent(s_job, s_reader, s_controllers, 1), null);
 
-        var fetched = reader.FetchAsync(ContentEndpoint.Controller, ContentExchange.HashOf(s_model), TimeSpan.FromSeconds(4), CancellationToken.None);
+        var fetched = reader.FetchAsync(
+            ContentEndpoint.Controller,
+            ContentExchange.HashOf(s_model),
+            TimeSpan.FromSeconds(4),
+            CancellationToken.None
+        );
         _clock.Pass(TimeSpan.FromMilliseconds(100));
         Assert.False(fetched.IsCompleted);
-        await keeper.Placed!.PlaceAsync(new Dictionary<WorkerId, AgentId> { [ContentEndpoint.WorkerOf(s_reader)] = s_reader }, CancellationToken.None);
+        await keeper.Placed!.PlaceAsync(
+            new Dictionary<WorkerId, AgentId> { [ContentEndpoint.WorkerOf(s_reader)] = s_reader },
+            CancellationToken.None
+        );
 
         Assert.Equal(s_model, await fetched);
     }
@@ -43,15 +51,23 @@ public class ContentExchangeTests
         var known = Encoding.UTF8.GetBytes(new string('r', 1000));
         byte[] content = [.. known, .. s_model];
         var made = new List<string>();
-        Func<string, string, byte[]?>? differences = !canDiffer ? null : (_, asked) =>
-        {
-            made.Add(asked);
-            return ContentDifference.Make(isWrong ? known[1..] : known, content);
-        };
+        Func<string, string, byte[]?>? differences = !canDiffer
+            ? null
+            : (_, asked) =>
+            {
+                made.Add(asked);
+                return ContentDifference.Make(isWrong ? known[1..] : known, content);
+            };
         await using var keeper = await OpenAsync(ContentEndpoint.OfController(s_job, s_controllers, [s_reader], 1), content, differences);
         await using var reader = await OpenAsync(ContentEndpoint.OfAgent(s_job, s_reader, s_controllers, 1), null);
 
-        var fetched = await reader.FetchAsync(ContentEndpoint.Controller, ContentExchange.HashOf(content), new(ContentExchange.HashOf(known), new(known)), TimeSpan.FromSeconds(4), CancellationToken.None);
+        var fetched = await reader.FetchAsync(
+            ContentEndpoint.Controller,
+            ContentExchange.HashOf(content),
+            new(ContentExchange.HashOf(known), new(known)),
+            TimeSpan.FromSeconds(4),
+            CancellationToken.None
+        );
 
         Assert.Equal(content, fetched.ToArray());
         Assert.Equal(canDiffer ? [ContentExchange.HashOf(known)] : [], made);
@@ -59,8 +75,12 @@ public class ContentExchangeTests
 
     private async Task<ContentExchange> OpenAsync(ChannelEndpoint end, byte[]? content, Func<string, string, byte[]?>? differences = null)
     {
-        var exchange = new ContentExchange(await _backend.OpenAsync(end, CancellationToken.None), _clock,
-            (_, _) => new(content is null ? null : (ReadOnlyMemory<byte>?)content)) { Differences = differences };
+        var exchange = new ContentExchange(await _backend.OpenAsync(end, CancellationToken.None), _clock, (_, _) =>
+            new(content is null ? null : (ReadOnlyMemory<byte>?)content)
+        )
+        {
+            Differences = differences,
+        };
         await exchange.JoinAsync(CancellationToken.None);
         return exchange;
     }

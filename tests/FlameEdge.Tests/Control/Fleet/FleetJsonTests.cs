@@ -18,163 +18,354 @@ public sealed class FleetJsonTests
         "notify":[{"isWell":false,"text":"why","time":"1970-01-01T00:00:00+00:00","waiting":2}]
         """;
 
-    private static readonly WebhookReport s_webhook = new() { IsWell = false, Text = "why", Time = DateTimeOffset.UnixEpoch, Waiting = 2 };
+    private static readonly WebhookReport s_webhook = new()
+    {
+        IsWell = false,
+        Text = "why",
+        Time = DateTimeOffset.UnixEpoch,
+        Waiting = 2,
+    };
     private static readonly Dictionary<string, string> s_labels = new(StringComparer.Ordinal) { ["site"] = "north" };
 
     private static readonly Dictionary<string, TelemetryFigures> s_collected = new(StringComparer.Ordinal)
     {
-        ["motor"] = new() { Messages = 9, Rows = new Dictionary<string, int> { ["ok"] = 2 }, Dropped = new Dictionary<string, long> { ["malformed speed"] = 1 } },
+        ["motor"] = new()
+        {
+            Messages = 9,
+            Rows = new Dictionary<string, int> { ["ok"] = 2 },
+            Dropped = new Dictionary<string, long> { ["malformed speed"] = 1 },
+        },
     };
 
     /// <summary>A document's type, an example with every key, its text, and the smallest text that is one.</summary>
-    public static TheoryData<JsonTypeInfo, object, string, string> Documents => new()
-    {
+    public static TheoryData<JsonTypeInfo, object, string, string> Documents =>
+        new()
         {
-            FleetJson.Default.AgentBirth,
-            new AgentBirth
             {
-                Agent = "gw1", Incarnation = 3, Session = "s", Version = "v", Profile = "pi", Runtimes = new Dictionary<string, string> { ["onnx"] = "1.22" }, Programs = ["trainer"], Kinds = ["robust/mid-range"], Supports = ["dataset-ids"],
-                Hardware = new() { Architecture = "arm64", Cores = 4, MemoryBytes = 5, FreeStorageBytes = 6, Model = "board", System = "os" },
-                Limits = new()
+                FleetJson.Default.AgentBirth,
+                new AgentBirth
                 {
-                    MemoryBytes = 1, StorageBytes = 2, Threads = 3, LargestBatch = 4, LargestPacketBytes = 5, WindowBytes = 6, DailyBytes = 7, IsMetered = true, Power = "solar",
-                    LeastBatteryPercent = 8, TrainingWindows = ["22:00-06:00"], TemperatureLimitCelsius = 80, Workers = 9,
+                    Agent = "gw1",
+                    Incarnation = 3,
+                    Session = "s",
+                    Version = "v",
+                    Profile = "pi",
+                    Runtimes = new Dictionary<string, string> { ["onnx"] = "1.22" },
+                    Programs = ["trainer"],
+                    Kinds = ["robust/mid-range"],
+                    Supports = ["dataset-ids"],
+                    Hardware = new()
+                    {
+                        Architecture = "arm64",
+                        Cores = 4,
+                        MemoryBytes = 5,
+                        FreeStorageBytes = 6,
+                        Model = "board",
+                        System = "os",
+                    },
+                    Limits = new()
+                    {
+                        MemoryBytes = 1,
+                        StorageBytes = 2,
+                        Threads = 3,
+                        LargestBatch = 4,
+                        LargestPacketBytes = 5,
+                        WindowBytes = 6,
+                        DailyBytes = 7,
+                        IsMetered = true,
+                        Power = "solar",
+                        LeastBatteryPercent = 8,
+                        TrainingWindows = ["22:00-06:00"],
+                        TemperatureLimitCelsius = 80,
+                        Workers = 9,
+                    },
+                    Datasets = [new("rows", 10, s_labels), new("bare")],
+                    DatasetCount = 2,
+                    Labels = s_labels,
+                    Telemetry = s_collected,
+                    Uses = ["j"],
+                    LostState = "rows",
+                    StateFault = "full",
+                    Log = [new(DateTimeOffset.UnixEpoch, "late")],
+                    Unlabelled = ["fan"],
+                    IsCluster = true,
+                    Notify = [s_webhook],
                 },
-                Datasets = [new("rows", 10, s_labels), new("bare")], DatasetCount = 2, Labels = s_labels, Telemetry = s_collected, Uses = ["j"],
-                LostState = "rows", StateFault = "full", Log = [new(DateTimeOffset.UnixEpoch, "late")],
-                Unlabelled = ["fan"],
-                IsCluster = true,
-                Notify = [s_webhook],
+                """{"agent":"gw1","incarnation":3,"session":"s","version":"v","profile":"pi","isCluster":true"""
+                    + ""","hardware":{"architecture":"arm64","cores":4,"memoryBytes":5,"freeStorageBytes":6"""
+                    + ""","model":"board","system":"os"},"limits":{"memoryBytes":1,"storageBytes":2,"threads":3,"largestBatch":4"""
+                    + ""","largestPacketBytes":5,"windowBytes":6,"dailyBytes":7,"isMetered":true"""
+                    + ""","power":"solar","leastBatteryPercent":8,"trainingWindows":["22:00-06:00"],"temperatureLimitCelsius":80"""
+                    + ""","workers":9},"runtimes":{"onnx":"1.22"},"programs":["trainer"],"kinds":["robust/mid-range"]"""
+                    + ""","supports":["dataset-ids"],"datasets":[{"name":"rows","rows":10,"labels":{"site":"north"}},{"name":"bare"}]"""
+                    + ""","datasetCount":2,"unlabelled":["fan"],"labels":{"site":"north"},"telemetry":{"motor":{"messages":9"""
+                    + ""","rows":{"ok":2},"dropped":{"malformed speed":1}}},"uses":["j"],"""
+                    + "\"lostState\":\"rows\",\"stateFault\":\"full\","
+                    + WebhookJson
+                    + ",\"log\":[{\"time\":\"1970-01-01T00:00:00Z\",\"text\":\"late\"}]}",
+                """{"agent":"gw1","incarnation":3,"version":"v","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}"""
             },
-            """{"agent":"gw1","incarnation":3,"session":"s","version":"v","profile":"pi","isCluster":true"""
-                + ""","hardware":{"architecture":"arm64","cores":4,"memoryBytes":5,"freeStorageBytes":6"""
-                + ""","model":"board","system":"os"},"limits":{"memoryBytes":1,"storageBytes":2,"threads":3,"largestBatch":4"""
-                + ""","largestPacketBytes":5,"windowBytes":6,"dailyBytes":7,"isMetered":true"""
-                + ""","power":"solar","leastBatteryPercent":8,"trainingWindows":["22:00-06:00"],"temperatureLimitCelsius":80"""
-                + ""","workers":9},"runtimes":{"onnx":"1.22"},"programs":["trainer"],"kinds":["robust/mid-range"]"""
-                + ""","supports":["dataset-ids"],"datasets":[{"name":"rows","rows":10,"labels":{"site":"north"}},{"name":"bare"}]"""
-                + ""","datasetCount":2,"unlabelled":["fan"],"labels":{"site":"north"},"telemetry":{"motor":{"messages":9"""
-                + ""","rows":{"ok":2},"dropped":{"malformed speed":1}}},"uses":["j"],"""
-                + "\"lostState\":\"rows\",\"stateFault\":\"full\"," + WebhookJson
-                + ",\"log\":[{\"time\":\"1970-01-01T00:00:00Z\",\"text\":\"late\"}]}",
-            """{"agent":"gw1","incarnation":3,"version":"v","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}"""
-        },
-        {
-            FleetJson.Default.AgentState,
-            new AgentState
             {
-                Agent = "gw1", Incarnation = 3, State = AgentCondition.Sleeping, Reason = "why", Epoch = 4, Revision = 5, BytesToday = 6, LastLoss = new(DateTimeOffset.UnixEpoch, "line"), WorkCount = new Dictionary<string, int> { ["running"] = 1 },
-                Work = [new() { Job = "j", Generation = "g", Worker = "w_0", Attempt = 2, Phase = WorkPhase.Waiting, Reason = "why", Round = 7,
-                    Known = [new("leak", 4) { CanHelp = true, HelpsFrom = 5, From = "gw2", Bytes = 536 }] }],
-                Config = new(Hash, [new("name", "no")], ["limits.threads"]) { Removed = ["monitors.fan"] },
+                FleetJson.Default.AgentState,
+                new AgentState
+                {
+                    Agent = "gw1",
+                    Incarnation = 3,
+                    State = AgentCondition.Sleeping,
+                    Reason = "why",
+                    Epoch = 4,
+                    Revision = 5,
+                    BytesToday = 6,
+                    LastLoss = new(DateTimeOffset.UnixEpoch, "line"),
+                    WorkCount = new Dictionary<string, int> { ["running"] = 1 },
+                    Work =
+                    [
+                        new()
+                        {
+                            Job = "j",
+                            Generation = "g",
+                            Worker = "w_0",
+                            Attempt = 2,
+                            Phase = WorkPhase.Waiting,
+                            Reason = "why",
+                            Round = 7,
+                            Known =
+                            [
+                                new("leak", 4)
+                                {
+                                    CanHelp = true,
+                                    HelpsFrom = 5,
+                                    From = "gw2",
+                                    Bytes = 536,
+                                },
+                            ],
+                        },
+                    ],
+                    Config = new(Hash, [new("name", "no")], ["limits.threads"]) { Removed = ["monitors.fan"] },
+                },
+                """{"agent":"gw1","incarnation":3,"state":"sleeping","reason":"why","epoch":4,"revision":5,"work":[{"job":"j","generation":"g","worker":"w_0","attempt":2,"phase":"waiting","reason":"why","round":7,"""
+                    + """
+                        "known":[{"name":"leak","rows":4,"canHelp":true,"helpsFrom":5,"from":"gw2","bytes":536}]
+                        """
+                    + """}],"workCount":{"running":1},"config":{"hash":"ab12","refused":[{"key":"name","why":"no"}],"needsRestart":["limits.threads"],"removed":["monitors.fan"]},"bytesToday":6,"lastLoss":{"time":"1970-01-01T00:00:00Z","reason":"line"}}""",
+                """{"agent":"gw1","incarnation":3,"state":"ready"}"""
             },
-            """{"agent":"gw1","incarnation":3,"state":"sleeping","reason":"why","epoch":4,"revision":5,"work":[{"job":"j","generation":"g","worker":"w_0","attempt":2,"phase":"waiting","reason":"why","round":7,"""
-            + """
-              "known":[{"name":"leak","rows":4,"canHelp":true,"helpsFrom":5,"from":"gw2","bytes":536}]
-              """
-            + """}],"workCount":{"running":1},"config":{"hash":"ab12","refused":[{"key":"name","why":"no"}],"needsRestart":["limits.threads"],"removed":["monitors.fan"]},"bytesToday":6,"lastLoss":{"time":"1970-01-01T00:00:00Z","reason":"line"}}""",
-            """{"agent":"gw1","incarnation":3,"state":"ready"}"""
-        },
-        {
-            FleetJson.Default.AgentTask,
-            new AgentTask
             {
-                Epoch = 1, Controller = "c", Revision = 2, IsDraining = true, Models = new Dictionary<string, string> { ["j"] = Hash },
-                Jobs = [new() { Job = "j", Generation = "g", Document = Hash, Desired = DesiredWork.Pause, LeaseSeconds = 1.5, Workers = new Dictionary<string, int> { ["w_0"] = 1 }, Leased = ["w_0"], Checkpoints = new Dictionary<string, string> { ["w_0"] = Hash }, HasCurrentRules = true }],
+                FleetJson.Default.AgentTask,
+                new AgentTask
+                {
+                    Epoch = 1,
+                    Controller = "c",
+                    Revision = 2,
+                    IsDraining = true,
+                    Models = new Dictionary<string, string> { ["j"] = Hash },
+                    Jobs =
+                    [
+                        new()
+                        {
+                            Job = "j",
+                            Generation = "g",
+                            Document = Hash,
+                            Desired = DesiredWork.Pause,
+                            LeaseSeconds = 1.5,
+                            Workers = new Dictionary<string, int> { ["w_0"] = 1 },
+                            Leased = ["w_0"],
+                            Checkpoints = new Dictionary<string, string> { ["w_0"] = Hash },
+                            HasCurrentRules = true,
+                        },
+                    ],
+                },
+                """{"epoch":1,"controller":"c","revision":2,"jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5,"workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"hasCurrentRules":true}],"isDraining":true,"models":{"j":"ab12"}}""",
+                """{"epoch":1,"controller":"c","revision":2}"""
             },
-            """{"epoch":1,"controller":"c","revision":2,"jobs":[{"job":"j","generation":"g","document":"ab12","desired":"pause","leaseSeconds":1.5,"workers":{"w_0":1},"leased":["w_0"],"checkpoints":{"w_0":"ab12"},"hasCurrentRules":true}],"isDraining":true,"models":{"j":"ab12"}}""",
-            """{"epoch":1,"controller":"c","revision":2}"""
-        },
-        {
-            FleetJson.Default.TaskJob,
-            new TaskJob { Job = "j", Generation = "g", Document = Hash, Desired = DesiredWork.Run, LeaseSeconds = 15, Workers = new Dictionary<string, int>() },
-            """{"job":"j","generation":"g","document":"ab12","desired":"run","leaseSeconds":15,"workers":{},"leased":[]}""",
-            """{"job":"j","generation":"g","document":"ab12","desired":"run","leaseSeconds":15,"workers":{}}"""
-        },
-        {
-            FleetJson.Default.AgentMetrics,
-            new AgentMetrics
             {
-                Agent = "gw1", Incarnation = 3, BytesToday = 4, MemoryBytes = 5, Processor = 0.5, TemperatureCelsius = 40.5,
-                Workers = new Dictionary<string, int> { ["running"] = 1 }, Telemetry = s_collected,
-                Devices = new Dictionary<string, int> { ["alarm"] = 2 }, Alarms = new Dictionary<string, int> { ["silent"] = 2 },
-                Windows = new Dictionary<string, long> { ["motor"] = 7 }, QueueDrops = new Dictionary<string, long> { ["notices"] = 6 },
+                FleetJson.Default.TaskJob,
+                new TaskJob
+                {
+                    Job = "j",
+                    Generation = "g",
+                    Document = Hash,
+                    Desired = DesiredWork.Run,
+                    LeaseSeconds = 15,
+                    Workers = new Dictionary<string, int>(),
+                },
+                """{"job":"j","generation":"g","document":"ab12","desired":"run","leaseSeconds":15,"workers":{},"leased":[]}""",
+                """{"job":"j","generation":"g","document":"ab12","desired":"run","leaseSeconds":15,"workers":{}}"""
             },
-            """{"agent":"gw1","incarnation":3,"bytesToday":4,"memoryBytes":5,"processor":0.5,"temperatureCelsius":40.5,"workers":"""
-            + """{"running":1},"telemetry":{"motor":{"messages":9,"rows":{"ok":2},"dropped":{"malformed speed":1}}},"devices":"""
-            + """{"alarm":2},"alarms":{"silent":2},"windows":{"motor":7},"queueDrops":{"notices":6}}""",
-            """{"agent":"gw1","incarnation":3,"bytesToday":4,"workers":{}}"""
-        },
-        {
-            FleetJson.Default.AgentEvent,
-            new AgentEvent { Event = "log", Worker = "w_0", Level = "warning", Text = "t", Count = 2 },
-            """{"event":"log","worker":"w_0","level":"warning","text":"t","count":2}""",
-            """{"event":"log"}"""
-        },
-        { FleetJson.Default.CheckpointNote, new CheckpointNote("w_0", Hash, 3, "run"), """{"worker":"w_0","hash":"ab12","round":3,"run":"run"}""", """{"worker":"w_0","hash":"ab12","round":3,"run":"run"}""" },
-        {
-            FleetJson.Default.JobDocument,
-            new JobDocument
             {
-                Job = "j", Generation = "g", Revision = 1, Text = JsonDocument.Parse("""{"job":"j"}""").RootElement, Files = new Dictionary<string, string> { ["m.onnx"] = Hash },
-                Workers = [new("w_0", "gw1", "rows", s_labels, 1), new("top_0", "gw2", null, s_labels, 2)], OnBoard = new Dictionary<string, string> { ["rows"] = "room" }, Start = Hash,
+                FleetJson.Default.AgentMetrics,
+                new AgentMetrics
+                {
+                    Agent = "gw1",
+                    Incarnation = 3,
+                    BytesToday = 4,
+                    MemoryBytes = 5,
+                    Processor = 0.5,
+                    TemperatureCelsius = 40.5,
+                    Workers = new Dictionary<string, int> { ["running"] = 1 },
+                    Telemetry = s_collected,
+                    Devices = new Dictionary<string, int> { ["alarm"] = 2 },
+                    Alarms = new Dictionary<string, int> { ["silent"] = 2 },
+                    Windows = new Dictionary<string, long> { ["motor"] = 7 },
+                    QueueDrops = new Dictionary<string, long> { ["notices"] = 6 },
+                },
+                """{"agent":"gw1","incarnation":3,"bytesToday":4,"memoryBytes":5,"processor":0.5,"temperatureCelsius":40.5,"workers":"""
+                    + """{"running":1},"telemetry":{"motor":{"messages":9,"rows":{"ok":2},"dropped":{"malformed speed":1}}},"devices":"""
+                    + """{"alarm":2},"alarms":{"silent":2},"windows":{"motor":7},"queueDrops":{"notices":6}}""",
+                """{"agent":"gw1","incarnation":3,"bytesToday":4,"workers":{}}"""
             },
-            """{"job":"j","generation":"g","revision":1,"text":{"job":"j"},"workers":[{"id":"w_0","agent":"gw1","dataset":"rows","groups":{"site":"north"},"attempt":1},{"id":"top_0","agent":"gw2","dataset":null,"groups":{"site":"north"},"attempt":2}],"files":{"m.onnx":"ab12"},"onBoard":{"rows":"room"},"start":"ab12"}""",
-            """{"job":"j","generation":"g","revision":1,"text":{},"workers":[]}"""
-        },
-        {
-            FleetJson.Default.JobStatus,
-            new JobStatus
             {
-                Job = "j", Generation = "g", State = JobPhase.Deploying, Reason = "why", Round = 1, Rounds = 5, IsLive = true,
-                Accuracy = 0.5, EvaluationRows = 4, Matrix = ConfusionMatrix.Of([1, 1, 1, 1], ["a", "b"]),
-                Numbers = [new("power", "kW", 4, 1, 2, 0.5) { Mean = new(3, 4), Last = new(5, 6) }], Importance = [new("speed", 1)],
-                Workers = new Dictionary<string, int> { ["unplaced"] = 1 },
-                Missing = [new("w", DateTimeOffset.UnixEpoch, "lost", "a")], MissingCount = 1,
-                Run = 3, NextRun = DateTimeOffset.UnixEpoch, FormerAccuracy = 0.25, FormerNumbers = [new("power", null, 4, 2, 3, null)], Model = "j@12345678", Trial = new(["a"], 2, 1) { Model = "j@87654321", Until = DateTimeOffset.UnixEpoch }, RefusedModel = "worse", Controller = "c", Epoch = 2, Request = "r", Refusal = "no",
-                Warning = "alone",
+                FleetJson.Default.AgentEvent,
+                new AgentEvent
+                {
+                    Event = "log",
+                    Worker = "w_0",
+                    Level = "warning",
+                    Text = "t",
+                    Count = 2,
+                },
+                """{"event":"log","worker":"w_0","level":"warning","text":"t","count":2}""",
+                """{"event":"log"}"""
             },
-            """{"job":"j","generation":"g","state":"deploying","reason":"why","round":1,"rounds":5,"isLive":true,"accuracy":0.5"""
-            + ""","evaluationRows":4,"matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}"""
-            + """,{"name":"b","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}],"counts":[[1,1],[1,1]]}"""
-            + ""","numbers":[{"label":"power","unit":"kW","rows":4,"mae":1,"rmse":2,"r2":0.5,"mean":{"mae":3,"rmse":4},"last":{"mae":5"""
-            + ""","rmse":6}}],"importance":[{"feature":"speed","share":1}],"workers":{"unplaced":1}"""
-            + ""","missing":[{"worker":"w","since":"1970-01-01T00:00:00Z","why":"lost","agent":"a"}],"missingCount":1"""
-            + ""","run":3,"nextRun":"1970-01-01T00:00:00Z","formerAccuracy":0.25,"formerNumbers":[{"label":"power","rows":4,"mae":2"""
-            + ""","rmse":3}],"model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
-            + ""","model":"j@87654321","until":"1970-01-01T00:00:00Z"},"refusedModel":"worse","controller":"c","epoch":2"""
-            + ""","request":"r","refusal":"no","warning":"alone"}""",
-            """{"job":"j","generation":"g","state":"waiting","controller":"c","epoch":2}"""
-        },
-        {
-            FleetJson.Default.JobSummary,
-            new JobSummary { Job = "j", Title = "J", Generation = "g", Rounds = 5, Workers = new Dictionary<string, int> { ["trainer"] = 2 }, Document = Hash, Revision = 1, Checkpoint = Hash, CheckpointRound = 4 },
-            """{"job":"j","title":"J","generation":"g","rounds":5,"workers":{"trainer":2},"document":"ab12","revision":1,"checkpoint":"ab12","checkpointRound":4}""",
-            """{"job":"j","title":"J","generation":"g","workers":{}}"""
-        },
-        {
-            FleetJson.Default.JobEvent,
-            new JobEvent { Event = "move", Generation = "g", State = JobPhase.Running, Worker = "w_0", From = "gw1", To = "gw2", Attempt = 2, Why = "why", Request = "r" },
-            """{"event":"move","generation":"g","state":"running","worker":"w_0","from":"gw1","to":"gw2","attempt":2,"why":"why","request":"r"}""",
-            """{"event":"move"}"""
-        },
-        {
-            FleetJson.Default.DesiredJob,
-            new DesiredJob { State = "running", Text = JsonDocument.Parse("""{"job":"j"}""").RootElement, Files = new Dictionary<string, string> { ["m.onnx"] = Hash }, Request = "r" },
-            """{"state":"running","text":{"job":"j"},"files":{"m.onnx":"ab12"},"request":"r"}""",
-            """{"state":"paused"}"""
-        },
-        {
-            FleetJson.Default.ControllerBirth,
-            new ControllerBirth
             {
-                Controller = "c", Epoch = 2, Session = "s", Standby = true, Copy = "h", Version = "v", Notify = [s_webhook],
+                FleetJson.Default.CheckpointNote,
+                new CheckpointNote("w_0", Hash, 3, "run"),
+                """{"worker":"w_0","hash":"ab12","round":3,"run":"run"}""",
+                """{"worker":"w_0","hash":"ab12","round":3,"run":"run"}"""
             },
-            """{"controller":"c","epoch":2,"session":"s","standby":true,"copy":"h","version":"v",""" + WebhookJson + "}",
-            """{"controller":"c","epoch":2,"session":"s"}"""
-        },
-        { FleetJson.Default.ControllerConfig, new ControllerConfig { Draining = ["gw1"], Forgotten = new Dictionary<string, bool> { ["gw2"] = true }, Replaced = new Dictionary<string, string> { ["gw3"] = "gw4" } }, """{"draining":["gw1"],"forgotten":{"gw2":true},"replaced":{"gw3":"gw4"}}""", "{}" },
-    };
+            {
+                FleetJson.Default.JobDocument,
+                new JobDocument
+                {
+                    Job = "j",
+                    Generation = "g",
+                    Revision = 1,
+                    Text = JsonDocument.Parse("""{"job":"j"}""").RootElement,
+                    Files = new Dictionary<string, string> { ["m.onnx"] = Hash },
+                    Workers = [new("w_0", "gw1", "rows", s_labels, 1), new("top_0", "gw2", null, s_labels, 2)],
+                    OnBoard = new Dictionary<string, string> { ["rows"] = "room" },
+                    Start = Hash,
+                },
+                """{"job":"j","generation":"g","revision":1,"text":{"job":"j"},"workers":[{"id":"w_0","agent":"gw1","dataset":"rows","groups":{"site":"north"},"attempt":1},{"id":"top_0","agent":"gw2","dataset":null,"groups":{"site":"north"},"attempt":2}],"files":{"m.onnx":"ab12"},"onBoard":{"rows":"room"},"start":"ab12"}""",
+                """{"job":"j","generation":"g","revision":1,"text":{},"workers":[]}"""
+            },
+            {
+                FleetJson.Default.JobStatus,
+                new JobStatus
+                {
+                    Job = "j",
+                    Generation = "g",
+                    State = JobPhase.Deploying,
+                    Reason = "why",
+                    Round = 1,
+                    Rounds = 5,
+                    IsLive = true,
+                    Accuracy = 0.5,
+                    EvaluationRows = 4,
+                    Matrix = ConfusionMatrix.Of([1, 1, 1, 1], ["a", "b"]),
+                    Numbers = [new("power", "kW", 4, 1, 2, 0.5) { Mean = new(3, 4), Last = new(5, 6) }],
+                    Importance = [new("speed", 1)],
+                    Workers = new Dictionary<string, int> { ["unplaced"] = 1 },
+                    Missing = [new("w", DateTimeOffset.UnixEpoch, "lost", "a")],
+                    MissingCount = 1,
+                    Run = 3,
+                    NextRun = DateTimeOffset.UnixEpoch,
+                    FormerAccuracy = 0.25,
+                    FormerNumbers = [new("power", null, 4, 2, 3, null)],
+                    Model = "j@12345678",
+                    Trial = new(["a"], 2, 1) { Model = "j@87654321", Until = DateTimeOffset.UnixEpoch },
+                    RefusedModel = "worse",
+                    Controller = "c",
+                    Epoch = 2,
+                    Request = "r",
+                    Refusal = "no",
+                    Warning = "alone",
+                },
+                """{"job":"j","generation":"g","state":"deploying","reason":"why","round":1,"rounds":5,"isLive":true,"accuracy":0.5"""
+                    + ""","evaluationRows":4,"matrix":{"classes":[{"name":"a","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}"""
+                    + """,{"name":"b","rows":2,"predicted":2,"right":1,"precision":0.5,"recall":0.5}],"counts":[[1,1],[1,1]]}"""
+                    + ""","numbers":[{"label":"power","unit":"kW","rows":4,"mae":1,"rmse":2,"r2":0.5,"mean":{"mae":3,"rmse":4},"last":{"mae":5"""
+                    + ""","rmse":6}}],"importance":[{"feature":"speed","share":1}],"workers":{"unplaced":1}"""
+                    + ""","missing":[{"worker":"w","since":"1970-01-01T00:00:00Z","why":"lost","agent":"a"}],"missingCount":1"""
+                    + ""","run":3,"nextRun":"1970-01-01T00:00:00Z","formerAccuracy":0.25,"formerNumbers":[{"label":"power","rows":4,"mae":2"""
+                    + ""","rmse":3}],"model":"j@12345678","trial":{"agents":["a"],"agentCount":2,"taken":1"""
+                    + ""","model":"j@87654321","until":"1970-01-01T00:00:00Z"},"refusedModel":"worse","controller":"c","epoch":2"""
+                    + ""","request":"r","refusal":"no","warning":"alone"}""",
+                """{"job":"j","generation":"g","state":"waiting","controller":"c","epoch":2}"""
+            },
+            {
+                FleetJson.Default.JobSummary,
+                new JobSummary
+                {
+                    Job = "j",
+                    Title = "J",
+                    Generation = "g",
+                    Rounds = 5,
+                    Workers = new Dictionary<string, int> { ["trainer"] = 2 },
+                    Document = Hash,
+                    Revision = 1,
+                    Checkpoint = Hash,
+                    CheckpointRound = 4,
+                },
+                """{"job":"j","title":"J","generation":"g","rounds":5,"workers":{"trainer":2},"document":"ab12","revision":1,"checkpoint":"ab12","checkpointRound":4}""",
+                """{"job":"j","title":"J","generation":"g","workers":{}}"""
+            },
+            {
+                FleetJson.Default.JobEvent,
+                new JobEvent
+                {
+                    Event = "move",
+                    Generation = "g",
+                    State = JobPhase.Running,
+                    Worker = "w_0",
+                    From = "gw1",
+                    To = "gw2",
+                    Attempt = 2,
+                    Why = "why",
+                    Request = "r",
+                },
+                """{"event":"move","generation":"g","state":"running","worker":"w_0","from":"gw1","to":"gw2","attempt":2,"why":"why","request":"r"}""",
+                """{"event":"move"}"""
+            },
+            {
+                FleetJson.Default.DesiredJob,
+                new DesiredJob
+                {
+                    State = "running",
+                    Text = JsonDocument.Parse("""{"job":"j"}""").RootElement,
+                    Files = new Dictionary<string, string> { ["m.onnx"] = Hash },
+                    Request = "r",
+                },
+                """{"state":"running","text":{"job":"j"},"files":{"m.onnx":"ab12"},"request":"r"}""",
+                """{"state":"paused"}"""
+            },
+            {
+                FleetJson.Default.ControllerBirth,
+                new ControllerBirth
+                {
+                    Controller = "c",
+                    Epoch = 2,
+                    Session = "s",
+                    Standby = true,
+                    Copy = "h",
+                    Version = "v",
+                    Notify = [s_webhook],
+                },
+                """{"controller":"c","epoch":2,"session":"s","standby":true,"copy":"h","version":"v",""" + WebhookJson + "}",
+                """{"controller":"c","epoch":2,"session":"s"}"""
+            },
+            {
+                FleetJson.Default.ControllerConfig,
+                new ControllerConfig
+                {
+                    Draining = ["gw1"],
+                    Forgotten = new Dictionary<string, bool> { ["gw2"] = true },
+                    Replaced = new Dictionary<string, string> { ["gw3"] = "gw4" },
+                },
+                """{"draining":["gw1"],"forgotten":{"gw2":true},"replaced":{"gw3":"gw4"}}""",
+                "{}"
+            },
+        };
 
     [Theory]
     [MemberData(nameof(Documents))]
@@ -188,15 +379,25 @@ public sealed class FleetJsonTests
 
     [Theory]
     [MemberData(nameof(Documents))]
-    public void The_smallest_document_has_every_collection_and_refuses_to_be_smaller(JsonTypeInfo type, object example, string text, string smallest)
+    public void The_smallest_document_has_every_collection_and_refuses_to_be_smaller(
+        JsonTypeInfo type,
+        object example,
+        string text,
+        string smallest
+    )
     {
         var read = JsonSerializer.Deserialize(smallest, type);
         Assert.NotNull(read);
-        Assert.All(Collections(read), entry => Assert.True(entry.Value is not null, $"{example.GetType().Name}.{entry.Name} is null where {text} has it"));
+        Assert.All(Collections(read), entry =>
+            Assert.True(entry.Value is not null, $"{example.GetType().Name}.{entry.Name} is null where {text} has it")
+        );
         using var document = JsonDocument.Parse(smallest);
         foreach (var name in document.RootElement.EnumerateObject().Select(property => property.Name))
         {
-            var less = document.RootElement.EnumerateObject().Where(property => property.Name != name).ToDictionary(property => property.Name, property => property.Value);
+            var less = document
+                .RootElement.EnumerateObject()
+                .Where(property => property.Name != name)
+                .ToDictionary(property => property.Name, property => property.Value);
             Assert.Throws<JsonException>(() => JsonSerializer.Deserialize(JsonSerializer.Serialize(less), type));
         }
     }
@@ -207,7 +408,8 @@ public sealed class FleetJsonTests
     [InlineData("")]
     [InlineData("""{"epoch":1,"controller":"c","revision":2,"jobs":null}""")]
     [InlineData("""{"epoch":"1","controller":"c","revision":2}""")]
-    public void What_is_no_document_is_nothing(string text) => Assert.Null(FleetJson.Read(Encoding.UTF8.GetBytes(text), FleetJson.Default.AgentTask));
+    public void What_is_no_document_is_nothing(string text) =>
+        Assert.Null(FleetJson.Read(Encoding.UTF8.GetBytes(text), FleetJson.Default.AgentTask));
 
     [Fact]
     public void A_profile_without_optional_keys_makes_limits()
@@ -226,11 +428,20 @@ public sealed class FleetJsonTests
     private static List<(string Name, object? Value)> Collections(object read)
     {
         var nullability = new NullabilityInfoContext();
-        return [.. read.GetType().GetProperties()
-            .Where(property => property.PropertyType != typeof(string) && typeof(IEnumerable).IsAssignableFrom(property.PropertyType) && nullability.Create(property).ReadState == NullabilityState.NotNull)
-            .Select(property => (property.Name, property.GetValue(read)))];
+        return
+        [
+            .. read.GetType()
+                .GetProperties()
+                .Where(property =>
+                    property.PropertyType != typeof(string)
+                    && typeof(IEnumerable).IsAssignableFrom(property.PropertyType)
+                    && nullability.Create(property).ReadState == NullabilityState.NotNull
+                )
+                .Select(property => (property.Name, property.GetValue(read))),
+        ];
     }
 
     // Of the document itself; the task's job has a row of its own that leaves them out.
-    private static IEnumerable<string> OptionalNames(JsonTypeInfo type) => type.Type == typeof(TaskJob) ? [] : type.Properties.Select(property => property.Name);
+    private static IEnumerable<string> OptionalNames(JsonTypeInfo type) =>
+        type.Type == typeof(TaskJob) ? [] : type.Properties.Select(property => property.Name);
 }

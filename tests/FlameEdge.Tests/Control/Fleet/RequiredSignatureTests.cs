@@ -15,7 +15,13 @@ public class RequiredSignatureTests
 
     public RequiredSignatureTests()
     {
-        _fleet.Core.Rules = static () => new() { Controllers = ["boss", "boss-2"], Operators = ["desk"], RequireSigned = true };
+        _fleet.Core.Rules = static () =>
+            new()
+            {
+                Controllers = ["boss", "boss-2"],
+                Operators = ["desk"],
+                RequireSigned = true,
+            };
         _fleet.Up(ScriptedFleet.Birth("a", "d-0")).Up(ScriptedFleet.Birth("b", "d-1"));
     }
 
@@ -70,8 +76,10 @@ public class RequiredSignatureTests
         _fleet.Review().Restart();
         _fleet.Core.Rules = static () => new() { Operators = ["desk"], RequireSigned = true };
 
-        var notice =
-            new Bulletin(s_config, """{"draining":["a"]}"""u8.ToArray()) { Signature = new(null, 5, hash, "its certificate has ended") };
+        var notice = new Bulletin(s_config, """{"draining":["a"]}"""u8.ToArray())
+        {
+            Signature = new(null, 5, hash, "its certificate has ended"),
+        };
 
         Assert.Equal(fault, new OperatorIntake(_fleet.Core).TakeConfig(notice, default));
     }
@@ -95,16 +103,29 @@ public class RequiredSignatureTests
         _fleet.Up(ScriptedFleet.Birth("c", names));
         for (var count = 10; count <= 60; count += 10)
         {
-            Take(BulletinTopic.OfJob(new($"demo-{count}"), new("desk"), BulletinKind.Desired), ScriptedFleet.Job($"demo-{count}", $"[{string.Join(",", names.Take(count).Select(name => $$"""{"name":"{{name}}"}"""))}]"), Signed("desk", 100 + count));
+            Take(
+                BulletinTopic.OfJob(new($"demo-{count}"), new("desk"), BulletinKind.Desired),
+                ScriptedFleet.Job($"demo-{count}", $"[{string.Join(",", names.Take(count).Select(name => $$"""{"name":"{{name}}"}"""))}]"),
+                Signed("desk", 100 + count)
+            );
             _fleet.Review();
         }
 
         Assert.Contains(_fleet.Tasks, task => task.Task.Jobs.Count > 0);
-        Assert.All(_fleet.Tasks, task => Assert.InRange(FleetJson.Write(task.Task, FleetJson.Default.AgentTask).Length, 1, BulletinTopic.MaximumRetainedBytes - NoticeSignature.MostBytes));
+        Assert.All(_fleet.Tasks, task =>
+            Assert.InRange(
+                FleetJson.Write(task.Task, FleetJson.Default.AgentTask).Length,
+                1,
+                BulletinTopic.MaximumRetainedBytes - NoticeSignature.MostBytes
+            )
+        );
     }
 
     private static NoticeSignature Signed(string signer, long number) => new(signer, number, $"{signer}-{number}", null);
 
     private void Take(BulletinTopic topic, string json, NoticeSignature? signature) =>
-        _fleet.Core.Intake.Take(new(topic, Encoding.UTF8.GetBytes(json)) { Signature = signature }, new(_fleet.Clock, ScriptedFleet.Start + _fleet.Clock));
+        _fleet.Core.Intake.Take(
+            new(topic, Encoding.UTF8.GetBytes(json)) { Signature = signature },
+            new(_fleet.Clock, ScriptedFleet.Start + _fleet.Clock)
+        );
 }

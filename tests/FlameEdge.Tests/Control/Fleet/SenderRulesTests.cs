@@ -10,14 +10,19 @@ namespace FlameEdge.Tests.Control.Fleet;
 /// <summary>Who counts as what for a controller that runs a job. <c>boss</c> is the controller, <c>boss-2</c> another one, <c>desk</c> an operator, all others are agents.</summary>
 public class SenderRulesTests
 {
-    private const string Birth = """{"agent":"NAME","incarnation":1,"version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}""";
+    private const string Birth =
+        """{"agent":"NAME","incarnation":1,"version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}""";
 
     private static readonly SenderRules s_rules = new() { Controllers = ["boss", "boss-2"], Operators = ["desk"] };
 
     [Theory]
     [InlineData("a", BulletinKind.Birth, """{"controller":"a","epoch":5,"session":"a"}""")]
     [InlineData("a", BulletinKind.Birth, """{"controller":"boss","epoch":5,"session":"a"}""")]
-    [InlineData("a", BulletinKind.Birth, """{"agent":"b","incarnation":9,"version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}""")]
+    [InlineData(
+        "a",
+        BulletinKind.Birth,
+        """{"agent":"b","incarnation":9,"version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}"""
+    )]
     [InlineData("a", BulletinKind.State, """{"agent":"a","incarnation":1,"state":"ready","work":[null]}""")]
     [InlineData("a", BulletinKind.State, """{"agent":"b","incarnation":1,"state":"ready"}""")]
     [InlineData("desk", BulletinKind.Birth, Birth)]
@@ -29,7 +34,7 @@ public class SenderRulesTests
     {
         var fleet = Running();
         var before = fleet.Board.Count;
-var ignored = fleet.Core.Intake.Ignored.Total;
+        var ignored = fleet.Core.Intake.Ignored.Total;
         fleet.Post(sender, kind, Encoding.UTF8.GetBytes(json.Replace("NAME", sender, StringComparison.Ordinal)));
         fleet.Review();
         Assert.Empty(fleet.Last.Notices);
@@ -101,7 +106,11 @@ var ignored = fleet.Core.Intake.Ignored.Total;
     public void A_listed_controller_with_a_higher_epoch_takes_over()
     {
         var fleet = Running();
-        fleet.Post("boss-2", BulletinKind.Birth, Encoding.UTF8.GetBytes($$"""{"controller":"boss-2","epoch":{{fleet.Core.Epoch + 1}},"session":"b"}"""));
+        fleet.Post(
+            "boss-2",
+            BulletinKind.Birth,
+            Encoding.UTF8.GetBytes($$"""{"controller":"boss-2","epoch":{{fleet.Core.Epoch + 1}},"session":"b"}""")
+        );
         Assert.Contains("boss-2", fleet.Core.Claims.Superseded, StringComparison.Ordinal);
     }
 

@@ -16,7 +16,14 @@ public abstract class GateBench : IDisposable
     private protected readonly MemoryStateStore state = new();
     private protected long bytes;
 
-    private protected GateSources Sources => new() { StateFolder = _folder["state"], SysFolder = _folder["sys"], ProcFolder = _folder["proc"], Running = () => running };
+    private protected GateSources Sources =>
+        new()
+        {
+            StateFolder = _folder["state"],
+            SysFolder = _folder["sys"],
+            ProcFolder = _folder["proc"],
+            Running = () => running,
+        };
 
     public void Dispose()
     {
@@ -32,7 +39,14 @@ public abstract class GateBench : IDisposable
 
     private protected static JobPlan Plan(NeedsSpec? needs = null, TrainingSpec? training = null)
     {
-        var role = new RoleSpec { Name = new("trainer"), Program = "trainer", IsDataConsumer = true, GroupAssociation = [], Needs = needs ?? new() };
+        var role = new RoleSpec
+        {
+            Name = new("trainer"),
+            Program = "trainer",
+            IsDataConsumer = true,
+            GroupAssociation = [],
+            Needs = needs ?? new(),
+        };
         var job = new JobSpec
         {
             Name = new("job"),
@@ -41,14 +55,28 @@ public abstract class GateBench : IDisposable
             Datasets = new Dictionary<DatasetId, DatasetSpec>(),
             Training = training ?? new(),
         };
-        return new JobPlan(job, [new WorkerPlan { Id = new("trainer_0"), Role = new("trainer"), Dataset = new("rows"), Groups = new Dictionary<ChannelName, GroupName>() }]);
+        return new JobPlan(
+            job,
+            [
+                new WorkerPlan
+                {
+                    Id = new("trainer_0"),
+                    Role = new("trainer"),
+                    Dataset = new("rows"),
+                    Groups = new Dictionary<ChannelName, GroupName>(),
+                },
+            ]
+        );
     }
 
-    private protected async Task<IWorkGate> GateAsync(AgentLimits limits) => Assert.Single(WorkGates.Of(limits, await BudgetAsync(), Sources, clock));
+    private protected async Task<IWorkGate> GateAsync(AgentLimits limits) =>
+        Assert.Single(WorkGates.Of(limits, await BudgetAsync(), Sources, clock));
 
-    private protected Task<ByteBudget> BudgetAsync() => ByteBudget.OpenAsync(state, clock, () => bytes, TestContext.Current.CancellationToken);
+    private protected Task<ByteBudget> BudgetAsync() =>
+        ByteBudget.OpenAsync(state, clock, () => bytes, TestContext.Current.CancellationToken);
 
-    private protected async Task<WorkHold?> JudgeAsync(AgentLimits limits, NeedsSpec? needs = null, TrainingSpec? training = null) => Judge(await GateAsync(limits), needs, training);
+    private protected async Task<WorkHold?> JudgeAsync(AgentLimits limits, NeedsSpec? needs = null, TrainingSpec? training = null) =>
+        Judge(await GateAsync(limits), needs, training);
 
     private protected static WorkHold? Judge(IWorkGate gate, NeedsSpec? needs = null, TrainingSpec? training = null)
     {

@@ -18,8 +18,14 @@ public sealed class LimitGateTests : GateBench
         var limits = new AgentLimits { MemoryBytes = 100 * Megabyte };
 
         Assert.Null(await JudgeAsync(limits, new() { MemoryBytes = 38 * Megabyte }));
-        Assert.Equal(new WorkHold("memory: 61.4 MB in use and 39 MB needed, at most 100 MB here", IsForGood: false), await JudgeAsync(limits, new() { MemoryBytes = 39 * Megabyte }));
-        Assert.Equal(new WorkHold("memory: needs 200 MB, at most 100 MB here", IsForGood: true), await JudgeAsync(limits, new() { MemoryBytes = 200 * Megabyte }));
+        Assert.Equal(
+            new WorkHold("memory: 61.4 MB in use and 39 MB needed, at most 100 MB here", IsForGood: false),
+            await JudgeAsync(limits, new() { MemoryBytes = 39 * Megabyte })
+        );
+        Assert.Equal(
+            new WorkHold("memory: needs 200 MB, at most 100 MB here", IsForGood: true),
+            await JudgeAsync(limits, new() { MemoryBytes = 200 * Megabyte })
+        );
     }
 
     [Fact]
@@ -29,7 +35,11 @@ public sealed class LimitGateTests : GateBench
         Start();
 
         Assert.Null(await JudgeAsync(new() { MemoryBytes = 100 * Megabyte }, new() { MemoryBytes = 50 * Megabyte }));
-        Assert.Contains("81.9 MB in use, at most 80 MB", (await JudgeAsync(new() { MemoryBytes = 80 * Megabyte }))?.Reason, StringComparison.Ordinal);
+        Assert.Contains(
+            "81.9 MB in use, at most 80 MB",
+            (await JudgeAsync(new() { MemoryBytes = 80 * Megabyte }))?.Reason,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -91,7 +101,10 @@ public sealed class LimitGateTests : GateBench
     public async Task A_larger_batch_is_refused_for_good_and_a_full_one_left_to_memory()
     {
         Assert.Null(await JudgeAsync(new() { LargestBatch = 32 }, training: new() { BatchSize = 32 }));
-        Assert.Equal(new WorkHold("batch: needs 33, at most 32 here", IsForGood: true), await JudgeAsync(new() { LargestBatch = 32 }, training: new() { BatchSize = 33 }));
+        Assert.Equal(
+            new WorkHold("batch: needs 33, at most 32 here", IsForGood: true),
+            await JudgeAsync(new() { LargestBatch = 32 }, training: new() { BatchSize = 33 })
+        );
         Assert.Null(await JudgeAsync(new() { LargestBatch = 32 }, training: new() { BatchSize = null }));
     }
 
@@ -99,7 +112,10 @@ public sealed class LimitGateTests : GateBench
     public async Task Threads_of_the_engine_and_of_the_role_are_bounded()
     {
         Assert.Null(await JudgeAsync(new() { Threads = 3 }, training: new() { Threads = 3 }));
-        Assert.Equal("threads: needs 4, at most 3 here", (await JudgeAsync(new() { Threads = 3 }, training: new() { Threads = 4 }))?.Reason);
+        Assert.Equal(
+            "threads: needs 4, at most 3 here",
+            (await JudgeAsync(new() { Threads = 3 }, training: new() { Threads = 4 }))?.Reason
+        );
         Assert.True((await JudgeAsync(new() { Threads = 3 }, new() { Threads = 5 }))?.IsForGood);
     }
 
@@ -118,11 +134,31 @@ public sealed class LimitGateTests : GateBench
     public void The_least_of_limits_is_the_strictest_of_each()
     {
         var least = AgentLimits.Least(
-            new() { MemoryBytes = 5, Threads = 4, IsMetered = false, Power = "mains", LeastBatteryPercent = 20, TrainingWindows = ["20:00-06:00"] },
-            new() { MemoryBytes = 7, Threads = 2, IsMetered = true, Power = "solar", LeastBatteryPercent = 40, TrainingWindows = ["22:00-08:00", "12:00-13:00"] },
-            new() { DailyBytes = 9, TrainingWindows = [] });
+            new()
+            {
+                MemoryBytes = 5,
+                Threads = 4,
+                IsMetered = false,
+                Power = "mains",
+                LeastBatteryPercent = 20,
+                TrainingWindows = ["20:00-06:00"],
+            },
+            new()
+            {
+                MemoryBytes = 7,
+                Threads = 2,
+                IsMetered = true,
+                Power = "solar",
+                LeastBatteryPercent = 40,
+                TrainingWindows = ["22:00-08:00", "12:00-13:00"],
+            },
+            new() { DailyBytes = 9, TrainingWindows = [] }
+        );
 
-        Assert.Equal((5L, 2, 9L, true, "solar", 40), (least.MemoryBytes, least.Threads, least.DailyBytes, least.IsMetered, least.Power, least.LeastBatteryPercent));
+        Assert.Equal(
+            (5L, 2, 9L, true, "solar", 40),
+            (least.MemoryBytes, least.Threads, least.DailyBytes, least.IsMetered, least.Power, least.LeastBatteryPercent)
+        );
         Assert.Equal(["00:00-06:00", "22:00-24:00"], least.TrainingWindows);
         Assert.Null(least.Workers);
         Assert.Null(AgentLimits.Least().TrainingWindows);

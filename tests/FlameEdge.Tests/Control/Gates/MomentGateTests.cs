@@ -33,7 +33,10 @@ public sealed class MomentGateTests : GateBench
         clock.SetLocalTimeZone(TimeZoneInfo.CreateCustomTimeZone("east", TimeSpan.FromHours(9), "east", "east"));
         var gate = await GateAsync(new() { TrainingWindows = ["22:00-06:00", "12:00-12:30"] });
 
-        Assert.Equal(new WorkHold("training window 22:00-06:00, 12:00-12:30: it is 21:00, it opens at 22:00", IsForGood: false), Judge(gate));
+        Assert.Equal(
+            new WorkHold("training window 22:00-06:00, 12:00-12:30: it is 21:00, it opens at 22:00", IsForGood: false),
+            Judge(gate)
+        );
         clock.Advance(TimeSpan.FromHours(1));
         Assert.Null(Judge(gate));
     }
@@ -49,7 +52,11 @@ public sealed class MomentGateTests : GateBench
     public void A_text_that_is_no_window_is_refused(string text)
     {
         Assert.False(DailyWindows.IsOne(text));
-        Assert.Contains("is no training window", Assert.Throws<TopologyException>(() => new WindowGate([text], clock)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "is no training window",
+            Assert.Throws<TopologyException>(() => new WindowGate([text], clock)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -147,7 +154,8 @@ public sealed class MomentGateTests : GateBench
         var limits = new AgentLimits { DailyBytes = 10_000_000, IsMetered = true };
         var budget = await BudgetAsync();
         bytes = 6_000_000;
-        WorkHold? Ask(AgentLimits asked, long needed) => Judge(Assert.Single(WorkGates.Of(asked, budget, Sources, clock)), new() { DailyBytes = needed });
+        WorkHold? Ask(AgentLimits asked, long needed) =>
+            Judge(Assert.Single(WorkGates.Of(asked, budget, Sources, clock)), new() { DailyBytes = needed });
 
         Assert.Null(Ask(limits, 4_000_000));
         Assert.Equal("bytes a day: needs 5 MB, 4 MB are left on this metered link; starts tomorrow", Ask(limits, 5_000_000)?.Reason);

@@ -41,7 +41,14 @@ internal sealed class ControllerBench : IAsyncDisposable
             Settling = TimeSpan.FromMilliseconds(30),
             StopGrace = TimeSpan.FromMilliseconds(300),
         };
-        Controller = new Controller(Board, new MemoryChannelBackend(Hub), State, options, TimeProvider.System, NullLogger<Controller>.Instance);
+        Controller = new Controller(
+            Board,
+            new MemoryChannelBackend(Hub),
+            State,
+            options,
+            TimeProvider.System,
+            NullLogger<Controller>.Instance
+        );
         Running = Controller.RunAsync(_stopping.Token);
     }
 
@@ -49,7 +56,9 @@ internal sealed class ControllerBench : IAsyncDisposable
     public async Task StopAsync()
     {
         await _stopping.CancelAsync();
-        await Running.ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default).WaitAsync(s_bound);
+        await Running
+            .ContinueWith(static _ => { }, CancellationToken.None, TaskContinuationOptions.None, TaskScheduler.Default)
+            .WaitAsync(s_bound);
         _stopping.Dispose();
     }
 
@@ -57,7 +66,10 @@ internal sealed class ControllerBench : IAsyncDisposable
     public async Task UpAsync(string agent, params string[] datasets)
     {
         Board.Alive(new AgentId(agent), new AliveNote(agent, 1, AliveNote.Online));
-        await PostAsync(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Birth), FleetJson.Write(ScriptedFleet.Birth(agent, datasets), FleetJson.Default.AgentBirth));
+        await PostAsync(
+            BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Birth),
+            FleetJson.Write(ScriptedFleet.Birth(agent, datasets), FleetJson.Default.AgentBirth)
+        );
     }
 
     /// <summary>An agent says that all of its task is in this phase.</summary>
@@ -65,33 +77,75 @@ internal sealed class ControllerBench : IAsyncDisposable
     {
         if (TaskOf(agent) is { } task)
         {
-            var work = task.Jobs.SelectMany(job => job.Workers, (job, worker) => new WorkReport { Job = job.Job, Generation = job.Generation, Worker = worker.Key, Attempt = worker.Value, Phase = phase }).ToList();
+            var work = task
+                .Jobs.SelectMany(
+                    job => job.Workers,
+                    (job, worker) =>
+                        new WorkReport
+                        {
+                            Job = job.Job,
+                            Generation = job.Generation,
+                            Worker = worker.Key,
+                            Attempt = worker.Value,
+                            Phase = phase,
+                        }
+                )
+                .ToList();
             await PostAsync(
                 BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.State),
-                FleetJson.Write(new AgentState { Agent = agent, Incarnation = 1, State = AgentCondition.Busy, Epoch = task.Epoch, Revision = task.Revision, Work = work }, FleetJson.Default.AgentState));
+                FleetJson.Write(
+                    new AgentState
+                    {
+                        Agent = agent,
+                        Incarnation = 1,
+                        State = AgentCondition.Busy,
+                        Epoch = task.Epoch,
+                        Revision = task.Revision,
+                        Work = work,
+                    },
+                    FleetJson.Default.AgentState
+                )
+            );
         }
     }
 
-    public Task WishAsync(string json, string job = "demo", string from = "op") => PostAsync(BulletinTopic.OfJob(new JobId(job), new AgentId(from), BulletinKind.Desired), System.Text.Encoding.UTF8.GetBytes(json));
+    public Task WishAsync(string json, string job = "demo", string from = "op") =>
+        PostAsync(BulletinTopic.OfJob(new JobId(job), new AgentId(from), BulletinKind.Desired), System.Text.Encoding.UTF8.GetBytes(json));
 
     public Task PostAsync(BulletinTopic topic, byte[] json) => Board.PostAsync(topic, json, CancellationToken.None);
 
     /// <summary>Somebody's end of a job's <c>spec</c> channel, with content to hand out.</summary>
     public async Task<ContentExchange> MeetAsync(string who, string job = "demo", params byte[][] contents)
     {
-        var channel = await new MemoryChannelBackend(Hub).OpenAsync(ContentEndpoint.OfAgent(new JobId(job), new AgentId(who), new AgentId("controller"), 1), CancellationToken.None);
-        var known = new ConcurrentDictionary<string, byte[]>(contents.Select(content => KeyValuePair.Create(ContentExchange.HashOf(content), content)));
-        var exchange = new ContentExchange(channel, TimeProvider.System, (hash, _) => new(known.TryGetValue(hash, out var found) ? (ReadOnlyMemory<byte>?)found : null));
+        var channel = await new MemoryChannelBackend(Hub).OpenAsync(
+            ContentEndpoint.OfAgent(new JobId(job), new AgentId(who), new AgentId("controller"), 1),
+            CancellationToken.None
+        );
+        var known = new ConcurrentDictionary<string, byte[]>(
+            contents.Select(content => KeyValuePair.Create(ContentExchange.HashOf(content), content))
+        );
+        var exchange = new ContentExchange(channel, TimeProvider.System, (hash, _) =>
+            new(known.TryGetValue(hash, out var found) ? (ReadOnlyMemory<byte>?)found : null)
+        );
         await exchange.JoinAsync(CancellationToken.None);
         _served.Add(exchange);
         return exchange;
     }
 
-    public AgentTask? TaskOf(string agent) => Last(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Task)) is { } notice ? FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentTask) : null;
+    public AgentTask? TaskOf(string agent) =>
+        Last(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Task)) is { } notice
+            ? FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentTask)
+            : null;
 
-    public JobStatus? Status(string job = "demo") => Last(BulletinTopic.OfJob(new JobId(job), new AgentId("controller"), BulletinKind.State)) is { } notice ? FleetJson.Read(notice.Json.Span, FleetJson.Default.JobStatus) : null;
+    public JobStatus? Status(string job = "demo") =>
+        Last(BulletinTopic.OfJob(new JobId(job), new AgentId("controller"), BulletinKind.State)) is { } notice
+            ? FleetJson.Read(notice.Json.Span, FleetJson.Default.JobStatus)
+            : null;
 
-    public JobSummary? Summary(string job = "demo") => Last(BulletinTopic.OfJob(new JobId(job), new AgentId("controller"), BulletinKind.Spec)) is { } notice ? FleetJson.Read(notice.Json.Span, FleetJson.Default.JobSummary) : null;
+    public JobSummary? Summary(string job = "demo") =>
+        Last(BulletinTopic.OfJob(new JobId(job), new AgentId("controller"), BulletinKind.Spec)) is { } notice
+            ? FleetJson.Read(notice.Json.Span, FleetJson.Default.JobSummary)
+            : null;
 
     /// <summary>Waits for something that must come; a controller that has stopped meanwhile says why.</summary>
     public async Task UntilAsync(Func<bool> holds, string otherwise)

@@ -106,8 +106,18 @@ public class ControllerTests
         await bench.WishAsync(ScriptedFleet.Job());
         await RunsAsync(bench);
         var generation = bench.Status()!.Generation;
-var before = bench.Controller!.Dropped;
-        string[] hostile = ["{", "null", "[]", "7", "{\"state\":7}", "{\"state\":\"running\",\"text\":[]}", new string('[', 5000), $"{{\"state\":\"{new string('x', 5_000_000)}\"}}"];
+        var before = bench.Controller!.Dropped;
+        string[] hostile =
+        [
+            "{",
+            "null",
+            "[]",
+            "7",
+            "{\"state\":7}",
+            "{\"state\":\"running\",\"text\":[]}",
+            new string('[', 5000),
+            $"{{\"state\":\"{new string('x', 5_000_000)}\"}}",
+        ];
         foreach (var text in hostile)
         {
             await bench.WishAsync(text, from: "evil");
@@ -165,8 +175,11 @@ var before = bench.Controller!.Dropped;
         Assert.Equal(["a", "b", .. others], Listings().SelectMany(page => page.Agents).Order(StringComparer.Ordinal));
         Assert.Equal(["demo"], Listings().SelectMany(page => page.Jobs));
 
-        IEnumerable<FleetListing> Listings() => bench.Board.Posted.Where(notice => notice.Topic == BulletinTopic.OfFleet(new("controller"), BulletinKind.Event))
-            .Select(notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing)).OfType<FleetListing>();
+        IEnumerable<FleetListing> Listings() =>
+            bench
+                .Board.Posted.Where(notice => notice.Topic == BulletinTopic.OfFleet(new("controller"), BulletinKind.Event))
+                .Select(notice => FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing))
+                .OfType<FleetListing>();
     }
 
     [Fact]
@@ -176,7 +189,16 @@ var before = bench.Controller!.Dropped;
         await bench.UntilAsync(() => bench.Controller!.Epoch > 0, "no epoch is claimed");
         await bench.PostAsync(
             BulletinTopic.OfFleet(new AgentId("other"), BulletinKind.Birth),
-            FleetJson.Write(new ControllerBirth { Controller = "other", Epoch = bench.Controller!.Epoch + 1, Session = "x" }, FleetJson.Default.ControllerBirth));
+            FleetJson.Write(
+                new ControllerBirth
+                {
+                    Controller = "other",
+                    Epoch = bench.Controller!.Epoch + 1,
+                    Session = "x",
+                },
+                FleetJson.Default.ControllerBirth
+            )
+        );
         var ended = await Assert.ThrowsAsync<ChannelException>(() => bench.Running.WaitAsync(Eventually.Limit));
         Assert.Equal(ChannelFault.Fenced, ended.Fault);
     }
@@ -187,8 +209,14 @@ var before = bench.Controller!.Dropped;
         await using var bench = await StartedAsync();
         await bench.WishAsync(ScriptedFleet.Job());
         await bench.UntilAsync(() => bench.TaskOf("a")?.Jobs.Count > 0, "the job is not deployed");
-        await bench.PostAsync(BulletinTopic.OfFleet(new("a"), BulletinKind.Event), """{"event":"refused","level":"warning","text":"task refused: the policy does not allow it"}"""u8.ToArray());
-        await bench.UntilAsync(() => bench.Status()?.Reason?.Contains("a: task refused: the policy does not allow it", StringComparison.Ordinal) == true, "the reason is not shown");
+        await bench.PostAsync(
+            BulletinTopic.OfFleet(new("a"), BulletinKind.Event),
+            """{"event":"refused","level":"warning","text":"task refused: the policy does not allow it"}"""u8.ToArray()
+        );
+        await bench.UntilAsync(
+            () => bench.Status()?.Reason?.Contains("a: task refused: the policy does not allow it", StringComparison.Ordinal) == true,
+            "the reason is not shown"
+        );
         await RunsAsync(bench);
         await bench.UntilAsync(() => bench.Status()?.Reason is null, "the reason stays");
     }
@@ -198,7 +226,10 @@ var before = bench.Controller!.Dropped;
     {
         await using var bench = await StartedAsync();
         await bench.UntilAsync(() => bench.Controller!.Epoch > 0, "no epoch is claimed");
-        await bench.PostAsync(BulletinTopic.OfFleet(new("a"), BulletinKind.State), """{"agent":"a","incarnation":1,"state":"ready","epoch":50}"""u8.ToArray());
+        await bench.PostAsync(
+            BulletinTopic.OfFleet(new("a"), BulletinKind.State),
+            """{"agent":"a","incarnation":1,"state":"ready","epoch":50}"""u8.ToArray()
+        );
         await bench.UntilAsync(() => bench.Controller!.Epoch == 51, "no higher epoch is claimed");
     }
 
@@ -207,17 +238,27 @@ var before = bench.Controller!.Dropped;
     {
         await using var bench = new ControllerBench();
         bench.State.StopAt = stopAt;
-bench.State.IsAfter = isAfter;
+        bench.State.IsAfter = isAfter;
         await bench.UpAsync("a", "d-0");
         await bench.UpAsync("b", "d-1");
         bench.Start();
         var places = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (wish, state) in new[] { (Wish("running", "r1", ScriptedFleet.Job()), JobPhase.Running), (Wish("paused", "r2"), JobPhase.Paused), (Wish("stopped", "r3"), JobPhase.Stopped) })
+        foreach (
+            var (wish, state) in new[]
+            {
+                (Wish("running", "r1", ScriptedFleet.Job()), JobPhase.Running),
+                (Wish("paused", "r2"), JobPhase.Paused),
+                (Wish("stopped", "r3"), JobPhase.Stopped),
+            }
+        )
         {
             await UntilAsync(bench, wish, state);
             foreach (var (worker, agent) in Places(bench))
             {
-                Assert.True(places.TryAdd(worker, agent) || places[worker] == agent, $"{worker} has moved to {agent}, stopped at commit {stopAt} {(isAfter ? "after" : "before")}");
+                Assert.True(
+                    places.TryAdd(worker, agent) || places[worker] == agent,
+                    $"{worker} has moved to {agent}, stopped at commit {stopAt} {(isAfter ? "after" : "before")}"
+                );
             }
         }
 
@@ -275,16 +316,27 @@ bench.State.IsAfter = isAfter;
     private static async Task TellAsync(ControllerBench bench, ContentExchange from, byte[] snapshot)
     {
         await bench.UntilAsync(() => from.Peers.Count > 0, "the controller is not met");
-        await from.TellAsync(ContentEndpoint.Controller, FleetJson.Write(new CheckpointNote("aggregator_0", ContentExchange.HashOf(snapshot), 3, "run1"), FleetJson.Default.CheckpointNote), CancellationToken.None);
+        await from.TellAsync(
+            ContentEndpoint.Controller,
+            FleetJson.Write(
+                new CheckpointNote("aggregator_0", ContentExchange.HashOf(snapshot), 3, "run1"),
+                FleetJson.Default.CheckpointNote
+            ),
+            CancellationToken.None
+        );
     }
 
-    private static async Task<byte[]> FetchAsync(ContentExchange exchange, string hash) => (await exchange.FetchAsync(ContentEndpoint.Controller, hash, TimeSpan.FromSeconds(20), CancellationToken.None)).ToArray();
+    private static async Task<byte[]> FetchAsync(ContentExchange exchange, string hash) =>
+        (await exchange.FetchAsync(ContentEndpoint.Controller, hash, TimeSpan.FromSeconds(20), CancellationToken.None)).ToArray();
 
-    private static Dictionary<string, string> Places(ControllerBench bench) => new[] { "a", "b" }
-        .SelectMany(agent => bench.TaskOf(agent)?.Jobs.SelectMany(job => job.Workers.Keys) ?? [], (agent, worker) => (agent, worker))
-        .ToDictionary(entry => entry.worker, entry => entry.agent, StringComparer.Ordinal);
+    private static Dictionary<string, string> Places(ControllerBench bench) =>
+        new[] { "a", "b" }
+            .SelectMany(agent => bench.TaskOf(agent)?.Jobs.SelectMany(job => job.Workers.Keys) ?? [], (agent, worker) => (agent, worker))
+            .ToDictionary(entry => entry.worker, entry => entry.agent, StringComparer.Ordinal);
 
-    private static string Wish(string state, string request, string? text = null) => $$"""{"state":"{{state}}","request":"{{request}}"{{(text is null ? "" : $",\"text\":{text}")}}}""";
+    private static string Wish(string state, string request, string? text = null) =>
+        $$"""{"state":"{{state}}","request":"{{request}}"{{(text is null ? "" : $",\"text\":{text}")}}}""";
 
-    private static string WithFile(string hash, string path = "files/model.onnx", string request = "r1") => $$"""{"state":"running","request":"{{request}}","files":{"{{path}}":"{{hash}}"},"text":{{ScriptedFleet.Job()}}}""";
+    private static string WithFile(string hash, string path = "files/model.onnx", string request = "r1") =>
+        $$"""{"state":"running","request":"{{request}}","files":{"{{path}}":"{{hash}}"},"text":{{ScriptedFleet.Job()}}}""";
 }

@@ -56,7 +56,10 @@ public class EqualDevicesTests
     public void A_name_of_the_job_itself_is_not_given_to_a_device()
     {
         var fleet = Fleet("a");
-        fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"room","path":"x.csv","label":"y"},{"name":"rooms","onBoard":"room"}]"""));
+        fleet.Wish(
+            "demo",
+            ScriptedFleet.Job(datasets: """[{"name":"room","path":"x.csv","label":"y"},{"name":"rooms","onBoard":"room"}]""")
+        );
         fleet.Review();
         Assert.Contains(("room-a", "a"), Trainers(fleet));
     }
@@ -68,7 +71,10 @@ public class EqualDevicesTests
         fleet.Wish("demo", s_job);
         fleet.Review();
         Assert.Equal([("room", "y"), ("room-a", "a")], Trainers(fleet));
-        Assert.Equal("z runs version 0.1.0 of the agent, which needs a dataset name of its own: update it, or rename the dataset", fleet.Status().Reason);
+        Assert.Equal(
+            "z runs version 0.1.0 of the agent, which needs a dataset name of its own: update it, or rename the dataset",
+            fleet.Status().Reason
+        );
         AgentBirth[] births = [Birth("a"), Birth("y") with { Supports = [] }, Birth("z") with { Supports = [] }];
         Assert.Equal(fleet.Status().Reason, PatternFilling.Warning(JsonDocument.Parse(s_job).RootElement, births));
         Assert.Null(PatternFilling.Warning(JsonDocument.Parse(s_job).RootElement, births[..2]));
@@ -94,8 +100,14 @@ public class EqualDevicesTests
 
     private static AgentBirth Birth(string agent) => ScriptedFleet.Birth(agent, "room");
 
-    private static ScriptedFleet Fleet(params string[] agents) => agents.Aggregate(new ScriptedFleet(), (fleet, agent) => fleet.Up(Birth(agent)));
+    private static ScriptedFleet Fleet(params string[] agents) =>
+        agents.Aggregate(new ScriptedFleet(), (fleet, agent) => fleet.Up(Birth(agent)));
 
     private static IReadOnlyList<(string Dataset, string? Agent)> Trainers(ScriptedFleet fleet) =>
-        [.. fleet.Core.Lives["demo"].Record.Workers.Where(worker => worker.Dataset is not null).Select(worker => (worker.Dataset!, worker.Agent))]; // not null: just asked
+        [
+            .. fleet
+                .Core.Lives["demo"]
+                .Record.Workers.Where(worker => worker.Dataset is not null)
+                .Select(worker => (worker.Dataset!, worker.Agent)),
+        ]; // not null: just asked
 }

@@ -29,11 +29,19 @@ public sealed class FleetMetricsTests
         Assert.Equal(0.25, Last("flameedge.agent.cpu.utilization"));
         Assert.Equal(61.5, Last("flameedge.agent.temperature"));
         Assert.Equal(4, probe.Read("flameedge.live.windows", "flameedge.dataset.name", "metered-presses").Sum(one => one.Value));
-        await bench.UntilAsync(() => probe.Read("flameedge.job.round", "flameedge.job.name", "metered").Count > 0, "its job is not reported");
+        await bench.UntilAsync(
+            () => probe.Read("flameedge.job.round", "flameedge.job.name", "metered").Count > 0,
+            "its job is not reported"
+        );
 
-        double? Last(string instrument) => probe.Read(instrument, "flameedge.agent.name", "metered-a") is [.., var last] ? last.Value : null;
+        double? Last(string instrument) =>
+            probe.Read(instrument, "flameedge.agent.name", "metered-a") is [.., var last] ? last.Value : null;
 
-        Task PostAsync(long bytes, long windows) => bench.PostAsync(BulletinTopic.OfFleet(new AgentId("metered-a"), BulletinKind.Metrics), FleetJson.Write(Figures("metered-a", bytes, windows), FleetJson.Default.AgentMetrics));
+        Task PostAsync(long bytes, long windows) =>
+            bench.PostAsync(
+                BulletinTopic.OfFleet(new AgentId("metered-a"), BulletinKind.Metrics),
+                FleetJson.Write(Figures("metered-a", bytes, windows), FleetJson.Default.AgentMetrics)
+            );
     }
 
     [Fact]
@@ -65,7 +73,12 @@ public sealed class FleetMetricsTests
     {
         var fleet = new ScriptedFleet();
         fleet.Up(ScriptedFleet.Birth("a", "d-0")).Review();
-        fleet.Core.Fleet.Find("a")!.Figures = new(Figures("a", 0, 0) with { Alarms = new Dictionary<string, int> { ["silent"] = 2, ["x17"] = 1 } });
+        fleet.Core.Fleet.Find("a")!.Figures = new(
+            Figures("a", 0, 0) with
+            {
+                Alarms = new Dictionary<string, int> { ["silent"] = 2, ["x17"] = 1 },
+            }
+        );
 
         var figures = FleetFigures.Of(fleet.Core, new(fleet.Clock, ScriptedFleet.Start), [], most: 2);
 
@@ -106,17 +119,23 @@ public sealed class FleetMetricsTests
             (int)Read("flameedge.updates").Where(one => one.Tags.Contains($"flameedge.update.verdict={verdict}")).Sum(one => one.Value);
     }
 
-    private static AgentMetrics Figures(string agent, long bytes, long windows) => new()
-    {
-        Agent = agent,
-        Incarnation = 1,
-        BytesToday = bytes,
-        MemoryBytes = 50_000_000,
-        Processor = 0.25,
-        TemperatureCelsius = 61.5,
-        Workers = new Dictionary<string, int>(),
-        Alarms = new Dictionary<string, int> { ["silent"] = 1, ["class"] = 2 },
-        Devices = new Dictionary<string, int> { ["normal"] = 4, ["alarm"] = 2, ["silent"] = 1 },
-        Windows = new Dictionary<string, long> { ["metered-presses"] = windows },
-    };
+    private static AgentMetrics Figures(string agent, long bytes, long windows) =>
+        new()
+        {
+            Agent = agent,
+            Incarnation = 1,
+            BytesToday = bytes,
+            MemoryBytes = 50_000_000,
+            Processor = 0.25,
+            TemperatureCelsius = 61.5,
+            Workers = new Dictionary<string, int>(),
+            Alarms = new Dictionary<string, int> { ["silent"] = 1, ["class"] = 2 },
+            Devices = new Dictionary<string, int>
+            {
+                ["normal"] = 4,
+                ["alarm"] = 2,
+                ["silent"] = 1,
+            },
+            Windows = new Dictionary<string, long> { ["metered-presses"] = windows },
+        };
 }

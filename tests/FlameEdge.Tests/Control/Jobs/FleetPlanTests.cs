@@ -23,13 +23,29 @@ public class FleetPlanTests
     [Theory]
     [InlineData("mqtt", (2 * ((4 * 24) + (4 * 3 * 400) + (2 * 472))) + ((4 * 24) + (4 * 2 * 400) + (2 * 472)))]
     [InlineData("memory", 0)]
-    public void Rings_below_an_aggregator_have_one_voice_each_and_a_channel_of_another_kind_costs_the_broker_nothing(string backend, long rings) =>
-        Assert.Equal((472 * (1 + 2)) + (472 * 2 * 2) + rings, BytesOf(TestJobs.Hybrid(5, 2, s_rounds, s_training), backend));
+    public void Rings_below_an_aggregator_have_one_voice_each_and_a_channel_of_another_kind_costs_the_broker_nothing(
+        string backend,
+        long rings
+    ) => Assert.Equal((472 * (1 + 2)) + (472 * 2 * 2) + rings, BytesOf(TestJobs.Hybrid(5, 2, s_rounds, s_training), backend));
 
     private static long? BytesOf(JobPlan plan, string ringBackend)
     {
-        var channels = plan.Job.Graph.Channels.Select(channel => channel with { Backend = channel.Name.Value == "ring" ? ringBackend : "mqtt" });
-        var job = plan.Job with { Model = new ModelSpec { Kind = "softmax", Input = [2], Classes = 2 }, Graph = plan.Job.Graph with { Channels = [.. channels] } };
+        var channels = plan.Job.Graph.Channels.Select(channel =>
+            channel with
+            {
+                Backend = channel.Name.Value == "ring" ? ringBackend : "mqtt",
+            }
+        );
+        var job = plan.Job with
+        {
+            Model = new ModelSpec
+            {
+                Kind = "softmax",
+                Input = [2],
+                Classes = 2,
+            },
+            Graph = plan.Job.Graph with { Channels = [.. channels] },
+        };
         return FleetPlan.Of(new(job, plan.Workers), []).RoundBytes;
     }
 }

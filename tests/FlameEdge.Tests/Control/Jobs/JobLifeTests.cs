@@ -24,7 +24,10 @@ public class JobLifeTests
         Assert.Equal((JobPhase.Completed, 5, 0.75), (fleet.Status().State, fleet.Status().Round, fleet.Status().Accuracy));
         Assert.Empty(fleet.WorkersOf("a"));
         Assert.Empty(fleet.WorkersOf("b"));
-        Assert.Equal([JobPhase.Submitted, JobPhase.Deploying, JobPhase.Running, JobPhase.Completed], fleet.Events.Where(what => what.State is not null).Select(what => what.State!.Value));
+        Assert.Equal(
+            [JobPhase.Submitted, JobPhase.Deploying, JobPhase.Running, JobPhase.Completed],
+            fleet.Events.Where(what => what.State is not null).Select(what => what.State!.Value)
+        );
     }
 
     [Fact]
@@ -37,7 +40,10 @@ public class JobLifeTests
         var document = FleetJson.Read(content, FleetJson.Default.JobDocument);
         Assert.NotNull(document);
         Assert.Equal(fleet.TaskOf("a")!.Jobs[0].Document, hash);
-        Assert.Equal([("aggregator_0", null), ("trainer_0", "d-0"), ("trainer_1", "d-1")], document.Workers.Select(worker => (worker.Id, worker.Dataset)));
+        Assert.Equal(
+            [("aggregator_0", null), ("trainer_0", "d-0"), ("trainer_1", "d-1")],
+            document.Workers.Select(worker => (worker.Id, worker.Dataset))
+        );
     }
 
     [Fact]
@@ -55,7 +61,7 @@ public class JobLifeTests
     {
         var fleet = Running();
         var generation = fleet.Status().Generation;
-var posted = fleet.Tasks.Count;
+        var posted = fleet.Tasks.Count;
         fleet.Wish("demo", ScriptedFleet.Job());
         fleet.Review();
         Assert.Equal(generation, fleet.Status().Generation);
@@ -75,7 +81,10 @@ var posted = fleet.Tasks.Count;
         fleet.Wish("demo", ScriptedFleet.Job().Replace("\"count\":5", "\"count\":9", StringComparison.Ordinal));
         fleet.Review();
         Assert.Equal((top, 9), (TopAgent(fleet), fleet.Status().Rounds));
-        Assert.Equal([("aggregator_0", 2), ("trainer_0", 1), ("trainer_1", 1)], fleet.Core.Lives["demo"].Record.Workers.Select(worker => (worker.Id, worker.Attempt)));
+        Assert.Equal(
+            [("aggregator_0", 2), ("trainer_0", 1), ("trainer_1", 1)],
+            fleet.Core.Lives["demo"].Record.Workers.Select(worker => (worker.Id, worker.Attempt))
+        );
     }
 
     [Fact]
@@ -84,7 +93,11 @@ var posted = fleet.Tasks.Count;
         var fleet = Running();
         fleet.Wish("other", ScriptedFleet.Job("other", more: """, "backend": "memory" """));
         fleet.Review();
-        Assert.Contains("is in memory, and a fleet's workers do not share one: write backend: mqtt, or tcp", fleet.Status("other").Refusal, StringComparison.Ordinal);
+        Assert.Contains(
+            "is in memory, and a fleet's workers do not share one: write backend: mqtt, or tcp",
+            fleet.Status("other").Refusal,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -183,10 +196,13 @@ var posted = fleet.Tasks.Count;
     public void A_trainer_without_which_the_others_are_a_quorum_ends_no_job()
     {
         var fleet = TwoAgents();
-        fleet.Wish("demo", ScriptedFleet.Job(fleet: """{"retries":1}""").Replace("\"count\":5", "\"count\":5,\"quorum\":1", StringComparison.Ordinal));
+        fleet.Wish(
+            "demo",
+            ScriptedFleet.Job(fleet: """{"retries":1}""").Replace("\"count\":5", "\"count\":5,\"quorum\":1", StringComparison.Ordinal)
+        );
         fleet.Review();
         var agent = AgentOf(fleet, "trainer_0");
-var other = AgentOf(fleet, "trainer_1");
+        var other = AgentOf(fleet, "trainer_1");
         for (var failure = 0; failure < 4; failure++)
         {
             fleet.Report(agent, WorkPhase.Failed, "no file", only: worker => worker == "trainer_0");
@@ -229,7 +245,10 @@ var other = AgentOf(fleet, "trainer_1");
         Assert.Equal("aggregator_0: memory: needs 2000 MB, has 1000 MB on a, b", fleet.Status().Reason);
         Assert.Empty(fleet.WorkersOf("a"));
         fleet.Pass(30);
-        Assert.Equal((JobPhase.Refused, "aggregator_0: memory: needs 2000 MB, has 1000 MB on a, b"), (fleet.Status().State, fleet.Status().Reason));
+        Assert.Equal(
+            (JobPhase.Refused, "aggregator_0: memory: needs 2000 MB, has 1000 MB on a, b"),
+            (fleet.Status().State, fleet.Status().Reason)
+        );
     }
 
     [Fact]
@@ -296,7 +315,10 @@ var other = AgentOf(fleet, "trainer_1");
         Assert.Equal(JobPhase.Deploying, fleet.Status().State);
         (isAggregatorFirst ? (Action)Refuse : Fail)();
 
-        Assert.Equal((JobPhase.Failed, "no round had a quorum; trainer_0: outside on a; trainer_1: outside on b"), (fleet.Status().State, fleet.Status().Reason));
+        Assert.Equal(
+            (JobPhase.Failed, "no round had a quorum; trainer_0: outside on a; trainer_1: outside on b"),
+            (fleet.Status().State, fleet.Status().Reason)
+        );
     }
 
     [Fact]
@@ -310,7 +332,10 @@ var other = AgentOf(fleet, "trainer_1");
         fleet.Pass(9);
         Assert.Null(fleet.Core.Lives["demo"].Record.Outcome);
         fleet.Pass(1);
-        Assert.Equal((JobPhase.Failed, "nothing was learned within fleet.patience (0:00:10); trainer_0: outside on a"), (fleet.Status().State, fleet.Status().Reason));
+        Assert.Equal(
+            (JobPhase.Failed, "nothing was learned within fleet.patience (0:00:10); trainer_0: outside on a"),
+            (fleet.Status().State, fleet.Status().Reason)
+        );
     }
 
     [Fact]
@@ -359,7 +384,13 @@ var other = AgentOf(fleet, "trainer_1");
         fleet.PostOfJob("demo", top, BulletinKind.State, """{"state":"completed","round":5,"rounds":5}""");
         fleet.Review();
 
-        Assert.Equal((JobPhase.Completed, $"after round 5; {WorkerOn(failed)}: failed on {failed}: 'log.csv' is missing; {WorkerOn(away)}: lost on {away}"), (fleet.Status().State, fleet.Status().Reason));
+        Assert.Equal(
+            (
+                JobPhase.Completed,
+                $"after round 5; {WorkerOn(failed)}: failed on {failed}: 'log.csv' is missing; {WorkerOn(away)}: lost on {away}"
+            ),
+            (fleet.Status().State, fleet.Status().Reason)
+        );
 
         string WorkerOn(string agent) => fleet.Core.Lives["demo"].Record.Workers.Single(worker => worker.Agent == agent).Id;
     }
@@ -420,10 +451,26 @@ var other = AgentOf(fleet, "trainer_1");
     {
         var fleet = Running();
         var before = fleet.Tasks.Count;
-        string[] hostile = ["", "{", "null", "[]", "7", "\"x\"", "{}", """{"agent":"other"}""", "{\"state\":7}", new string('[', 100), """{"job":null}""", """{"state":"running","text":[]}"""];
+        string[] hostile =
+        [
+            "",
+            "{",
+            "null",
+            "[]",
+            "7",
+            "\"x\"",
+            "{}",
+            """{"agent":"other"}""",
+            "{\"state\":7}",
+            new string('[', 100),
+            """{"job":null}""",
+            """{"state":"running","text":[]}""",
+        ];
         foreach (var text in hostile)
         {
-            foreach (var kind in new[] { BulletinKind.Birth, BulletinKind.State, BulletinKind.Alive, BulletinKind.Task, BulletinKind.Config })
+            foreach (
+                var kind in new[] { BulletinKind.Birth, BulletinKind.State, BulletinKind.Alive, BulletinKind.Task, BulletinKind.Config }
+            )
             {
                 fleet.Post("z", kind, System.Text.Encoding.UTF8.GetBytes(text));
             }
@@ -438,7 +485,8 @@ var other = AgentOf(fleet, "trainer_1");
         Assert.Equal(JobPhase.Running, fleet.Status().State);
     }
 
-    internal static ScriptedFleet TwoAgents() => new ScriptedFleet().Up(ScriptedFleet.Birth("a", "d-0")).Up(ScriptedFleet.Birth("b", "d-1"));
+    internal static ScriptedFleet TwoAgents() =>
+        new ScriptedFleet().Up(ScriptedFleet.Birth("a", "d-0")).Up(ScriptedFleet.Birth("b", "d-1"));
 
     internal static ScriptedFleet Running()
     {
@@ -449,7 +497,8 @@ var other = AgentOf(fleet, "trainer_1");
         return fleet.Review();
     }
 
-    internal static string AgentOf(ScriptedFleet fleet, string worker) => fleet.Core.Lives["demo"].Record.Workers.Single(known => known.Id == worker).Agent!;
+    internal static string AgentOf(ScriptedFleet fleet, string worker) =>
+        fleet.Core.Lives["demo"].Record.Workers.Single(known => known.Id == worker).Agent!;
 
     private static string TopAgent(ScriptedFleet fleet) => AgentOf(fleet, "aggregator_0");
 

@@ -10,7 +10,9 @@ public class LearnedModelsTests
     private static readonly string s_first = new('1', 64);
     private static readonly string s_second = new('2', 64);
     private static readonly string s_third = new('3', 64);
-    private readonly ScriptedFleet _fleet = new ScriptedFleet().Up(ScriptedFleet.Birth("a", "d-0", "d-1")).Up(ScriptedFleet.Birth("user") with { Programs = [], Uses = ["demo", "demo@11111111", "other", "no name"] });
+    private readonly ScriptedFleet _fleet = new ScriptedFleet()
+        .Up(ScriptedFleet.Birth("a", "d-0", "d-1"))
+        .Up(ScriptedFleet.Birth("user") with { Programs = [], Uses = ["demo", "demo@11111111", "other", "no name"] });
 
     [Fact]
     public void A_completed_job_gives_its_model_to_who_uses_it_also_without_a_part_in_it()
@@ -66,7 +68,12 @@ public class LearnedModelsTests
     private List<(string Name, string Hash)> Models()
     {
         _fleet.Review();
-        return [.. (_fleet.TaskOf("user")?.Models ?? new Dictionary<string, string>(StringComparer.Ordinal)).Select(static model => (model.Key, model.Value))];
+        return
+        [
+            .. (_fleet.TaskOf("user")?.Models ?? new Dictionary<string, string>(StringComparer.Ordinal)).Select(static model =>
+                (model.Key, model.Value)
+            ),
+        ];
     }
 
     private void Leave(string model, char checkpoint)

@@ -49,7 +49,11 @@ public class LongStateTests
     public void Counts_that_leave_two_phases_open_are_not_guessed_at()
     {
         var fleet = Deployed();
-        Post(fleet, worker => worker.EndsWith('1') || worker.EndsWith('3') || worker.Length == 10 ? WorkPhase.Paused : WorkPhase.Running, listed: 1);
+        Post(
+            fleet,
+            worker => worker.EndsWith('1') || worker.EndsWith('3') || worker.Length == 10 ? WorkPhase.Paused : WorkPhase.Running,
+            listed: 1
+        );
         fleet.Review();
         Assert.Equal(JobPhase.Deploying, fleet.Status().State);
     }
@@ -73,7 +77,22 @@ public class LongStateTests
     [Fact]
     public void An_agent_lists_what_differs_from_most_first()
     {
-        var state = FleetJson.Read(NoticeSize.Fit(StateOf(1, 1, [.. Enumerable.Range(0, 90).Select(index => Report(index == 80 ? "aggregator_0" : $"trainer_{index}", index == 80 ? WorkPhase.Running : WorkPhase.Done))])), FleetJson.Default.AgentState)!;
+        var state = FleetJson.Read(
+            NoticeSize.Fit(
+                StateOf(
+                    1,
+                    1,
+                    [
+                        .. Enumerable
+                            .Range(0, 90)
+                            .Select(index =>
+                                Report(index == 80 ? "aggregator_0" : $"trainer_{index}", index == 80 ? WorkPhase.Running : WorkPhase.Done)
+                            ),
+                    ]
+                )
+            ),
+            FleetJson.Default.AgentState
+        )!;
         Assert.Equal("aggregator_0", state.Work[0].Worker);
         Assert.Equal(89, state.WorkCount!["done"]);
     }
@@ -91,15 +110,39 @@ public class LongStateTests
     {
         var task = fleet.TaskOf("a")!;
         var generation = fleet.Status().Generation;
-        var state = StateOf(task.Epoch, task.Revision - behind, [.. fleet.WorkersOf("a").Select(worker => Report(worker, phase(worker)) with { Generation = generation })]);
+        var state = StateOf(
+            task.Epoch,
+            task.Revision - behind,
+            [.. fleet.WorkersOf("a").Select(worker => Report(worker, phase(worker)) with { Generation = generation })]
+        );
         var json = NoticeSize.Fit(state);
         var read = FleetJson.Read(json, FleetJson.Default.AgentState)!;
         Assert.True(read.Work.Count < state.Work.Count, "all of it fits: the test shows nothing");
-        fleet.Post("a", BulletinKind.State, listed is { } few ? FleetJson.Write(read with { Work = [.. read.Work.Take(few)] }, FleetJson.Default.AgentState) : json);
+        fleet.Post(
+            "a",
+            BulletinKind.State,
+            listed is { } few ? FleetJson.Write(read with { Work = [.. read.Work.Take(few)] }, FleetJson.Default.AgentState) : json
+        );
     }
 
     private static AgentState StateOf(long epoch, long revision, IReadOnlyList<WorkReport> work) =>
-        new() { Agent = "a", Incarnation = 1, State = AgentCondition.Busy, Epoch = epoch, Revision = revision, Work = work };
+        new()
+        {
+            Agent = "a",
+            Incarnation = 1,
+            State = AgentCondition.Busy,
+            Epoch = epoch,
+            Revision = revision,
+            Work = work,
+        };
 
-    private static WorkReport Report(string worker, WorkPhase phase) => new() { Job = "demo", Generation = "0123456789ab", Worker = worker, Attempt = 1, Phase = phase };
+    private static WorkReport Report(string worker, WorkPhase phase) =>
+        new()
+        {
+            Job = "demo",
+            Generation = "0123456789ab",
+            Worker = worker,
+            Attempt = 1,
+            Phase = phase,
+        };
 }

@@ -18,9 +18,25 @@ public sealed class ModelMemoryTests
     [InlineData(3000, OptimizerKind.Sgd, 0.0, "aggregator", 692)]
     [InlineData(5000, OptimizerKind.Sgd, 0.0, "trainer", 621)]
     [InlineData(5000, OptimizerKind.Sgd, 0.0, "aggregator", 1758)]
-    public void The_estimate_is_below_what_was_measured_and_above_the_model_itself(int width, OptimizerKind optimizer, double momentum, string program, long measured)
+    public void The_estimate_is_below_what_was_measured_and_above_the_model_itself(
+        int width,
+        OptimizerKind optimizer,
+        double momentum,
+        string program,
+        long measured
+    )
     {
-        var (job, role) = JobOf(new() { Kind = "mlp", Hidden = [width, width], Input = [8], Classes = 2 }, program, new() { Optimizer = optimizer, Momentum = momentum });
+        var (job, role) = JobOf(
+            new()
+            {
+                Kind = "mlp",
+                Hidden = [width, width],
+                Input = [8],
+                Classes = 2,
+            },
+            program,
+            new() { Optimizer = optimizer, Momentum = momentum }
+        );
         var model = 4L * ((8 * width) + width + ((long)width * width) + width + (2 * width) + 2);
 
         Assert.InRange(WorkerMemory.LeastOf(job, role), 2 * model, measured * 1_000_000);
@@ -45,7 +61,11 @@ public sealed class ModelMemoryTests
         fleet.Review();
 
         // 49,084,002 values of 4 bytes, four times.
-        Assert.Contains("aggregator_0: memory: the model needs at least 785.3 MB (make it smaller, or take a device with more), has 600 MB on a, b", fleet.Status().Reason, StringComparison.Ordinal);
+        Assert.Contains(
+            "aggregator_0: memory: the model needs at least 785.3 MB (make it smaller, or take a device with more), has 600 MB on a, b",
+            fleet.Status().Reason,
+            StringComparison.Ordinal
+        );
         Assert.Equal(JobPhase.Waiting, fleet.Status().State);
         Assert.Empty(fleet.WorkersOf("a"));
         fleet.Pass(30);
@@ -63,18 +83,39 @@ public sealed class ModelMemoryTests
 
         fleet.Wish("pair", ScriptedFleet.Job("pair", more: Wide));
         fleet.Review();
-        Assert.Equal("aggregator_0: memory: the model needs at least 785.3 MB (make it smaller, or take a device with more), has 214.7 MB on a, b", fleet.Status("pair").Reason);
+        Assert.Equal(
+            "aggregator_0: memory: the model needs at least 785.3 MB (make it smaller, or take a device with more), has 214.7 MB on a, b",
+            fleet.Status("pair").Reason
+        );
     }
 
     private static ScriptedFleet Fleet(long memory)
     {
         var limits = new AgentLimits { MemoryBytes = memory };
-        return new ScriptedFleet().Up(ScriptedFleet.Birth("a", "d-0") with { Limits = limits }).Up(ScriptedFleet.Birth("b", "d-1") with { Limits = limits });
+        return new ScriptedFleet()
+            .Up(ScriptedFleet.Birth("a", "d-0") with { Limits = limits })
+            .Up(ScriptedFleet.Birth("b", "d-1") with { Limits = limits });
     }
 
     private static (JobSpec Job, RoleSpec Role) JobOf(ModelSpec model, string program, TrainingSpec training)
     {
-        var role = new RoleSpec { Name = new("worker"), Program = program, GroupAssociation = [] };
-        return (new() { Name = new("job"), Title = "job", Graph = new() { Roles = [role], Channels = [] }, Datasets = new Dictionary<DatasetId, DatasetSpec>(), Model = model, Training = training }, role);
+        var role = new RoleSpec
+        {
+            Name = new("worker"),
+            Program = program,
+            GroupAssociation = [],
+        };
+        return (
+            new()
+            {
+                Name = new("job"),
+                Title = "job",
+                Graph = new() { Roles = [role], Channels = [] },
+                Datasets = new Dictionary<DatasetId, DatasetSpec>(),
+                Model = model,
+                Training = training,
+            },
+            role
+        );
     }
 }

@@ -102,7 +102,10 @@ public class OutageTests
     public void A_trainer_that_used_up_its_retries_is_tried_at_once_when_its_agent_starts_anew()
     {
         var fleet = JobLifeTests.TwoAgents();
-        fleet.Wish("demo", ScriptedFleet.Job(fleet: """{"retries":0}""").Replace("\"count\":5", "\"count\":5,\"quorum\":1", StringComparison.Ordinal));
+        fleet.Wish(
+            "demo",
+            ScriptedFleet.Job(fleet: """{"retries":0}""").Replace("\"count\":5", "\"count\":5,\"quorum\":1", StringComparison.Ordinal)
+        );
         fleet.Review();
         for (var failure = 0; failure < 8; failure++)
         {
@@ -166,7 +169,10 @@ public class OutageTests
     [Fact]
     public void A_job_whose_quorum_is_there_runs_on_and_still_names_who_is_missing()
     {
-        var fleet = new ScriptedFleet().Up(ScriptedFleet.Birth("a", "d-0")).Up(ScriptedFleet.Birth("b", "d-1")).Up(ScriptedFleet.Birth("c", "d-2"));
+        var fleet = new ScriptedFleet()
+            .Up(ScriptedFleet.Birth("a", "d-0"))
+            .Up(ScriptedFleet.Birth("b", "d-1"))
+            .Up(ScriptedFleet.Birth("c", "d-2"));
         fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"d-0"},{"name":"d-1"},{"name":"d-2"}]"""));
         fleet.Review();
         foreach (var agent in new[] { "a", "b", "c" })
@@ -210,8 +216,23 @@ public class OutageTests
     [Fact]
     public void A_status_with_many_missing_workers_fits_a_retained_notice()
     {
-        var missing = Enumerable.Range(0, 10).Select(index => new MissingWorker($"trainer-of-a-long-name_{index}", ScriptedFleet.Start, "lost", new string('ä', 300))).ToList();
-        var json = JobStatusText.Write(new() { Job = "demo", Generation = "g", State = JobPhase.Waiting, Controller = "c", Epoch = 1, Missing = missing, MissingCount = 10, Reason = new string('x', 700) });
+        var missing = Enumerable
+            .Range(0, 10)
+            .Select(index => new MissingWorker($"trainer-of-a-long-name_{index}", ScriptedFleet.Start, "lost", new string('ä', 300)))
+            .ToList();
+        var json = JobStatusText.Write(
+            new()
+            {
+                Job = "demo",
+                Generation = "g",
+                State = JobPhase.Waiting,
+                Controller = "c",
+                Epoch = 1,
+                Missing = missing,
+                MissingCount = 10,
+                Reason = new string('x', 700),
+            }
+        );
         Assert.InRange(json.Length, 1, BulletinTopic.MaximumWrittenBytes);
         Assert.Equal(10, FleetJson.Read(json, FleetJson.Default.JobStatus)!.MissingCount);
     }
@@ -221,16 +242,35 @@ public class OutageTests
     {
         fleet.Report(home, WorkPhase.Running);
         var task = fleet.TaskOf(home)!;
-        var work = task.Jobs.SelectMany(job => job.Workers, (job, worker) => new WorkReport
-        {
-            Job = job.Job,
-            Generation = job.Generation,
-            Worker = worker.Key,
-            Attempt = worker.Value,
-            Phase = worker.Key.StartsWith("aggregator", StringComparison.Ordinal) ? WorkPhase.Failed : WorkPhase.Done,
-            Reason = "3 rounds in a row ended without a quorum",
-        });
-        fleet.Post(home, BulletinKind.State, FleetJson.Write(new AgentState { Agent = home, Incarnation = 1, State = AgentCondition.Busy, Epoch = task.Epoch, Revision = task.Revision, Work = [.. work] }, FleetJson.Default.AgentState));
+        var work = task.Jobs.SelectMany(
+            job => job.Workers,
+            (job, worker) =>
+                new WorkReport
+                {
+                    Job = job.Job,
+                    Generation = job.Generation,
+                    Worker = worker.Key,
+                    Attempt = worker.Value,
+                    Phase = worker.Key.StartsWith("aggregator", StringComparison.Ordinal) ? WorkPhase.Failed : WorkPhase.Done,
+                    Reason = "3 rounds in a row ended without a quorum",
+                }
+        );
+        fleet.Post(
+            home,
+            BulletinKind.State,
+            FleetJson.Write(
+                new AgentState
+                {
+                    Agent = home,
+                    Incarnation = 1,
+                    State = AgentCondition.Busy,
+                    Epoch = task.Epoch,
+                    Revision = task.Revision,
+                    Work = [.. work],
+                },
+                FleetJson.Default.AgentState
+            )
+        );
         fleet.Review();
     }
 

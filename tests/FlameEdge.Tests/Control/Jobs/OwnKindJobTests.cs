@@ -17,7 +17,10 @@ public class OwnKindJobTests
         fleet.Pass(1);
         fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"d-0"}]""", more: Rule));
         fleet.Review();
-        Assert.Equal((JobPhase.Waiting, "aggregator_0: program: needs the robust rule 'my-rule' on a"), (fleet.Status().State, fleet.Status().Reason));
+        Assert.Equal(
+            (JobPhase.Waiting, "aggregator_0: program: needs the robust rule 'my-rule' on a"),
+            (fleet.Status().State, fleet.Status().Reason)
+        );
 
         fleet.Up("b");
         fleet.Review();
@@ -26,7 +29,10 @@ public class OwnKindJobTests
     }
 
     [Theory]
-    [InlineData(""","robust":{"kind":"my-rul"}""", "no agent has the robust rule 'my-rul'; known are norm-clipping, median, trimmed-mean, krum, multi-krum, bulyan, geometric-median, my-rule (did you mean 'my-rule'?)")]
+    [InlineData(
+        ""","robust":{"kind":"my-rul"}""",
+        "no agent has the robust rule 'my-rul'; known are norm-clipping, median, trimmed-mean, krum, multi-krum, bulyan, geometric-median, my-rule (did you mean 'my-rule'?)"
+    )]
     [InlineData(""","training":{"runtime":"mnie"}""", "no agent has the engine 'mnie'; known are onnx, torch, mine (did you mean 'mine'?)")]
     public void A_word_that_no_agent_knows_is_refused_at_once_with_the_nearest(string more, string refusal)
     {
@@ -45,7 +51,14 @@ public class OwnKindJobTests
         fleet.Report("a", WorkPhase.Running);
         fleet.Report("b", WorkPhase.Refused, "robust: unknown key 'tirm'", only: worker => worker == "aggregator_0");
         fleet.Review();
-        Assert.Equal(("aggregator_0", "refused", "robust: unknown key 'tirm' on b"), fleet.Status().Missing?.Where(worker => worker.Worker == "aggregator_0").Select(worker => (worker.Worker, worker.Why, worker.Reason)).Single());
+        Assert.Equal(
+            ("aggregator_0", "refused", "robust: unknown key 'tirm' on b"),
+            fleet
+                .Status()
+                .Missing?.Where(worker => worker.Worker == "aggregator_0")
+                .Select(worker => (worker.Worker, worker.Why, worker.Reason))
+                .Single()
+        );
     }
 
     [Theory]
@@ -62,12 +75,17 @@ public class OwnKindJobTests
     private static ScriptedFleet Fleet()
     {
         var a = ScriptedFleet.Birth("a", "d-0");
-var b = ScriptedFleet.Birth("b", "d-1");
-        return new ScriptedFleet().Up(a with { Supports = [.. a.Supports, KindCatalog.Support] }).Up(b with
-        {
-            Supports = [.. b.Supports, KindCatalog.Support],
-            Kinds = ["robust/my-rule"],
-            Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "1", ["mine"] = "1" },
-        }).Review();
+        var b = ScriptedFleet.Birth("b", "d-1");
+        return new ScriptedFleet()
+            .Up(a with { Supports = [.. a.Supports, KindCatalog.Support] })
+            .Up(
+                b with
+                {
+                    Supports = [.. b.Supports, KindCatalog.Support],
+                    Kinds = ["robust/my-rule"],
+                    Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "1", ["mine"] = "1" },
+                }
+            )
+            .Review();
     }
 }

@@ -26,7 +26,11 @@ internal sealed class RepeatingJob
 
     public JobStatus Status => Fleet.Status();
 
-    public JobSummary Summary => FleetJson.Read(Fleet.Board[BulletinTopic.OfJob(new("demo"), new(Fleet.Options.Name), BulletinKind.Spec)], FleetJson.Default.JobSummary)!; // not null: it is the controller's
+    public JobSummary Summary =>
+        FleetJson.Read(
+            Fleet.Board[BulletinTopic.OfJob(new("demo"), new(Fleet.Options.Name), BulletinKind.Spec)],
+            FleetJson.Default.JobSummary
+        )!; // not null: it is the controller's
 
     /// <summary>What the agents were given for the present run.</summary>
     public JobDocument Document => Fleet.Documents[Fleet.TaskOf("a")!.Jobs[0].Document];
@@ -39,10 +43,14 @@ internal sealed class RepeatingJob
         End(Hash(checkpoint), $$"""{"state":"completed","round":5,"rounds":5,"accuracy":{{accuracy}},"evaluationRows":100}""");
 
     /// <summary>The present run ends with a model that gives a measured value.</summary>
-    public void Complete(int checkpoint, double error, double errorOfMean) => End(Hash(checkpoint), $$"""
-        {"state":"completed","round":5,"rounds":5,"evaluationRows":100,
-         "numbers":[{"label":"power","unit":"kW","rows":100,"mae":{{error}},"rmse":9,"mean":{"mae":{{errorOfMean}},"rmse":9} }]}
-        """);
+    public void Complete(int checkpoint, double error, double errorOfMean) =>
+        End(
+            Hash(checkpoint),
+            $$"""
+            {"state":"completed","round":5,"rounds":5,"evaluationRows":100,
+             "numbers":[{"label":"power","unit":"kW","rows":100,"mae":{{error}},"rmse":9,"mean":{"mae":{{errorOfMean}},"rmse":9} }]}
+            """
+        );
 
     /// <summary>The present run fails.</summary>
     public void Fail(string why) => End(null, $$"""{"state":"failed","reason":"{{why}}"}""");
@@ -65,7 +73,11 @@ internal sealed class RepeatingJob
     public void Take(string agent, int model) => Say(agent, $$"""{"model":"{{Name(model)}}","time":"2026-01-01T00:00:00Z"}""");
 
     /// <summary>It has tried this one and keeps another.</summary>
-    public void Refuse(string agent, int model, int kept) => Say(agent, $$"""{"model":"{{Name(kept)}}","refused":"{{Name(model)}} was tried and is not used: it no longer recognizes 'worn'"}""");
+    public void Refuse(string agent, int model, int kept) =>
+        Say(
+            agent,
+            $$"""{"model":"{{Name(kept)}}","refused":"{{Name(model)}} was tried and is not used: it no longer recognizes 'worn'"}"""
+        );
 
     /// <summary>The models that these agents are offered.</summary>
     public string?[] Offered(params string[] agents) => [.. agents.Select(agent => Fleet.TaskOf(agent)?.Models?.GetValueOrDefault("demo"))];

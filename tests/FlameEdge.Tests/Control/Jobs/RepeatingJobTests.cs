@@ -23,7 +23,10 @@ public class RepeatingJobTests
             }
 
             job.Complete(day, accuracy: day / 100.0);
-            Assert.Equal((JobPhase.Completed, ScriptedFleet.Start + job.Fleet.Clock + TimeSpan.FromDays(1)), (job.Status.State, job.Status.NextRun));
+            Assert.Equal(
+                (JobPhase.Completed, ScriptedFleet.Start + job.Fleet.Clock + TimeSpan.FromDays(1)),
+                (job.Status.State, job.Status.NextRun)
+            );
             Assert.Equal(day == 1 ? null : (day - 1) / 100.0, job.Status.FormerAccuracy);
             sizes.Add(job.Fleet.Last.Changes.Max(change => change.Document?.Length ?? 0));
 
@@ -115,7 +118,9 @@ public class RepeatingJobTests
     [Fact]
     public void Agents_of_the_first_release_take_part_but_do_not_keep_the_model()
     {
-        var fleet = new ScriptedFleet().Up(ScriptedFleet.Birth("a", "d-0") with { Supports = [] }).Up(ScriptedFleet.Birth("b", "d-1") with { Supports = [] });
+        var fleet = new ScriptedFleet()
+            .Up(ScriptedFleet.Birth("a", "d-0") with { Supports = [] })
+            .Up(ScriptedFleet.Birth("b", "d-1") with { Supports = [] });
         fleet.Wish("demo", ScriptedFleet.Job(fleet: """{"lease":"10s","repeat":"1d","canary":2}"""));
         fleet.Review();
         Assert.Contains("needs start, has nothing on a, b", fleet.Status().Reason, StringComparison.Ordinal);

@@ -67,7 +67,11 @@ public class ReplacementTests
 
         // Its agent was never told to stop it, so it may run to this day.
         Assert.Equal("a", JobLifeTests.AgentOf(fleet, "trainer_0"));
-        Assert.Contains("waits for its data 'd-0' on a", fleet.Core.Lives["demo"].Record.Workers.Single(worker => worker.Id == "trainer_0").Why, StringComparison.Ordinal);
+        Assert.Contains(
+            "waits for its data 'd-0' on a",
+            fleet.Core.Lives["demo"].Record.Workers.Single(worker => worker.Id == "trainer_0").Why,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -175,7 +179,12 @@ public class ReplacementTests
     {
         var fleet = new ScriptedFleet().Up(ScriptedFleet.Birth("a", "line-a"));
 
-        fleet.Wish("demo", ScriptedFleet.Job(datasets: """[{"name":"lines","onBoard":"line-*"}]""").Replace("\"count\":5", "\"count\":5,\"quorum\":2", StringComparison.Ordinal));
+        fleet.Wish(
+            "demo",
+            ScriptedFleet
+                .Job(datasets: """[{"name":"lines","onBoard":"line-*"}]""")
+                .Replace("\"count\":5", "\"count\":5,\"quorum\":2", StringComparison.Ordinal)
+        );
         fleet.Review();
         Assert.Equal(JobPhase.Waiting, fleet.Status().State);
 
@@ -202,11 +211,23 @@ public class ReplacementTests
     public void A_controller_that_sees_a_higher_epoch_stops_and_of_two_equal_claims_one_stays()
     {
         var fleet = JobLifeTests.Running();
-        fleet.Post("a", BulletinKind.Task, FleetJson.Write(new AgentTask { Epoch = fleet.Core.Epoch + 1, Controller = "other", Revision = 1 }, FleetJson.Default.AgentTask));
+        fleet.Post(
+            "a",
+            BulletinKind.Task,
+            FleetJson.Write(
+                new AgentTask
+                {
+                    Epoch = fleet.Core.Epoch + 1,
+                    Controller = "other",
+                    Revision = 1,
+                },
+                FleetJson.Default.AgentTask
+            )
+        );
         Assert.NotNull(fleet.Core.Claims.Superseded);
 
         var one = new ControllerCore(new() { Session = "s1" });
-var other = new ControllerCore(new() { Session = "s2" });
+        var other = new ControllerCore(new() { Session = "s2" });
         one.Claim();
         other.Claim();
         Assert.Equal(one.Epoch, other.Epoch);
@@ -215,22 +236,62 @@ var other = new ControllerCore(new() { Session = "s2" });
         Assert.NotNull(one.Claims.Superseded);
         Assert.Null(other.Claims.Superseded);
 
-        void Tell(ControllerCore core, string session) => core.Intake.Take(
-            new(BulletinTopic.OfFleet(new("controller"), BulletinKind.Birth), FleetJson.Write(new ControllerBirth { Controller = "controller", Epoch = 1, Session = session }, FleetJson.Default.ControllerBirth)), default);
+        void Tell(ControllerCore core, string session) =>
+            core.Intake.Take(
+                new(
+                    BulletinTopic.OfFleet(new("controller"), BulletinKind.Birth),
+                    FleetJson.Write(
+                        new ControllerBirth
+                        {
+                            Controller = "controller",
+                            Epoch = 1,
+                            Session = session,
+                        },
+                        FleetJson.Default.ControllerBirth
+                    )
+                ),
+                default
+            );
     }
 
     [Fact]
     public void Work_of_another_controller_is_carried_forward_unchanged()
     {
         var fleet = new ScriptedFleet(new() { Session = "s0" });
-        var foreign = new TaskJob { Job = "theirs", Generation = "g", Document = new string('f', 64), Desired = DesiredWork.Run, LeaseSeconds = 7, Workers = new Dictionary<string, int>(StringComparer.Ordinal) { ["w_0"] = 3 } };
+        var foreign = new TaskJob
+        {
+            Job = "theirs",
+            Generation = "g",
+            Document = new string('f', 64),
+            Desired = DesiredWork.Run,
+            LeaseSeconds = 7,
+            Workers = new Dictionary<string, int>(StringComparer.Ordinal) { ["w_0"] = 3 },
+        };
         var core = new ControllerCore(new() { Session = "s0" });
-        core.Intake.Take(new(BulletinTopic.OfFleet(new("a"), BulletinKind.Task), FleetJson.Write(new AgentTask { Epoch = 4, Controller = "old", Revision = 9, Jobs = [foreign] }, FleetJson.Default.AgentTask)), default);
+        core.Intake.Take(
+            new(
+                BulletinTopic.OfFleet(new("a"), BulletinKind.Task),
+                FleetJson.Write(
+                    new AgentTask
+                    {
+                        Epoch = 4,
+                        Controller = "old",
+                        Revision = 9,
+                        Jobs = [foreign],
+                    },
+                    FleetJson.Default.AgentTask
+                )
+            ),
+            default
+        );
         core.Claim();
         Assert.Equal(5, core.Epoch);
         var notice = core.Review(default).Notices.Single(notice => notice.Topic.Kind == BulletinKind.Task);
         var task = FleetJson.Read(notice.Json, FleetJson.Default.AgentTask)!;
-        Assert.Equal(FleetJson.Write(foreign, FleetJson.Default.TaskJob), FleetJson.Write(Assert.Single(task.Jobs), FleetJson.Default.TaskJob));
+        Assert.Equal(
+            FleetJson.Write(foreign, FleetJson.Default.TaskJob),
+            FleetJson.Write(Assert.Single(task.Jobs), FleetJson.Default.TaskJob)
+        );
         Assert.Null(fleet.Core.Claims.Superseded);
     }
 
@@ -252,74 +313,85 @@ var other = new ControllerCore(new() { Session = "s2" });
 
         fleet.Review();
         Assert.Equal(JobPhase.Deploying, fleet.Status().State);
-        Assert.All(fleet.Board.Where(entry => entry.Key.Kind == BulletinKind.Task), entry => Assert.InRange(entry.Value.Length, 1, BulletinTopic.MaximumRetainedBytes));
+        Assert.All(fleet.Board.Where(entry => entry.Key.Kind == BulletinKind.Task), entry =>
+            Assert.InRange(entry.Value.Length, 1, BulletinTopic.MaximumRetainedBytes)
+        );
     }
 
     [Fact]
     public void Whatever_happens_no_worker_is_wanted_on_two_agents_and_none_moves_within_the_lease()
     {
         var step = Gen.Select(Gen.Int[0, 4], Gen.Int[0, 3], Gen.Double[0.5, 9]);
-        step.Array[1, 60].Sample(
-            steps =>
-            {
-                var fleet = new ScriptedFleet();
-                string[] agents = ["a", "b", "c", "d"];
-                var confirmed = new Dictionary<string, (long Epoch, long Revision)>(StringComparer.Ordinal);
-                var goneSince = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
-                foreach (var agent in agents)
+        step.Array[1, 60]
+            .Sample(
+                steps =>
                 {
-                    fleet.Up(ScriptedFleet.Birth(agent, agent is "a" or "b" ? "d-0" : "d-1"));
-                }
-
-                fleet.Wish("demo", ScriptedFleet.Job());
-                fleet.Review();
-                var places = Places(fleet);
-                foreach (var (what, index, seconds) in steps)
-                {
-                    var agent = agents[index];
-                    switch (what)
+                    var fleet = new ScriptedFleet();
+                    string[] agents = ["a", "b", "c", "d"];
+                    var confirmed = new Dictionary<string, (long Epoch, long Revision)>(StringComparer.Ordinal);
+                    var goneSince = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
+                    foreach (var agent in agents)
                     {
-                        case 0 when !goneSince.ContainsKey(agent):
-                            fleet.Lose(agent);
-                            goneSince[agent] = fleet.Clock;
-                            break;
-                        case 1 when goneSince.Remove(agent):
-                            fleet.Up(agent);
-                            break;
-                        case 2:
-                            fleet.Restart();
-                            break;
-                        case 3:
-                            fleet.Report(agent, WorkPhase.Running);
-                            confirmed[agent] = fleet.TaskOf(agent) is { } task ? (task.Epoch, task.Revision) : default;
-                            break;
-                        default:
-                            fleet.Pass(seconds);
-                            break;
+                        fleet.Up(ScriptedFleet.Birth(agent, agent is "a" or "b" ? "d-0" : "d-1"));
                     }
 
+                    fleet.Wish("demo", ScriptedFleet.Job());
                     fleet.Review();
-                    var now = Places(fleet);
-                    foreach (var (worker, at) in now)
+                    var places = Places(fleet);
+                    foreach (var (what, index, seconds) in steps)
                     {
-                        if (places.TryGetValue(worker, out var before) && before != at)
+                        var agent = agents[index];
+                        switch (what)
                         {
-                            Assert.True(goneSince.TryGetValue(before, out var since) && fleet.Clock - since >= TimeSpan.FromSeconds(12), $"{worker} moved from {before} to {at}");
-                            Assert.True(IsSureOfLease(fleet, worker, before, confirmed.GetValueOrDefault(before)), $"{worker} moved from {before}, which may run it on");
+                            case 0 when !goneSince.ContainsKey(agent):
+                                fleet.Lose(agent);
+                                goneSince[agent] = fleet.Clock;
+                                break;
+                            case 1 when goneSince.Remove(agent):
+                                fleet.Up(agent);
+                                break;
+                            case 2:
+                                fleet.Restart();
+                                break;
+                            case 3:
+                                fleet.Report(agent, WorkPhase.Running);
+                                confirmed[agent] = fleet.TaskOf(agent) is { } task ? (task.Epoch, task.Revision) : default;
+                                break;
+                            default:
+                                fleet.Pass(seconds);
+                                break;
                         }
-                    }
 
-                    places = now;
-                }
-            },
-            iter: 80);
+                        fleet.Review();
+                        var now = Places(fleet);
+                        foreach (var (worker, at) in now)
+                        {
+                            if (places.TryGetValue(worker, out var before) && before != at)
+                            {
+                                Assert.True(
+                                    goneSince.TryGetValue(before, out var since) && fleet.Clock - since >= TimeSpan.FromSeconds(12),
+                                    $"{worker} moved from {before} to {at}"
+                                );
+                                Assert.True(
+                                    IsSureOfLease(fleet, worker, before, confirmed.GetValueOrDefault(before)),
+                                    $"{worker} moved from {before}, which may run it on"
+                                );
+                            }
+                        }
+
+                        places = now;
+                    }
+                },
+                iter: 80
+            );
     }
 
     // Every task the agent may be acting on lists the worker as leased: the last it confirmed, and all that came later.
     private static bool IsSureOfLease(ScriptedFleet fleet, string worker, string agent, (long Epoch, long Revision) confirmed)
     {
         var attempt = fleet.Core.Lives["demo"].Record.Workers.Single(record => record.Id == worker).Attempt - 1;
-        return fleet.Tasks.Where(posted => posted.Agent == agent && (posted.Task.Epoch, posted.Task.Revision).CompareTo(confirmed) >= 0)
+        return fleet
+            .Tasks.Where(posted => posted.Agent == agent && (posted.Task.Epoch, posted.Task.Revision).CompareTo(confirmed) >= 0)
             .SelectMany(posted => posted.Task.Jobs)
             .Where(job => job.Workers.GetValueOrDefault(worker) == attempt)
             .All(job => job.Leased.Contains(worker));
@@ -332,11 +404,13 @@ var other = new ControllerCore(new() { Session = "s2" });
         return fleet.Review();
     }
 
-    private static IReadOnlyList<string> Names(ScriptedFleet fleet) => [.. fleet.Core.Lives["demo"].Record.Workers.Select(worker => worker.Id).Order(StringComparer.Ordinal)];
+    private static IReadOnlyList<string> Names(ScriptedFleet fleet) =>
+        [.. fleet.Core.Lives["demo"].Record.Workers.Select(worker => worker.Id).Order(StringComparer.Ordinal)];
 
     // From the tasks themselves: what agents read. A worker in two of them breaks the dictionary.
-    private static Dictionary<string, string> Places(ScriptedFleet fleet) => fleet.Board.Keys
-        .Where(topic => topic.Kind == BulletinKind.Task)
-        .SelectMany(topic => fleet.WorkersOf(topic.Agent!.Value.Value), (topic, worker) => (worker, agent: topic.Agent!.Value.Value))
-        .ToDictionary(entry => entry.worker, entry => entry.agent, StringComparer.Ordinal);
+    private static Dictionary<string, string> Places(ScriptedFleet fleet) =>
+        fleet
+            .Board.Keys.Where(topic => topic.Kind == BulletinKind.Task)
+            .SelectMany(topic => fleet.WorkersOf(topic.Agent!.Value.Value), (topic, worker) => (worker, agent: topic.Agent!.Value.Value))
+            .ToDictionary(entry => entry.worker, entry => entry.agent, StringComparer.Ordinal);
 }

@@ -26,7 +26,9 @@ public class RetiringTests
         }
 
         Assert.Contains(moved, fleet.WorkersOf(to));
-        Assert.Contains(fleet.Core.Lives["demo"].Record.Workers, worker => worker.Agent == from && worker.Why!.Contains("sends no metrics", StringComparison.Ordinal));
+        Assert.Contains(fleet.Core.Lives["demo"].Record.Workers, worker =>
+            worker.Agent == from && worker.Why!.Contains("sends no metrics", StringComparison.Ordinal)
+        );
 
         fleet.Silent.Clear();
         fleet.Pass(1);
@@ -86,5 +88,6 @@ public class RetiringTests
         Assert.All(fleet.Core.Lives["demo"].Record.Workers, worker => Assert.Equal("b", worker.Agent));
     }
 
-    private static void Configure(ScriptedFleet fleet, string json) => fleet.Post(fleet.Options.Name, BulletinKind.Config, Encoding.UTF8.GetBytes(json));
+    private static void Configure(ScriptedFleet fleet, string json) =>
+        fleet.Post(fleet.Options.Name, BulletinKind.Config, Encoding.UTF8.GetBytes(json));
 }

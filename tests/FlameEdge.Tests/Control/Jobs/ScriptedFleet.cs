@@ -52,24 +52,38 @@ internal sealed class ScriptedFleet
 
     private Moment Now => new(Clock, Start + Clock);
 
-    public static AgentBirth Birth(string agent, params string[] datasets) => new()
-    {
-        Agent = agent,
-        Incarnation = 1,
-        Version = "test",
-        Hardware = new() { Architecture = "x64", Cores = 4, MemoryBytes = 1_000_000_000, FreeStorageBytes = 10_000_000_000 },
-        Limits = new(),
-        Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "1" },
-        Programs = ["trainer", "aggregator", "middle-aggregator"],
-        Supports = [DatasetNames.Support, StartModel.Support],
-        Datasets = [.. datasets.Select(name => new DatasetOnBoard(name))],
-        DatasetCount = datasets.Length,
-    };
+    public static AgentBirth Birth(string agent, params string[] datasets) =>
+        new()
+        {
+            Agent = agent,
+            Incarnation = 1,
+            Version = "test",
+            Hardware = new()
+            {
+                Architecture = "x64",
+                Cores = 4,
+                MemoryBytes = 1_000_000_000,
+                FreeStorageBytes = 10_000_000_000,
+            },
+            Limits = new(),
+            Runtimes = new Dictionary<string, string>(StringComparer.Ordinal) { ["onnx"] = "1" },
+            Programs = ["trainer", "aggregator", "middle-aggregator"],
+            Supports = [DatasetNames.Support, StartModel.Support],
+            Datasets = [.. datasets.Select(name => new DatasetOnBoard(name))],
+            DatasetCount = datasets.Length,
+        };
 
-    public static string Job(string name = "demo", string datasets = """[{"name":"d-0"},{"name":"d-1"}]""", string fleet = """{"lease":"10s"}""", string more = "", string needs = "{}") => $$"""
-        {"job":"{{name}}","topology":{"roles":[{"name":"trainer","isDataConsumer":true},{"name":"aggregator","needs":{{needs}}}],
-        "channels":[{"name":"param","pair":["trainer","aggregator"]}]},"datasets":{{datasets}},"rounds":{"count":5},"fleet":{{fleet}}{{more}}}
-        """;
+    public static string Job(
+        string name = "demo",
+        string datasets = """[{"name":"d-0"},{"name":"d-1"}]""",
+        string fleet = """{"lease":"10s"}""",
+        string more = "",
+        string needs = "{}"
+    ) =>
+        $$"""
+            {"job":"{{name}}","topology":{"roles":[{"name":"trainer","isDataConsumer":true},{"name":"aggregator","needs":{{needs}}}],
+            "channels":[{"name":"param","pair":["trainer","aggregator"]}]},"datasets":{{datasets}},"rounds":{"count":5},"fleet":{{fleet}}{{more}}}
+            """;
 
     public ScriptedFleet Up(AgentBirth birth)
     {
@@ -102,18 +116,67 @@ internal sealed class ScriptedFleet
     public void Report(string agent, WorkPhase phase, string? reason = null, int round = 1, Func<string, bool>? only = null)
     {
         var task = TaskOf(agent);
-        var work = task?.Jobs.SelectMany(job => job.Workers, (job, worker) => new WorkReport { Job = job.Job, Generation = job.Generation, Worker = worker.Key, Attempt = worker.Value, Phase = phase, Reason = reason, Round = round })
-            .Where(report => only?.Invoke(report.Worker) != false).ToList() ?? [];
-        Post(agent, BulletinKind.State, FleetJson.Write(new AgentState { Agent = agent, Incarnation = 1, State = AgentCondition.Busy, Epoch = task?.Epoch ?? 0, Revision = task?.Revision ?? 0, Work = work }, FleetJson.Default.AgentState));
+        var work = task?.Jobs.SelectMany(
+                job => job.Workers,
+                (job, worker) =>
+                    new WorkReport
+                    {
+                        Job = job.Job,
+                        Generation = job.Generation,
+                        Worker = worker.Key,
+                        Attempt = worker.Value,
+                        Phase = phase,
+                        Reason = reason,
+                        Round = round,
+                    }
+            )
+            .Where(report => only?.Invoke(report.Worker) != false)
+            .ToList()
+            ?? [];
+        Post(
+            agent,
+            BulletinKind.State,
+            FleetJson.Write(
+                new AgentState
+                {
+                    Agent = agent,
+                    Incarnation = 1,
+                    State = AgentCondition.Busy,
+                    Epoch = task?.Epoch ?? 0,
+                    Revision = task?.Revision ?? 0,
+                    Work = work,
+                },
+                FleetJson.Default.AgentState
+            )
+        );
     }
 
-    public void Quiet(string agent) => Post(agent, BulletinKind.State, FleetJson.Write(new AgentState { Agent = agent, Incarnation = 1, State = AgentCondition.Ready }, FleetJson.Default.AgentState));
+    public void Quiet(string agent) =>
+        Post(
+            agent,
+            BulletinKind.State,
+            FleetJson.Write(
+                new AgentState
+                {
+                    Agent = agent,
+                    Incarnation = 1,
+                    State = AgentCondition.Ready,
+                },
+                FleetJson.Default.AgentState
+            )
+        );
 
-    public void Wish(string job, string json, string from = "op") => Core.Intake.Take(new(BulletinTopic.OfJob(new JobId(job), new AgentId(from), BulletinKind.Desired), Encoding.UTF8.GetBytes(json)), Now);
+    public void Wish(string job, string json, string from = "op") =>
+        Core.Intake.Take(
+            new(BulletinTopic.OfJob(new JobId(job), new AgentId(from), BulletinKind.Desired), Encoding.UTF8.GetBytes(json)),
+            Now
+        );
 
-    public void Post(string agent, BulletinKind kind, byte[] json) => Core.Intake.Take(new(BulletinTopic.OfFleet(new AgentId(agent), kind), json), Now);
+    public void Post(string agent, BulletinKind kind, byte[] json) =>
+        Core.Intake.Take(new(BulletinTopic.OfFleet(new AgentId(agent), kind), json), Now);
 
-    public void PostOfJob(string job, string agent, BulletinKind kind, string json) => Core.Intake.Take(new(BulletinTopic.OfJob(new JobId(job), new AgentId(agent), kind), Encoding.UTF8.GetBytes(json)), Now);
+    public void PostOfJob(string job, string agent, BulletinKind kind, string json) =>
+        Core.Intake.Take(new(BulletinTopic.OfJob(new JobId(job), new AgentId(agent), kind), Encoding.UTF8.GetBytes(json)), Now);
 
     public ScriptedFleet Review()
     {
@@ -181,13 +244,22 @@ internal sealed class ScriptedFleet
         Review();
     }
 
-    public AgentTask? TaskOf(string agent) => Board.TryGetValue(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Task), out var json) ? FleetJson.Read(json, FleetJson.Default.AgentTask) : null;
+    public AgentTask? TaskOf(string agent) =>
+        Board.TryGetValue(BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Task), out var json)
+            ? FleetJson.Read(json, FleetJson.Default.AgentTask)
+            : null;
 
-    public IReadOnlyList<string> WorkersOf(string agent) => [.. TaskOf(agent)?.Jobs.SelectMany(job => job.Workers.Keys).Order(StringComparer.Ordinal) ?? Enumerable.Empty<string>()];
+    public IReadOnlyList<string> WorkersOf(string agent) =>
+        [.. TaskOf(agent)?.Jobs.SelectMany(job => job.Workers.Keys).Order(StringComparer.Ordinal) ?? Enumerable.Empty<string>()];
 
-    public JobStatus Status(string job = "demo") => FleetJson.Read(Board[BulletinTopic.OfJob(new JobId(job), new AgentId(Options.Name), BulletinKind.State)], FleetJson.Default.JobStatus)!;
+    public JobStatus Status(string job = "demo") =>
+        FleetJson.Read(
+            Board[BulletinTopic.OfJob(new JobId(job), new AgentId(Options.Name), BulletinKind.State)],
+            FleetJson.Default.JobStatus
+        )!;
 
-    private byte[]? Read(string key) => _state.ReadAsync(ControllerCore.Self, key, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
+    private byte[]? Read(string key) =>
+        _state.ReadAsync(ControllerCore.Self, key, CancellationToken.None).AsTask().GetAwaiter().GetResult(); // in memory: it is done already
 
     private void Keep(BulletinTopic topic, byte[]? json)
     {

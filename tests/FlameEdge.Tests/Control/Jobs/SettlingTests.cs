@@ -26,7 +26,11 @@ public sealed class SettlingTests
     public async Task An_agent_and_a_job_that_were_there_first_are_told_of_and_remembered()
     {
         _board.Alive(new AgentId("gw"), new AliveNote("s", 1, AliveNote.Online));
-        await _board.PostAsync(BulletinTopic.OfFleet(new AgentId("gw"), BulletinKind.Birth), FleetJson.Write(ScriptedFleet.Birth("gw", "d-0", "d-1"), FleetJson.Default.AgentBirth), CancellationToken.None);
+        await _board.PostAsync(
+            BulletinTopic.OfFleet(new AgentId("gw"), BulletinKind.Birth),
+            FleetJson.Write(ScriptedFleet.Birth("gw", "d-0", "d-1"), FleetJson.Default.AgentBirth),
+            CancellationToken.None
+        );
         using var stopping = new CancellationTokenSource();
         await using var channels = new MemoryChannelBackend(new MemoryHub());
         var options = new ControllerOptions { Session = "s0", Settling = TimeSpan.FromMilliseconds(600) };
@@ -36,7 +40,11 @@ public sealed class SettlingTests
         var wish = Encoding.UTF8.GetBytes($$"""{"state":"running","request":"r1","text":{{ScriptedFleet.Job()}}}""");
         for (var asked = 0; asked < 5; asked++)
         {
-            await _board.PostAsync(BulletinTopic.OfJob(new JobId("demo"), new AgentId("operator"), BulletinKind.Desired), wish, CancellationToken.None);
+            await _board.PostAsync(
+                BulletinTopic.OfJob(new JobId("demo"), new AgentId("operator"), BulletinKind.Desired),
+                wish,
+                CancellationToken.None
+            );
             _clock.Pass(TimeSpan.FromMilliseconds(100));
         }
 

@@ -23,9 +23,11 @@ internal sealed class StoppingStore : IStateStore
 
     public IBlobStore BlobsOf(WorkerId worker) => _inner.BlobsOf(worker);
 
-    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) => _inner.ReadAsync(collection, key, cancellationToken);
+    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) =>
+        _inner.ReadAsync(collection, key, cancellationToken);
 
-    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) => _inner.ListAsync(collection, cancellationToken);
+    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) =>
+        _inner.ListAsync(collection, cancellationToken);
 
     public async ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken)
     {

@@ -11,7 +11,10 @@ public class TakenOverTests
     [Fact]
     public void An_aggregator_leaves_a_drained_device_and_begins_elsewhere_only_when_the_first_has_given_it_up()
     {
-        var fleet = new ScriptedFleet().Up(ScriptedFleet.Birth("a")).Up(ScriptedFleet.Birth("b", "d-0")).Up(ScriptedFleet.Birth("c", "d-1"));
+        var fleet = new ScriptedFleet()
+            .Up(ScriptedFleet.Birth("a"))
+            .Up(ScriptedFleet.Birth("b", "d-0"))
+            .Up(ScriptedFleet.Birth("c", "d-1"));
         fleet.Wish("demo", ScriptedFleet.Job());
         fleet.Review();
         ReportAll(fleet);
@@ -126,9 +129,12 @@ public class TakenOverTests
         fleet.Review();
     }
 
-    private static List<string> Trainers(ScriptedFleet fleet) => [.. fleet.Core.Lives["demo"].Record.Workers.Where(worker => worker.Dataset is not null).Select(worker => worker.Id)];
+    private static List<string> Trainers(ScriptedFleet fleet) =>
+        [.. fleet.Core.Lives["demo"].Record.Workers.Where(worker => worker.Dataset is not null).Select(worker => worker.Id)];
 
-    private static (string? Agent, string? Dataset) Trainer(ScriptedFleet fleet, string id) => fleet.Core.Lives["demo"].Record.Workers.Where(worker => worker.Id == id).Select(worker => (worker.Agent, worker.Dataset)).Single();
+    private static (string? Agent, string? Dataset) Trainer(ScriptedFleet fleet, string id) =>
+        fleet.Core.Lives["demo"].Record.Workers.Where(worker => worker.Id == id).Select(worker => (worker.Agent, worker.Dataset)).Single();
 
-    private static void Configure(ScriptedFleet fleet, string json) => fleet.Post(fleet.Options.Name, BulletinKind.Config, Encoding.UTF8.GetBytes(json));
+    private static void Configure(ScriptedFleet fleet, string json) =>
+        fleet.Post(fleet.Options.Name, BulletinKind.Config, Encoding.UTF8.GetBytes(json));
 }

@@ -36,5 +36,9 @@ public sealed class UnlabelledDatasetTests
     }
 
     private static AgentBirth Gateway(int number) =>
-        ScriptedFleet.Birth($"gw-{number}") with { Programs = ["site", "trainer", "aggregator"], Unlabelled = [$"press-{number}"] };
+        ScriptedFleet.Birth($"gw-{number}") with
+        {
+            Programs = ["site", "trainer", "aggregator"],
+            Unlabelled = [$"press-{number}"],
+        };
 }

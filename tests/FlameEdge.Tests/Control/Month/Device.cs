@@ -46,21 +46,23 @@ internal sealed class Device(string name, SimulatedFleet month, Device? disk = n
         _contact = new(month.Clock);
         _line = new(month.Board);
         month.Board.Alive(_id, new AliveNote($"session-{++_sessions}", 1, AliveNote.Online));
-        _agent = new FleetAgent(new FleetAgentSetup
-        {
-            Facts = Facts(),
-            Bulletin = _line,
-            Contact = _contact,
-            OpenBackends = () => [new SharedMemory(month.Hub)],
-            State = _state,
-            Folders = _folders,
-            Roles = StandardRoles.Catalog().Add("hourly-trainer", context => new HourlyTrainer(context)),
-            Engines = [new SoftmaxEngine()],
-            LoadAsync = (_, _) => Task.FromResult(TestJobs.Rows(new DatasetId(name))),
-            DataFolder = _data.Path,
-            ResultsOf = (_, _) => month.Observer,
-            Time = month.Clock,
-        });
+        _agent = new FleetAgent(
+            new FleetAgentSetup
+            {
+                Facts = Facts(),
+                Bulletin = _line,
+                Contact = _contact,
+                OpenBackends = () => [new SharedMemory(month.Hub)],
+                State = _state,
+                Folders = _folders,
+                Roles = StandardRoles.Catalog().Add("hourly-trainer", context => new HourlyTrainer(context)),
+                Engines = [new SoftmaxEngine()],
+                LoadAsync = (_, _) => Task.FromResult(TestJobs.Rows(new DatasetId(name))),
+                DataFolder = _data.Path,
+                ResultsOf = (_, _) => month.Observer,
+                Time = month.Clock,
+            }
+        );
         _running = _agent.RunAsync(_stopping.Token);
     }
 
@@ -88,25 +90,36 @@ internal sealed class Device(string name, SimulatedFleet month, Device? disk = n
         _folders.Dispose();
     }
 
-    private AgentFacts Facts() => new()
-    {
-        Birth = new AgentBirth
+    private AgentFacts Facts() =>
+        new()
         {
-            Agent = name,
-            Incarnation = 0,
-            Version = "test",
-            Hardware = new HardwareFacts { Architecture = "x64", Cores = 4, MemoryBytes = 1L << 30, FreeStorageBytes = 1L << 30 },
-            Limits = new AgentLimits(),
-            Programs = ["aggregator", "hourly-trainer"],
-            Datasets = [new DatasetOnBoard("room")],
-        },
-        Collected = new HashSet<DatasetId> { new("room") },
-    };
+            Birth = new AgentBirth
+            {
+                Agent = name,
+                Incarnation = 0,
+                Version = "test",
+                Hardware = new HardwareFacts
+                {
+                    Architecture = "x64",
+                    Cores = 4,
+                    MemoryBytes = 1L << 30,
+                    FreeStorageBytes = 1L << 30,
+                },
+                Limits = new AgentLimits(),
+                Programs = ["aggregator", "hourly-trainer"],
+                Datasets = [new DatasetOnBoard("room")],
+            },
+            Collected = new HashSet<DatasetId> { new("room") },
+        };
 
     /// <summary>A round takes it an hour.</summary>
     private sealed class HourlyTrainer(RoleContext context) : SynchronousTrainer(context)
     {
-        public override Step Compose() => ((Chain)base.Compose()).InsertAfter("train", new Tasklet("rest", token => Task.Delay(TimeSpan.FromHours(1), Context.Time, token)));
+        public override Step Compose() =>
+            ((Chain)base.Compose()).InsertAfter(
+                "train",
+                new Tasklet("rest", token => Task.Delay(TimeSpan.FromHours(1), Context.Time, token))
+            );
     }
 
     /// <summary>The agent's way to the broker.</summary>
@@ -122,10 +135,13 @@ internal sealed class Device(string name, SimulatedFleet month, Device? disk = n
             return IsCut ? Task.CompletedTask : board.PostAsync(topic, json, cancellationToken);
         }
 
-        public Task ClearAsync(BulletinTopic topic, CancellationToken cancellationToken) => IsCut ? Task.CompletedTask : board.ClearAsync(topic, cancellationToken);
+        public Task ClearAsync(BulletinTopic topic, CancellationToken cancellationToken) =>
+            IsCut ? Task.CompletedTask : board.ClearAsync(topic, cancellationToken);
 
-        public IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, CancellationToken cancellationToken) => board.WatchAsync(topic, cancellationToken);
+        public IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, CancellationToken cancellationToken) =>
+            board.WatchAsync(topic, cancellationToken);
 
-        public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) => board.ReadAsync(topic, bound, cancellationToken);
+        public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) =>
+            board.ReadAsync(topic, bound, cancellationToken);
     }
 }

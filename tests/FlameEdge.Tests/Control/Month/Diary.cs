@@ -17,23 +17,23 @@ internal sealed class Diary(SimulatedFleet month)
 
     /// <summary>A device is away for a while, unless it is already.</summary>
     public void Away(string name, TimeSpan from, TimeSpan length) => At(from, async () =>
-    {
-        if (!_gone.ContainsKey(name) && !_ended.Contains(name))
         {
-            await Find(name).SwitchOffAsync();
-            _gone[name] = month.Now;
-            At(month.Now + length, () =>
+            if (!_gone.ContainsKey(name) && !_ended.Contains(name))
             {
-                if (_gone.Remove(name))
+                await Find(name).SwitchOffAsync();
+                _gone[name] = month.Now;
+                At(month.Now + length, () =>
                 {
-                    Find(name).SwitchOn();
-                    _back[name] = month.Now;
-                }
+                    if (_gone.Remove(name))
+                    {
+                        Find(name).SwitchOn();
+                        _back[name] = month.Now;
+                    }
 
-                return Task.CompletedTask;
-            });
-        }
-    });
+                    return Task.CompletedTask;
+                });
+            }
+        });
 
     /// <summary>A device that takes another's place must learn soon.</summary>
     public void RequireWork(Device device)
@@ -78,12 +78,15 @@ internal sealed class Diary(SimulatedFleet month)
         foreach (var (at, there) in _attendance)
         {
             if (there < 6)
-{
-since = at;
-}
+            {
+                since = at;
+            }
 
             var last = ends.LastOrDefault(end => end <= at, TimeSpan.Zero);
-            Assert.True(at - (last > since ? last : since) <= within, $"no round ended in the {within.TotalHours} hours before {at}, though {there} devices were there");
+            Assert.True(
+                at - (last > since ? last : since) <= within,
+                $"no round ended in the {within.TotalHours} hours before {at}, though {there} devices were there"
+            );
         }
     }
 
@@ -104,7 +107,10 @@ since = at;
 
         foreach (var (name, since) in _back.Where(arrival => month.Now - arrival.Value >= s_notice).ToList())
         {
-            Assert.True(_gone.ContainsKey(name) || _ended.Contains(name) || !missing.Contains(name), $"{name} is back since {since}, and the job's state misses it at {month.Now}");
+            Assert.True(
+                _gone.ContainsKey(name) || _ended.Contains(name) || !missing.Contains(name),
+                $"{name} is back since {since}, and the job's state misses it at {month.Now}"
+            );
             _back.Remove(name);
         }
     }

@@ -48,7 +48,9 @@ public class MonthTests
         diary.At(Day(12), async () =>
         {
             var former = await diary.EndAsync("room-7");
-            await month.ConfigureAsync("""{"replaced":{"room-8":"room-10","room-7":"room-11"},"forgotten":{"room-8":true,"room-7":true}}""");
+            await month.ConfigureAsync(
+                """{"replaced":{"room-8":"room-10","room-7":"room-11"},"forgotten":{"room-8":true,"room-7":true}}"""
+            );
             month.Pass(SimulatedFleet.Step);
             diary.RequireWork(month.Add("room-11", former));
         });
@@ -62,7 +64,9 @@ public class MonthTests
         });
         diary.At(Day(18), async () =>
         {
-            await month.ConfigureAsync("""{"replaced":{"room-8":"room-10","room-7":"room-11"},"forgotten":{"room-8":true,"room-7":true,"room-6":true}}""");
+            await month.ConfigureAsync(
+                """{"replaced":{"room-8":"room-10","room-7":"room-11"},"forgotten":{"room-8":true,"room-7":true,"room-6":true}}"""
+            );
             month.Pass(SimulatedFleet.Step);
             await diary.EndAsync("room-6");
         });
@@ -81,10 +85,19 @@ public class MonthTests
 
         Assert.Equal(JobPhase.Completed, month.Status?.State);
         Assert.All(month.Rounds, round => Assert.Equal(RoundOutcome.Completed, round.Round.Outcome));
-        Assert.All(month.Rounds, round => Assert.True(round.Round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted) >= Math.Min(Quorum, (round.Round.Verdicts.Count / 2) + 1), $"round {round.Round.Round} had too few"));
+        Assert.All(month.Rounds, round =>
+            Assert.True(
+                round.Round.Verdicts.Count(verdict => verdict.Verdict == Verdict.Counted)
+                    >= Math.Min(Quorum, (round.Round.Verdicts.Count / 2) + 1),
+                $"round {round.Round.Round} had too few"
+            )
+        );
         Assert.Equal(Enumerable.Range(1, month.Rounds.Count), month.Rounds.Select(round => round.Round.Round));
         diary.RequireProgress(TimeSpan.FromHours(3.1)); // A round waits for those that return during it, up to its deadline.
-        Assert.Equal(["room-0", "room-1", "room-10", "room-11", "room-2", "room-3", "room-4", "room-5", "room-9"], await month.RetainedAgentsAsync());
+        Assert.Equal(
+            ["room-0", "room-1", "room-10", "room-11", "room-2", "room-3", "room-4", "room-5", "room-9"],
+            await month.RetainedAgentsAsync()
+        );
     }
 
     // Each device is away three times: those that leave for good, before they do.
@@ -92,7 +105,13 @@ public class MonthTests
     {
         for (var index = 0; index < 10; index++)
         {
-            var last = index switch { 8 => 8, 7 => 11, 6 => 17, _ => Days - 3 };
+            var last = index switch
+            {
+                8 => 8,
+                7 => 11,
+                6 => 17,
+                _ => Days - 3,
+            };
             for (var time = 0; time < 3; time++)
             {
                 var minutes = Math.Exp(random.NextDouble() * Math.Log(3 * 24 * 60 * scale));
@@ -101,8 +120,9 @@ public class MonthTests
         }
     }
 
-    private static string JobOf(int rounds) => $$"""
-        {"job":"rooms","topology":{"roles":[{"name":"trainer","program":"hourly-trainer","isDataConsumer":true},{"name":"aggregator"}],"channels":[{"name":"param","pair":["trainer","aggregator"]}]},
-        "datasets":[{"name":"rooms","onBoard":"room"}],"model":{"kind":"softmax","input":[2],"classes":2},"rounds":{"count":{{rounds}},"deadline":"3h" },"fleet":{"lease":"2m"} }
-        """;
+    private static string JobOf(int rounds) =>
+        $$"""
+            {"job":"rooms","topology":{"roles":[{"name":"trainer","program":"hourly-trainer","isDataConsumer":true},{"name":"aggregator"}],"channels":[{"name":"param","pair":["trainer","aggregator"]}]},
+            "datasets":[{"name":"rooms","onBoard":"room"}],"model":{"kind":"softmax","input":[2],"classes":2},"rounds":{"count":{{rounds}},"deadline":"3h" },"fleet":{"lease":"2m"} }
+            """;
 }

@@ -10,7 +10,8 @@ internal sealed class SharedMemory(MemoryHub hub) : IChannelBackend
 
     public string Name => "mqtt";
 
-    public ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) => _inner.OpenAsync(endpoint, cancellationToken);
+    public ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) =>
+        _inner.OpenAsync(endpoint, cancellationToken);
 
     public ValueTask DisposeAsync() => _inner.DisposeAsync();
 }

@@ -57,7 +57,9 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     {
         _stopping = new();
         var options = new ControllerOptions { Session = $"s{_sessions++}" };
-        _controlling = new Controller(Board, new SharedMemory(Hub), _state, options, Clock, NullLogger<Controller>.Instance).RunAsync(_stopping.Token);
+        _controlling = new Controller(Board, new SharedMemory(Hub), _state, options, Clock, NullLogger<Controller>.Instance).RunAsync(
+            _stopping.Token
+        );
     }
 
     public async Task StopControllerAsync()
@@ -75,9 +77,15 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     }
 
     /// <summary>What a person does with a tool.</summary>
-    public Task ConfigureAsync(string json) => Board.PostAsync(BulletinTopic.OfFleet(s_controller, BulletinKind.Config), Encoding.UTF8.GetBytes(json), CancellationToken.None);
+    public Task ConfigureAsync(string json) =>
+        Board.PostAsync(BulletinTopic.OfFleet(s_controller, BulletinKind.Config), Encoding.UTF8.GetBytes(json), CancellationToken.None);
 
-    public Task SubmitAsync(string job, string json) => Board.PostAsync(BulletinTopic.OfJob(new JobId(job), new AgentId("desk"), BulletinKind.Desired), Encoding.UTF8.GetBytes(json), CancellationToken.None);
+    public Task SubmitAsync(string job, string json) =>
+        Board.PostAsync(
+            BulletinTopic.OfJob(new JobId(job), new AgentId("desk"), BulletinKind.Desired),
+            Encoding.UTF8.GetBytes(json),
+            CancellationToken.None
+        );
 
     /// <summary>Lets time pass, in steps of at most <see cref="Step"/>.</summary>
     public void Pass(TimeSpan time)
@@ -105,7 +113,10 @@ internal sealed class SimulatedFleet : IAsyncDisposable
         {
             await foreach (var notice in Board.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Birth), enough.Token))
             {
-                _ = notice.Json.IsEmpty || FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth) is null ? false : found.Add(notice.Topic.Agent!.Value.Value); // not null: somebody has posted it
+                _ =
+                    notice.Json.IsEmpty || FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentBirth) is null
+                        ? false
+                        : found.Add(notice.Topic.Agent!.Value.Value); // not null: somebody has posted it
             }
         }
         catch (OperationCanceledException) when (enough.IsCancellationRequested)
@@ -134,7 +145,9 @@ internal sealed class SimulatedFleet : IAsyncDisposable
     {
         try
         {
-            await foreach (var notice in Board.WatchAsync(BulletinTopic.OfJob(new JobId("rooms"), s_controller, BulletinKind.State), _watching.Token))
+            await foreach (
+                var notice in Board.WatchAsync(BulletinTopic.OfJob(new JobId("rooms"), s_controller, BulletinKind.State), _watching.Token)
+            )
             {
                 _status = FleetJson.Read(notice.Json.Span, FleetJson.Default.JobStatus);
             }

@@ -13,10 +13,12 @@ namespace FlameEdge.Tests.Control.Slices;
 /// <summary>What the controller puts into each agent's slice, and what the agent reads from it.</summary>
 public sealed class JobSliceTests
 {
-    private const string TwoEntries = "'datasets':[{'name':'even','onBoard':'rows'},"
+    private const string TwoEntries =
+        "'datasets':[{'name':'even','onBoard':'rows'},"
         + "{'name':'odd','onBoard':'rows-*','holdOut':'10%','standardize':{'mean':[1,2],'deviation':[3,4]}}]";
 
-    private const string WithFiles = "'evaluation':'test','datasets':[{'name':'all','onBoard':'rows*','standardize':{'like':'test'}},"
+    private const string WithFiles =
+        "'evaluation':'test','datasets':[{'name':'all','onBoard':'rows*','standardize':{'like':'test'}},"
         + "{'name':'test','path':'test.csv','label':'state'}]";
 
     [Theory]
@@ -55,7 +57,8 @@ public sealed class JobSliceTests
     [InlineData("{'x':['rows-1','rows-5'],'y':'rows-3'}", ",'groupBy':['x','y']")]
     public void A_role_may_name_its_datasets(string datasets, string groups)
     {
-        var changes = $"'datasets':['rows-1','rows-3','rows-5'],'topology':{{'roles':[{{'name':'trainer','isDataConsumer':true,"
+        var changes =
+            $"'datasets':['rows-1','rows-3','rows-5'],'topology':{{'roles':[{{'name':'trainer','isDataConsumer':true,"
             + $"'datasets':{datasets}}},{{'name':'middle'}},{{'name':'top'}}],"
             + $"'channels':[{{'name':'leaves','pair':['trainer','middle']{groups}}},{{'name':'trunk','pair':['middle','top']}}]}}";
 
@@ -66,7 +69,7 @@ public sealed class JobSliceTests
     public void A_trainer_knows_its_aggregator_the_top_and_the_first_trainer_in_a_fleet_of_any_size()
     {
         var small = Running(12, SlicedJobs.Text("two tiers"));
-var large = Running(200, SlicedJobs.Text("two tiers"));
+        var large = Running(200, SlicedJobs.Text("two tiers"));
         var agent = Enumerable.Range(4, 4).Select(SlicedJobs.Agent).First(name => small.WorkersOf(name).Count == 1);
         var own = small.WorkersOf(agent)[^1];
 
@@ -106,7 +109,7 @@ var large = Running(200, SlicedJobs.Text("two tiers"));
     {
         var fleet = Running(3, SlicedJobs.Text("flat"));
         var whole = fleet.Documents.Keys.Single();
-var agent = SlicedJobs.Agent(1);
+        var agent = SlicedJobs.Agent(1);
         var before = Documents(fleet, 3);
 
         fleet.Up(Birth(1) with { Supports = [] }).Review();
@@ -145,7 +148,11 @@ var agent = SlicedJobs.Agent(1);
     }
 
     private static AgentBirth Birth(int device) =>
-        Birth(SlicedJobs.Agent(device)) with { Datasets = [SlicedJobs.Dataset(device)], DatasetCount = 1 };
+        Birth(SlicedJobs.Agent(device)) with
+        {
+            Datasets = [SlicedJobs.Dataset(device)],
+            DatasetCount = 1,
+        };
 
     private static AgentBirth Birth(string agent)
     {
@@ -166,10 +173,12 @@ var agent = SlicedJobs.Agent(1);
         return fleet;
     }
 
-    private static Dictionary<string, string> Documents(ScriptedFleet fleet, int devices) => Enumerable.Range(0, devices)
-        .Select(SlicedJobs.Agent)
-        .Append(SlicedJobs.Hub)
-        .ToDictionary(agent => agent, agent => fleet.TaskOf(agent)!.Jobs[0].Document, StringComparer.Ordinal);
+    private static Dictionary<string, string> Documents(ScriptedFleet fleet, int devices) =>
+        Enumerable
+            .Range(0, devices)
+            .Select(SlicedJobs.Agent)
+            .Append(SlicedJobs.Hub)
+            .ToDictionary(agent => agent, agent => fleet.TaskOf(agent)!.Jobs[0].Document, StringComparer.Ordinal);
 
     private static byte[] SliceOf(ScriptedFleet fleet, string agent) =>
         Assert.IsType<byte[]>(fleet.Core.Lives["demo"].Tasks.Slices?.Find(fleet.TaskOf(agent)!.Jobs[0].Document));
@@ -185,7 +194,7 @@ var agent = SlicedJobs.Agent(1);
     private static string[] FactsOf(JobPlan plan, WorkerId id)
     {
         var job = plan.Job;
-var worker = plan.Find(id)!;
+        var worker = plan.Find(id)!;
         var channels = job.Graph.Channels.Where(channel => worker.Groups.ContainsKey(channel.Name)).ToList();
         var below = plan.Experiment(worker);
         var scale = plan.Workers.FirstOrDefault(one => one.Dataset is { } dataset && CommonScale.HasFigures(job.Datasets[dataset]));
@@ -196,7 +205,8 @@ var worker = plan.Find(id)!;
             .. job.Graph.Channels.Select(channel => $"{channel.Name} {channel.DownCodec}"),
             .. new[] { worker, plan.Top, scale }.OfType<WorkerPlan>().Select(TextOf),
             .. channels.SelectMany(channel => MembersOf(channel, channel.OtherThan(worker.Role))),
-            .. channels.Where(channel => channel.Has(worker.Role, FunctionTags.Distribute))
+            .. channels
+                .Where(channel => channel.Has(worker.Role, FunctionTags.Distribute))
                 .SelectMany(channel => MembersOf(channel, worker.Role)),
             .. plan.Workers.Where(one => plan.IsTop(worker) || below.Contains(one.Id)).Select(TextOf),
         ];

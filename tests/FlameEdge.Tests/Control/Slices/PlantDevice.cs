@@ -33,22 +33,24 @@ internal sealed class PlantDevice(int? number, ControllerBench bench, RecordingO
         var roles = StandardRoles.Catalog();
         bench.Board.Alive(new(Name), new AliveNote($"session-{++_sessions}", 1, AliveNote.Online));
         _stopping = new();
-        _agent = new(new FleetAgentSetup
-        {
-            Facts = Facts(),
-            Bulletin = bench.Board,
-            Contact = new AgentBench.Contact(TimeProvider.System),
-            OpenBackends = () => [new SharedMemory(bench.Hub)],
-            State = _state,
-            Folders = _folders,
-            Roles = readsSlices ? roles : roles.Add(Programs.Trainer, context => new SynchronousTrainer(context)),
-            Engines = [new SoftmaxEngine()],
-            LoadAsync = (spec, _) => throw new InvalidOperationException($"{Name} takes itself for the whole job, and loads {spec.Id}"),
-            Datasets = new FileDatasets(new DatasetLoader()),
-            DataFolder = _data.Path,
-            ResultsOf = (_, _) => results,
-            Loggers = log,
-        });
+        _agent = new(
+            new FleetAgentSetup
+            {
+                Facts = Facts(),
+                Bulletin = bench.Board,
+                Contact = new AgentBench.Contact(TimeProvider.System),
+                OpenBackends = () => [new SharedMemory(bench.Hub)],
+                State = _state,
+                Folders = _folders,
+                Roles = readsSlices ? roles : roles.Add(Programs.Trainer, context => new SynchronousTrainer(context)),
+                Engines = [new SoftmaxEngine()],
+                LoadAsync = (spec, _) => throw new InvalidOperationException($"{Name} takes itself for the whole job, and loads {spec.Id}"),
+                Datasets = new FileDatasets(new DatasetLoader()),
+                DataFolder = _data.Path,
+                ResultsOf = (_, _) => results,
+                Loggers = log,
+            }
+        );
         _running = _agent.RunAsync(_stopping.Token);
     }
 
@@ -75,11 +77,22 @@ internal sealed class PlantDevice(int? number, ControllerBench bench, RecordingO
         }
 
         // Each device has its own number of rows, its own scale, and two of three classes.
-        var rows = Enumerable.Range(0, 20 + device).Select(row => string.Create(
-            CultureInfo.InvariantCulture, $"{(row * 7 % 11) + device},{(row % 2 * 3) + (row % 5)},class-{(device + (row % 2)) % 3}"));
+        var rows = Enumerable
+            .Range(0, 20 + device)
+            .Select(row =>
+                string.Create(
+                    CultureInfo.InvariantCulture,
+                    $"{(row * 7 % 11) + device},{(row % 2 * 3) + (row % 5)},class-{(device + (row % 2)) % 3}"
+                )
+            );
         File.WriteAllLines(_data["rows.csv"], rows.Prepend("x,y,state"));
         var onBoard = SlicedJobs.Dataset(device);
-        var source = new SourceSpec { Format = "csv", Paths = [_data["rows.csv"]], Label = "state" };
+        var source = new SourceSpec
+        {
+            Format = "csv",
+            Paths = [_data["rows.csv"]],
+            Label = "state",
+        };
         var dataset = new DatasetSpec { Id = new(onBoard.Name), Source = source };
         return new()
         {

@@ -10,8 +10,8 @@ public sealed class SlicedRunTests
     private const int Devices = 6;
 
     // With privacy or secure aggregation, devices send nothing about their data.
-    private const string Secret = "'datasets':[{'name':'all','onBoard':'rows*','standardize':'local'}],"
-        + "'model':{'kind':'softmax','input':[2],'classes':2}";
+    private const string Secret =
+        "'datasets':[{'name':'all','onBoard':'rows*','standardize':'local'}]," + "'model':{'kind':'softmax','input':[2],'classes':2}";
 
     [Theory]
     [InlineData("flat", "'rounds':{'count':3,'quorum':6},'optimizer':'feddyn'")]
@@ -50,12 +50,16 @@ public sealed class SlicedRunTests
     {
         var job = SlicedJobs.Text("flat", "'optimizer':'scaffold'");
 
-        var upgraded = await RunAsync(job, device => device != 3, async (bench, devices) =>
-        {
-            await devices[3].StopAsync();
-            devices[3].Start(readsSlices: true);
-            await bench.UntilAsync(() => HasSlice(bench, devices[3]), "a slice for the upgraded agent");
-        });
+        var upgraded = await RunAsync(
+            job,
+            device => device != 3,
+            async (bench, devices) =>
+            {
+                await devices[3].StopAsync();
+                devices[3].Start(readsSlices: true);
+                await bench.UntilAsync(() => HasSlice(bench, devices[3]), "a slice for the upgraded agent");
+            }
+        );
 
         Assert.Equal(await RunAsync(job, _ => false), upgraded);
     }
@@ -65,14 +69,19 @@ public sealed class SlicedRunTests
 
     // Returns each round's model. The top aggregator waits after the first round until the test has looked at the tasks.
     private static async Task<string[]> RunAsync(
-        string job, Func<int, bool> readsSlices, Func<ControllerBench, PlantDevice[], Task>? afterFirstRound = null)
+        string job,
+        Func<int, bool> readsSlices,
+        Func<ControllerBench, PlantDevice[], Task>? afterFirstRound = null
+    )
     {
         using var goesOn = new ManualResetEventSlim();
         using var log = new TestLog();
         await using var bench = new ControllerBench();
         var results = new RecordingObserver { OnRound = _ => goesOn.Wait(TestContext.Current.CancellationToken) };
         PlantDevice[] devices =
-            [.. Enumerable.Range(0, Devices + 1).Select(at => new PlantDevice(at < Devices ? at : null, bench, results, log))];
+        [
+            .. Enumerable.Range(0, Devices + 1).Select(at => new PlantDevice(at < Devices ? at : null, bench, results, log)),
+        ];
         try
         {
             await StartAsync(bench, devices, readsSlices);

@@ -11,9 +11,16 @@ internal static class GoldenAlgorithms
 {
     private static readonly ConcurrentDictionary<string, JsonElement> s_read = new(StringComparer.Ordinal);
 
-    private static readonly Lazy<List<string>> s_files = new(() => SharedData.IsAbsent
-        ? []
-        : [.. Directory.GetFiles(SharedData.Path("golden", "algorithms"), "*.json", SearchOption.AllDirectories).Order(StringComparer.Ordinal)]);
+    private static readonly Lazy<List<string>> s_files = new(() =>
+        SharedData.IsAbsent
+            ? []
+            :
+            [
+                .. Directory
+                    .GetFiles(SharedData.Path("golden", "algorithms"), "*.json", SearchOption.AllDirectories)
+                    .Order(StringComparer.Ordinal),
+            ]
+    );
 
     /// <summary>One row per element of <paramref name="list"/> in each file of the topic.</summary>
     public static TheoryData<string, int> Cases(string topic, string list = "cases")
@@ -37,7 +44,14 @@ internal static class GoldenAlgorithms
 
     /// <summary>One row per file of the topic.</summary>
     public static TheoryData<string> FilesOf(string topic) =>
-        SharedData.IsAbsent ? [SharedData.Absent] : [.. s_files.Value.Where(file => Open(file).GetProperty("topic").GetString() == topic).Select(file => Path.GetRelativePath(SharedData.Path("golden", "algorithms"), file))];
+        SharedData.IsAbsent
+            ? [SharedData.Absent]
+            :
+            [
+                .. s_files
+                    .Value.Where(file => Open(file).GetProperty("topic").GetString() == topic)
+                    .Select(file => Path.GetRelativePath(SharedData.Path("golden", "algorithms"), file)),
+            ];
 
     /// <summary>The file of a row; skips the test where the data is absent, and fails where a topic has lost its files.</summary>
     public static JsonElement File(string name)
@@ -78,12 +92,16 @@ internal static class GoldenAlgorithms
         Assert.Equal(expected.Count, actual.Length);
         for (var i = 0; i < actual.Length; i++)
         {
-            Assert.True(Math.Abs(expected[i] - actual[i]) <= tolerance * Math.Max(1, Math.Abs(expected[i])), $"[{i}]: expected {expected[i]:R}, got {actual[i]:R}");
+            Assert.True(
+                Math.Abs(expected[i] - actual[i]) <= tolerance * Math.Max(1, Math.Abs(expected[i])),
+                $"[{i}]: expected {expected[i]:R}, got {actual[i]:R}"
+            );
         }
     }
 
     private static double ToDouble(JsonElement value) =>
         value.ValueKind == JsonValueKind.String ? double.Parse(value.GetString()!, CultureInfo.InvariantCulture) : value.GetDouble();
 
-    private static JsonElement Open(string path) => s_read.GetOrAdd(path, file => JsonDocument.Parse(System.IO.File.ReadAllBytes(file)).RootElement);
+    private static JsonElement Open(string path) =>
+        s_read.GetOrAdd(path, file => JsonDocument.Parse(System.IO.File.ReadAllBytes(file)).RootElement);
 }

@@ -8,7 +8,12 @@ namespace FlameEdge.Tests.Federated.Aggregation;
 [Trait("Category", "Golden")]
 public class ServerOptimizerGoldenTests
 {
-    private static readonly Dictionary<string, string> s_stateNames = new(StringComparer.Ordinal) { ["momentum"] = "momentum", ["m"] = "m", ["v"] = "v" };
+    private static readonly Dictionary<string, string> s_stateNames = new(StringComparer.Ordinal)
+    {
+        ["momentum"] = "momentum",
+        ["m"] = "m",
+        ["v"] = "v",
+    };
 
     public static TheoryData<string, int> ServerCases => Cases("optimizers/server");
 
@@ -21,10 +26,17 @@ public class ServerOptimizerGoldenTests
     public void An_optimizer_follows_its_trace(string name, int index)
     {
         var file = File(name);
-var trace = Case(name, index);
+        var trace = Case(name, index);
         var model = file.Floats("x0");
-        var optimizer = ServerOptimizers.Make(trace.GetProperty("algorithm").GetString()!, trace.GetProperty("parameters"), Vector(model.Length));
-        long[] counts = [.. file.Wholes("sample_counts").Select(count => trace.GetProperty("weighting").GetString() == "samples" ? count : 1L)];
+        var optimizer = ServerOptimizers.Make(
+            trace.GetProperty("algorithm").GetString()!,
+            trace.GetProperty("parameters"),
+            Vector(model.Length)
+        );
+        long[] counts =
+        [
+            .. file.Wholes("sample_counts").Select(count => trace.GetProperty("weighting").GetString() == "samples" ? count : 1L),
+        ];
         foreach (var (expected, deltas) in trace.GetProperty("rounds").EnumerateArray().Zip(file.GetProperty("deltas").EnumerateArray()))
         {
             var mean = new RunningMean(model.Length);
@@ -39,7 +51,9 @@ var trace = Case(name, index);
             AssertClose(expected.Doubles("x"), model);
             var states = expected.EnumerateObject().Where(property => s_stateNames.ContainsKey(property.Name)).ToList();
             Assert.Equal(states.Count, optimizer.State.Count);
-            Assert.All(states, state => AssertClose(state.Value.Doubles(), optimizer.State.Single(vector => vector.Name == s_stateNames[state.Name]).Values.Span));
+            Assert.All(states, state =>
+                AssertClose(state.Value.Doubles(), optimizer.State.Single(vector => vector.Name == s_stateNames[state.Name]).Values.Span)
+            );
         }
     }
 
@@ -50,7 +64,12 @@ var trace = Case(name, index);
         var trace = Case(name, index);
         var model = trace.Floats("x0");
         var layout = Vector(model.Length);
-        var buffer = new FedBuff(layout, new FedAvg(layout, trace.Number("server_eta")), trace.Whole("goal_K"), (long?)trace.NumberOrNull("max_staleness"));
+        var buffer = new FedBuff(
+            layout,
+            new FedAvg(layout, trace.Number("server_eta")),
+            trace.Whole("goal_K"),
+            (long?)trace.NumberOrNull("max_staleness")
+        );
         foreach (var step in trace.GetProperty("events").EnumerateArray())
         {
             Assert.Equal(step.Whole("server_version_on_arrival"), buffer.Version);
@@ -81,7 +100,7 @@ var trace = Case(name, index);
     public void The_eager_mean_is_the_mean_of_all_so_far_in_every_order(string name, int index)
     {
         var file = File(name);
-var trace = Case(name, index, "eager");
+        var trace = Case(name, index, "eager");
         var mean = new RunningMean(file.Doubles("flat_weighted_mean").Length);
         foreach (var step in trace.GetProperty("steps").EnumerateArray())
         {
@@ -99,10 +118,10 @@ var trace = Case(name, index, "eager");
     public void A_mean_of_means_is_the_flat_mean(string name, int index)
     {
         var file = File(name);
-var trace = Case(name, index, "eager");
+        var trace = Case(name, index, "eager");
         var length = file.Doubles("flat_weighted_mean").Length;
         var top = new RunningMean(length);
-var counts = file.Wholes("sample_counts");
+        var counts = file.Wholes("sample_counts");
         foreach (var group in file.GetProperty("groups").EnumerateArray())
         {
             var middle = new RunningMean(length);
@@ -132,7 +151,12 @@ internal static class ServerOptimizers
         return algorithm switch
         {
             "fedavg" or "fedprox" => new FedAvg(layout, eta),
-            "fedavgm" => new FedAvgM(layout, eta, settings.Number("beta"), settings.TryGetProperty("nesterov", out var nesterov) && nesterov.GetBoolean()),
+            "fedavgm" => new FedAvgM(
+                layout,
+                eta,
+                settings.Number("beta"),
+                settings.TryGetProperty("nesterov", out var nesterov) && nesterov.GetBoolean()
+            ),
             "fedadagrad" => new FedAdagrad(layout, eta, settings.Number("beta1"), settings.Number("tau"), initialV),
             "fedadam" => new FedAdam(layout, eta, settings.Number("beta1"), settings.Number("beta2"), settings.Number("tau"), initialV),
             "fedyogi" => new FedYogi(layout, eta, settings.Number("beta1"), settings.Number("beta2"), settings.Number("tau"), initialV),

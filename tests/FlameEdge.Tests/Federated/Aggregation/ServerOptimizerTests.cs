@@ -7,8 +7,11 @@ namespace FlameEdge.Tests.Federated.Aggregation;
 public class ServerOptimizerTests
 {
     // A buffer between trained tensors, longer than a tile of the adaptive rules.
-    private static readonly ParameterLayout s_layout = ParameterLayout.Of(
-        [("first", [1500], ParameterKind.Trainable), ("running", [7], ParameterKind.Buffer), ("last", [5], ParameterKind.Trainable)]);
+    private static readonly ParameterLayout s_layout = ParameterLayout.Of([
+        ("first", [1500], ParameterKind.Trainable),
+        ("running", [7], ParameterKind.Buffer),
+        ("last", [5], ParameterKind.Trainable),
+    ]);
 
     public static TheoryData<string> Names => [.. ServerOptimizers.Names];
 
@@ -17,10 +20,10 @@ public class ServerOptimizerTests
     public void Copied_state_goes_on_bit_for_bit(string name)
     {
         var kept = ServerOptimizers.Make(name, s_layout);
-var model = Random(0);
+        var model = Random(0);
         Run(kept, model, 1, 4);
         var restored = ServerOptimizers.Make(name, s_layout);
-var copy = model.ToArray();
+        var copy = model.ToArray();
         foreach (var (from, to) in kept.State.Zip(restored.State))
         {
             from.Values.CopyTo(to.Values);
@@ -38,7 +41,7 @@ var copy = model.ToArray();
     public void Buffers_are_averaged_plainly(string name)
     {
         var optimizer = ServerOptimizers.Make(name, s_layout);
-var model = Random(0);
+        var model = Random(0);
         var expected = model.AsSpan(1500, 7).ToArray();
 
         Run(optimizer, model, 1, 4);
@@ -57,13 +60,21 @@ var model = Random(0);
     public void Neighbours_of_a_buffer_and_of_a_tile_edge_step_like_any_value(string name)
     {
         var optimizer = ServerOptimizers.Make(name, s_layout);
-var model = new float[s_layout.Length];
+        var model = new float[s_layout.Length];
         var mean = new float[s_layout.Length];
         Array.Fill(mean, 0.25f);
 
         for (var round = 0; round < 3; round++)
         {
-            optimizer.Step(new RoundChange(mean) { MeanSecond = mean, Participation = 0.5, MeanWork = 3 }, model);
+            optimizer.Step(
+                new RoundChange(mean)
+                {
+                    MeanSecond = mean,
+                    Participation = 0.5,
+                    MeanWork = 3,
+                },
+                model
+            );
         }
 
         Assert.Single(model.Where((_, i) => i is < 1500 or >= 1507).Distinct());
@@ -75,10 +86,10 @@ var model = new float[s_layout.Length];
     public void A_mean_that_is_not_finite_changes_nothing(string name)
     {
         var optimizer = ServerOptimizers.Make(name, s_layout);
-var model = Random(0);
+        var model = Random(0);
         Run(optimizer, model, 1, 2);
         var before = Bits(model);
-var state = optimizer.State.Select(vector => Bits(vector.Values.Span)).ToList();
+        var state = optimizer.State.Select(vector => Bits(vector.Values.Span)).ToList();
         var bad = Random(9);
         bad[^1] = float.NaN;
 
@@ -92,10 +103,10 @@ var state = optimizer.State.Select(vector => Bits(vector.Values.Span)).ToList();
     public void A_buffer_restored_halfway_goes_on_bit_for_bit()
     {
         var kept = new FedBuff(s_layout, new FedAvgM(s_layout), 3);
-var model = Random(0);
+        var model = Random(0);
         Fold(kept, model, 0, 5);
         var restored = new FedBuff(s_layout, new FedAvgM(s_layout), 3);
-var copy = model.ToArray();
+        var copy = model.ToArray();
         foreach (var (from, to) in kept.State.Zip(restored.State))
         {
             from.Values.CopyTo(to.Values);
@@ -113,7 +124,7 @@ var copy = model.ToArray();
     public void The_staleness_factor_spares_the_buffers_of_a_model()
     {
         var buffer = new FedBuff(s_layout, new FedAvg(s_layout), 1);
-var model = new float[s_layout.Length];
+        var model = new float[s_layout.Length];
         var change = new float[s_layout.Length];
         Array.Fill(change, 1);
         Assert.Equal(UpdateFold.Full, buffer.Fold(change, 0));
@@ -147,7 +158,15 @@ var model = new float[s_layout.Length];
     {
         for (var round = from; round < to; round++)
         {
-            optimizer.Step(new RoundChange(Random((ulong)round)) { MeanSecond = Random((ulong)round + 100), Participation = 0.5, MeanWork = 3 }, model);
+            optimizer.Step(
+                new RoundChange(Random((ulong)round))
+                {
+                    MeanSecond = Random((ulong)round + 100),
+                    Participation = 0.5,
+                    MeanWork = 3,
+                },
+                model
+            );
         }
     }
 

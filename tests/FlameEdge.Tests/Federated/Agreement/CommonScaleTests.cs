@@ -16,8 +16,18 @@ namespace FlameEdge.Tests.Federated.Agreement;
 public sealed class CommonScaleTests : TemporaryFiles
 {
     private const int Devices = 3;
-    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5f, Steps = 3, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 3,
+        Deadline = TimeSpan.FromSeconds(20),
+        Patience = TimeSpan.FromSeconds(20),
+    };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5f,
+        Steps = 3,
+        BatchSize = null,
+    };
 
     private readonly VirtualClock _clock = new();
     private readonly List<string> _faults = [];
@@ -28,13 +38,22 @@ public sealed class CommonScaleTests : TemporaryFiles
     [InlineData("ring")]
     public async Task Devices_that_see_their_own_file_only_learn_as_one_program_does(string topology)
     {
-        var plan = Plan(topology switch { "flat" => TestJobs.Flat(Devices, s_rounds, s_training), "tree" => TestJobs.Tree(Devices, 2, s_rounds, s_training), _ => TestJobs.Ring(Devices, s_rounds, s_training) });
+        var plan = Plan(
+            topology switch
+            {
+                "flat" => TestJobs.Flat(Devices, s_rounds, s_training),
+                "tree" => TestJobs.Tree(Devices, 2, s_rounds, s_training),
+                _ => TestJobs.Ring(Devices, s_rounds, s_training),
+            }
+        );
         var together = await new InMemoryJob(plan) { Datasets = new FileDatasets(new()) }.RunAsync(TestContext.Current.CancellationToken);
 
         var apart = await RunApartAsync(plan, worker => new OwnFile(worker.Dataset));
 
         // Sums are rounded once, two passes over all rows more often: the last digits may differ.
-        Assert.All(together.End!.Model.Values.ToArray().Zip(apart.End!.Model.Values.ToArray()), pair => Assert.Equal(pair.First, pair.Second, 1e-5f));
+        Assert.All(together.End!.Model.Values.ToArray().Zip(apart.End!.Model.Values.ToArray()), pair =>
+            Assert.Equal(pair.First, pair.Second, 1e-5f)
+        );
         Assert.Equal(together.Rounds[^1].Accuracy, apart.Rounds[^1].Accuracy);
     }
 
@@ -45,11 +64,17 @@ public sealed class CommonScaleTests : TemporaryFiles
     {
         var plan = Plan(topology == "flat" ? TestJobs.Flat(Devices, s_rounds, s_training) : TestJobs.Ring(Devices, s_rounds, s_training));
         var together = await new InMemoryJob(plan) { Datasets = new FileDatasets(new()) }.RunAsync(TestContext.Current.CancellationToken);
-        var named = plan.Job.Datasets.ToDictionary(pair => pair.Key, pair => pair.Key == TestJobs.Test ? pair.Value with { Standardize = new() { Kind = "pooled" } } : new DatasetSpec { Id = pair.Key });
+        var named = plan.Job.Datasets.ToDictionary(
+            pair => pair.Key,
+            pair =>
+                pair.Key == TestJobs.Test ? pair.Value with { Standardize = new() { Kind = "pooled" } } : new DatasetSpec { Id = pair.Key }
+        );
 
         var apart = await RunApartAsync(new(plan.Job with { Datasets = named }, plan.Workers), _ => new OnBoard(plan.Job.Datasets));
 
-        Assert.All(together.End!.Model.Values.ToArray().Zip(apart.End!.Model.Values.ToArray()), pair => Assert.Equal(pair.First, pair.Second, 1e-5f));
+        Assert.All(together.End!.Model.Values.ToArray().Zip(apart.End!.Model.Values.ToArray()), pair =>
+            Assert.Equal(pair.First, pair.Second, 1e-5f)
+        );
     }
 
     [Fact]
@@ -69,9 +94,39 @@ public sealed class CommonScaleTests : TemporaryFiles
     public async Task Generated_data_have_the_scale_of_all_sites_in_every_process(double holdOut)
     {
         var plan = TestJobs.Flat(Devices, s_rounds, s_training);
-        SourceSpec[] sites = [.. Enumerable.Range(0, Devices).Select(site => new SourceSpec { Format = "vibration", Generator = new Dictionary<string, double> { ["site"] = site, ["sites"] = Devices, ["windows"] = 40 } })];
-        var datasets = sites.Index().ToDictionary(pair => TestJobs.Data(pair.Index), pair => new DatasetSpec { Id = TestJobs.Data(pair.Index), Source = pair.Item, Standardize = new() { Kind = "pooled", Pool = sites }, HoldOut = holdOut });
-        datasets[TestJobs.Test] = new() { Id = TestJobs.Test, Source = sites[0], Standardize = new() { Kind = "pooled", Pool = sites } };
+        SourceSpec[] sites =
+        [
+            .. Enumerable
+                .Range(0, Devices)
+                .Select(site => new SourceSpec
+                {
+                    Format = "vibration",
+                    Generator = new Dictionary<string, double>
+                    {
+                        ["site"] = site,
+                        ["sites"] = Devices,
+                        ["windows"] = 40,
+                    },
+                }),
+        ];
+        var datasets = sites
+            .Index()
+            .ToDictionary(
+                pair => TestJobs.Data(pair.Index),
+                pair => new DatasetSpec
+                {
+                    Id = TestJobs.Data(pair.Index),
+                    Source = pair.Item,
+                    Standardize = new() { Kind = "pooled", Pool = sites },
+                    HoldOut = holdOut,
+                }
+            );
+        datasets[TestJobs.Test] = new()
+        {
+            Id = TestJobs.Test,
+            Source = sites[0],
+            Standardize = new() { Kind = "pooled", Pool = sites },
+        };
         plan = new(plan.Job with { Datasets = datasets }, plan.Workers);
         var together = await new InMemoryJob(plan) { Datasets = new FileDatasets(new()) }.RunAsync(TestContext.Current.CancellationToken);
 
@@ -85,13 +140,24 @@ public sealed class CommonScaleTests : TemporaryFiles
     {
         var plan = Plan(TestJobs.Flat(Devices, s_rounds, s_training));
         var scale = new CommonScale(plan, new FileDatasets(new()));
-var files = new FileDatasets(new());
-var test = plan.Job.Datasets[TestJobs.Test];
+        var files = new FileDatasets(new());
+        var test = plan.Job.Datasets[TestJobs.Test];
         var report = await files.SurveyAsync(test, TestContext.Current.CancellationToken);
-        var description = await scale.AddToAsync(DescriptionMerge.Of([new("test", report!)]).Description, new HashSet<string>(), TestContext.Current.CancellationToken);
+        var description = await scale.AddToAsync(
+            DescriptionMerge.Of([new("test", report!)]).Description,
+            new HashSet<string>(),
+            TestContext.Current.CancellationToken
+        );
 
         var common = await scale.LoadAsync(test, description, TestContext.Current.CancellationToken);
-        var own = await scale.LoadAsync(test with { Standardize = new() { Kind = "pooled", Pool = [test.Source!] } }, description, TestContext.Current.CancellationToken);
+        var own = await scale.LoadAsync(
+            test with
+            {
+                Standardize = new() { Kind = "pooled", Pool = [test.Source!] },
+            },
+            description,
+            TestContext.Current.CancellationToken
+        );
 
         // Its temperatures begin at 60, those of all devices at 50, 70 and 90.
         Assert.True(common.Rows.Features.ToArray().Where((_, at) => at % 2 == 0).Average() < -0.3);
@@ -106,14 +172,23 @@ var test = plan.Job.Datasets[TestJobs.Test];
 
         var error = await Assert.ThrowsAsync<DatasetException>(() => RunApartAsync(plan, worker => new OwnFile(worker.Dataset)));
 
-        Assert.EndsWith("devices report no sums of their rows: give mean and deviation, or use standardize: local.", error.Message, StringComparison.Ordinal);
+        Assert.EndsWith(
+            "devices report no sums of their rows: give mean and deviation, or use standardize: local.",
+            error.Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task Trees_get_that_remedy_also_without_evaluation_data_and_with_a_line_of_units()
     {
         var plan = Plan(TestJobs.Flat(Devices, s_rounds with { Patience = TimeSpan.FromSeconds(1) }, s_training));
-        var trees = new ModelSpec { Kind = "trees", Input = [2], Classes = 2 };
+        var trees = new ModelSpec
+        {
+            Kind = "trees",
+            Input = [2],
+            Classes = 2,
+        };
         plan = new(plan.Job with { SecureAggregation = new(), Model = trees, Evaluation = null }, plan.Workers);
         foreach (var path in plan.Job.Datasets.Values.Select(dataset => dataset.Source!.Paths[0]))
         {
@@ -133,23 +208,61 @@ var test = plan.Job.Datasets[TestJobs.Test];
     private JobPlan Plan(JobPlan plan)
     {
         SourceSpec[] sources = [.. Enumerable.Range(0, Devices).Select(device => Source($"d-{device}", 50 + (20 * device)))];
-        var datasets = sources.Index().ToDictionary(pair => TestJobs.Data(pair.Index), pair => new DatasetSpec { Id = TestJobs.Data(pair.Index), Source = pair.Item, Standardize = new() { Kind = "pooled", Pool = sources } });
-        datasets[TestJobs.Test] = new() { Id = TestJobs.Test, Source = Source("test", 60), Standardize = new() { Kind = "pooled", Pool = sources } };
+        var datasets = sources
+            .Index()
+            .ToDictionary(
+                pair => TestJobs.Data(pair.Index),
+                pair => new DatasetSpec
+                {
+                    Id = TestJobs.Data(pair.Index),
+                    Source = pair.Item,
+                    Standardize = new() { Kind = "pooled", Pool = sources },
+                }
+            );
+        datasets[TestJobs.Test] = new()
+        {
+            Id = TestJobs.Test,
+            Source = Source("test", 60),
+            Standardize = new() { Kind = "pooled", Pool = sources },
+        };
         return new(plan.Job with { Datasets = datasets }, plan.Workers);
     }
 
-    private SourceSpec Source(string name, double start) => new()
-    {
-        Format = "csv",
-        Label = "state",
-        Paths = [Write($"{name}.csv", "temperature,load,state\n" + string.Concat(Enumerable.Range(0, 40).Select(row => string.Create(CultureInfo.InvariantCulture, $"{start + (row * 0.7 % 9)},{row * 3 % 7},{(row * 3 % 7 > 3 ? "worn" : "ok")}\n"))))],
-    };
+    private SourceSpec Source(string name, double start) =>
+        new()
+        {
+            Format = "csv",
+            Label = "state",
+            Paths =
+            [
+                Write(
+                    $"{name}.csv",
+                    "temperature,load,state\n"
+                        + string.Concat(
+                            Enumerable
+                                .Range(0, 40)
+                                .Select(row =>
+                                    string.Create(
+                                        CultureInfo.InvariantCulture,
+                                        $"{start + (row * 0.7 % 9)},{row * 3 % 7},{(row * 3 % 7 > 3 ? "worn" : "ok")}\n"
+                                    )
+                                )
+                        )
+                ),
+            ],
+        };
 
     private async Task<RecordingObserver> RunApartAsync(JobPlan plan, Func<WorkerPlan, IDescribedDatasets> datasetsOf)
     {
         var hub = new MemoryHub();
-        var processes = plan.Workers
-            .Select(worker => new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Datasets = datasetsOf(worker), Time = _clock })
+        var processes = plan
+            .Workers.Select(worker => new InMemoryJob(plan)
+            {
+                Hub = hub,
+                Workers = [worker.Id],
+                Datasets = datasetsOf(worker),
+                Time = _clock,
+            })
             .ToList();
         var all = Task.WhenAll(processes.Select(process => process.RunAsync(TestContext.Current.CancellationToken)));
         try
@@ -169,14 +282,23 @@ var test = plan.Job.Datasets[TestJobs.Test];
     {
         private readonly FileDatasets _files = new(new());
 
-        public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) => _files.SurveyAsync(Here(dataset), cancellationToken);
+        public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+            _files.SurveyAsync(Here(dataset), cancellationToken);
 
-        public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) => _files.LoadAsync(Here(dataset), description, cancellationToken);
+        public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
+            _files.LoadAsync(Here(dataset), description, cancellationToken);
 
-        public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) => _files.CompleteAsync(dataset, description, cancellationToken);
+        public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
+            _files.CompleteAsync(dataset, description, cancellationToken);
 
-        private DatasetSpec Here(DatasetSpec dataset) => dataset.Source is not null ? dataset
-            : settings[dataset.Id] with { Standardize = new() { Kind = "pooled", Pool = [settings[dataset.Id].Source!] }, ReportsSums = dataset.ReportsSums };
+        private DatasetSpec Here(DatasetSpec dataset) =>
+            dataset.Source is not null
+                ? dataset
+                : settings[dataset.Id] with
+                {
+                    Standardize = new() { Kind = "pooled", Pool = [settings[dataset.Id].Source!] },
+                    ReportsSums = dataset.ReportsSums,
+                };
     }
 
     // A device's disk: the files of all others are missing on it.
@@ -184,18 +306,28 @@ var test = plan.Job.Datasets[TestJobs.Test];
     {
         private readonly FileDatasets _files = new(new());
 
-        public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) => _files.SurveyAsync(Here(dataset), cancellationToken);
+        public Task<DataReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
+            _files.SurveyAsync(Here(dataset), cancellationToken);
 
-        public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) => _files.LoadAsync(Here(dataset), description, cancellationToken);
+        public Task<DescribedRows> LoadAsync(DatasetSpec dataset, DataDescription? description, CancellationToken cancellationToken) =>
+            _files.LoadAsync(Here(dataset), description, cancellationToken);
 
-        public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) => _files.CompleteAsync(Here(dataset), description, cancellationToken);
+        public Task<DataDescription> CompleteAsync(DatasetSpec dataset, DataDescription description, CancellationToken cancellationToken) =>
+            _files.CompleteAsync(Here(dataset), description, cancellationToken);
 
-        private DatasetSpec Here(DatasetSpec dataset) => dataset with
-        {
-            Source = Here(dataset.Source!),
-            Standardize = dataset.Standardize with { Pool = [.. dataset.Standardize.Pool.Select(Here)] },
-        };
+        private DatasetSpec Here(DatasetSpec dataset) =>
+            dataset with
+            {
+                Source = Here(dataset.Source!),
+                Standardize = dataset.Standardize with { Pool = [.. dataset.Standardize.Pool.Select(Here)] },
+            };
 
-        private SourceSpec Here(SourceSpec source) => Path.GetFileNameWithoutExtension(source.Paths[0]) is var name && (name == TestJobs.Test.Value || name == own?.Value) ? source : source with { Paths = [source.Paths[0] + ".elsewhere"] };
+        private SourceSpec Here(SourceSpec source) =>
+            Path.GetFileNameWithoutExtension(source.Paths[0]) is var name && (name == TestJobs.Test.Value || name == own?.Value)
+                ? source
+                : source with
+                {
+                    Paths = [source.Paths[0] + ".elsewhere"],
+                };
     }
 }

@@ -12,8 +12,18 @@ namespace FlameEdge.Tests.Federated.Agreement;
 [Collection(VirtualClock.Alone)]
 public class DataAgreementTests
 {
-    private static readonly RoundSpec s_rounds = new() { Count = 15, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5f, Steps = 5, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 15,
+        Deadline = TimeSpan.FromSeconds(20),
+        Patience = TimeSpan.FromSeconds(20),
+    };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5f,
+        Steps = 5,
+        BatchSize = null,
+    };
     private static readonly string[] s_all = ["hot", "ok", "worn"];
 
     private readonly VirtualClock _clock = new();
@@ -71,7 +81,12 @@ public class DataAgreementTests
     public async Task Separate_processes_and_one_program_come_to_the_same_bits()
     {
         var plan = TestJobs.Flat(3, s_rounds, s_training);
-        string[][] states = [["ok", "worn"], ["hot", "ok"], ["hot", "worn"]];
+        string[][] states =
+        [
+            ["ok", "worn"],
+            ["hot", "ok"],
+            ["hot", "worn"],
+        ];
 
         var apart = await RunApartAsync(plan, Files(states));
         var together = await new InMemoryJob(plan) { Datasets = Files(states) }.RunAsync();
@@ -94,7 +109,14 @@ public class DataAgreementTests
     public async Task In_one_program_a_device_without_its_file_is_absent_with_the_reason()
     {
         var plan = TestJobs.Flat(3, s_rounds with { Quorum = 2 }, s_training);
-        var files = new DeviceFiles(new Dictionary<DatasetId, string[]> { [TestJobs.Data(0)] = s_all, [TestJobs.Data(1)] = s_all, [TestJobs.Test] = s_all });
+        var files = new DeviceFiles(
+            new Dictionary<DatasetId, string[]>
+            {
+                [TestJobs.Data(0)] = s_all,
+                [TestJobs.Data(1)] = s_all,
+                [TestJobs.Test] = s_all,
+            }
+        );
 
         var observer = await new InMemoryJob(plan) { Datasets = files }.RunAsync();
 
@@ -124,17 +146,29 @@ public class DataAgreementTests
     {
         var plan = TestJobs.Flat(3, s_rounds with { Count = 300, Quorum = 2, Deadline = TimeSpan.FromMilliseconds(300) }, s_training);
         var hub = new MemoryHub();
-var files = Files(["hot", "ok"], ["ok", "worn"], ["ok"]);
-var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var top = new InMemoryJob(plan) { Hub = hub, Datasets = files, Workers = [plan.Workers[0].Id], Observer = new() { OnRound = _ => first.TrySetResult() } };
+        var files = Files(["hot", "ok"], ["ok", "worn"], ["ok"]);
+        var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var top = new InMemoryJob(plan)
+        {
+            Hub = hub,
+            Datasets = files,
+            Workers = [plan.Workers[0].Id],
+            Observer = new() { OnRound = _ => first.TrySetResult() },
+        };
         top.Time = _clock;
-        List<Task> runs = [top.RunAsync(), .. plan.Workers.Skip(1).SkipLast(1).Select(worker => Process(plan, hub, files, worker).RunAsync())];
+        List<Task> runs =
+        [
+            top.RunAsync(),
+            .. plan.Workers.Skip(1).SkipLast(1).Select(worker => Process(plan, hub, files, worker).RunAsync()),
+        ];
         var late = ComeLateAsync();
 
         await _clock.RunAsync(Task.WhenAll([.. runs, late]));
 
         Assert.Equal(s_all, files.Used["d-2"]);
-        Assert.Contains(top.Observer.Rounds, round => round.Verdicts.Single(verdict => verdict.Worker == "trainer_2").Verdict == Verdict.Counted);
+        Assert.Contains(top.Observer.Rounds, round =>
+            round.Verdicts.Single(verdict => verdict.Worker == "trainer_2").Verdict == Verdict.Counted
+        );
 
         async Task ComeLateAsync()
         {
@@ -150,11 +184,19 @@ var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchr
     {
         var plan = TestJobs.Flat(2, s_rounds, s_training);
         var hub = new MemoryHub();
-var files = Files(s_all, s_all);
-        var old = new InMemoryJob(plan) { Hub = hub, Workers = [plan.Workers[earlier].Id], Load = spec => files.LoadAsync(spec, null, default).Result.Rows };
+        var files = Files(s_all, s_all);
+        var old = new InMemoryJob(plan)
+        {
+            Hub = hub,
+            Workers = [plan.Workers[earlier].Id],
+            Load = spec => files.LoadAsync(spec, null, default).Result.Rows,
+        };
         old.Time = _clock;
 
-        await Task.WhenAll([old.RunAsync(), .. plan.Workers.Where((_, index) => index != earlier).Select(worker => Process(plan, hub, files, worker).RunAsync())]);
+        await Task.WhenAll([
+            old.RunAsync(),
+            .. plan.Workers.Where((_, index) => index != earlier).Select(worker => Process(plan, hub, files, worker).RunAsync()),
+        ]);
 
         Assert.Equal(3, files.Used.Count);
         Assert.All(files.Used.Values, classes => Assert.Equal(s_all, classes));
@@ -168,14 +210,26 @@ var files = Files(s_all, s_all);
         await new InMemoryJob(plan) { State = state, Datasets = Files(["hot", "ok"], ["ok"]) }.RunAsync();
 
         // Read anew, these files would make a model of two classes.
-        var fewer = new DeviceFiles(new Dictionary<DatasetId, string[]> { [TestJobs.Data(0)] = ["hot", "ok"], [TestJobs.Data(1)] = ["ok"], [TestJobs.Test] = ["ok"] });
+        var fewer = new DeviceFiles(
+            new Dictionary<DatasetId, string[]>
+            {
+                [TestJobs.Data(0)] = ["hot", "ok"],
+                [TestJobs.Data(1)] = ["ok"],
+                [TestJobs.Test] = ["ok"],
+            }
+        );
         await new InMemoryJob(TestJobs.Flat(2, s_rounds with { Count = 4 }, s_training)) { State = state, Datasets = fewer }.RunAsync();
 
         Assert.All(fewer.Used.Values, classes => Assert.Equal(s_all, classes));
     }
 
     private static DeviceFiles Files(params string[][] states) =>
-        new(states.Select((names, index) => (Id: TestJobs.Data(index), Names: names)).Append((Id: TestJobs.Test, Names: s_all)).ToDictionary(file => file.Id, file => file.Names));
+        new(
+            states
+                .Select((names, index) => (Id: TestJobs.Data(index), Names: names))
+                .Append((Id: TestJobs.Test, Names: s_all))
+                .ToDictionary(file => file.Id, file => file.Names)
+        );
 
     private async Task<RecordingObserver[]> RunApartAsync(JobPlan plan, DeviceFiles files)
     {
@@ -184,5 +238,11 @@ var files = Files(s_all, s_all);
     }
 
     private InMemoryJob Process(JobPlan plan, MemoryHub hub, DeviceFiles files, WorkerPlan worker) =>
-        new(plan) { Hub = hub, Workers = [worker.Id], Datasets = files, Time = _clock };
+        new(plan)
+        {
+            Hub = hub,
+            Workers = [worker.Id],
+            Datasets = files,
+            Time = _clock,
+        };
 }

@@ -19,13 +19,23 @@ namespace FlameEdge.Tests.Federated.Agreement;
 [Collection(VirtualClock.Alone)]
 public class DataRulesTests : TemporaryFiles
 {
-    private const string Loose = "gel\u00F6st", SplitLoose = "gelo\u0308st";
+    private const string Loose = "gel\u00F6st",
+        SplitLoose = "gelo\u0308st";
     private const string Current = $"heat, fan: {Loose}, ok: 4 rows";
     private const string Former = $"heat: {SplitLoose}, {Loose}, ok: 4 rows";
 
-    private static readonly RoundSpec s_rounds =
-        new() { Count = 2, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5f, Steps = 1, BatchSize = null };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 2,
+        Deadline = TimeSpan.FromSeconds(20),
+        Patience = TimeSpan.FromSeconds(20),
+    };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5f,
+        Steps = 1,
+        BatchSize = null,
+    };
 
     private readonly VirtualClock _clock = new();
 
@@ -72,14 +82,16 @@ public class DataRulesTests : TemporaryFiles
     public async Task A_run_keeps_the_rules_of_its_stored_description(bool isApart)
     {
         var plan = TestJobs.Flat(2, s_rounds, s_training);
-var files = new Files(Source());
-var state = new MemoryStateStore();
+        var files = new Files(Source());
+        var state = new MemoryStateStore();
         var stored = $$"""
             {"version":1,"label":"state","classes":["{{SplitLoose}}","{{Loose}}","ok"],"labels":"names","scale":1,"standardize":"none",
              "rows":12,"features":[{"column":"heat","kind":"value"}]}
             """;
-        await new DescriptionStore(state, plan.Workers[0].Id.Value)
-            .WriteAsync(Encoding.UTF8.GetBytes(stored), TestContext.Current.CancellationToken);
+        await new DescriptionStore(state, plan.Workers[0].Id.Value).WriteAsync(
+            Encoding.UTF8.GetBytes(stored),
+            TestContext.Current.CancellationToken
+        );
 
         await (isApart ? RunApartAsync(plan, files, state) : new InMemoryJob(plan) { Datasets = files, State = state }.RunAsync(_clock));
 
@@ -92,7 +104,7 @@ var state = new MemoryStateStore();
     public async Task A_trainer_that_needs_no_agreement_keeps_the_rules_of_its_first_start(bool hasBegun, int rows)
     {
         var plan = TestJobs.Flat(1, s_rounds, s_training);
-var state = new MemoryStateStore();
+        var state = new MemoryStateStore();
         var files = new Files(Source() with { Features = [new() { Column = "heat" }], ClassNames = [Loose, "ok"] });
         StateChange[] started = hasBegun ? [new("incarnations", "trainer_0", "1"u8.ToArray())] : [];
         await state.CommitAsync(started, TestContext.Current.CancellationToken);
@@ -102,25 +114,32 @@ var state = new MemoryStateStore();
         Assert.Equal($"heat: {Loose}, ok: {rows} rows", files.OfFirstTrainer);
     }
 
-    private SourceSpec Source() => new()
-    {
-        Format = "csv",
-        Paths = [Write("fan.csv", $"heat,fan,state\n1,on,ok\n2,off,{Loose}\n1,on,ok\n3,off,{SplitLoose}\n")],
-        Label = "state",
-    };
+    private SourceSpec Source() =>
+        new()
+        {
+            Format = "csv",
+            Paths = [Write("fan.csv", $"heat,fan,state\n1,on,ok\n2,off,{Loose}\n1,on,ok\n3,off,{SplitLoose}\n")],
+            Label = "state",
+        };
 
     private Task RunApartAsync(JobPlan plan, Files files, MemoryStateStore state, string? released = null)
     {
         var hub = new MemoryHub();
-        return _clock.RunAsync(Task.WhenAll(plan.Workers.Select(worker => new InMemoryJob(plan)
-        {
-            Hub = hub,
-            Workers = [worker.Id],
-            Datasets = files,
-            State = state,
-            Time = _clock,
-            Around = backend => worker.Id.Value == released ? new ReleasedBackend(backend) : backend,
-        }.RunAsync())));
+        return _clock.RunAsync(
+            Task.WhenAll(
+                plan.Workers.Select(worker =>
+                    new InMemoryJob(plan)
+                    {
+                        Hub = hub,
+                        Workers = [worker.Id],
+                        Datasets = files,
+                        State = state,
+                        Time = _clock,
+                        Around = backend => worker.Id.Value == released ? new ReleasedBackend(backend) : backend,
+                    }.RunAsync()
+                )
+            )
+        );
     }
 
     // Every dataset is the same file.
@@ -174,10 +193,17 @@ var state = new MemoryStateStore();
 
         public Task LeaveAsync(CancellationToken cancellationToken) => inner.LeaveAsync(cancellationToken);
 
-        public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) => inner.SendAsync(
-            to,
-            DataMessage.HeadOf(message)?.Step == DataHead.Report ? message with { Head = """{"step":"report"}"""u8.ToArray() } : message,
-            cancellationToken);
+        public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) =>
+            inner.SendAsync(
+                to,
+                DataMessage.HeadOf(message)?.Step == DataHead.Report
+                    ? message with
+                    {
+                        Head = """{"step":"report"}"""u8.ToArray(),
+                    }
+                    : message,
+                cancellationToken
+            );
 
         public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) =>
             inner.BroadcastAsync(message, quorum, cancellationToken);

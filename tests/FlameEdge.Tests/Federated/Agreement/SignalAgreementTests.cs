@@ -29,8 +29,9 @@ public sealed class SignalAgreementTests : TemporaryFiles
     {
         var workers = Start("cuase");
 
-        var error = await Assert.ThrowsAsync<DatasetException>(
-            () => _clock.RunAsync(Task.WhenAll(workers.Select(static worker => worker.RunAsync()))));
+        var error = await Assert.ThrowsAsync<DatasetException>(() =>
+            _clock.RunAsync(Task.WhenAll(workers.Select(static worker => worker.RunAsync())))
+        );
 
         Assert.Equal("ignore: no file has a column 'cuase'; did you mean 'cause'?", error.Message);
     }
@@ -43,17 +44,29 @@ public sealed class SignalAgreementTests : TemporaryFiles
     {
         Write("a.csv", $"x,state\n{Rows("")}");
         Write("b.csv", $"x,state,cause\n{Rows(",1")}");
-        var plan = Expansion.Expand(JobTexts.Sound($$"""
-            { "job": "signals", "backend": "memory", "model": { "kind": "softmax" }, "training": { "learningRate": 0.5 },
-              "rounds": { "count": 3, "deadline": "20s", "patience": "20s" },
-              "datasets": [{ "name": "gears", "devices": ["a", "b"], "path": "{{Missing("{device}.csv")}}", "label": "state",
-                "ignore": "{{ignored}}", "window": { "samples": 4 }, "standardize": "pooled", "holdOut": "20%" }],
-              "topology": {
-                "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }],
-                "channels": [{ "name": "c", "pair": ["trainer", "aggregator"] }] } }
-            """));
+        var plan = Expansion.Expand(
+            JobTexts.Sound(
+                $$"""
+                { "job": "signals", "backend": "memory", "model": { "kind": "softmax" }, "training": { "learningRate": 0.5 },
+                  "rounds": { "count": 3, "deadline": "20s", "patience": "20s" },
+                  "datasets": [{ "name": "gears", "devices": ["a", "b"], "path": "{{Missing("{device}.csv")}}", "label": "state",
+                    "ignore": "{{ignored}}", "window": { "samples": 4 }, "standardize": "pooled", "holdOut": "20%" }],
+                  "topology": {
+                    "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }],
+                    "channels": [{ "name": "c", "pair": ["trainer", "aggregator"] }] } }
+                """
+            )
+        );
         var hub = new MemoryHub();
-        return [.. plan.Workers.Select(worker =>
-            new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Datasets = new FileDatasets(new()), Time = _clock })];
+        return
+        [
+            .. plan.Workers.Select(worker => new InMemoryJob(plan)
+            {
+                Hub = hub,
+                Workers = [worker.Id],
+                Datasets = new FileDatasets(new()),
+                Time = _clock,
+            }),
+        ];
     }
 }

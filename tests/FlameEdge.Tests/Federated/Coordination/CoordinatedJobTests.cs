@@ -14,8 +14,18 @@ namespace FlameEdge.Tests.Federated.Coordination;
 [Collection(VirtualClock.Alone)]
 public class CoordinatedJobTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 4,
+        Deadline = TimeSpan.FromSeconds(20),
+        Patience = TimeSpan.FromSeconds(20),
+    };
 
     private readonly VirtualClock _clock = new();
 
@@ -23,7 +33,9 @@ public class CoordinatedJobTests
     public async Task Every_trainer_counts_once_and_the_model_is_that_of_the_flat_job()
     {
         var flat = await new InMemoryJob(TestJobs.Flat(6, s_rounds, s_training)).RunAsync();
-        var coordinated = await new InMemoryJob(CoordinatedJobs.Plan(6, 3, s_rounds, s_training)).RunAsync(TestContext.Current.CancellationToken);
+        var coordinated = await new InMemoryJob(CoordinatedJobs.Plan(6, 3, s_rounds, s_training)).RunAsync(
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal("completed", coordinated.End!.State);
         foreach (var (a, b) in flat.Rounds.Zip(coordinated.Rounds))
@@ -34,7 +46,10 @@ public class CoordinatedJobTests
         }
 
         // Nothing is measured before the first round, so nobody is left out of it; in later ones an aggregator may be that this machine kept waiting.
-        Assert.Equal(3, coordinated.Rounds[0].Verdicts.Where(verdict => verdict.Via is not null).Select(verdict => verdict.Via).Distinct().Count());
+        Assert.Equal(
+            3,
+            coordinated.Rounds[0].Verdicts.Where(verdict => verdict.Via is not null).Select(verdict => verdict.Via).Distinct().Count()
+        );
     }
 
     [Fact]
@@ -42,8 +57,9 @@ public class CoordinatedJobTests
     {
         var job = new InMemoryJob(CoordinatedJobs.Plan(6, 2, s_rounds with { Count = 5 }, s_training))
         {
-            Around = inner => new SlowLinks(
-                inner, _clock, (to, kind) => TimeSpan.FromMilliseconds(to.Value == "middle_1" && kind == MessageKind.Update ? 300 : 0)),
+            Around = inner => new SlowLinks(inner, _clock, (to, kind) =>
+                TimeSpan.FromMilliseconds(to.Value == "middle_1" && kind == MessageKind.Update ? 300 : 0)
+            ),
         };
 
         var observer = await job.RunAsync(_clock);
@@ -65,7 +81,16 @@ public class CoordinatedJobTests
     {
         var plan = CoordinatedJobs.Plan(5, 2, s_rounds, s_training);
         var first = await new InMemoryJob(plan).RunAsync();
-        var result = new JobResult { Job = "test-job", Title = "test job", State = "completed", Runtime = "test", Workers = 9, Model = first.Rounds[^1].Model, Rounds = first.Rounds };
+        var result = new JobResult
+        {
+            Job = "test-job",
+            Title = "test job",
+            State = "completed",
+            Runtime = "test",
+            Workers = 9,
+            Model = first.Rounds[^1].Model,
+            Rounds = first.Rounds,
+        };
 
         var again = await new InMemoryJob(plan) { Replay = new ReplayScript(result) }.RunAsync(TestContext.Current.CancellationToken);
 
@@ -79,9 +104,19 @@ public class CoordinatedJobTests
         using var death = new CancellationTokenSource();
         var observer = new RecordingObserver { OnRound = round => _ = round.Round == 2 ? death.CancelAsync() : null };
         var hub = new MemoryHub();
-        var coordinator = new InMemoryJob(plan) { Workers = [CoordinatedJobs.Coordinator], Hub = hub, Time = _clock }.RunAsync(death.Token);
+        var coordinator = new InMemoryJob(plan)
+        {
+            Workers = [CoordinatedJobs.Coordinator],
+            Hub = hub,
+            Time = _clock,
+        }.RunAsync(death.Token);
 
-        await new InMemoryJob(plan) { Workers = Others(plan), Hub = hub, Observer = observer }.RunAsync(_clock);
+        await new InMemoryJob(plan)
+        {
+            Workers = Others(plan),
+            Hub = hub,
+            Observer = observer,
+        }.RunAsync(_clock);
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => coordinator);
         Assert.Equal("completed", observer.End!.State);
@@ -98,7 +133,7 @@ public class CoordinatedJobTests
     {
         var plan = CoordinatedJobs.Plan(4, 2, s_rounds with { Count = 8 }, s_training);
         var hub = new MemoryHub();
-var state = new MemoryStateStore();
+        var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
         var second = new TaskCompletionSource();
         var observer = new RecordingObserver
@@ -113,14 +148,19 @@ var state = new MemoryStateStore();
             },
         };
         var first = Coordinator().RunAsync(death.Token);
-        var others = new InMemoryJob(plan) { Workers = Others(plan), Hub = hub, Observer = observer }.RunAsync(_clock);
+        var others = new InMemoryJob(plan)
+        {
+            Workers = Others(plan),
+            Hub = hub,
+            Observer = observer,
+        }.RunAsync(_clock);
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         var before = await KeptAsync(state);
 
         if (!hasItsDisk)
-{
-state = new MemoryStateStore();
-}
+        {
+            state = new MemoryStateStore();
+        }
 
         var again = Coordinator().RunAsync(TestContext.Current.CancellationToken);
         second.SetResult();
@@ -135,7 +175,14 @@ state = new MemoryStateStore();
         Assert.InRange(observer.Rounds.Sum(round => round.Seconds), 0, 4);
         Assert.All(observer.Rounds, round => Assert.Equal(160, round.Samples));
 
-        InMemoryJob Coordinator() => new(plan) { Workers = [CoordinatedJobs.Coordinator], Hub = hub, State = state, Time = _clock };
+        InMemoryJob Coordinator() =>
+            new(plan)
+            {
+                Workers = [CoordinatedJobs.Coordinator],
+                Hub = hub,
+                State = state,
+                Time = _clock,
+            };
     }
 
     [Fact]
@@ -143,20 +190,27 @@ state = new MemoryStateStore();
     {
         var plan = CoordinatedJobs.Plan(2, 2, s_rounds with { Patience = TimeSpan.FromMilliseconds(400) }, s_training);
 
-        var error = await Assert.ThrowsAsync<Diagnostics.JobFailedException>(
-            () => new InMemoryJob(plan) { Workers = Others(plan) }.RunAsync(_clock));
+        var error = await Assert.ThrowsAsync<Diagnostics.JobFailedException>(() =>
+            new InMemoryJob(plan) { Workers = Others(plan) }.RunAsync(_clock)
+        );
 
         Assert.Contains("aggregator_0 received no plan from its coordinator within 0 s. Start it", error.Message);
     }
 
     private static async Task<CoordinatorState> KeptAsync(MemoryStateStore state) =>
-        FederatedJson.Read((await state.ReadAsync("coordination", "coordinator_0", CancellationToken.None))!, PlanJson.Default.CoordinatorState);
+        FederatedJson.Read(
+            (await state.ReadAsync("coordination", "coordinator_0", CancellationToken.None))!,
+            PlanJson.Default.CoordinatorState
+        );
 
-    private static List<WorkerId> Others(JobPlan plan) => [.. plan.Workers.Select(worker => worker.Id).Where(id => id != CoordinatedJobs.Coordinator)];
+    private static List<WorkerId> Others(JobPlan plan) =>
+        [.. plan.Workers.Select(worker => worker.Id).Where(id => id != CoordinatedJobs.Coordinator)];
 
-    private static int Below(RoundResult round, string aggregator) => round.Verdicts.Count(verdict => verdict.Via == aggregator && verdict.Verdict == Verdict.Counted);
+    private static int Below(RoundResult round, string aggregator) =>
+        round.Verdicts.Count(verdict => verdict.Via == aggregator && verdict.Verdict == Verdict.Counted);
 
-    private static IEnumerable<AssignmentEvent> Told(RecordingObserver observer, string aggregator) => observer.Events
-        .Select(told => JsonSerializer.Deserialize(told.Event.Json.Span, CoordinationJson.Default.AssignmentEvent)!)
-        .Where(told => told.Aggregator == aggregator);
+    private static IEnumerable<AssignmentEvent> Told(RecordingObserver observer, string aggregator) =>
+        observer
+            .Events.Select(told => JsonSerializer.Deserialize(told.Event.Json.Span, CoordinationJson.Default.AssignmentEvent)!)
+            .Where(told => told.Aggregator == aggregator);
 }

@@ -33,11 +33,14 @@ public class PlannerTests
     {
         var fleet = new VirtualFleet(3, 12) { Pace = { ["m_2"] = 20 } };
 
-        var had = Enumerable.Range(0, 24).Select(_ =>
-        {
-            fleet.Round();
-            return fleet.State.Assignment.GetValueOrDefault("m_2")?.Count ?? 0;
-        }).ToList();
+        var had = Enumerable
+            .Range(0, 24)
+            .Select(_ =>
+            {
+                fleet.Round();
+                return fleet.State.Assignment.GetValueOrDefault("m_2")?.Count ?? 0;
+            })
+            .ToList();
 
         // In with its share; out for one round, tried; out for two, tried; out for four, for eight.
         Assert.Equal([4, 0, 1, 0, 0, 1, 0, 0, 0, 0, 1, 0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0, 0], had);
@@ -92,8 +95,18 @@ public class PlannerTests
         var seconds = new Dictionary<string, double?> { ["m_0"] = 1 };
         var measured = new Dictionary<string, CoordinationMessage>();
 
-        var patient = planner.Decide(planner.Learn(first, seconds, measured, new Dictionary<string, double> { ["m_1"] = 3.9 }), 2, [groups], present);
-        var done = planner.Decide(planner.Learn(patient, seconds, measured, new Dictionary<string, double> { ["m_1"] = 4.1 }), 3, [groups], present);
+        var patient = planner.Decide(
+            planner.Learn(first, seconds, measured, new Dictionary<string, double> { ["m_1"] = 3.9 }),
+            2,
+            [groups],
+            present
+        );
+        var done = planner.Decide(
+            planner.Learn(patient, seconds, measured, new Dictionary<string, double> { ["m_1"] = 4.1 }),
+            3,
+            [groups],
+            present
+        );
 
         Assert.Equal(1, patient.Plan);
         Assert.Equal(["m_0"], done.Assignment.Keys);
@@ -135,45 +148,52 @@ public class PlannerTests
 
     [Fact]
     public void Whatever_happens_every_trainer_counts_once_and_the_same_measurements_give_the_same_plan() =>
-        Gen.Select(Gen.Int[1, 5], Gen.Int[1, 20], Gen.Double[0.01, 30].Array[5], Gen.Double[0, 20].Array[20], Gen.Int[0, 31].Array[8]).Sample((hosts, guests, paces, trainings, faults) =>
-        {
-            var one = Make();
-var two = Make();
-            foreach (var fault in faults)
-            {
-                Play(one, fault);
-                Play(two, fault);
-                Assert.Equal(guests, one.State.Assignment.Values.Sum(members => members.Count));
-                Assert.Equal(guests, one.State.Assignment.Values.SelectMany(members => members).Distinct().Count());
-                Assert.Equal(one.State.Assignment.Select(entry => (entry.Key, string.Join(' ', entry.Value))), two.State.Assignment.Select(entry => (entry.Key, string.Join(' ', entry.Value))));
-            }
-
-            VirtualFleet Make()
-            {
-                var fleet = new VirtualFleet(hosts, guests);
-                for (var at = 0; at < hosts; at++)
+        Gen.Select(Gen.Int[1, 5], Gen.Int[1, 20], Gen.Double[0.01, 30].Array[5], Gen.Double[0, 20].Array[20], Gen.Int[0, 31].Array[8])
+            .Sample(
+                (hosts, guests, paces, trainings, faults) =>
                 {
-                    fleet.Pace[$"m_{at}"] = paces[at];
-                }
+                    var one = Make();
+                    var two = Make();
+                    foreach (var fault in faults)
+                    {
+                        Play(one, fault);
+                        Play(two, fault);
+                        Assert.Equal(guests, one.State.Assignment.Values.Sum(members => members.Count));
+                        Assert.Equal(guests, one.State.Assignment.Values.SelectMany(members => members).Distinct().Count());
+                        Assert.Equal(
+                            one.State.Assignment.Select(entry => (entry.Key, string.Join(' ', entry.Value))),
+                            two.State.Assignment.Select(entry => (entry.Key, string.Join(' ', entry.Value)))
+                        );
+                    }
 
-                for (var at = 0; at < guests; at++)
-                {
-                    fleet.Training[$"t_{at}"] = trainings[at];
-                }
+                    VirtualFleet Make()
+                    {
+                        var fleet = new VirtualFleet(hosts, guests);
+                        for (var at = 0; at < hosts; at++)
+                        {
+                            fleet.Pace[$"m_{at}"] = paces[at];
+                        }
 
-                return fleet;
-            }
+                        for (var at = 0; at < guests; at++)
+                        {
+                            fleet.Training[$"t_{at}"] = trainings[at];
+                        }
 
-            static void Play(VirtualFleet fleet, int fault)
-            {
-                fleet.Away.Clear();
-                fleet.Uncounted.Clear();
-                _ = (fault & 1) > 0 && fleet.Away.Add($"m_{fault >> 3}");
-                _ = (fault & 2) > 0 && fleet.Uncounted.Add($"m_{fault >> 3}");
-                _ = (fault & 4) > 0 && fleet.Away.Add($"t_{fault >> 3}");
-                fleet.Round();
-            }
-        }, iter: 300);
+                        return fleet;
+                    }
+
+                    static void Play(VirtualFleet fleet, int fault)
+                    {
+                        fleet.Away.Clear();
+                        fleet.Uncounted.Clear();
+                        _ = (fault & 1) > 0 && fleet.Away.Add($"m_{fault >> 3}");
+                        _ = (fault & 2) > 0 && fleet.Uncounted.Add($"m_{fault >> 3}");
+                        _ = (fault & 4) > 0 && fleet.Away.Add($"t_{fault >> 3}");
+                        fleet.Round();
+                    }
+                },
+                iter: 300
+            );
 
     private static void Rounds(VirtualFleet fleet, int count)
     {

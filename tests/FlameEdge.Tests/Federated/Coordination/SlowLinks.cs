@@ -10,13 +10,15 @@ internal sealed class SlowLinks(
     IChannelBackend inner,
     VirtualClock clock,
     Func<WorkerId, MessageKind, TimeSpan> delayOf,
-    Func<WorkerId, PeerCard, TimeSpan>? joinDelayOf = null) : IChannelBackend
+    Func<WorkerId, PeerCard, TimeSpan>? joinDelayOf = null
+) : IChannelBackend
 {
     private readonly ConcurrentDictionary<WorkerId, SemaphoreSlim> _links = new();
 
     public string Name => inner.Name;
 
-    public async ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) => new SlowChannel(await inner.OpenAsync(endpoint, cancellationToken), this);
+    public async ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) =>
+        new SlowChannel(await inner.OpenAsync(endpoint, cancellationToken), this);
 
     public ValueTask DisposeAsync() => inner.DisposeAsync();
 
@@ -57,7 +59,8 @@ internal sealed class SlowLinks(
             await inner.SendAsync(to, message, cancellationToken);
         }
 
-        public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) => inner.BroadcastAsync(message, quorum, cancellationToken);
+        public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) =>
+            inner.BroadcastAsync(message, quorum, cancellationToken);
 
         public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => inner.ReceiveAsync(cancellationToken);
 

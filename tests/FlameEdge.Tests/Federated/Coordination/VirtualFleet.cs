@@ -29,15 +29,21 @@ internal sealed class VirtualFleet(int aggregators, int trainers)
     /// <summary>Plans and runs a round; how long it takes.</summary>
     public double Round()
     {
-        List<WorkerId> hosts = [.. Names("m", aggregators)], guests = [.. Names("t", trainers)];
+        List<WorkerId> hosts = [.. Names("m", aggregators)],
+            guests = [.. Names("t", trainers)];
         foreach (var name in Uncounted.Where(_seconds.ContainsKey))
         {
             _seconds[name] = null;
         }
 
-        State = _planner.Decide(_planner.Learn(State, _seconds, _measured), State.Round + 1, [new(hosts, guests)], hosts.Concat(guests).Where(worker => !Away.Contains(worker.Value)).ToHashSet());
+        State = _planner.Decide(
+            _planner.Learn(State, _seconds, _measured),
+            State.Round + 1,
+            [new(hosts, guests)],
+            hosts.Concat(guests).Where(worker => !Away.Contains(worker.Value)).ToHashSet()
+        );
         _seconds = [];
-_measured = [];
+        _measured = [];
         foreach (var (name, members) in State.Assignment)
         {
             List<MeasuredUpdate> updates = [];
@@ -50,11 +56,20 @@ _measured = [];
             }
 
             _seconds[name] = end;
-            _measured[name] = new() { Step = CoordinationMessage.Measured, Run = "run", Round = State.Round, Number = State.Plan, Took = end, Updates = updates };
+            _measured[name] = new()
+            {
+                Step = CoordinationMessage.Measured,
+                Run = "run",
+                Round = State.Round,
+                Number = State.Plan,
+                Took = end,
+                Updates = updates,
+            };
         }
 
         return _seconds.Values.Max() ?? 0;
     }
 
-    private static IEnumerable<WorkerId> Names(string role, int count) => Enumerable.Range(0, count).Select(at => new WorkerId($"{role}_{at}"));
+    private static IEnumerable<WorkerId> Names(string role, int count) =>
+        Enumerable.Range(0, count).Select(at => new WorkerId($"{role}_{at}"));
 }

@@ -15,7 +15,11 @@ public class FairTrainingTests
     private static readonly float[] s_logits = [.. Enumerable.Range(0, 2 * s_data.Count).Select(i => MathF.Sin(i))];
     private static readonly TrainingSpec s_training = new() { BatchSize = null };
 
-    public static TheoryData<string, string> Kinds => new MatrixTheoryData<string, string>([FairnessSpec.Parity, FairnessSpec.Opportunity, FairnessSpec.Calibration], [FairnessSpec.Squared, FairnessSpec.Absolute]);
+    public static TheoryData<string, string> Kinds =>
+        new MatrixTheoryData<string, string>(
+            [FairnessSpec.Parity, FairnessSpec.Opportunity, FairnessSpec.Calibration],
+            [FairnessSpec.Squared, FairnessSpec.Absolute]
+        );
 
     [Theory]
     [MemberData(nameof(Kinds))]
@@ -43,14 +47,15 @@ public class FairTrainingTests
         using var training = new FairTraining(spec, trainer, s_data, 0, s_training);
         var known = TermsOf(FairnessSpec.Parity, s_logits);
         var all = new float[s_logits.Length];
-var one = new float[20];
-var two = new float[s_logits.Length - 20];
+        var one = new float[20];
+        var two = new float[s_logits.Length - 20];
 
         training.Slopes(known, [.. Enumerable.Range(0, s_data.Count)], s_logits, all);
         training.Slopes(known, [.. Enumerable.Range(0, 10)], s_logits.AsSpan(0, 20), one);
         training.Slopes(known, [.. Enumerable.Range(10, s_data.Count - 10)], s_logits.AsSpan(20), two);
 
-        var summed = one.Select(value => value * 10f / s_data.Count).Concat(two.Select(value => value * (s_data.Count - 10f) / s_data.Count));
+        var summed = one.Select(value => value * 10f / s_data.Count)
+            .Concat(two.Select(value => value * (s_data.Count - 10f) / s_data.Count));
         Assert.All(all.Zip(summed), pair => Assert.Equal(pair.First, pair.Second, 1e-7f));
     }
 
@@ -62,7 +67,7 @@ var two = new float[s_logits.Length - 20];
         using var training = new FairTraining(Of(FairnessSpec.Parity), trainer, s_data, 0, s_training);
 
         var expected = plain.Train(s_data, 1, CancellationToken.None);
-var result = training.Train(default, 1, CancellationToken.None);
+        var result = training.Train(default, 1, CancellationToken.None);
 
         Assert.Equal((expected.Samples, expected.Steps), (result.Samples, result.Steps));
         Assert.Equal(expected.Loss, result.Loss, 1e-6);
@@ -72,12 +77,48 @@ var result = training.Train(default, 1, CancellationToken.None);
     [Fact]
     public void A_feature_is_found_by_its_name_behind_those_of_two_columns()
     {
-        var dataset = new DatasetSpec { Id = new("d"), Source = new() { Format = "csv", Features = [new() { Column = "hour", Kind = "cycle", Period = 24 }, new() { Column = "age" }] } };
+        var dataset = new DatasetSpec
+        {
+            Id = new("d"),
+            Source = new()
+            {
+                Format = "csv",
+                Features =
+                [
+                    new()
+                    {
+                        Column = "hour",
+                        Kind = "cycle",
+                        Period = 24,
+                    },
+                    new() { Column = "age" },
+                ],
+            },
+        };
 
         Assert.Equal(2, FairTraining.ColumnOf(Of(FairnessSpec.Parity) with { Feature = "age" }, dataset));
-        var error = Assert.Throws<TopologyException>(() => FairTraining.ColumnOf(Of(FairnessSpec.Parity) with { Feature = "sex" }, dataset));
-        Assert.Contains("dataset 'd' names no feature 'sex'; it has hour (sine), hour (cosine), age", error.Message, StringComparison.Ordinal);
-        Assert.Equal(1, FairTraining.ColumnOf(Of(FairnessSpec.Parity) with { Feature = "rms" }, new() { Id = new("m"), Source = new() { Format = "vibration" } }));
+        var error = Assert.Throws<TopologyException>(() =>
+            FairTraining.ColumnOf(Of(FairnessSpec.Parity) with { Feature = "sex" }, dataset)
+        );
+        Assert.Contains(
+            "dataset 'd' names no feature 'sex'; it has hour (sine), hour (cosine), age",
+            error.Message,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            1,
+            FairTraining.ColumnOf(
+                Of(FairnessSpec.Parity) with
+                {
+                    Feature = "rms",
+                },
+                new()
+                {
+                    Id = new("m"),
+                    Source = new() { Format = "vibration" },
+                }
+            )
+        );
     }
 
     [Fact]
@@ -86,11 +127,29 @@ var result = training.Train(default, 1, CancellationToken.None);
         using var plain = new SoftmaxEngine().Open(new ModelSpec { Kind = "softmax" }, [2], 2, s_training);
         using var trainer = Open();
 
-        Assert.Contains("the engine cannot", Assert.Throws<TopologyException>(() => new FairTraining(Of(FairnessSpec.Parity), plain, s_data, 0, s_training)).Message, StringComparison.Ordinal);
-        Assert.Contains("positive is 2", Assert.Throws<TopologyException>(() => new FairTraining(Of(FairnessSpec.Parity) with { Positive = 2 }, trainer, s_data, 0, s_training)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "the engine cannot",
+            Assert.Throws<TopologyException>(() => new FairTraining(Of(FairnessSpec.Parity), plain, s_data, 0, s_training)).Message,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "positive is 2",
+            Assert
+                .Throws<TopologyException>(() =>
+                    new FairTraining(Of(FairnessSpec.Parity) with { Positive = 2 }, trainer, s_data, 0, s_training)
+                )
+                .Message,
+            StringComparison.Ordinal
+        );
     }
 
-    private static FairnessSpec Of(string fair) => new() { Fair = fair, Feature = "x", Above = 0 };
+    private static FairnessSpec Of(string fair) =>
+        new()
+        {
+            Fair = fair,
+            Feature = "x",
+            Above = 0,
+        };
 
     private static ITrainer Open() => new SteppingEngine().Open(new ModelSpec { Kind = "softmax" }, [2], 2, s_training);
 
@@ -101,11 +160,13 @@ var result = training.Train(default, 1, CancellationToken.None);
         return values;
     }
 
-    private static FairnessTerms TermsOf(string fair, float[] logits) => FairnessTerms.Of(
-        fair,
-        [.. Enumerable.Range(0, s_data.Count).Select(row => 1 / (1 + Math.Exp(logits[2 * row] - (double)logits[(2 * row) + 1])))],
-        [.. s_data.Labels.ToArray().Select(label => label == 1)],
-        [.. Enumerable.Range(0, s_data.Count).Select(row => s_data.Features.Span[2 * row] > 0)]);
+    private static FairnessTerms TermsOf(string fair, float[] logits) =>
+        FairnessTerms.Of(
+            fair,
+            [.. Enumerable.Range(0, s_data.Count).Select(row => 1 / (1 + Math.Exp(logits[2 * row] - (double)logits[(2 * row) + 1])))],
+            [.. s_data.Labels.ToArray().Select(label => label == 1)],
+            [.. Enumerable.Range(0, s_data.Count).Select(row => s_data.Features.Span[2 * row] > 0)]
+        );
 
     // γ/2 B² or γ |B| beside the mean cross-entropy, of all rows.
     private static double Objective(FairnessSpec spec, int index, float by)
@@ -113,7 +174,9 @@ var result = training.Train(default, 1, CancellationToken.None);
         float[] logits = [.. s_logits];
         logits[index] += by;
         var bias = TermsOf(spec.Fair, logits).Bias;
-        var loss = Enumerable.Range(0, s_data.Count).Average(row => Scoring.CrossEntropy(logits.AsSpan(2 * row, 2), s_data.Labels.Span[row]));
+        var loss = Enumerable
+            .Range(0, s_data.Count)
+            .Average(row => Scoring.CrossEntropy(logits.AsSpan(2 * row, 2), s_data.Labels.Span[row]));
         return loss + (spec.Gamma!.Value * (spec.Penalty == FairnessSpec.Squared ? bias * bias / 2 : Math.Abs(bias)));
     }
 }

@@ -54,7 +54,7 @@ public class FairnessTermsTests
     {
         // The second client has no row of the group, and could tell no bias of its own.
         var one = FairnessTerms.Of(fair, s_scores.AsSpan(0, 4), s_positive.AsSpan(0, 4), s_group.AsSpan(0, 4));
-var two = FairnessTerms.Of(fair, s_scores.AsSpan(4), s_positive.AsSpan(4), s_group.AsSpan(4));
+        var two = FairnessTerms.Of(fair, s_scores.AsSpan(4), s_positive.AsSpan(4), s_group.AsSpan(4));
         var all = FairnessTerms.Of(fair, s_scores, s_positive, s_group);
 
         Assert.Equal(0, two.Bias);
@@ -68,7 +68,12 @@ var two = FairnessTerms.Of(fair, s_scores.AsSpan(4), s_positive.AsSpan(4), s_gro
     public void The_penalty_worked_by_hand()
     {
         var terms = new FairnessTerms(0.1, 0.5, 0.2, 0.5); // B = 0.2 − 0.4
-        FairnessSpec spec = new() { Fair = FairnessSpec.Parity, Feature = "x", Gamma = 3 };
+        FairnessSpec spec = new()
+        {
+            Fair = FairnessSpec.Parity,
+            Feature = "x",
+            Gamma = 3,
+        };
 
         Assert.Equal(3 * -0.2, terms.PenaltySlope(spec), 1e-12);
         Assert.Equal(-3, terms.PenaltySlope(spec with { Penalty = FairnessSpec.Absolute }), 1e-12);

@@ -52,17 +52,39 @@ public class GroupSnapshotTests
 
         Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Model(values), new(other)), s_layout));
         Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Model(values), new(s_layout)), s_layout));
-        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Report = null }, values), s_layout));
-        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Part = Part(values).Part! with { Base = "another" } }, values), s_layout));
-        Assert.Throws<PayloadException>(() => GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Part = Part(values).Part! with { Samples = 0 } }, values), s_layout));
+        Assert.Throws<PayloadException>(() =>
+            GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Report = null }, values), s_layout)
+        );
+        Assert.Throws<PayloadException>(() =>
+            GroupSnapshot.Read(
+                GroupSnapshot.Write(Part(values) with { Part = Part(values).Part! with { Base = "another" } }, values),
+                s_layout
+            )
+        );
+        Assert.Throws<PayloadException>(() =>
+            GroupSnapshot.Read(GroupSnapshot.Write(Part(values) with { Part = Part(values).Part! with { Samples = 0 } }, values), s_layout)
+        );
     }
 
     private static ParameterSet Values() => new(s_layout, [1, -2, 0.5f, 3]);
 
     private static GroupMemberState Model(ParameterSet values)
     {
-        var terms = new ModelHead { Run = "r", Base = values.ContentHash(), RemainingSeconds = 30, StepExponent = -20, WeightLimit = 512, LargestValue = 1024 };
-        return new() { Standing = new RingStanding("r", 5, "3.0." + terms.Base), Round = 3, Terms = terms };
+        var terms = new ModelHead
+        {
+            Run = "r",
+            Base = values.ContentHash(),
+            RemainingSeconds = 30,
+            StepExponent = -20,
+            WeightLimit = 512,
+            LargestValue = 1024,
+        };
+        return new()
+        {
+            Standing = new RingStanding("r", 5, "3.0." + terms.Base),
+            Round = 3,
+            Terms = terms,
+        };
     }
 
     private static GroupMemberState Part(ParameterSet values)
@@ -71,8 +93,24 @@ public class GroupSnapshotTests
         return model with
         {
             Standing = new("r", 6, "a sum"),
-            Part = new() { Run = "r", Base = model.Terms.Base, Samples = 80, Loss = 0.5, HasReport = true },
-            Report = [new() { Worker = "trainer_0", Verdict = Verdict.Counted, Samples = 80, Loss = 0.5 }],
+            Part = new()
+            {
+                Run = "r",
+                Base = model.Terms.Base,
+                Samples = 80,
+                Loss = 0.5,
+                HasReport = true,
+            },
+            Report =
+            [
+                new()
+                {
+                    Worker = "trainer_0",
+                    Verdict = Verdict.Counted,
+                    Samples = 80,
+                    Loss = 0.5,
+                },
+            ],
         };
     }
 }

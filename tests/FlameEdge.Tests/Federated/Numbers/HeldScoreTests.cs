@@ -16,7 +16,10 @@ public class HeldScoreTests
     [Fact]
     public void It_comes_through_whole_and_in_few_bytes()
     {
-        var sent = HeldScore.Of("run", ScoreOf([.. Enumerable.Range(0, 60).Select(row => row / 7.0)], [.. Enumerable.Range(0, 60).Select(row => row / 6f)]));
+        var sent = HeldScore.Of(
+            "run",
+            ScoreOf([.. Enumerable.Range(0, 60).Select(row => row / 7.0)], [.. Enumerable.Range(0, 60).Select(row => row / 6f)])
+        );
 
         var message = sent.ToMessage(1);
 
@@ -36,14 +39,26 @@ public class HeldScoreTests
     public void Counts_that_cannot_be_are_refused(string part, string other)
     {
         Assert.Contains(part, s_sound, StringComparison.Ordinal);
-        Assert.Throws<PayloadException>(() => HeldScore.Read(new() { Kind = MessageKind.Data, Round = 1, Body = new(Encoding.UTF8.GetBytes(s_sound.Replace(part, other, StringComparison.Ordinal))) }));
+        Assert.Throws<PayloadException>(() =>
+            HeldScore.Read(
+                new()
+                {
+                    Kind = MessageKind.Data,
+                    Round = 1,
+                    Body = new(Encoding.UTF8.GetBytes(s_sound.Replace(part, other, StringComparison.Ordinal))),
+                }
+            )
+        );
     }
 
     private static string TextOf(Message message) => Encoding.UTF8.GetString(message.Body.ToArray());
 
     private static EvaluationResult ScoreOf(double[] values, float[] outputs)
     {
-        var data = new Dataset("rows", [1], 1, new float[values.Length], new int[values.Length]) { Measured = new(values, []) { Labels = [new("power", "kW", 4, 2)] } };
+        var data = new Dataset("rows", [1], 1, new float[values.Length], new int[values.Length])
+        {
+            Measured = new(values, []) { Labels = [new("power", "kW", 4, 2)] },
+        };
         var counter = new ScoreCounter(new TrainingSpec { PredictsNumbers = true, Loss = LossKind.MeanSquared }, 1);
         foreach (var (row, output) in outputs.Index())
         {

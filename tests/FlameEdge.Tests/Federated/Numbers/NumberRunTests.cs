@@ -30,7 +30,7 @@ public sealed class NumberRunTests : IDisposable
     public async Task A_resumed_run_comes_to_the_same_model()
     {
         var whole = await RunAsync(_meters.Text());
-var state = new MemoryStateStore();
+        var state = new MemoryStateStore();
 
         await RunAsync(_meters.Text(Few), state);
         var resumed = await RunAsync(_meters.Text(), state);
@@ -65,7 +65,9 @@ var state = new MemoryStateStore();
         Assert.Equal(first.End!.Description!.Measured, second.End!.Description!.Measured);
         Assert.Equal(first.Rounds[^1].Model, second.Rounds[0].Base);
         Assert.NotEqual(first.Rounds[^1].Model, inWatts.Rounds[0].Base);
-        Assert.Contains(inWatts.Lines, line => line.Contains("does not know the label 'power' in W: this run starts anew", StringComparison.Ordinal));
+        Assert.Contains(inWatts.Lines, line =>
+            line.Contains("does not know the label 'power' in W: this run starts anew", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
@@ -74,10 +76,20 @@ var state = new MemoryStateStore();
         Grow(3);
         var plan = Expansion.Expand(JobTexts.Sound(_meters.Text("\"rounds\": { \"count\": 15, \"quorum\": 3, \"deadline\": \"300ms\" }")));
         var hub = new MemoryHub();
-var scales = new ConcurrentDictionary<string, NumberLabel>(StringComparer.Ordinal);
-var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var scales = new ConcurrentDictionary<string, NumberLabel>(StringComparer.Ordinal);
+        var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var engine = new SoftmaxEngine { OnRows = (data, _) => scales[data.Name] = data.Measured!.Labels[0] };
-        InMemoryJob[] processes = [.. plan.Workers.Select(worker => new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Engine = engine, Datasets = new FileDatasets(new()), Observer = new() { OnRound = _ => first.TrySetResult() } })];
+        InMemoryJob[] processes =
+        [
+            .. plan.Workers.Select(worker => new InMemoryJob(plan)
+            {
+                Hub = hub,
+                Workers = [worker.Id],
+                Engine = engine,
+                Datasets = new FileDatasets(new()),
+                Observer = new() { OnRound = _ => first.TrySetResult() },
+            }),
+        ];
         List<Task> runs = [.. processes.SkipLast(1).Select(process => process.RunAsync(TestContext.Current.CancellationToken))];
         await first.Task;
 
@@ -90,11 +102,30 @@ var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchr
     [Fact]
     public async Task A_replay_comes_to_the_same_model()
     {
-        var text = _meters.Text(topology: PowerMeters.Flat.Replace("CHANNEL", ", \"selector\": { \"kind\": \"random\", \"count\": 2 }", StringComparison.Ordinal));
+        var text = _meters.Text(
+            topology: PowerMeters.Flat.Replace(
+                "CHANNEL",
+                ", \"selector\": { \"kind\": \"random\", \"count\": 2 }",
+                StringComparison.Ordinal
+            )
+        );
         var first = await RunAsync(text);
-        var script = new ReplayScript(new JobResult { Job = "j", Title = "j", State = "completed", Runtime = "test", Workers = 5, Model = "m", Rounds = first.End!.Rounds });
+        var script = new ReplayScript(
+            new JobResult
+            {
+                Job = "j",
+                Title = "j",
+                State = "completed",
+                Runtime = "test",
+                Workers = 5,
+                Model = "m",
+                Rounds = first.End!.Rounds,
+            }
+        );
 
-        var again = await new InMemoryJob(PlanOf(text)) { Datasets = new FileDatasets(new()), Replay = script }.RunAsync(TestContext.Current.CancellationToken);
+        var again = await new InMemoryJob(PlanOf(text)) { Datasets = new FileDatasets(new()), Replay = script }.RunAsync(
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal(first.End.Rounds.Select(round => round.Model), again.End!.Rounds.Select(round => round.Model));
     }
@@ -122,8 +153,26 @@ var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchr
     public void Another_label_makes_another_job()
     {
         const string Timed = "\"time\": \"at\", ";
-        string[] labels = ["\"power\"", "\"heat\"", """{ "column": "power", "unit": "W" }""", """{ "column": "power", "mean": 1, "deviation": 2 }""", "[\"power\", \"heat\"]"];
-        string[] texts = [.. labels.Select(label => _meters.Text(label: label)), .. new[] { "\"ahead\": \"1h\"", "\"ahead\": \"2h\"", "\"lags\": \"1h\"", "\"lags\": [\"1h\", \"2h\"]", "\"ahead\": \"1h\", \"lags\": \"none\"" }.Select(time => _meters.Text(label: $"\"power\", {Timed}{time}"))];
+        string[] labels =
+        [
+            "\"power\"",
+            "\"heat\"",
+            """{ "column": "power", "unit": "W" }""",
+            """{ "column": "power", "mean": 1, "deviation": 2 }""",
+            "[\"power\", \"heat\"]",
+        ];
+        string[] texts =
+        [
+            .. labels.Select(label => _meters.Text(label: label)),
+            .. new[]
+            {
+                "\"ahead\": \"1h\"",
+                "\"ahead\": \"2h\"",
+                "\"lags\": \"1h\"",
+                "\"lags\": [\"1h\", \"2h\"]",
+                "\"ahead\": \"1h\", \"lags\": \"none\"",
+            }.Select(time => _meters.Text(label: $"\"power\", {Timed}{time}")),
+        ];
 
         Assert.Equal(texts.Length, texts.Select(text => JobFingerprint.Of(PlanOf(text))).Distinct().Count());
         Assert.Equal(JobFingerprint.Of(PlanOf(texts[0])), JobFingerprint.Of(PlanOf(_meters.Text(Few, label: labels[0]))));
@@ -132,16 +181,28 @@ var first = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchr
     private static JobPlan PlanOf(string text) => Expansion.Expand(JobTexts.Sound(text));
 
     private static Task<RecordingObserver> RunAsync(string text, MemoryStateStore? state = null) =>
-        new InMemoryJob(PlanOf(text)) { Datasets = new FileDatasets(new()), State = state ?? new() }.RunAsync(TestContext.Current.CancellationToken);
+        new InMemoryJob(PlanOf(text)) { Datasets = new FileDatasets(new()), State = state ?? new() }.RunAsync(
+            TestContext.Current.CancellationToken
+        );
 
     // Each worker in a process of its own, as on a fleet.
     private static async Task<(RecordingObserver Observer, byte[] Snapshot)> RunApartAsync(string text, byte[]? start = null)
     {
         var hub = new MemoryHub();
-var state = new MemoryStateStore();
-var plan = PlanOf(text);
-var top = new WorkerId("aggregator_0");
-        var runs = plan.Workers.ToDictionary(worker => worker.Id, worker => new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Datasets = new FileDatasets(new()), State = worker.Id == top ? state : new(), Start = worker.Id == top && start is not null ? new StartModel(start) : null });
+        var state = new MemoryStateStore();
+        var plan = PlanOf(text);
+        var top = new WorkerId("aggregator_0");
+        var runs = plan.Workers.ToDictionary(
+            worker => worker.Id,
+            worker => new InMemoryJob(plan)
+            {
+                Hub = hub,
+                Workers = [worker.Id],
+                Datasets = new FileDatasets(new()),
+                State = worker.Id == top ? state : new(),
+                Start = worker.Id == top && start is not null ? new StartModel(start) : null,
+            }
+        );
         await Task.WhenAll(runs.Values.Select(run => run.RunAsync(TestContext.Current.CancellationToken)));
         return (runs[top].Observer, (await RunSnapshot.TakeAsync(state, top, TestContext.Current.CancellationToken))!); // It has rounds.
     }

@@ -21,7 +21,9 @@ public sealed class NumberScoreJobTests : IDisposable
     /// <summary>Each device sends sums; the aggregator's score must be that of all rows together.</summary>
     [Theory]
     [InlineData(PowerMeters.Flat)]
-    [InlineData("""{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall" }, { "name": "plant" }], "channels": [{ "name": "machines", "pair": ["trainer", "hall"], "groupBy": { "label": "hall" } }, { "name": "halls", "pair": ["hall", "plant"] }] }""")]
+    [InlineData(
+        """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "hall" }, { "name": "plant" }], "channels": [{ "name": "machines", "pair": ["trainer", "hall"], "groupBy": { "label": "hall" } }, { "name": "halls", "pair": ["hall", "plant"] }] }"""
+    )]
     public async Task Devices_that_score_by_themselves_come_to_the_same_errors(string topology)
     {
         var text = _meters.Text(topology: topology, label: """[{ "column": "power", "unit": "kW" }, "heat"]""");
@@ -30,11 +32,15 @@ public sealed class NumberScoreJobTests : IDisposable
         var apart = await RunApartAsync(text);
 
         Assert.Equal(together.End!.Rounds.Select(Figures), apart.End!.Rounds.Select(Figures));
-        Assert.Equal(together.End.Rounds[^1].Numbers!.Select(number => number.Matrix), apart.End.Rounds[^1].Numbers!.Select(number => number.Matrix));
+        Assert.Equal(
+            together.End.Rounds[^1].Numbers!.Select(number => number.Matrix),
+            apart.End.Rounds[^1].Numbers!.Select(number => number.Matrix)
+        );
         Assert.Equal(["power kW", "heat "], apart.End.Rounds[^1].Numbers!.Select(number => $"{number.Label} {number.Unit}"));
         Assert.All(apart.End.Rounds[^1].Numbers!, number => Assert.True(number.R2 > 0.9, $"{number}"));
 
-        static string Figures(RoundResult round) => $"{round.Model} {round.EvaluationRows} {round.Accuracy} {round.Loss:G12} {string.Join(' ', round.Numbers!.Select(number => number with { Matrix = null }))}";
+        static string Figures(RoundResult round) =>
+            $"{round.Model} {round.EvaluationRows} {round.Accuracy} {round.Loss:G12} {string.Join(' ', round.Numbers!.Select(number => number with { Matrix = null }))}";
     }
 
     /// <summary>Nothing is known of the others' data, and each device reports its error to its own people only.</summary>
@@ -44,13 +50,24 @@ public sealed class NumberScoreJobTests : IDisposable
     [InlineData("\"privacy\": { \"kind\": \"client\", \"clip\": 2, \"noise\": 0.001 }", true)]
     public async Task Devices_that_keep_all_secret_learn_in_the_scale_of_the_job(string settings, bool namesFeatures)
     {
-        var text = _meters.Text(settings, label: """{ "column": "power", "unit": "kW", "mean": 440, "deviation": 100 }""")
-            .Replace("\"pooled\"", "\"local\"", StringComparison.Ordinal).Replace("\"linear\"", $"\"linear\", \"input\": [{(namesFeatures ? 2 : 3)}]", StringComparison.Ordinal);
+        var text = _meters
+            .Text(settings, label: """{ "column": "power", "unit": "kW", "mean": 440, "deviation": 100 }""")
+            .Replace("\"pooled\"", "\"local\"", StringComparison.Ordinal)
+            .Replace("\"linear\"", $"\"linear\", \"input\": [{(namesFeatures ? 2 : 3)}]", StringComparison.Ordinal);
 
-        var observers = await AllApartAsync(namesFeatures ? text : text.Replace(", \"features\": [\"load\", \"outside\"]", "", StringComparison.Ordinal));
+        var observers = await AllApartAsync(
+            namesFeatures ? text : text.Replace(", \"features\": [\"load\", \"outside\"]", "", StringComparison.Ordinal)
+        );
 
-        Assert.All(observers.Single(observer => observer.End is not null).End!.Rounds, round => Assert.Equal((null, null), (round.Accuracy, round.Numbers)));
-        string[] told = [.. observers.Select(observer => observer.Lines.LastOrDefault(line => line.Contains("that it holds out", StringComparison.Ordinal))).OfType<string>()];
+        Assert.All(observers.Single(observer => observer.End is not null).End!.Rounds, round =>
+            Assert.Equal((null, null), (round.Accuracy, round.Numbers))
+        );
+        string[] told =
+        [
+            .. observers
+                .Select(observer => observer.Lines.LastOrDefault(line => line.Contains("that it holds out", StringComparison.Ordinal)))
+                .OfType<string>(),
+        ];
         Assert.Equal(4, told.Length);
         Assert.All(told, line => Assert.InRange(double.Parse(line.Split(' ')[2], CultureInfo.InvariantCulture), 1, 40));
     }
@@ -58,7 +75,10 @@ public sealed class NumberScoreJobTests : IDisposable
     [Fact]
     public async Task Devices_that_keep_all_secret_take_the_scale_of_the_evaluation_data()
     {
-        var text = _meters.Text("\"secureAggregation\": {}", hasTest: true).Replace("\"pooled\"", "\"local\"", StringComparison.Ordinal).Replace("{ \"like\": \"meters\" }", "\"local\"", StringComparison.Ordinal);
+        var text = _meters
+            .Text("\"secureAggregation\": {}", hasTest: true)
+            .Replace("\"pooled\"", "\"local\"", StringComparison.Ordinal)
+            .Replace("{ \"like\": \"meters\" }", "\"local\"", StringComparison.Ordinal);
 
         var apart = await RunApartAsync(text);
 
@@ -76,16 +96,28 @@ public sealed class NumberScoreJobTests : IDisposable
         // Each meter has a level of its own, which only its own model can know.
         foreach (var device in Enumerable.Range(0, 4))
         {
-            File.WriteAllLines(_folder[$"meter-{device}.csv"], ["load,outside,power", .. Enumerable.Range(0, 40).Select(row => $"{row * 7 % 11},{row * 3 % 5},{1000 + (200 * device) + (20 * (row * 7 % 11)) - (10 * (row * 3 % 5))}")]);
+            File.WriteAllLines(
+                _folder[$"meter-{device}.csv"],
+                [
+                    "load,outside,power",
+                    .. Enumerable
+                        .Range(0, 40)
+                        .Select(row =>
+                            $"{row * 7 % 11},{row * 3 % 5},{1000 + (200 * device) + (20 * (row * 7 % 11)) - (10 * (row * 3 % 5))}"
+                        ),
+                ]
+            );
         }
 
-        var observer = await PowerMeters.Job(_meters.Text($"\"personal\": {{ \"kind\": \"{kind}\", {setting}, \"holdOut\": \"20%\" }}")).RunAsync(TestContext.Current.CancellationToken);
+        var observer = await PowerMeters
+            .Job(_meters.Text($"\"personal\": {{ \"kind\": \"{kind}\", {setting}, \"holdOut\": \"20%\" }}"))
+            .RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(4, observer.Personal.Count);
         Assert.All(observer.Personal.Values, own =>
         {
             var mine = Assert.Single(own.Own!.Numbers!);
-var shared = Assert.Single(own.Shared!.Numbers!);
+            var shared = Assert.Single(own.Shared!.Numbers!);
             Assert.Equal(("power", "kW", 6), (mine.Label, mine.Unit, mine.Rows));
             Assert.True(mine.Mae < 0.5 * shared.Mae, $"{mine} against {shared}");
             Assert.InRange(shared.Mae, 50, 2000);
@@ -103,13 +135,22 @@ var shared = Assert.Single(own.Shared!.Numbers!);
         Assert.True(number.Mae < 1.1 * _meters.LeastSquares());
     }
 
-    private static async Task<RecordingObserver> RunApartAsync(string text) => (await AllApartAsync(text)).Single(observer => observer.End is not null);
+    private static async Task<RecordingObserver> RunApartAsync(string text) =>
+        (await AllApartAsync(text)).Single(observer => observer.End is not null);
 
     private static async Task<RecordingObserver[]> AllApartAsync(string text)
     {
         var hub = new MemoryHub();
         var plan = Expansion.Expand(JobTexts.Sound(text));
-        InMemoryJob[] processes = [.. plan.Workers.Select(worker => new InMemoryJob(plan) { Hub = hub, Workers = [worker.Id], Datasets = new FileDatasets(new()) })];
+        InMemoryJob[] processes =
+        [
+            .. plan.Workers.Select(worker => new InMemoryJob(plan)
+            {
+                Hub = hub,
+                Workers = [worker.Id],
+                Datasets = new FileDatasets(new()),
+            }),
+        ];
         return await Task.WhenAll(processes.Select(process => process.RunAsync(TestContext.Current.CancellationToken)));
     }
 }

@@ -15,7 +15,8 @@ internal sealed class PowerMeters(string folder, int devices = 4)
     public const int Held = 10;
 
     /// <summary>One aggregator; CHANNEL stands for settings of its channel.</summary>
-    public const string Flat = """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }], "channels": [{ "name": "param", "pair": ["trainer", "aggregator"]CHANNEL }] }""";
+    public const string Flat =
+        """{ "roles": [{ "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" }], "channels": [{ "name": "param", "pair": ["trainer", "aggregator"]CHANNEL }] }""";
 
     private const int Learned = 40;
     private readonly double[][][] _devices = [.. Enumerable.Range(0, devices).Select(RowsOf)];
@@ -28,7 +29,13 @@ internal sealed class PowerMeters(string folder, int devices = 4)
     {
         foreach (var (device, rows) in _devices.Index())
         {
-            File.WriteAllLines(Path.Combine(folder, $"meter-{device}.csv"), ["load,outside,power,heat", .. rows.Select(row => string.Join(',', row.Select(value => value.ToString(CultureInfo.InvariantCulture))))]);
+            File.WriteAllLines(
+                Path.Combine(folder, $"meter-{device}.csv"),
+                [
+                    "load,outside,power,heat",
+                    .. rows.Select(row => string.Join(',', row.Select(value => value.ToString(CultureInfo.InvariantCulture)))),
+                ]
+            );
         }
 
         return this;
@@ -39,20 +46,36 @@ internal sealed class PowerMeters(string folder, int devices = 4)
     /// <param name="topology">Who learns with whom.</param>
     /// <param name="label">The label's entry.</param>
     /// <param name="hasTest">True to score on a dataset of its own, of the same rows as those that devices hold out otherwise.</param>
-    public string Text(string settings = "", string topology = Flat, string label = """{ "column": "power", "unit": "kW" }""", bool hasTest = false) => $$"""
-        {
-          "job": "power", "predict": "number", "backend": "memory", "seed": 3, {{(settings.Length == 0 ? "" : settings + ",")}}
-          "topology": {{topology.Replace("CHANNEL", "", StringComparison.Ordinal)}},
-          {{(hasTest ? "\"evaluation\": \"test\"," : "")}}
-          "datasets": [
-            { "name": "meters", {{Source(label)}}, "standardize": "pooled", {{(hasTest ? $"\"rows\": {{ \"count\": {Learned} }}" : "\"holdOut\": \"20%\"")}}, "labels": { "hall": [{{string.Join(", ", _devices.Select((_, device) => device < 2 ? "\"a\"" : "\"b\""))}}] } }
-            {{(hasTest ? $", {{ \"name\": \"test\", {Source(label)}, \"standardize\": {{ \"like\": \"meters\" }}, \"merge\": true, \"rows\": {{ \"first\": {Learned} }} }}" : "")}}
-          ],
-          {{(settings.Contains("\"training\"", StringComparison.Ordinal) ? "" : "\"training\": { \"loss\": \"mean-squared\", \"learningRate\": 0.3, \"epochs\": 10 },")}}
-          {{(settings.Contains("\"rounds\"", StringComparison.Ordinal) ? "" : "\"rounds\": { \"count\": 6, \"deadline\": \"20s\" },")}}
-          "model": { "kind": "linear" }
-        }
-        """;
+    public string Text(
+        string settings = "",
+        string topology = Flat,
+        string label = """{ "column": "power", "unit": "kW" }""",
+        bool hasTest = false
+    ) =>
+        $$"""
+            {
+              "job": "power", "predict": "number", "backend": "memory", "seed": 3, {{(settings.Length == 0 ? "" : settings + ",")}}
+              "topology": {{topology.Replace("CHANNEL", "", StringComparison.Ordinal)}},
+              {{(hasTest ? "\"evaluation\": \"test\"," : "")}}
+              "datasets": [
+                { "name": "meters", {{Source(label)}}, "standardize": "pooled", {{(
+                hasTest ? $"\"rows\": {{ \"count\": {Learned} }}" : "\"holdOut\": \"20%\""
+            )}}, "labels": { "hall": [{{string.Join(", ", _devices.Select((_, device) => device < 2 ? "\"a\"" : "\"b\""))}}] } }
+                {{(
+                hasTest
+                    ? $", {{ \"name\": \"test\", {Source(label)}, \"standardize\": {{ \"like\": \"meters\" }}, \"merge\": true, \"rows\": {{ \"first\": {Learned} }} }}"
+                    : ""
+            )}}
+              ],
+              {{(
+                settings.Contains("\"training\"", StringComparison.Ordinal)
+                    ? ""
+                    : "\"training\": { \"loss\": \"mean-squared\", \"learningRate\": 0.3, \"epochs\": 10 },"
+            )}}
+              {{(settings.Contains("\"rounds\"", StringComparison.Ordinal) ? "" : "\"rounds\": { \"count\": 6, \"deadline\": \"20s\" },")}}
+              "model": { "kind": "linear" }
+            }
+            """;
 
     /// <summary>A job of such a file on the in-memory backend.</summary>
     public static InMemoryJob Job(string text) => new(Expansion.Expand(JobTexts.Sound(text))) { Datasets = new FileDatasets(new()) };
@@ -61,7 +84,14 @@ internal sealed class PowerMeters(string folder, int devices = 4)
     public double LeastSquares()
     {
         var learned = _devices.SelectMany(rows => rows[..Learned]).ToList();
-        double[][] equations = [.. Enumerable.Range(0, 3).Select(i => Enumerable.Range(0, 4).Select(j => learned.Sum(row => Term(row, i) * (j == 3 ? row[2] : Term(row, j)))).ToArray())];
+        double[][] equations =
+        [
+            .. Enumerable
+                .Range(0, 3)
+                .Select(i =>
+                    Enumerable.Range(0, 4).Select(j => learned.Sum(row => Term(row, i) * (j == 3 ? row[2] : Term(row, j)))).ToArray()
+                ),
+        ];
         for (var pivot = 0; pivot < 3; pivot++)
         {
             for (var other = 0; other < 3; other++)
@@ -82,18 +112,25 @@ internal sealed class PowerMeters(string folder, int devices = 4)
     public double ErrorOf(ReadOnlySpan<float> weights, (double Mean, double Deviation)? scale = null)
     {
         var load = ScaleOf(0);
-var outside = ScaleOf(1);
-var power = scale ?? ScaleOf(2);
+        var outside = ScaleOf(1);
+        var power = scale ?? ScaleOf(2);
         var first = weights[0];
-var second = weights[1];
-var bias = weights[2];
-        return ErrorOf(row => power.Mean + (power.Deviation * ((first * (row[0] - load.Mean) / load.Deviation) + (second * (row[1] - outside.Mean) / outside.Deviation) + bias)));
+        var second = weights[1];
+        var bias = weights[2];
+        return ErrorOf(row =>
+            power.Mean
+            + (
+                power.Deviation
+                * ((first * (row[0] - load.Mean) / load.Deviation) + (second * (row[1] - outside.Mean) / outside.Deviation) + bias)
+            )
+        );
     }
 
     private string Source(string label) =>
         $"\"devices\": [{string.Join(", ", _devices.Select((_, device) => $"\"meter-{device}\""))}], \"path\": \"{folder.Replace('\\', '/')}/{{device}}.csv\", \"label\": {label}, \"features\": [\"load\", \"outside\"]";
 
-    private double ErrorOf(Func<double[], double> model) => _devices.SelectMany(rows => rows[Learned..]).Average(row => Math.Abs(model(row) - row[2]));
+    private double ErrorOf(Func<double[], double> model) =>
+        _devices.SelectMany(rows => rows[Learned..]).Average(row => Math.Abs(model(row) - row[2]));
 
     private (double Mean, double Deviation) ScaleOf(int column)
     {
@@ -104,11 +141,22 @@ var bias = weights[2];
     private static double[][] RowsOf(int device)
     {
         var random = new PortableRandom((ulong)device + 1);
-        return [.. Enumerable.Range(0, Learned + Held).Select(_ =>
-        {
-            var load = 5 + (2 * random.Normal());
-var outside = 10 + (6 * random.Normal());
-            return new[] { load, outside, 300 + (40 * load) - (8 * outside) + (5 * device) + (8 * random.Normal()), 20 + (0.6 * outside) + (0.5 * random.Normal()) };
-        })];
+        return
+        [
+            .. Enumerable
+                .Range(0, Learned + Held)
+                .Select(_ =>
+                {
+                    var load = 5 + (2 * random.Normal());
+                    var outside = 10 + (6 * random.Normal());
+                    return new[]
+                    {
+                        load,
+                        outside,
+                        300 + (40 * load) - (8 * outside) + (5 * device) + (8 * random.Normal()),
+                        20 + (0.6 * outside) + (0.5 * random.Normal()),
+                    };
+                }),
+        ];
     }
 }

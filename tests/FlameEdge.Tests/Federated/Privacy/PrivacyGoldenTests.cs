@@ -23,11 +23,11 @@ public class PrivacyGoldenTests
     public void Spent_privacy_agrees_in_both_conversions(string name, int index)
     {
         var file = File(name);
-var item = Case(name, index);
+        var item = Case(name, index);
         var q = item.Number("q");
-var sigma = item.Number("sigma");
-var steps = item.Whole("steps");
-var delta = item.Number("delta");
+        var sigma = item.Number("sigma");
+        var steps = item.Whole("steps");
+        var delta = item.Number("delta");
         Assert.Equal(file.Doubles("orders"), RdpAccountant.DefaultOrders);
         var accountant = new RdpAccountant(q, sigma);
 
@@ -40,7 +40,11 @@ var delta = item.Number("delta");
         Assert.Equal(item.Number("order_improved"), improved.Order);
         foreach (var rdp in item.GetProperty("rdp_at").EnumerateObject().Where(rdp => rdp.Value.GetDouble() > 1e-10))
         {
-            Assert.Equal(rdp.Value.GetDouble(), steps * RdpAccountant.Divergence(q, sigma, double.Parse(rdp.Name)), 1e-8 * rdp.Value.GetDouble());
+            Assert.Equal(
+                rdp.Value.GetDouble(),
+                steps * RdpAccountant.Divergence(q, sigma, double.Parse(rdp.Name)),
+                1e-8 * rdp.Value.GetDouble()
+            );
         }
     }
 
@@ -55,7 +59,9 @@ var delta = item.Number("delta");
         }
 
         var conversion = published.GetProperty("conversion").GetString() == "classic" ? RdpConversion.Classic : RdpConversion.Improved;
-        var epsilon = new RdpAccountant(item.Number("q"), item.Number("sigma")).Epsilon(item.Whole("steps"), item.Number("delta"), conversion).Epsilon;
+        var epsilon = new RdpAccountant(item.Number("q"), item.Number("sigma"))
+            .Epsilon(item.Whole("steps"), item.Number("delta"), conversion)
+            .Epsilon;
 
         // Printed to two digits behind the point; two of the sources cut off instead of rounding.
         Assert.Equal(published.Number("epsilon"), epsilon, 0.0151);
@@ -67,11 +73,22 @@ var delta = item.Number("delta");
     {
         var rdp = File(name).GetProperty("published_rdp");
         Assert.All(rdp.Doubles("orders").Zip(rdp.Doubles("rdp_here")), pair =>
-            Assert.Equal(pair.Second, rdp.Whole("steps") * RdpAccountant.Divergence(rdp.Number("q"), rdp.Number("sigma"), pair.First), 1e-8 * pair.Second));
+            Assert.Equal(
+                pair.Second,
+                rdp.Whole("steps") * RdpAccountant.Divergence(rdp.Number("q"), rdp.Number("sigma"), pair.First),
+                1e-8 * pair.Second
+            )
+        );
 
         var gaussian = File(name).GetProperty("published_gaussian");
         double[] orders = [.. Enumerable.Range(1001, 99_000).Select(order => order / 1000.0)];
-        Assert.Equal(gaussian.Number("published"), new RdpAccountant(gaussian.Number("q"), gaussian.Number("sigma"), orders).Epsilon(gaussian.Whole("steps"), gaussian.Number("delta")).Epsilon, 1e-6);
+        Assert.Equal(
+            gaussian.Number("published"),
+            new RdpAccountant(gaussian.Number("q"), gaussian.Number("sigma"), orders)
+                .Epsilon(gaussian.Whole("steps"), gaussian.Number("delta"))
+                .Epsilon,
+            1e-6
+        );
     }
 
     [Theory]
@@ -81,12 +98,16 @@ var delta = item.Number("delta");
         var budget = Case(name, index, "budgets_by_the_improved_conversion");
         var accountant = new RdpAccountant(budget.Number("q"), budget.Number("sigma"));
         var steps = budget.Whole("largest_steps");
-var delta = budget.Number("delta");
+        var delta = budget.Number("delta");
 
         Assert.Equal(steps, accountant.LargestSteps(budget.Number("budget_epsilon"), delta));
 
         Assert.Equal(budget.Number("epsilon_there"), accountant.Epsilon(steps, delta).Epsilon, 1e-6 * budget.Number("epsilon_there"));
-        Assert.Equal(budget.Number("epsilon_one_step_more"), accountant.Epsilon(steps + 1, delta).Epsilon, 1e-6 * budget.Number("epsilon_one_step_more"));
+        Assert.Equal(
+            budget.Number("epsilon_one_step_more"),
+            accountant.Epsilon(steps + 1, delta).Epsilon,
+            1e-6 * budget.Number("epsilon_one_step_more")
+        );
     }
 
     [Theory]
@@ -94,7 +115,7 @@ var delta = budget.Number("delta");
     public void Clipped_and_noised_averages_agree(string name, int index)
     {
         var updates = File(name).Rows("updates");
-var item = Case(name, index);
+        var item = Case(name, index);
         var mechanism = new DpFedAvg(item.Number("clip_S"), item.Number("noise_multiplier_z"));
         var server = item.GetProperty("server_side");
         Assert.Equal(server.Number("noise_std_on_the_sum"), mechanism.SumDeviation, 1e-12);
@@ -127,9 +148,11 @@ var item = Case(name, index);
     {
         var item = Case(name, index);
         var clients = item.Whole("clients");
-var length = item.Whole("length");
+        var length = item.Whole("length");
         var ring = new MaskedRing(item.Whole("modulus_bits"), item.Whole("fixed_point_bits"));
-        var pairs = item.GetProperty("pairwise_masks").EnumerateArray().ToDictionary(pair => (pair.Whole("low"), pair.Whole("high")), pair => Numbers(pair.GetProperty("mask")));
+        var pairs = item.GetProperty("pairwise_masks")
+            .EnumerateArray()
+            .ToDictionary(pair => (pair.Whole("low"), pair.Whole("high")), pair => Numbers(pair.GetProperty("mask")));
         var selves = item.GetProperty("self_masks").EnumerateArray().Select(Numbers).ToList();
         var counted = item.Wholes("survivors_whose_upload_counts");
         var sum = new ulong[length];
@@ -179,5 +202,10 @@ var length = item.Whole("length");
         }
     }
 
-    private static ulong[] Numbers(JsonElement values) => [.. values.EnumerateArray().Select(value => value.ValueKind == JsonValueKind.String ? ulong.Parse(value.GetString()!) : value.GetUInt64())];
+    private static ulong[] Numbers(JsonElement values) =>
+        [
+            .. values
+                .EnumerateArray()
+                .Select(value => value.ValueKind == JsonValueKind.String ? ulong.Parse(value.GetString()!) : value.GetUInt64()),
+        ];
 }

@@ -15,7 +15,7 @@ public class PrivacyTests
         {
             // A = Σ C(α, k) (1 − q)^(α − k) q^k e^((k² − k) / (2σ²)), in logarithms.
             var logs = new List<double>();
-var logChoose = 0.0;
+            var logChoose = 0.0;
             for (var k = 0; k <= order; k++)
             {
                 logs.Add(logChoose + ((order - k) * Math.Log(1 - q)) + (k * Math.Log(q)) + (((k * k) - k) / (2 * sigma * sigma)));
@@ -66,13 +66,19 @@ var logChoose = 0.0;
         var key = Convert.FromHexString("000102030405060708090a0b0c0d0e0f101112131415161718191a1b1c1d1e1f");
         using var aes = Aes.Create();
         aes.SetKey(key);
-        Assert.Equal("8EA2B7CA516745BFEAFC49904B496089", Convert.ToHexString(aes.EncryptEcb(Convert.FromHexString("00112233445566778899aabbccddeeff"), PaddingMode.None)));
+        Assert.Equal(
+            "8EA2B7CA516745BFEAFC49904B496089",
+            Convert.ToHexString(aes.EncryptEcb(Convert.FromHexString("00112233445566778899aabbccddeeff"), PaddingMode.None))
+        );
         var mask = new ulong[515];
 
         MaskStream.Fill(key, mask);
 
         Assert.Equal(BitConverter.ToUInt64(aes.EncryptEcb(new byte[16], PaddingMode.None)), mask[0]);
-        Assert.Equal(BitConverter.ToUInt64(aes.EncryptEcb(Convert.FromHexString("00000000000000000000000000000100"), PaddingMode.None)), mask[512]);
+        Assert.Equal(
+            BitConverter.ToUInt64(aes.EncryptEcb(Convert.FromHexString("00000000000000000000000000000100"), PaddingMode.None)),
+            mask[512]
+        );
         Assert.Equal(515, mask.Distinct().Count());
     }
 
@@ -89,7 +95,7 @@ var logChoose = 0.0;
         Assert.Throws<ArgumentException>(() => ring.Encode([limit * 1.01f], 4, new ulong[1]));
         Assert.Throws<ArgumentException>(() => ring.Encode([float.NaN], 4, new ulong[1]));
         var sum = new ulong[1];
-var one = new ulong[1];
+        var one = new ulong[1];
         for (var client = 0; client < 4; client++)
         {
             ring.Encode([-limit], 4, one);

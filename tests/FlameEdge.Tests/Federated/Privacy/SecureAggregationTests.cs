@@ -31,7 +31,9 @@ public class SecureAggregationTests
             expected = [.. expected.Zip(values, (total, value) => total + value)];
         }
 
-        var reveals = partners.Skip(beforeUpload + afterUpload).ToDictionary(client => client.Member.Index, client => client.Reveal(sum.Counted, sum.Dropped));
+        var reveals = partners
+            .Skip(beforeUpload + afterUpload)
+            .ToDictionary(client => client.Member.Index, client => client.Reveal(sum.Counted, sum.Dropped));
 
         Assert.Equal(10 - beforeSharing - beforeUpload, sum.Counted.Count);
         Assert.Equal(expected, sum.Finish(reveals));
@@ -120,7 +122,13 @@ public class SecureAggregationTests
     {
         byte[] secret = [0, 1, 2, 255, 128, 77];
         var shares = SecretShares.Split(secret, 3, 6);
-        foreach (var (a, b, c) in from a in shares from b in shares from c in shares where a.Index < b.Index && b.Index < c.Index select (a, b, c))
+        foreach (
+            var (a, b, c) in from a in shares
+            from b in shares
+            from c in shares
+            where a.Index < b.Index && b.Index < c.Index
+            select (a, b, c)
+        )
         {
             Assert.Equal(secret, SecretShares.Combine([c, a, b], 3));
             Assert.NotEqual(secret, SecretShares.Combine([a, b], 2));
@@ -140,7 +148,8 @@ public class SecureAggregationTests
         Assert.Throws<PayloadException>(() => AgreementKey.Recover(new byte[64]));
     }
 
-    private static List<SecureClient> Clients(int count, int threshold) => [.. Enumerable.Range(1, count).Select(index => new SecureClient((byte)index, s_ring, threshold, Context))];
+    private static List<SecureClient> Clients(int count, int threshold) =>
+        [.. Enumerable.Range(1, count).Select(index => new SecureClient((byte)index, s_ring, threshold, Context))];
 
     private static List<SecureClient> Share(List<SecureClient> clients)
     {

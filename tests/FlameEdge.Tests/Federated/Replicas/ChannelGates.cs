@@ -79,8 +79,12 @@ internal sealed class ChannelGates
 
         public Task LeaveAsync(CancellationToken cancellationToken) => inner.LeaveAsync(cancellationToken);
 
-        public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) => gates.PassAsync(
-            new(Endpoint.Self, to, message.Kind, null), () => inner.SendAsync(to, message, cancellationToken), cancellationToken);
+        public Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken) =>
+            gates.PassAsync(
+                new(Endpoint.Self, to, message.Kind, null),
+                () => inner.SendAsync(to, message, cancellationToken),
+                cancellationToken
+            );
 
         public Task BroadcastAsync(Message message, int quorum, CancellationToken cancellationToken) =>
             inner.BroadcastAsync(message, quorum, cancellationToken);

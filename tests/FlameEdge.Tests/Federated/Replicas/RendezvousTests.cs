@@ -18,7 +18,9 @@ public class RendezvousTests
         // Binomial: 1000 of 3000 with a deviation of 26; five of them.
         Assert.Equal(3, shares.Count);
         Assert.All(shares.Values, share => Assert.InRange(share, 870, 1130));
-        Assert.All(s_trainers, trainer => Assert.Equal(Rendezvous.Of(trainer, s_replicas), Rendezvous.Of(trainer, Enumerable.Reverse(s_replicas))));
+        Assert.All(s_trainers, trainer =>
+            Assert.Equal(Rendezvous.Of(trainer, s_replicas), Rendezvous.Of(trainer, Enumerable.Reverse(s_replicas)))
+        );
     }
 
     [Fact]
@@ -26,8 +28,13 @@ public class RendezvousTests
     {
         List<WorkerId> rest = [s_replicas[0], s_replicas[2]];
 
-        Assert.All(s_trainers.Where(trainer => Rendezvous.Of(trainer, s_replicas) != s_replicas[1]), trainer => Assert.Equal(Rendezvous.Of(trainer, s_replicas), Rendezvous.Of(trainer, rest)));
-        var moved = s_trainers.Where(trainer => Rendezvous.Of(trainer, s_replicas) == s_replicas[1]).CountBy(trainer => Rendezvous.Of(trainer, rest)!.Value).ToDictionary();
+        Assert.All(s_trainers.Where(trainer => Rendezvous.Of(trainer, s_replicas) != s_replicas[1]), trainer =>
+            Assert.Equal(Rendezvous.Of(trainer, s_replicas), Rendezvous.Of(trainer, rest))
+        );
+        var moved = s_trainers
+            .Where(trainer => Rendezvous.Of(trainer, s_replicas) == s_replicas[1])
+            .CountBy(trainer => Rendezvous.Of(trainer, rest)!.Value)
+            .ToDictionary();
         Assert.All(rest, replica => Assert.InRange(moved[replica], 400, 600));
         Assert.Null(Rendezvous.Of(s_trainers[0], []));
     }

@@ -158,7 +158,11 @@ public sealed class ReplicaChooserTests : IAsyncLifetime
         using var bound = new CancellationTokenSource(TimeSpan.FromSeconds(20));
         while (true)
         {
-            if (_inboxes[replica].Present.TryGetValue(s_trainer, out var peer) && peer.Card.Replica is not null && isIt?.Invoke(peer.Card) != false)
+            if (
+                _inboxes[replica].Present.TryGetValue(s_trainer, out var peer)
+                && peer.Card.Replica is not null
+                && isIt?.Invoke(peer.Card) != false
+            )
             {
                 return peer.Card;
             }

@@ -48,7 +48,10 @@ public sealed class ReplicaRestartTests : IAsyncDisposable
         var round = await second;
 
         // An eager round ends with its quorum, here all four. It would end at once if the two stored updates met the quorum of the two trainers that are there.
-        Assert.Equal(s_gone.Concat(s_staying).Select(trainer => trainer.Value).Order(), round.Counted.Select(update => update.Member).Order());
+        Assert.Equal(
+            s_gone.Concat(s_staying).Select(trainer => trainer.Value).Order(),
+            round.Counted.Select(update => update.Member).Order()
+        );
         Assert.Equal(4, round.Goal);
         Assert.Equal(["counted", "counted"], await answers);
     }
@@ -56,11 +59,24 @@ public sealed class ReplicaRestartTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _backend.DisposeAsync();
 
     private static IEnumerable<WorkerId> TrainersOf(WorkerId replica) =>
-        Enumerable.Range(0, 100).Select(index => new WorkerId($"trainer_{index}")).Where(trainer => Rendezvous.Of(trainer, [s_self, s_other]) == replica);
+        Enumerable
+            .Range(0, 100)
+            .Select(index => new WorkerId($"trainer_{index}"))
+            .Where(trainer => Rendezvous.Of(trainer, [s_self, s_other]) == replica);
 
     private static JobPlan PlanOf(IReadOnlyList<WorkerId> workers)
     {
-        var all = ReplicatedJobs.Plan(100, 2, new RoundSpec { Count = 1, Eager = true, Deadline = s_bound }, new TrainingSpec());
+        var all = ReplicatedJobs.Plan(
+            100,
+            2,
+            new RoundSpec
+            {
+                Count = 1,
+                Eager = true,
+                Deadline = s_bound,
+            },
+            new TrainingSpec()
+        );
         return new(all.Job, [.. all.Workers.Where(worker => workers.Contains(worker.Id))]);
     }
 
@@ -77,7 +93,14 @@ public sealed class ReplicaRestartTests : IAsyncDisposable
             await inbox.NextAsync(null, cancellationToken);
         }
 
-        return await collector.CollectAsync(s_terms, OutgoingModel.Complete(s_terms.Base, Body()), s_layout, s_bound, minimum: 1, cancellationToken);
+        return await collector.CollectAsync(
+            s_terms,
+            OutgoingModel.Complete(s_terms.Base, Body()),
+            s_layout,
+            s_bound,
+            minimum: 1,
+            cancellationToken
+        );
     }
 
     private async Task<IChannel> JoinAsync(WorkerId trainer, WorkerId replica)
@@ -103,8 +126,26 @@ public sealed class ReplicaRestartTests : IAsyncDisposable
             switch (arrived.Message.Kind)
             {
                 case MessageKind.Model:
-                    var head = FederatedJson.Write(new UpdateHead { Run = s_terms.Run, Base = s_terms.Base, Samples = 4 }, FederatedJson.Default.UpdateHead);
-                    await channel.SendAsync(s_self, new Message { Kind = MessageKind.Update, Round = s_terms.Round, Head = head, Body = Body() }, bound.Token);
+                    var head = FederatedJson.Write(
+                        new UpdateHead
+                        {
+                            Run = s_terms.Run,
+                            Base = s_terms.Base,
+                            Samples = 4,
+                        },
+                        FederatedJson.Default.UpdateHead
+                    );
+                    await channel.SendAsync(
+                        s_self,
+                        new Message
+                        {
+                            Kind = MessageKind.Update,
+                            Round = s_terms.Round,
+                            Head = head,
+                            Body = Body(),
+                        },
+                        bound.Token
+                    );
                     break;
                 case MessageKind.Verdict:
                     return FederatedJson.Read(arrived.Message.Head.Span, FederatedJson.Default.VerdictHead).Answer;

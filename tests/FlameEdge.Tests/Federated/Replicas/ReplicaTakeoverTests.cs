@@ -18,8 +18,11 @@ public sealed class ReplicaTakeoverTests : IAsyncDisposable
     private static readonly WorkerId s_busy = ReplicatedJobs.Middle(1);
     private static readonly WorkerId[] s_trainers =
     [
-        .. Enumerable.Range(0, 100).Select(index => new WorkerId($"trainer_{index}"))
-            .Where(trainer => Rendezvous.Of(trainer, [s_idle, s_busy]) == s_busy).Take(3),
+        .. Enumerable
+            .Range(0, 100)
+            .Select(index => new WorkerId($"trainer_{index}"))
+            .Where(trainer => Rendezvous.Of(trainer, [s_idle, s_busy]) == s_busy)
+            .Take(3),
     ];
 
     private readonly JobPlan _plan = PlanOfOneRound();
@@ -127,20 +130,37 @@ public sealed class ReplicaTakeoverTests : IAsyncDisposable
 
     private static JobPlan PlanOfOneRound()
     {
-        var rounds = new RoundSpec { Count = 1, Deadline = TimeSpan.FromHours(1), Patience = TimeSpan.FromHours(1) };
-        var all = ReplicatedJobs.Plan(100, 2, rounds, new TrainingSpec { LearningRate = 0.5, Steps = 3, BatchSize = null });
+        var rounds = new RoundSpec
+        {
+            Count = 1,
+            Deadline = TimeSpan.FromHours(1),
+            Patience = TimeSpan.FromHours(1),
+        };
+        var all = ReplicatedJobs.Plan(
+            100,
+            2,
+            rounds,
+            new TrainingSpec
+            {
+                LearningRate = 0.5,
+                Steps = 3,
+                BatchSize = null,
+            }
+        );
         return new(all.Job, [.. all.Workers.Where(worker => worker.Dataset is null || s_trainers.Contains(worker.Id))]);
     }
 
     // Returns the gate that stops the busy replica's round.
     private async Task<ChannelGates.Gate> RunUntilAsync(Death death)
     {
-        var gate = _gates.Hold(sent => death switch
-        {
-            Death.BeforeTrainersHaveTheModel => sent.From == s_busy && sent.Kind == MessageKind.Model,
-            Death.WhileTrainersSend => sent.To == s_busy && sent.Kind == MessageKind.Update,
-            _ => sent.From == s_busy && sent.Kind == MessageKind.Report,
-        });
+        var gate = _gates.Hold(sent =>
+            death switch
+            {
+                Death.BeforeTrainersHaveTheModel => sent.From == s_busy && sent.Kind == MessageKind.Model,
+                Death.WhileTrainersSend => sent.To == s_busy && sent.Kind == MessageKind.Update,
+                _ => sent.From == s_busy && sent.Kind == MessageKind.Report,
+            }
+        );
         await StartTrainersWithAsync(s_busy);
         Start(s_idle);
         Start(s_top);
@@ -152,8 +172,9 @@ public sealed class ReplicaTakeoverTests : IAsyncDisposable
     {
         Start(replica);
         Array.ForEach(s_trainers, Start);
-        return Eventually.HoldsAsync(
-            () => s_trainers.All(trainer => _gates.Passed.Any(sent => sent.From == trainer && sent.Card?.Replica?.With == replica.Value)));
+        return Eventually.HoldsAsync(() =>
+            s_trainers.All(trainer => _gates.Passed.Any(sent => sent.From == trainer && sent.Card?.Replica?.With == replica.Value))
+        );
     }
 
     private void Start(WorkerId worker)
@@ -179,8 +200,10 @@ public sealed class ReplicaTakeoverTests : IAsyncDisposable
         await life.Run.IgnoreCancellationAsync();
     }
 
-    private Task AnsweredAsync(WorkerId replica) => Eventually.HoldsAsync(
-        () => _gates.Passed.Any(sent => sent.From == s_top && sent.To == replica && sent.Kind == MessageKind.Verdict));
+    private Task AnsweredAsync(WorkerId replica) =>
+        Eventually.HoldsAsync(() =>
+            _gates.Passed.Any(sent => sent.From == s_top && sent.To == replica && sent.Kind == MessageKind.Verdict)
+        );
 
     private async Task<RoundResult> RequireAllCountedOnceAsync(WorkerId via)
     {
@@ -190,8 +213,11 @@ public sealed class ReplicaTakeoverTests : IAsyncDisposable
         Assert.Equal(s_trainers.Length * RowsOfTrainer, round.Samples);
         Assert.Equal(
             s_trainers.Select(trainer => (trainer.Value, Verdict.Counted, (string?)via.Value)).Order(),
-            round.Verdicts.Where(verdict => verdict.Via is not null)
-                .Select(verdict => (verdict.Worker, verdict.Verdict, verdict.Via)).Order());
+            round
+                .Verdicts.Where(verdict => verdict.Via is not null)
+                .Select(verdict => (verdict.Worker, verdict.Verdict, verdict.Via))
+                .Order()
+        );
 
         var undisturbed = await new InMemoryJob(_plan).RunAsync(TestContext.Current.CancellationToken);
         Assert.Equal(undisturbed.Rounds[0].Norm, round.Norm, 1e-6);

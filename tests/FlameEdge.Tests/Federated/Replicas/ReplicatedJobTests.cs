@@ -13,8 +13,18 @@ namespace FlameEdge.Tests.Federated.Replicas;
 [Collection(VirtualClock.Alone)]
 public class ReplicatedJobTests
 {
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Steps = 3, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 4, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Steps = 3,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 4,
+        Deadline = TimeSpan.FromSeconds(20),
+        Patience = TimeSpan.FromSeconds(20),
+    };
     private static readonly WorkerId s_second = ReplicatedJobs.Middle(1);
 
     private readonly VirtualClock _clock = new();
@@ -27,7 +37,9 @@ public class ReplicatedJobTests
 
         Assert.Equal("completed", shared.End!.State);
         Assert.All(flat.Rounds.Zip(shared.Rounds), pair => Assert.Equal(pair.First.Loss!.Value, pair.Second.Loss!.Value, 1e-6));
-        Assert.All(flat.End!.Model.Values.ToArray().Zip(shared.End.Model.Values.ToArray()), pair => Assert.Equal(pair.First, pair.Second, 1e-6f));
+        Assert.All(flat.End!.Model.Values.ToArray().Zip(shared.End.Model.Values.ToArray()), pair =>
+            Assert.Equal(pair.First, pair.Second, 1e-6f)
+        );
         Assert.All(shared.Rounds, round => Assert.Equal(12 * 40, round.Samples));
 
         // All replicas are seen before the first round is over.
@@ -56,7 +68,15 @@ public class ReplicatedJobTests
         {
             var last = observer.Rounds[^1].Verdicts;
             Assert.Equal(Verdict.Counted, last.Single(verdict => verdict.Worker == chosen).Verdict);
-            Assert.Equal((Verdict.NotSelected, "it had no trainer in this round"), (last.Single(verdict => verdict.Worker.StartsWith("middle", StringComparison.Ordinal) && verdict.Worker != chosen) is var idle ? (idle.Verdict, idle.Reason) : default));
+            Assert.Equal(
+                (Verdict.NotSelected, "it had no trainer in this round"),
+                (
+                    last.Single(verdict => verdict.Worker.StartsWith("middle", StringComparison.Ordinal) && verdict.Worker != chosen)
+                        is var idle
+                        ? (idle.Verdict, idle.Reason)
+                        : default
+                )
+            );
         }
     }
 
@@ -67,11 +87,11 @@ public class ReplicatedJobTests
     {
         var plan = ReplicatedJobs.Plan(8, 2, s_rounds with { Count = 60 }, s_training, top, middle);
         var hub = new MemoryHub();
-var state = new MemoryStateStore();
+        var state = new MemoryStateStore();
         using var death = new CancellationTokenSource();
         var died = new TaskCompletionSource();
         var back = new TaskCompletionSource();
-var backIn = 0;
+        var backIn = 0;
         var observer = new RecordingObserver
         {
             OnRound = round =>
@@ -84,9 +104,9 @@ var backIn = 0;
                 }
 
                 if (backIn == 0 && round.Round > 6 && Counted(round).Exists(verdict => verdict.Via == s_second.Value))
-{
-backIn = round.Round;
-}
+                {
+                    backIn = round.Round;
+                }
 
                 if (round.Round == 7)
                 {
@@ -94,9 +114,28 @@ backIn = round.Round;
                 }
             },
         };
-        var first = new InMemoryJob(plan) { Workers = [s_second], Hub = hub, State = state, Time = _clock }.RunAsync(death.Token);
-        var others = new InMemoryJob(plan) { Workers = ReplicatedJobs.Others(plan, s_second), Hub = hub, Observer = observer, Time = _clock };
-        var again = new InMemoryJob(plan) { Workers = [s_second], Hub = hub, State = state, Time = _clock, Around = NoticingJoin(back) };
+        var first = new InMemoryJob(plan)
+        {
+            Workers = [s_second],
+            Hub = hub,
+            State = state,
+            Time = _clock,
+        }.RunAsync(death.Token);
+        var others = new InMemoryJob(plan)
+        {
+            Workers = ReplicatedJobs.Others(plan, s_second),
+            Hub = hub,
+            Observer = observer,
+            Time = _clock,
+        };
+        var again = new InMemoryJob(plan)
+        {
+            Workers = [s_second],
+            Hub = hub,
+            State = state,
+            Time = _clock,
+            Around = NoticingJoin(back),
+        };
 
         await _clock.RunAsync(Task.WhenAll(others.RunAsync(TestContext.Current.CancellationToken), RestartAsync()));
 
@@ -109,12 +148,18 @@ backIn = round.Round;
             return;
         }
 
-        Assert.All(observer.Rounds, round => Assert.Equal(8, round.Verdicts.Count(verdict => verdict.Worker.StartsWith("trainer_", StringComparison.Ordinal))));
+        Assert.All(observer.Rounds, round =>
+            Assert.Equal(8, round.Verdicts.Count(verdict => verdict.Worker.StartsWith("trainer_", StringComparison.Ordinal)))
+        );
         Assert.All(observer.Rounds, round => Assert.Equal(round.Samples, 40 * Counted(round).Count));
 
         // A round that is under way while it dies or comes back may miss those who change.
-        Assert.All(observer.Rounds.Where(round => round.Round is not (4 or 5) && Math.Abs(round.Round - backIn) > 1), round => Assert.Equal(8, Counted(round).Count));
-        Assert.All(observer.Rounds.Where(round => round.Round is 5 or 6), round => Assert.All(Counted(round), verdict => Assert.NotEqual(s_second.Value, verdict.Via)));
+        Assert.All(observer.Rounds.Where(round => round.Round is not (4 or 5) && Math.Abs(round.Round - backIn) > 1), round =>
+            Assert.Equal(8, Counted(round).Count)
+        );
+        Assert.All(observer.Rounds.Where(round => round.Round is 5 or 6), round =>
+            Assert.All(Counted(round), verdict => Assert.NotEqual(s_second.Value, verdict.Via))
+        );
         Assert.Equal(Places(observer.Rounds[1]), Places(observer.Rounds[^1]));
 
         async Task RestartAsync()
@@ -137,7 +182,13 @@ backIn = round.Round;
                 inner,
                 _clock,
                 static (_, _) => default,
-                static (worker, card) => TimeSpan.FromMilliseconds(card.Replica?.With != s_second.Value ? 0 : worker == s_second ? 200 : 300)),
+                static (worker, card) =>
+                    TimeSpan.FromMilliseconds(
+                        card.Replica?.With != s_second.Value ? 0
+                        : worker == s_second ? 200
+                        : 300
+                    )
+            ),
         };
 
         var observer = await job.RunAsync(_clock);
@@ -160,8 +211,12 @@ backIn = round.Round;
             Around = inner => new SlowLinks(
                 inner,
                 _clock,
-                (to, kind) => TimeSpan.FromMilliseconds(kind == MessageKind.Update && to != chosen && to.Value.StartsWith("middle", StringComparison.Ordinal) ? 800 : 0),
-                (worker, card) => TimeSpan.FromMilliseconds(worker == chosen && card.Replica is not null ? 300 : 0)),
+                (to, kind) =>
+                    TimeSpan.FromMilliseconds(
+                        kind == MessageKind.Update && to != chosen && to.Value.StartsWith("middle", StringComparison.Ordinal) ? 800 : 0
+                    ),
+                (worker, card) => TimeSpan.FromMilliseconds(worker == chosen && card.Replica is not null ? 300 : 0)
+            ),
         };
 
         var observer = await job.RunAsync(_clock);
@@ -176,7 +231,16 @@ backIn = round.Round;
     {
         var plan = ReplicatedJobs.Plan(6, 2, s_rounds, s_training);
         var first = await new InMemoryJob(plan).RunAsync(TestContext.Current.CancellationToken);
-        var result = new JobResult { Job = "test-job", Title = "test job", State = "completed", Runtime = "test", Workers = 9, Model = first.Rounds[^1].Model, Rounds = first.Rounds };
+        var result = new JobResult
+        {
+            Job = "test-job",
+            Title = "test job",
+            State = "completed",
+            Runtime = "test",
+            Workers = 9,
+            Model = first.Rounds[^1].Model,
+            Rounds = first.Rounds,
+        };
 
         var again = await new InMemoryJob(plan) { Replay = new ReplayScript(result) }.RunAsync(TestContext.Current.CancellationToken);
 
@@ -184,15 +248,21 @@ backIn = round.Round;
     }
 
     private Func<IChannelBackend, IChannelBackend> NoticingJoin(TaskCompletionSource joined) =>
-        inner => new SlowLinks(inner, _clock, static (_, _) => default, (_, card) =>
-        {
-            if (card.Replica is not null)
+        inner => new SlowLinks(
+            inner,
+            _clock,
+            static (_, _) => default,
+            (_, card) =>
             {
-                joined.TrySetResult();
+                if (card.Replica is not null)
+                {
+                    joined.TrySetResult();
+                }
+
+                return TimeSpan.Zero;
             }
+        );
 
-            return TimeSpan.Zero;
-        });
-
-    private static List<WorkerVerdict> Counted(RoundResult round) => [.. round.Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Via: not null })];
+    private static List<WorkerVerdict> Counted(RoundResult round) =>
+        [.. round.Verdicts.Where(verdict => verdict is { Verdict: Verdict.Counted, Via: not null })];
 }

@@ -15,12 +15,24 @@ public class RingGoldenTests
     {
         var item = Case(name, index);
         var schedule = new RingSchedule(item.Whole("members"), item.Whole("length"));
-        Assert.All(item.GetProperty("chunk_ranges").EnumerateArray(), (range, chunk) => Assert.Equal(range.Wholes(), Ends(schedule.Chunk(chunk))));
+        Assert.All(item.GetProperty("chunk_ranges").EnumerateArray(), (range, chunk) =>
+            Assert.Equal(range.Wholes(), Ends(schedule.Chunk(chunk)))
+        );
         RingMember[] members = [.. item.Rows("inputs").Select((values, position) => new RingMember(schedule, position, values))];
         var sends = new List<(int Phase, int Step, int From, int To, int Chunk, float[] Values)>();
 
         var sent = RingRun.Run(schedule, members, (step, from) =>
-            sends.Add((step / (schedule.Members - 1), step % (schedule.Members - 1), from, (from + 1) % schedule.Members, schedule.SentChunk(from, step), members[from].Outgoing.ToArray())));
+            sends.Add(
+                (
+                    step / (schedule.Members - 1),
+                    step % (schedule.Members - 1),
+                    from,
+                    (from + 1) % schedule.Members,
+                    schedule.SentChunk(from, step),
+                    members[from].Outgoing.ToArray()
+                )
+            )
+        );
 
         Assert.Equal(item.Wholes("values_sent_per_member"), sent);
         Assert.All(members, member => Assert.Equal(item.Floats("sum"), member.Values.ToArray()));
@@ -28,7 +40,9 @@ public class RingGoldenTests
         foreach (var expected in item.GetProperty("sends").EnumerateArray())
         {
             var phase = expected.GetProperty("phase").GetString() == "reduce" ? 0 : 1;
-            var send = Assert.Single(sends, send => (send.Phase, send.Step, send.From) == (phase, expected.Whole("step"), expected.Whole("from")));
+            var send = Assert.Single(sends, send =>
+                (send.Phase, send.Step, send.From) == (phase, expected.Whole("step"), expected.Whole("from"))
+            );
             Assert.Equal((expected.Whole("to"), expected.Whole("chunk")), (send.To, send.Chunk));
             Assert.Equal(expected.Wholes("range"), Ends(schedule.Chunk(send.Chunk)));
             if (expected.TryGetProperty("values", out var values))
@@ -47,7 +61,10 @@ public class RingGoldenTests
         var item = Case(name, index);
         var schedule = new RingSchedule(item.Whole("members"), item.Whole("length"));
         var counts = item.Wholes("sample_counts");
-        RingMember[] members = [.. item.Rows("inputs").Select((values, position) => new RingMember(schedule, position, values, counts[position], counts.Sum()))];
+        RingMember[] members =
+        [
+            .. item.Rows("inputs").Select((values, position) => new RingMember(schedule, position, values, counts[position], counts.Sum())),
+        ];
 
         RingRun.Run(schedule, members, (_, _) => { });
 

@@ -12,12 +12,23 @@ public class RingMemberTests
     public void Nobody_sends_more_than_twice_its_share_of_the_model(int count, int length)
     {
         var schedule = new RingSchedule(count, length);
-        RingMember[] members = [.. Enumerable.Range(0, count).Select(position => new RingMember(schedule, position, [.. Enumerable.Range(0, length).Select(i => (float)(position + i))]))];
+        RingMember[] members =
+        [
+            .. Enumerable
+                .Range(0, count)
+                .Select(position => new RingMember(
+                    schedule,
+                    position,
+                    [.. Enumerable.Range(0, length).Select(i => (float)(position + i))]
+                )),
+        ];
 
         var sent = RingRun.Run(schedule, members, (_, _) => { });
 
         Assert.All(sent, values => Assert.InRange(values, 0, 2 * (count - 1) * ((length / count) + 1)));
-        Assert.All(members, member => Assert.Equal(Enumerable.Range(0, length).Select(i => (float)((count * i) + (count * (count - 1) / 2))), member.Values.ToArray()));
+        Assert.All(members, member =>
+            Assert.Equal(Enumerable.Range(0, length).Select(i => (float)((count * i) + (count * (count - 1) / 2))), member.Values.ToArray())
+        );
     }
 
     [Fact]

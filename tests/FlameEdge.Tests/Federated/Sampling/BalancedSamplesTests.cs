@@ -10,14 +10,24 @@ public sealed class BalancedSamplesTests : IDisposable
 {
     private const int Count = 40;
     private static readonly TimeSpan s_second = TimeSpan.FromSeconds(1);
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Epochs = 2, BatchSize = 4 };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Epochs = 2,
+        BatchSize = 4,
+    };
     private readonly Dataset _data = TestJobs.Rows(TestJobs.Data(0), Count);
     private readonly List<Dataset> _trained = [];
     private readonly ITrainer _trainer;
 
     public BalancedSamplesTests()
     {
-        _trainer = new SoftmaxEngine { OnRows = (rows, _) => _trained.Add(rows) }.Open(new ModelSpec { Kind = "softmax" }, [2], 2, s_training);
+        _trainer = new SoftmaxEngine { OnRows = (rows, _) => _trained.Add(rows) }.Open(
+            new ModelSpec { Kind = "softmax" },
+            [2],
+            2,
+            s_training
+        );
         _trainer.Load([1, -1, 0.5f, -0.5f, 0.1f, -0.1f]);
     }
 
@@ -68,7 +78,9 @@ public sealed class BalancedSamplesTests : IDisposable
         var result = samples.Train(_trainer, threshold, s_second / 10, 2, CancellationToken.None);
 
         Assert.Equal(Count - 15, result.Samples);
-        Assert.All(Enumerable.Range(0, _trained[^1].Count), row => Assert.InRange(Scoring.Loss(s_training, Scores(_trained[^1], row), _trained[^1].Labels.Span[row]), threshold - 1e-5, 100));
+        Assert.All(Enumerable.Range(0, _trained[^1].Count), row =>
+            Assert.InRange(Scoring.Loss(s_training, Scores(_trained[^1], row), _trained[^1].Labels.Span[row]), threshold - 1e-5, 100)
+        );
     }
 
     [Fact]

@@ -18,14 +18,19 @@ public class FedBalancerGoldenTests
     public void Thresholds_and_deadlines_follow_the_trace(string name, int index)
     {
         var scenario = Case(name, index, "scenarios");
-        var control = new FedBalancerControl(new FedBalancerSettings
-        {
-            Window = scenario.Whole("w"),
-            LossStep = scenario.Number("lss"),
-            DeadlineStep = scenario.Number("dss"),
-            Epochs = scenario.Whole("local_epochs"),
-        });
-        var speeds = scenario.Doubles("communication_seconds").Zip(scenario.Doubles("seconds_per_epoch"), (transfer, epoch) => (TimeSpan.FromSeconds(transfer), TimeSpan.FromSeconds(epoch))).ToList();
+        var control = new FedBalancerControl(
+            new FedBalancerSettings
+            {
+                Window = scenario.Whole("w"),
+                LossStep = scenario.Number("lss"),
+                DeadlineStep = scenario.Number("dss"),
+                Epochs = scenario.Whole("local_epochs"),
+            }
+        );
+        var speeds = scenario
+            .Doubles("communication_seconds")
+            .Zip(scenario.Doubles("seconds_per_epoch"), (transfer, epoch) => (TimeSpan.FromSeconds(transfer), TimeSpan.FromSeconds(epoch)))
+            .ToList();
         foreach (var round in scenario.GetProperty("rounds").EnumerateArray())
         {
             Close(round, "loss_threshold_ratio", control.LossRatio);
@@ -53,7 +58,13 @@ public class FedBalancerGoldenTests
         var item = Case(name, index, "sample_selection");
         for (var seed = 0UL; seed < 20; seed++)
         {
-            var chosen = FedBalancerSampler.Choose(item.Floats("losses"), item.Number("threshold"), item.Whole("samples_trainable_before_the_deadline"), item.Number("p"), new PortableRandom(seed));
+            var chosen = FedBalancerSampler.Choose(
+                item.Floats("losses"),
+                item.Number("threshold"),
+                item.Whole("samples_trainable_before_the_deadline"),
+                item.Number("p"),
+                new PortableRandom(seed)
+            );
 
             Assert.Equal(item.Whole("take"), chosen.Distinct().Count());
             Assert.Equal(item.Whole("from_over"), chosen.Intersect(item.Wholes("over")).Count());
@@ -62,7 +73,12 @@ public class FedBalancerGoldenTests
     }
 
     private static FedBalancerReport Report(JsonElement report) =>
-        new(report.Number("loss_low"), report.Number("loss_high"), report.Number("sum_of_selected_losses"), report.Whole("number_of_selected"));
+        new(
+            report.Number("loss_low"),
+            report.Number("loss_high"),
+            report.Number("sum_of_selected_losses"),
+            report.Whole("number_of_selected")
+        );
 
     // A TimeSpan counts in units of 1e-7 s.
     private static void Close(JsonElement expected, string field, double actual) => Assert.Equal(expected.Number(field), actual, 1e-7);

@@ -9,7 +9,10 @@ public class FedBalancerTests
     public void Draws_differ_with_the_seed_and_every_sample_has_a_chance()
     {
         float[] losses = [.. Enumerable.Range(0, 20).Select(i => i / 10f)];
-        var draws = Enumerable.Range(0, 200).Select(seed => FedBalancerSampler.Choose(losses, 1, 10, 0.5, new PortableRandom((ulong)seed))).ToList();
+        var draws = Enumerable
+            .Range(0, 200)
+            .Select(seed => FedBalancerSampler.Choose(losses, 1, 10, 0.5, new PortableRandom((ulong)seed)))
+            .ToList();
 
         Assert.Equal(Enumerable.Range(0, 20), draws.SelectMany(draw => draw).Distinct().Order());
         Assert.Equal(draws[3], FedBalancerSampler.Choose(losses, 1, 10, 0.5, new PortableRandom(3)));
@@ -30,7 +33,12 @@ public class FedBalancerTests
     [Fact]
     public void A_control_made_from_where_another_stood_goes_on_as_it_does()
     {
-        var settings = new FedBalancerSettings { Window = 2, LossStep = 0.3, DeadlineStep = 0.2 };
+        var settings = new FedBalancerSettings
+        {
+            Window = 2,
+            LossStep = 0.3,
+            DeadlineStep = 0.2,
+        };
         var whole = new FedBalancerControl(settings);
         var moved = new HashSet<double>();
         for (var round = 1; round <= 12; round++)
@@ -42,7 +50,10 @@ public class FedBalancerTests
                 control.Complete([report], TimeSpan.FromSeconds(1));
             }
 
-            Assert.Equal((whole.LossThreshold, whole.LossRatio, whole.DeadlineRatio), (resumed.LossThreshold, resumed.LossRatio, resumed.DeadlineRatio));
+            Assert.Equal(
+                (whole.LossThreshold, whole.LossRatio, whole.DeadlineRatio),
+                (resumed.LossThreshold, resumed.LossRatio, resumed.DeadlineRatio)
+            );
             Assert.InRange(resumed.State.Benefits.Count, 1, 3);
             moved.Add(whole.LossRatio);
         }
@@ -52,5 +63,10 @@ public class FedBalancerTests
 
     [Fact]
     public void A_report_that_is_not_finite_is_refused() =>
-        Assert.Throws<ArgumentException>(() => new FedBalancerControl(new FedBalancerSettings()).Complete([new FedBalancerReport(0, double.NaN, 1, 1)], TimeSpan.FromSeconds(1)));
+        Assert.Throws<ArgumentException>(() =>
+            new FedBalancerControl(new FedBalancerSettings()).Complete(
+                [new FedBalancerReport(0, double.NaN, 1, 1)],
+                TimeSpan.FromSeconds(1)
+            )
+        );
 }

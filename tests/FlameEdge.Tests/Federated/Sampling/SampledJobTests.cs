@@ -18,8 +18,18 @@ public class SampledJobTests
 {
     private const int Rows = 40;
     private static readonly WorkerId s_top = new("aggregator_0");
-    private static readonly TrainingSpec s_training = new() { LearningRate = 0.5, Epochs = 2, BatchSize = null };
-    private static readonly RoundSpec s_rounds = new() { Count = 3, Deadline = TimeSpan.FromSeconds(20), Patience = TimeSpan.FromSeconds(20) };
+    private static readonly TrainingSpec s_training = new()
+    {
+        LearningRate = 0.5,
+        Epochs = 2,
+        BatchSize = null,
+    };
+    private static readonly RoundSpec s_rounds = new()
+    {
+        Count = 3,
+        Deadline = TimeSpan.FromSeconds(20),
+        Patience = TimeSpan.FromSeconds(20),
+    };
 
     private readonly VirtualClock _clock = new();
     private readonly ConcurrentQueue<(int Round, ModelHead Head)> _seen = [];
@@ -50,7 +60,12 @@ public class SampledJobTests
     [Fact]
     public async Task As_rounds_gain_less_a_slow_client_learns_from_its_hard_rows_only()
     {
-        var sampler = new SamplerSpec { Window = 1, LossStep = 1, DeadlineStep = 0 };
+        var sampler = new SamplerSpec
+        {
+            Window = 1,
+            LossStep = 1,
+            DeadlineStep = 0,
+        };
         var observer = await Job(Flat(3, sampler, s_rounds with { Count = 8 }), SlowLast(TimeSpan.FromMilliseconds(5))).RunAsync(_clock);
 
         var rows = observer.Rounds.Select(round => round.Verdicts.Single(verdict => verdict.Worker == "trainer_2").Samples).ToList();
@@ -63,7 +78,7 @@ public class SampledJobTests
     public async Task An_aggregator_that_was_stopped_goes_on_with_its_threshold_and_deadline()
     {
         var state = new MemoryStateStore();
-var sampler = new SamplerSpec { Window = 1, LossStep = 0.25 };
+        var sampler = new SamplerSpec { Window = 1, LossStep = 0.25 };
         await Job(Flat(3, sampler, s_rounds), SlowLast(TimeSpan.FromMilliseconds(2)), state).RunAsync(_clock);
         var kept = await StateOf(state, s_top);
         Assert.Equal((3, 3), (kept!.Round, kept.Speeds.Count));
@@ -82,13 +97,16 @@ var sampler = new SamplerSpec { Window = 1, LossStep = 0.25 };
     public async Task Who_takes_a_run_over_takes_threshold_and_deadline_over()
     {
         var first = new MemoryStateStore();
-var second = new MemoryStateStore();
+        var second = new MemoryStateStore();
         await Job(Flat(2, Steady, s_rounds), new(), first).RunAsync(TestContext.Current.CancellationToken);
 
         var snapshot = await RunSnapshot.TakeAsync(first, s_top, CancellationToken.None);
         await RunSnapshot.PutAsync(second, s_top, snapshot, CancellationToken.None);
 
-        Assert.Equal(await first.ReadAsync(SamplerPace.Collection, s_top.Value, CancellationToken.None), await second.ReadAsync(SamplerPace.Collection, s_top.Value, CancellationToken.None));
+        Assert.Equal(
+            await first.ReadAsync(SamplerPace.Collection, s_top.Value, CancellationToken.None),
+            await second.ReadAsync(SamplerPace.Collection, s_top.Value, CancellationToken.None)
+        );
         Assert.Equal(3, (await StateOf(second, s_top))!.Round);
     }
 
@@ -96,8 +114,9 @@ var second = new MemoryStateStore();
     public async Task In_a_tree_each_aggregator_steers_the_clients_below_it()
     {
         var state = new MemoryStateStore();
-var plan = TestJobs.Tree(4, 2, s_rounds, s_training);
-        var observer = await Job(new(plan.Job with { Sampler = Steady }, plan.Workers), new(), state).RunAsync(TestContext.Current.CancellationToken);
+        var plan = TestJobs.Tree(4, 2, s_rounds, s_training);
+        var observer = await Job(new(plan.Job with { Sampler = Steady }, plan.Workers), new(), state)
+            .RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal("completed", observer.End!.State);
         Assert.Null(await StateOf(state, s_top));
@@ -112,22 +131,45 @@ var plan = TestJobs.Tree(4, 2, s_rounds, s_training);
     public async Task Replicas_steer_the_clients_that_chose_them()
     {
         var state = new MemoryStateStore();
-var plan = ReplicatedJobs.Plan(4, 2, s_rounds, s_training);
-        var observer = await Job(new(plan.Job with { Sampler = Steady }, plan.Workers), new(), state).RunAsync(TestContext.Current.CancellationToken);
+        var plan = ReplicatedJobs.Plan(4, 2, s_rounds, s_training);
+        var observer = await Job(new(plan.Job with { Sampler = Steady }, plan.Workers), new(), state)
+            .RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal("completed", observer.End!.State);
-        Assert.All(observer.Rounds, round => Assert.Equal(4, round.Verdicts.Count(verdict => verdict is { Verdict: Verdict.Counted, Via: not null })));
-        var kept = new List<SamplingState?> { await StateOf(state, ReplicatedJobs.Middle(0)), await StateOf(state, ReplicatedJobs.Middle(1)) };
-        Assert.Equal(plan.Workers.Select(worker => worker.Id.Value).Where(id => id.StartsWith("trainer_", StringComparison.Ordinal)), kept.SelectMany(one => one?.Speeds.Keys ?? []).Order(StringComparer.Ordinal));
+        Assert.All(observer.Rounds, round =>
+            Assert.Equal(4, round.Verdicts.Count(verdict => verdict is { Verdict: Verdict.Counted, Via: not null }))
+        );
+        var kept = new List<SamplingState?>
+        {
+            await StateOf(state, ReplicatedJobs.Middle(0)),
+            await StateOf(state, ReplicatedJobs.Middle(1)),
+        };
+        Assert.Equal(
+            plan.Workers.Select(worker => worker.Id.Value).Where(id => id.StartsWith("trainer_", StringComparison.Ordinal)),
+            kept.SelectMany(one => one?.Speeds.Keys ?? []).Order(StringComparer.Ordinal)
+        );
     }
 
     [Fact]
     public async Task A_replay_is_refused()
     {
         var former = await Job(Flat(2, Steady, s_rounds), new()).RunAsync(TestContext.Current.CancellationToken);
-        var script = new ReplayScript(new() { Job = "j", Title = "j", State = "completed", Runtime = "test", Workers = 3, Model = "m", Rounds = former.Rounds });
+        var script = new ReplayScript(
+            new()
+            {
+                Job = "j",
+                Title = "j",
+                State = "completed",
+                Runtime = "test",
+                Workers = 3,
+                Model = "m",
+                Rounds = former.Rounds,
+            }
+        );
 
-        var error = await Assert.ThrowsAsync<TopologyException>(() => Job(Flat(2, Steady, s_rounds), new(), replay: script).RunAsync(TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<TopologyException>(() =>
+            Job(Flat(2, Steady, s_rounds), new(), replay: script).RunAsync(TestContext.Current.CancellationToken)
+        );
 
         Assert.Contains("a job with a sampler cannot be replayed", error.Message, StringComparison.Ordinal);
     }
@@ -142,9 +184,16 @@ var plan = ReplicatedJobs.Plan(4, 2, s_rounds, s_training);
 
         var update = FederatedJson.Read("""{"run":"r","base":"b","samples":3,"hasReport":false}"""u8, FederatedJson.Default.UpdateHead);
         Assert.Null(update.Sampled);
-        Assert.Equal("""{"run":"r","base":"b","samples":3,"hasReport":false}""", Encoding.UTF8.GetString(FederatedJson.Write(update, FederatedJson.Default.UpdateHead)));
+        Assert.Equal(
+            """{"run":"r","base":"b","samples":3,"hasReport":false}""",
+            Encoding.UTF8.GetString(FederatedJson.Write(update, FederatedJson.Default.UpdateHead))
+        );
         var told = FederatedJson.Write(update with { Sampled = new(0.5, 2, 12, 10) }, FederatedJson.Default.UpdateHead);
-        Assert.Contains("""{"low":0.5,"high":2,"selectedSum":12,"selectedCount":10}""", Encoding.UTF8.GetString(told), StringComparison.Ordinal);
+        Assert.Contains(
+            """{"low":0.5,"high":2,"selectedSum":12,"selectedCount":10}""",
+            Encoding.UTF8.GetString(told),
+            StringComparison.Ordinal
+        );
         Assert.Equal(new FedBalancerReport(0.5, 2, 12, 10), FederatedJson.Read(told, FederatedJson.Default.UpdateHead).Sampled);
     }
 
@@ -152,13 +201,16 @@ var plan = ReplicatedJobs.Plan(4, 2, s_rounds, s_training);
     private static SamplerSpec Steady { get; } = new() { LossStep = 0, DeadlineStep = 0 };
 
     private static async Task<SamplingState?> StateOf(MemoryStateStore state, WorkerId worker) =>
-        await state.ReadAsync(SamplerPace.Collection, worker.Value, CancellationToken.None) is { } json ? FederatedJson.Read(json, SamplingJson.Default.SamplingState) : null;
+        await state.ReadAsync(SamplerPace.Collection, worker.Value, CancellationToken.None) is { } json
+            ? FederatedJson.Read(json, SamplingJson.Default.SamplingState)
+            : null;
 
     // The last client takes that long for a row, the others half a millisecond.
-    private SoftmaxEngine SlowLast(TimeSpan perRow) => new()
-    {
-        OnRows = (data, token) => _clock.Compute(data.Count * (data.Name == "d-2" ? perRow : TimeSpan.FromMilliseconds(0.5)), token),
-    };
+    private SoftmaxEngine SlowLast(TimeSpan perRow) =>
+        new()
+        {
+            OnRows = (data, token) => _clock.Compute(data.Count * (data.Name == "d-2" ? perRow : TimeSpan.FromMilliseconds(0.5)), token),
+        };
 
     private static JobPlan Flat(int trainers, SamplerSpec? sampler, RoundSpec rounds)
     {
@@ -167,5 +219,11 @@ var plan = ReplicatedJobs.Plan(4, 2, s_rounds, s_training);
     }
 
     private InMemoryJob Job(JobPlan plan, SoftmaxEngine engine, MemoryStateStore? state = null, ReplayScript? replay = null) =>
-        new(plan) { Engine = engine, State = state ?? new(), Replay = replay, Around = inner => new SeenModels(inner, _seen) };
+        new(plan)
+        {
+            Engine = engine,
+            State = state ?? new(),
+            Replay = replay,
+            Around = inner => new SeenModels(inner, _seen),
+        };
 }

@@ -10,7 +10,8 @@ internal sealed class SeenModels(IChannelBackend inner, ConcurrentQueue<(int Rou
 {
     public string Name => inner.Name;
 
-    public async ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) => new SeenChannel(await inner.OpenAsync(endpoint, cancellationToken), seen);
+    public async ValueTask<IChannel> OpenAsync(ChannelEndpoint endpoint, CancellationToken cancellationToken) =>
+        new SeenChannel(await inner.OpenAsync(endpoint, cancellationToken), seen);
 
     public ValueTask DisposeAsync() => inner.DisposeAsync();
 

@@ -57,8 +57,18 @@ public class SelectorGoldenTests
         }
 
         AssertFrequencies(expected.Wholes("candidates"), expected.GetProperty("probability_of_being_selected"), counts);
-        AssertFrequencies(expected.TryGetProperty("unexplored", out var unexplored) ? unexplored.Wholes() : [], expected.GetProperty("explore_probability_of_being_selected"), counts);
-        Assert.Equal(expected.Wholes("candidates").Concat(unexplored.ValueKind == JsonValueKind.Array && expected.Whole("explore_count") > 0 ? unexplored.Wholes() : []).Order(), counts.Keys.Order());
+        AssertFrequencies(
+            expected.TryGetProperty("unexplored", out var unexplored) ? unexplored.Wholes() : [],
+            expected.GetProperty("explore_probability_of_being_selected"),
+            counts
+        );
+        Assert.Equal(
+            expected
+                .Wholes("candidates")
+                .Concat(unexplored.ValueKind == JsonValueKind.Array && expected.Whole("explore_count") > 0 ? unexplored.Wholes() : [])
+                .Order(),
+            counts.Keys.Order()
+        );
     }
 
     [Theory]
@@ -71,7 +81,10 @@ public class SelectorGoldenTests
         var oort = Oort(scenario, 0);
 
         Assert.Equal(pacer.Number("preferred_duration"), oort.PreferredDuration.TotalSeconds, 1e-9);
-        Assert.Equal(pacer.GetProperty("relaxed").GetBoolean(), oort.PreferredDuration.TotalSeconds > scenario.Number("preferred_duration_before"));
+        Assert.Equal(
+            pacer.GetProperty("relaxed").GetBoolean(),
+            oort.PreferredDuration.TotalSeconds > scenario.Number("preferred_duration_before")
+        );
     }
 
     [Theory]
@@ -79,9 +92,20 @@ public class SelectorGoldenTests
     public void Exploration_fades_as_published(string name)
     {
         var schedule = File(name).GetProperty("epsilon_schedule");
-        var oort = new OortSelector(new OortSettings { Count = 1, Exploration = schedule.Number("start"), ExplorationDecay = schedule.Number("decay"), LeastExploration = schedule.Number("minimum") }, 0);
+        var oort = new OortSelector(
+            new OortSettings
+            {
+                Count = 1,
+                Exploration = schedule.Number("start"),
+                ExplorationDecay = schedule.Number("decay"),
+                LeastExploration = schedule.Number("minimum"),
+            },
+            0
+        );
 
-        Assert.All(schedule.Doubles("epsilon_after_each_round"), (epsilon, round) => Assert.Equal(epsilon, oort.ExplorationOf(round + 2), 1e-10));
+        Assert.All(schedule.Doubles("epsilon_after_each_round"), (epsilon, round) =>
+            Assert.Equal(epsilon, oort.ExplorationOf(round + 2), 1e-10)
+        );
     }
 
     [Theory]
@@ -90,8 +114,8 @@ public class SelectorGoldenTests
     {
         var item = Case(name, index);
         var all = Choices(item);
-var drawn = item.Whole("candidates_d");
-var count = item.Whole("selected_m");
+        var drawn = item.Whole("candidates_d");
+        var count = item.Whole("selected_m");
         var given = item.Wholes("given_candidate_set").Select(id => all[id]).ToList();
 
         Assert.Equal(item.Wholes("selected_in_order"), new PowerOfChoiceSelector(drawn, count, 0).Choose(given).Select(Id));
@@ -107,7 +131,9 @@ var count = item.Whole("selected_m");
         var counts = new Dictionary<int, int>();
         for (var seed = 0UL; seed < Draws; seed++)
         {
-            foreach (var chosen in new PowerOfChoiceSelector(item.Whole("candidates_d"), item.Whole("selected_m"), seed).DrawCandidates(1, all))
+            foreach (
+                var chosen in new PowerOfChoiceSelector(item.Whole("candidates_d"), item.Whole("selected_m"), seed).DrawCandidates(1, all)
+            )
             {
                 counts[Id(chosen)] = counts.GetValueOrDefault(Id(chosen)) + 1;
             }
@@ -143,7 +169,8 @@ var count = item.Whole("selected_m");
                 PacerWindow = scenario.Whole("pacer_window_W"),
                 FillsUp = false,
             },
-            seed);
+            seed
+        );
 
         // The pacer looks when a round ends: all but the last are history.
         var history = scenario.Doubles("utility_achieved_in_each_past_round");
@@ -156,18 +183,36 @@ var count = item.Whole("selected_m");
         return oort;
     }
 
-    private static List<Candidate> Clients(JsonElement scenario) => [.. scenario.GetProperty("clients").EnumerateArray().Select(client => new Candidate
-    {
-        Worker = Worker(client.Whole("id")),
-        Samples = client.Whole("samples"),
-        MeanSquareLoss = client.NumberOrNull("mean_square_loss"),
-        Duration = TimeSpan.FromSeconds(client.Number("duration")),
-        LastRound = (int?)client.NumberOrNull("last_round"),
-        TimesSelected = client.Whole("times_chosen"),
-    })];
+    private static List<Candidate> Clients(JsonElement scenario) =>
+        [
+            .. scenario
+                .GetProperty("clients")
+                .EnumerateArray()
+                .Select(client => new Candidate
+                {
+                    Worker = Worker(client.Whole("id")),
+                    Samples = client.Whole("samples"),
+                    MeanSquareLoss = client.NumberOrNull("mean_square_loss"),
+                    Duration = TimeSpan.FromSeconds(client.Number("duration")),
+                    LastRound = (int?)client.NumberOrNull("last_round"),
+                    TimesSelected = client.Whole("times_chosen"),
+                }),
+        ];
 
-    private static List<Candidate> Choices(JsonElement item) => [.. item.Wholes("samples").Zip(item.Doubles("local_losses_at_the_global_model"), (samples, loss) => (samples, loss))
-        .Select((pair, id) => new Candidate { Worker = Worker(id), Samples = pair.samples, Loss = pair.loss })];
+    private static List<Candidate> Choices(JsonElement item) =>
+        [
+            .. item.Wholes("samples")
+                .Zip(item.Doubles("local_losses_at_the_global_model"), (samples, loss) => (samples, loss))
+                .Select(
+                    (pair, id) =>
+                        new Candidate
+                        {
+                            Worker = Worker(id),
+                            Samples = pair.samples,
+                            Loss = pair.loss,
+                        }
+                ),
+        ];
 
     private static WorkerId Worker(int id) => new($"trainer_{id:D4}");
 

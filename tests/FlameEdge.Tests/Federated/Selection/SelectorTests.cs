@@ -30,8 +30,16 @@ public class SelectorTests
     public void Rounds_and_seeds_choose_differently(string name)
     {
         var candidates = Fleet(20);
-        var choices = Enumerable.Range(1, 10).SelectMany(round => new[] { 5UL, 6UL }.Select(seed =>
-            string.Join(',', Make(name, seed).Select(round, candidates).Select(candidate => candidate.Worker.Value).Order(StringComparer.Ordinal))));
+        var choices = Enumerable
+            .Range(1, 10)
+            .SelectMany(round =>
+                new[] { 5UL, 6UL }.Select(seed =>
+                    string.Join(
+                        ',',
+                        Make(name, seed).Select(round, candidates).Select(candidate => candidate.Worker.Value).Order(StringComparer.Ordinal)
+                    )
+                )
+            );
 
         Assert.True(choices.Distinct(StringComparer.Ordinal).Count() > 10);
     }
@@ -49,7 +57,15 @@ public class SelectorTests
     public void Poisson_draws_each_by_itself_at_its_rate_and_nobody_as_often_as_that_makes()
     {
         const int Rounds = 20_000;
-        var draws = Enumerable.Range(1, Rounds).Select(round => new PoissonSelector(0.3, 11).Select(round, Fleet(4)).Select(candidate => candidate.Worker.Value).ToHashSet(StringComparer.Ordinal)).ToList();
+        var draws = Enumerable
+            .Range(1, Rounds)
+            .Select(round =>
+                new PoissonSelector(0.3, 11)
+                    .Select(round, Fleet(4))
+                    .Select(candidate => candidate.Worker.Value)
+                    .ToHashSet(StringComparer.Ordinal)
+            )
+            .ToList();
 
         // Five deviations of 20 000 draws: 0.0162 at 0.3, 0.0102 at 0.09, 0.0152 at 0.7⁴ = 0.2401.
         Assert.All(Fleet(4), one => Assert.InRange(draws.Count(draw => draw.Contains(one.Worker.Value)) / (double)Rounds, 0.2838, 0.3162));
@@ -92,7 +108,15 @@ public class SelectorTests
     public void The_budget_is_kept_and_everybody_has_a_turn()
     {
         var selector = new BudgetSelector(10);
-        var fleet = Enumerable.Range(0, 6).Select(i => new Candidate { Worker = new WorkerId($"trainer_{i}"), Samples = 10 * (6 - i), Cost = 2 + i }).ToList();
+        var fleet = Enumerable
+            .Range(0, 6)
+            .Select(i => new Candidate
+            {
+                Worker = new WorkerId($"trainer_{i}"),
+                Samples = 10 * (6 - i),
+                Cost = 2 + i,
+            })
+            .ToList();
         var seen = new HashSet<WorkerId>();
         for (var round = 1; round <= 6; round++)
         {
@@ -111,7 +135,9 @@ public class SelectorTests
     [InlineData(20)]
     public void Oort_fills_its_round_whatever_share_is_known(int explored)
     {
-        var fleet = Fleet(20).Select((candidate, i) => i < explored ? candidate with { MeanSquareLoss = 1 + i, LastRound = 1 } : candidate).ToList();
+        var fleet = Fleet(20)
+            .Select((candidate, i) => i < explored ? candidate with { MeanSquareLoss = 1 + i, LastRound = 1 } : candidate)
+            .ToList();
 
         Assert.Equal(8, new OortSelector(new OortSettings { Count = 8 }, 1).Select(2, fleet).Distinct().Count());
     }
@@ -124,26 +150,32 @@ public class SelectorTests
         Assert.Equal(3, new OortSelector(new OortSettings { Count = 3 }, 1).Select(1, fleet).Distinct().Count());
     }
 
-    private static ISelector Make(string name, ulong seed) => name switch
-    {
-        "all" => new AllSelector(),
-        "random" => new RandomSelector(5, seed),
-        "power-of-choice" => new PowerOfChoiceSelector(8, 5, seed),
-        "concurrency" => new ConcurrencySelector(5, seed),
-        "deadline" => new DeadlineSelector(5, TimeSpan.FromSeconds(10), seed),
-        "budget" => new BudgetSelector(30),
-        "poisson" => new PoissonSelector(0.75, seed),
-        _ => new OortSelector(new OortSettings { Count = 6, Exploration = 0.5 }, seed),
-    };
+    private static ISelector Make(string name, ulong seed) =>
+        name switch
+        {
+            "all" => new AllSelector(),
+            "random" => new RandomSelector(5, seed),
+            "power-of-choice" => new PowerOfChoiceSelector(8, 5, seed),
+            "concurrency" => new ConcurrencySelector(5, seed),
+            "deadline" => new DeadlineSelector(5, TimeSpan.FromSeconds(10), seed),
+            "budget" => new BudgetSelector(30),
+            "poisson" => new PoissonSelector(0.75, seed),
+            _ => new OortSelector(new OortSettings { Count = 6, Exploration = 0.5 }, seed),
+        };
 
-    private static List<Candidate> Fleet(int count) => [.. Enumerable.Range(0, count).Select(i => new Candidate
-    {
-        Worker = new WorkerId($"trainer_{i}"),
-        Samples = 10 + i,
-        Loss = 1 + (i * 7 % 5),
-        MeanSquareLoss = i % 2 == 0 ? 1 + i : null,
-        LastRound = i % 2 == 0 ? 1 : null,
-        Duration = TimeSpan.FromSeconds(i + 1),
-        Cost = 3 + (i % 4),
-    })];
+    private static List<Candidate> Fleet(int count) =>
+        [
+            .. Enumerable
+                .Range(0, count)
+                .Select(i => new Candidate
+                {
+                    Worker = new WorkerId($"trainer_{i}"),
+                    Samples = 10 + i,
+                    Loss = 1 + (i * 7 % 5),
+                    MeanSquareLoss = i % 2 == 0 ? 1 + i : null,
+                    LastRound = i % 2 == 0 ? 1 : null,
+                    Duration = TimeSpan.FromSeconds(i + 1),
+                    Cost = 3 + (i % 4),
+                }),
+        ];
 }

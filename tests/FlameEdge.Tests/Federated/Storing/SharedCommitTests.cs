@@ -64,8 +64,26 @@ public sealed class SharedCommitTests : IAsyncDisposable
     {
         var body = new ArrayBufferWriter<byte>();
         UpdateCodec.Plain.Encode(layout, new float[layout.Length], body);
-        var head = FederatedJson.Write(new UpdateHead { Run = "run", Base = "base", Samples = 4 }, FederatedJson.Default.UpdateHead);
-        return new(trainer, 1, new Message { Kind = MessageKind.Update, Round = 1, Head = head, Body = new(body.WrittenMemory) });
+        var head = FederatedJson.Write(
+            new UpdateHead
+            {
+                Run = "run",
+                Base = "base",
+                Samples = 4,
+            },
+            FederatedJson.Default.UpdateHead
+        );
+        return new(
+            trainer,
+            1,
+            new Message
+            {
+                Kind = MessageKind.Update,
+                Round = 1,
+                Head = head,
+                Body = new(body.WrittenMemory),
+            }
+        );
     }
 
     private async Task CollectAsync(int values, int copies = 1)

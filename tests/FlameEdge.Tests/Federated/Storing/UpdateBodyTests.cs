@@ -27,7 +27,15 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     {
         var body = Body(length);
         var store = new UpdateStore(_state, s_owner);
-        var update = new StoredUpdate { Member = "trainer_0", Round = 1, Run = "run", Base = "base", Samples = 4, Blob = string.Empty };
+        var update = new StoredUpdate
+        {
+            Member = "trainer_0",
+            Round = 1,
+            Run = "run",
+            Base = "base",
+            Samples = 4,
+            Blob = string.Empty,
+        };
 
         update = await store.AddAsync(update, new(body), Stop);
         await store.CommitAsync(Stop);
@@ -47,7 +55,12 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     {
         var body = Body(length);
         var outbox = new Outbox(_state, s_owner);
-        var head = new UpdateHead { Run = "run", Base = "base", Samples = 4 };
+        var head = new UpdateHead
+        {
+            Run = "run",
+            Base = "base",
+            Samples = 4,
+        };
         await outbox.SaveAsync(1, head, new(Body(20_000)), null, null, [], Stop);
 
         await outbox.SaveAsync(2, head, new(body), null, null, [], Stop);
@@ -62,7 +75,12 @@ public sealed class UpdateBodyTests : IAsyncDisposable
     {
         using var folder = new TemporaryFolder();
         await using var state = new StateWithFiles(_state, new(folder.Path));
-        var head = new UpdateHead { Run = "run", Base = "base", Samples = 4 };
+        var head = new UpdateHead
+        {
+            Run = "run",
+            Base = "base",
+            Samples = 4,
+        };
         var outbox = new Outbox(state, s_owner);
         foreach (var (round, writer) in new[] { outbox, outbox, new Outbox(state, s_owner), outbox }.Index())
         {

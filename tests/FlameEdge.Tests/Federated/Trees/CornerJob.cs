@@ -19,13 +19,15 @@ internal static class CornerJob
     public static JobPlan Star(string job = "", string channel = "") =>
         Plan(job, """{ "name": "aggregator" }""", $$"""{ "name": "param", "pair": ["trainer", "aggregator"]{{channel}} }""");
 
-    public static JobPlan Tiers(string job = "", string middle = "", string lower = "", string roles = "", string channels = "") => Plan(
-        job,
-        $$"""{ "name": "middle"{{middle}} }, { "name": "aggregator" }{{roles}}""",
-        $$"""
-        { "name": "param", "pair": ["trainer", "middle"]{{lower}} },
-        { "name": "up", "pair": ["middle", "aggregator"] }{{channels}}
-        """);
+    public static JobPlan Tiers(string job = "", string middle = "", string lower = "", string roles = "", string channels = "") =>
+        Plan(
+            job,
+            $$"""{ "name": "middle"{{middle}} }, { "name": "aggregator" }{{roles}}""",
+            $$"""
+            { "name": "param", "pair": ["trainer", "middle"]{{lower}} },
+            { "name": "up", "pair": ["middle", "aggregator"] }{{channels}}
+            """
+        );
 
     /// <summary>Standardized rows, different for each dataset.</summary>
     public static Dataset Rows(DatasetSpec dataset)
@@ -36,14 +38,19 @@ internal static class CornerJob
         return new Dataset(dataset.Id.Value, [Features], 2, values, labels);
     }
 
-    private static JobPlan Plan(string job, string roles, string channels) => Expansion.Expand(JobTexts.Sound($$"""
-        {
-          "job": "corner", "seed": 5, "backend": "memory", "evaluation": "test", {{job}}
-          "topology": { "roles": [{ "name": "trainer", "isDataConsumer": true }, {{roles}}], "channels": [{{channels}}] },
-          "datasets": [
-            { "name": "d-0", "labels": { "hall": "a" } }, { "name": "d-1", "labels": { "hall": "a" } },
-            { "name": "d-2", "labels": { "hall": "b" } }, { "name": "d-3", "labels": { "hall": "b" } }, "test"],
-          "model": { "kind": "trees", "trees": {{Trees}}, "depth": 3 }
-        }
-        """));
+    private static JobPlan Plan(string job, string roles, string channels) =>
+        Expansion.Expand(
+            JobTexts.Sound(
+                $$"""
+                {
+                  "job": "corner", "seed": 5, "backend": "memory", "evaluation": "test", {{job}}
+                  "topology": { "roles": [{ "name": "trainer", "isDataConsumer": true }, {{roles}}], "channels": [{{channels}}] },
+                  "datasets": [
+                    { "name": "d-0", "labels": { "hall": "a" } }, { "name": "d-1", "labels": { "hall": "a" } },
+                    { "name": "d-2", "labels": { "hall": "b" } }, { "name": "d-3", "labels": { "hall": "b" } }, "test"],
+                  "model": { "kind": "trees", "trees": {{Trees}}, "depth": 3 }
+                }
+                """
+            )
+        );
 }

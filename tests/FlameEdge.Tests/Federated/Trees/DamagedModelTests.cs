@@ -28,11 +28,13 @@ public sealed class DamagedModelTests
         var above = await LoneWorker.ContextAsync(backend, plan, new("aggregator_0"), new("trainer"), state);
         var below = await LoneWorker.ContextAsync(backend, plan, s_trainer, new("aggregator"), state);
         await using var channel = above.Channels[new("param")];
-        await using var trainer = new SynchronousTrainer(below with
-        {
-            Logger = log.CreateLogger("trainer"),
-            LoadAsync = (id, _) => Task.FromResult(CornerJob.Rows(plan.Job.Datasets[id])),
-        });
+        await using var trainer = new SynchronousTrainer(
+            below with
+            {
+                Logger = log.CreateLogger("trainer"),
+                LoadAsync = (id, _) => Task.FromResult(CornerJob.Rows(plan.Job.Datasets[id])),
+            }
+        );
         await channel.JoinAsync(new PeerCard(0), token);
         var running = trainer.Compose().RunAsync(token);
         await using var events = channel.ReceiveAsync(token).GetAsyncEnumerator(token);

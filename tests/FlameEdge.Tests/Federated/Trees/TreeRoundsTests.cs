@@ -17,11 +17,16 @@ public sealed class TreeRoundsTests
         ["star"] = () => CornerJob.Star(),
         ["hierarchy"] = () => CornerJob.Tiers(lower: Halls),
         ["replicas"] = () => CornerJob.Tiers(middle: """, "replica": 2"""),
-        ["coordinator"] = () => CornerJob.Tiers(
-            middle: """, "replica": 2""",
-            roles: """, { "name": "coordinator", "program": "coordinator" }""",
-            channels: string.Concat("trainer middle aggregator".Split(' ').Select(role =>
-                $$""", { "name": "plans-{{role}}", "pair": ["{{role}}", "coordinator"] }"""))),
+        ["coordinator"] = () =>
+            CornerJob.Tiers(
+                middle: """, "replica": 2""",
+                roles: """, { "name": "coordinator", "program": "coordinator" }""",
+                channels: string.Concat(
+                    "trainer middle aggregator"
+                        .Split(' ')
+                        .Select(role => $$""", { "name": "plans-{{role}}", "pair": ["{{role}}", "coordinator"] }""")
+                )
+            ),
         ["secure"] = () => CornerJob.Star(Secure),
         ["secure hierarchy"] = () => CornerJob.Tiers(Secure, lower: Halls),
         ["random"] = () => CornerJob.Star(channel: """, "selector": { "kind": "random", "count": 2 }"""),

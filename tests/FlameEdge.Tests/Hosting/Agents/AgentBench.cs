@@ -62,44 +62,62 @@ internal sealed class AgentBench : IAsyncDisposable
 
     public FleetAgent? Agent { get; private set; }
 
-    public static AgentFacts FactsOf(int datasets = 0) => new()
-    {
-        Birth = new AgentBirth
+    public static AgentFacts FactsOf(int datasets = 0) =>
+        new()
         {
-            Agent = Edge.Value,
-            Incarnation = 0,
-            Version = "test",
-            Hardware = new HardwareFacts { Architecture = "x64", Cores = 4, MemoryBytes = 1L << 30, FreeStorageBytes = 1L << 30 },
-            Limits = new AgentLimits(),
-            Programs = ["aggregator", "trainer"],
-            Datasets = [.. Enumerable.Range(0, datasets).Select(index => new DatasetOnBoard($"dataset-{index}", 1000, new Dictionary<string, string> { ["region"] = "north" }))],
-        },
-    };
+            Birth = new AgentBirth
+            {
+                Agent = Edge.Value,
+                Incarnation = 0,
+                Version = "test",
+                Hardware = new HardwareFacts
+                {
+                    Architecture = "x64",
+                    Cores = 4,
+                    MemoryBytes = 1L << 30,
+                    FreeStorageBytes = 1L << 30,
+                },
+                Limits = new AgentLimits(),
+                Programs = ["aggregator", "trainer"],
+                Datasets =
+                [
+                    .. Enumerable
+                        .Range(0, datasets)
+                        .Select(index => new DatasetOnBoard(
+                            $"dataset-{index}",
+                            1000,
+                            new Dictionary<string, string> { ["region"] = "north" }
+                        )),
+                ],
+            },
+        };
 
     /// <summary>Starts the agent and waits until it has said so.</summary>
     public async Task StartAsync()
     {
         _stopping = new CancellationTokenSource();
-        Agent = new FleetAgent(new FleetAgentSetup
-        {
-            Facts = Facts,
-            Bulletin = _severed = new Severable(Board),
-            Contact = Link,
-            OpenBackends = () => [new MemoryChannelBackend(Hub)],
-            State = State,
-            Folders = Folders,
-            Roles = new RoleCatalog().Add("trainer", Runs.Create).Add("aggregator", Runs.Create),
-            Engines = [new SoftmaxEngine()],
-            LoadAsync = (spec, _) => Task.FromResult(TestJobs.Rows(spec.Id)),
-            Datasets = Datasets,
-            DataFolder = Data.Path,
-            Loggers = Log,
-            Gates = () => Gates,
-            Senders = () => Senders,
-            Models = Models,
-            Time = Time,
-            IsStopWanted = () => IsStopWanted,
-        });
+        Agent = new FleetAgent(
+            new FleetAgentSetup
+            {
+                Facts = Facts,
+                Bulletin = _severed = new Severable(Board),
+                Contact = Link,
+                OpenBackends = () => [new MemoryChannelBackend(Hub)],
+                State = State,
+                Folders = Folders,
+                Roles = new RoleCatalog().Add("trainer", Runs.Create).Add("aggregator", Runs.Create),
+                Engines = [new SoftmaxEngine()],
+                LoadAsync = (spec, _) => Task.FromResult(TestJobs.Rows(spec.Id)),
+                Datasets = Datasets,
+                DataFolder = Data.Path,
+                Loggers = Log,
+                Gates = () => Gates,
+                Senders = () => Senders,
+                Models = Models,
+                Time = Time,
+                IsStopWanted = () => IsStopWanted,
+            }
+        );
         _running = Agent.RunAsync(_stopping.Token);
         await UntilAsync(() => Said() is { State: not AgentCondition.Init }, "the agent has not come up");
     }
@@ -120,7 +138,11 @@ internal sealed class AgentBench : IAsyncDisposable
     }
 
     /// <summary>Serves a document of a job of two workers on this agent, trainer_0 with the dataset d and aggregator_0, and gives its hash.</summary>
-    public async Task<string> ServeAsync(string job = "study", string dataset = """{ "name": "d", "path": "rows.csv", "label": "y" }""", string model = """{ "kind": "softmax", "input": [2], "classes": 2 }""")
+    public async Task<string> ServeAsync(
+        string job = "study",
+        string dataset = """{ "name": "d", "path": "rows.csv", "label": "y" }""",
+        string model = """{ "kind": "softmax", "input": [2], "classes": 2 }"""
+    )
     {
         var text = $$"""
             { "job": "{{job}}", "backend": "memory",
@@ -140,50 +162,89 @@ internal sealed class AgentBench : IAsyncDisposable
         var bytes = FleetJson.Write(document, FleetJson.Default.JobDocument);
         var hash = ContentExchange.HashOf(bytes);
         _contents[hash] = bytes;
-        var channel = await new MemoryChannelBackend(Hub).OpenAsync(ContentEndpoint.OfController(new(job), s_controller, [Edge], 1), CancellationToken.None);
-        var exchange = new ContentExchange(channel, TimeProvider.System, (wanted, _) => new(_contents.TryGetValue(wanted, out var found) ? (ReadOnlyMemory<byte>?)found : null));
+        var channel = await new MemoryChannelBackend(Hub).OpenAsync(
+            ContentEndpoint.OfController(new(job), s_controller, [Edge], 1),
+            CancellationToken.None
+        );
+        var exchange = new ContentExchange(channel, TimeProvider.System, (wanted, _) =>
+            new(_contents.TryGetValue(wanted, out var found) ? (ReadOnlyMemory<byte>?)found : null)
+        );
         await exchange.JoinAsync(CancellationToken.None);
         _served.Add(exchange);
         return hash;
     }
 
     /// <summary>Offers the device models of jobs, by their SHA-256.</summary>
-    public Task OfferAsync(IReadOnlyDictionary<string, string> models) => Board.PostAsync(
-        BulletinTopic.OfFleet(Edge, BulletinKind.Task),
-        FleetJson.Write(new AgentTask { Epoch = 1, Revision = 1, Controller = s_controller.Value, Models = models }, FleetJson.Default.AgentTask),
-        CancellationToken.None);
+    public Task OfferAsync(IReadOnlyDictionary<string, string> models) =>
+        Board.PostAsync(
+            BulletinTopic.OfFleet(Edge, BulletinKind.Task),
+            FleetJson.Write(
+                new AgentTask
+                {
+                    Epoch = 1,
+                    Revision = 1,
+                    Controller = s_controller.Value,
+                    Models = models,
+                },
+                FleetJson.Default.AgentTask
+            ),
+            CancellationToken.None
+        );
 
-    public static TaskJob Job(string document, int attempt = 1, DesiredWork desired = DesiredWork.Run, string job = "study", params string[] workers) => new()
-    {
-        Job = job,
-        Generation = Generation,
-        Document = document,
-        Desired = desired,
-        LeaseSeconds = 15,
-        HasCurrentRules = true,
-        Workers = (workers.Length == 0 ? ["trainer_0", "aggregator_0"] : workers).ToDictionary(worker => worker, _ => attempt),
-        Leased = workers.Length == 0 || workers.Contains("aggregator_0") ? ["aggregator_0"] : [],
-    };
+    public static TaskJob Job(
+        string document,
+        int attempt = 1,
+        DesiredWork desired = DesiredWork.Run,
+        string job = "study",
+        params string[] workers
+    ) =>
+        new()
+        {
+            Job = job,
+            Generation = Generation,
+            Document = document,
+            Desired = desired,
+            LeaseSeconds = 15,
+            HasCurrentRules = true,
+            Workers = (workers.Length == 0 ? ["trainer_0", "aggregator_0"] : workers).ToDictionary(worker => worker, _ => attempt),
+            Leased = workers.Length == 0 || workers.Contains("aggregator_0") ? ["aggregator_0"] : [],
+        };
 
     public Task TaskAsync(long revision, params TaskJob[] jobs) => TaskAsync(1, revision, jobs);
 
     public Task TaskAsync(long epoch, long revision, params TaskJob[] jobs) => TaskAsync(s_controller.Value, epoch, revision, jobs);
 
-    public Task TaskAsync(string controller, long epoch, long revision, params TaskJob[] jobs) => Board.PostAsync(
-        BulletinTopic.OfFleet(Edge, BulletinKind.Task),
-        FleetJson.Write(new AgentTask { Epoch = epoch, Revision = revision, Controller = controller, Jobs = jobs }, FleetJson.Default.AgentTask),
-        CancellationToken.None);
+    public Task TaskAsync(string controller, long epoch, long revision, params TaskJob[] jobs) =>
+        Board.PostAsync(
+            BulletinTopic.OfFleet(Edge, BulletinKind.Task),
+            FleetJson.Write(
+                new AgentTask
+                {
+                    Epoch = epoch,
+                    Revision = revision,
+                    Controller = controller,
+                    Jobs = jobs,
+                },
+                FleetJson.Default.AgentTask
+            ),
+            CancellationToken.None
+        );
 
     /// <summary>The last state posted.</summary>
-    public AgentState? Said() => Board.Posted.LastOrDefault(notice => notice.Topic == BulletinTopic.OfFleet(Edge, BulletinKind.State)) is { } last ? FleetJson.Read(last.Json.Span, FleetJson.Default.AgentState) : null;
+    public AgentState? Said() =>
+        Board.Posted.LastOrDefault(notice => notice.Topic == BulletinTopic.OfFleet(Edge, BulletinKind.State)) is { } last
+            ? FleetJson.Read(last.Json.Span, FleetJson.Default.AgentState)
+            : null;
 
     public WorkReport? Report(string worker) => Said()?.Work.FirstOrDefault(report => report.Worker == worker);
 
     public bool Is(string worker, WorkPhase phase) => Report(worker)?.Phase == phase;
 
     /// <summary>Lets time pass until something holds.</summary>
-    public Task UntilAsync(Func<bool> holds, string otherwise) => Time.PassUntilAsync(
-        holds, () => $"{otherwise}: {(Said() is { } state ? JsonSerializer.Serialize(state, FleetJson.Default.AgentState) : "no state")}");
+    public Task UntilAsync(Func<bool> holds, string otherwise) =>
+        Time.PassUntilAsync(holds, () =>
+            $"{otherwise}: {(Said() is { } state ? JsonSerializer.Serialize(state, FleetJson.Default.AgentState) : "no state")}"
+        );
 
     public async ValueTask DisposeAsync()
     {
@@ -202,13 +263,17 @@ internal sealed class AgentBench : IAsyncDisposable
     {
         public bool IsCut { get; set; }
 
-        public Task PostAsync(BulletinTopic topic, ReadOnlyMemory<byte> json, CancellationToken cancellationToken) => IsCut ? Task.CompletedTask : board.PostAsync(topic, json, cancellationToken);
+        public Task PostAsync(BulletinTopic topic, ReadOnlyMemory<byte> json, CancellationToken cancellationToken) =>
+            IsCut ? Task.CompletedTask : board.PostAsync(topic, json, cancellationToken);
 
-        public Task ClearAsync(BulletinTopic topic, CancellationToken cancellationToken) => IsCut ? Task.CompletedTask : board.ClearAsync(topic, cancellationToken);
+        public Task ClearAsync(BulletinTopic topic, CancellationToken cancellationToken) =>
+            IsCut ? Task.CompletedTask : board.ClearAsync(topic, cancellationToken);
 
-        public IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, CancellationToken cancellationToken) => board.WatchAsync(topic, cancellationToken);
+        public IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, CancellationToken cancellationToken) =>
+            board.WatchAsync(topic, cancellationToken);
 
-        public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) => board.ReadAsync(topic, bound, cancellationToken);
+        public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) =>
+            board.ReadAsync(topic, bound, cancellationToken);
     }
 
     /// <summary>A broker that answers, or not.</summary>

@@ -57,14 +57,35 @@ public sealed class CheckpointHandoverTests
         await running;
     }
 
-    private async Task<CheckpointNote> NoteAsync() => await _notes.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask().WaitAsync(Eventually.Limit);
+    private async Task<CheckpointNote> NoteAsync() =>
+        await _notes.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask().WaitAsync(Eventually.Limit);
 
     private async Task CommitAsync(int round)
     {
         _model[round % _model.Length]++;
         var blob = await _state.BlobsOf(s_top).PutAsync(new(_model.ToArray()), TestContext.Current.CancellationToken);
-        await new Checkpoints(_state, s_top).SaveAsync(new Checkpoint { Run = "run", Round = round, Blob = blob, Samples = [] }, Result(round), [], TestContext.Current.CancellationToken);
+        await new Checkpoints(_state, s_top).SaveAsync(
+            new Checkpoint
+            {
+                Run = "run",
+                Round = round,
+                Blob = blob,
+                Samples = [],
+            },
+            Result(round),
+            [],
+            TestContext.Current.CancellationToken
+        );
     }
 
-    private static RoundResult Result(int round) => new() { Round = round, Outcome = RoundOutcome.Completed, Base = "before", Model = "after", Verdicts = [], Accuracy = 1.0 / round };
+    private static RoundResult Result(int round) =>
+        new()
+        {
+            Round = round,
+            Outcome = RoundOutcome.Completed,
+            Base = "before",
+            Model = "after",
+            Verdicts = [],
+            Accuracy = 1.0 / round,
+        };
 }

@@ -27,9 +27,21 @@ public sealed class DeviceFilesTests : IAsyncLifetime
     [Theory]
     [InlineData("""{ "name": "d", "path": "notes.txt", "label": "state" }""", "notes.txt: there is no column 'state'", true)]
     [InlineData("""{ "name": "d", "path": "notes.txt.gz", "label": "state" }""", "notes.txt.gz: there is no column 'state'", true)]
-    [InlineData("""{ "name": "d", "path": "rows.csv", "label": "y", "features": ["x"] }""", "rows.csv:2: column 'x': '…' is not a finite number", true)]
-    [InlineData("""{ "name": "d", "format": "idx", "path": "notes.txt", "labelsPath": "notes.txt" }""", "notes.txt: the file starts with …", false)]
-    [InlineData("""{ "name": "d", "path": "link.csv", "label": "y" }""", "link.csv: it is outside the device's data folder, or a link leads out of it", false)]
+    [InlineData(
+        """{ "name": "d", "path": "rows.csv", "label": "y", "features": ["x"] }""",
+        "rows.csv:2: column 'x': '…' is not a finite number",
+        true
+    )]
+    [InlineData(
+        """{ "name": "d", "format": "idx", "path": "notes.txt", "labelsPath": "notes.txt" }""",
+        "notes.txt: the file starts with …",
+        false
+    )]
+    [InlineData(
+        """{ "name": "d", "path": "link.csv", "label": "y" }""",
+        "link.csv: it is outside the device's data folder, or a link leads out of it",
+        false
+    )]
     [InlineData("\"own\"", "own.csv:2: column 'x': '…' is not a finite number", true)]
     public async Task No_message_of_the_agent_holds_what_the_file_holds(string dataset, string told, bool isQuoted)
     {
@@ -41,7 +53,9 @@ public sealed class DeviceFilesTests : IAsyncLifetime
         await _bench.UntilAsync(() => _bench.Is("trainer_0", WorkPhase.Failed), "it has not failed");
 
         Assert.StartsWith(told, _bench.Report("trainer_0")!.Reason, StringComparison.Ordinal);
-        Assert.DoesNotContain(_bench.Board.Posted, notice => Encoding.UTF8.GetString(notice.Json.Span).Contains(Secret, StringComparison.Ordinal));
+        Assert.DoesNotContain(_bench.Board.Posted, notice =>
+            Encoding.UTF8.GetString(notice.Json.Span).Contains(Secret, StringComparison.Ordinal)
+        );
         Assert.Equal(isQuoted, _bench.Log.Lines.Any(line => line.Contains(Secret, StringComparison.Ordinal)));
     }
 
@@ -64,30 +78,50 @@ public sealed class DeviceFilesTests : IAsyncLifetime
     [Fact]
     public void Files_are_called_what_the_job_calls_them()
     {
-        var access = new DataAccess("/var/data", () => AgentBench.FactsOf(), new Dictionary<string, string> { ["files/press.csv"] = "/var/jobs/study/files/0a1b2c.csv" });
+        var access = new DataAccess(
+            "/var/data",
+            () => AgentBench.FactsOf(),
+            new Dictionary<string, string> { ["files/press.csv"] = "/var/jobs/study/files/0a1b2c.csv" }
+        );
 
-        Assert.Equal("files/press.csv:7: odd; see north/rows.csv and press.csv", access.Named("/var/jobs/study/files/0a1b2c.csv:7: odd; see /var/data/north/rows.csv and 0a1b2c.csv"));
+        Assert.Equal(
+            "files/press.csv:7: odd; see north/rows.csv and press.csv",
+            access.Named("/var/jobs/study/files/0a1b2c.csv:7: odd; see /var/data/north/rows.csv and 0a1b2c.csv")
+        );
     }
 
     [Fact]
     public void What_a_model_file_of_the_device_holds_stays_there_and_what_the_job_brought_does_not()
     {
-        var access = new DataAccess("/var/data", () => AgentBench.FactsOf(), new Dictionary<string, string> { ["net.onnx"] = "/var/jobs/study/files/0a1b2c.onnx" });
+        var access = new DataAccess(
+            "/var/data",
+            () => AgentBench.FactsOf(),
+            new Dictionary<string, string> { ["net.onnx"] = "/var/jobs/study/files/0a1b2c.onnx" }
+        );
         var fault = new ModelMismatchException($"net.onnx: there is no operator '{Secret}'");
 
         var log = _bench.Log.CreateLogger("agent");
-        Assert.Equal("the model file 'other.onnx' cannot be used in this job; the log of the device says why",
-            new DataFaults(access, "/var/data/other.onnx", log).ReasonOf(fault));
+        Assert.Equal(
+            "the model file 'other.onnx' cannot be used in this job; the log of the device says why",
+            new DataFaults(access, "/var/data/other.onnx", log).ReasonOf(fault)
+        );
         Assert.Equal(fault.Message, new DataFaults(access, "/var/jobs/study/files/0a1b2c.onnx", log).ReasonOf(fault));
-        Assert.Equal("KeyNotFoundException; the log of the device has the details",
-            new DataFaults(access, null, log).ReasonOf(new KeyNotFoundException(Secret)));
+        Assert.Equal(
+            "KeyNotFoundException; the log of the device has the details",
+            new DataFaults(access, null, log).ReasonOf(new KeyNotFoundException(Secret))
+        );
     }
 
     private void WriteFiles()
     {
         var notes = Encoding.UTF8.GetBytes($"{Secret} is the first line,\nand this is the second\n");
         File.WriteAllBytes(_bench.Data["notes.txt"], notes);
-        using (var packed = new System.IO.Compression.GZipStream(File.Create(_bench.Data["notes.txt.gz"]), System.IO.Compression.CompressionLevel.Fastest))
+        using (
+            var packed = new System.IO.Compression.GZipStream(
+                File.Create(_bench.Data["notes.txt.gz"]),
+                System.IO.Compression.CompressionLevel.Fastest
+            )
+        )
         {
             packed.Write(notes);
         }
@@ -95,7 +129,17 @@ public sealed class DeviceFilesTests : IAsyncLifetime
         File.WriteAllText(_bench.Data["rows.csv"], $"x,y\n{Secret},0\n{Secret},1\n");
         File.Copy(_bench.Data["rows.csv"], _home["own.csv"]);
         File.CreateSymbolicLink(_bench.Data["link.csv"], _home["own.csv"]);
-        var own = new DatasetSpec { Id = new("d"), Source = new SourceSpec { Format = "csv", Paths = [_home["own.csv"]], Label = "y", Features = [new() { Column = "x" }] } };
+        var own = new DatasetSpec
+        {
+            Id = new("d"),
+            Source = new SourceSpec
+            {
+                Format = "csv",
+                Paths = [_home["own.csv"]],
+                Label = "y",
+                Features = [new() { Column = "x" }],
+            },
+        };
         _bench.Facts = _bench.Facts with { Datasets = new Dictionary<DatasetId, DatasetSpec> { [own.Id] = own } };
     }
 }

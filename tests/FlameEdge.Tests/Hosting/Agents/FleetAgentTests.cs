@@ -85,11 +85,23 @@ public sealed class FleetAgentTests : IAsyncLifetime
     {
         await _bench.StartAsync();
         _bench.Time.Advance(TimeSpan.FromSeconds(11)); // By now the birth of a former run would have come.
-        var birth = FleetJson.Read(_bench.Board.Posted.Last(notice => notice.Topic == BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Birth)).Json.Span, FleetJson.Default.AgentBirth)!;
+        var birth = FleetJson.Read(
+            _bench.Board.Posted.Last(notice => notice.Topic == BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Birth)).Json.Span,
+            FleetJson.Default.AgentBirth
+        )!;
         foreach (var run in new[] { 98, 99 })
         {
-            await _bench.Board.PostAsync(BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Birth), FleetJson.Write(birth with { Session = "twin", Incarnation = run }, FleetJson.Default.AgentBirth), CancellationToken.None);
-            await _bench.UntilAsync(() => _bench.Said() is { State: AgentCondition.Alert, Reason: { } reason } && reason.Contains($"(run {run})", StringComparison.Ordinal), "the alert was not posted");
+            await _bench.Board.PostAsync(
+                BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Birth),
+                FleetJson.Write(birth with { Session = "twin", Incarnation = run }, FleetJson.Default.AgentBirth),
+                CancellationToken.None
+            );
+            await _bench.UntilAsync(
+                () =>
+                    _bench.Said() is { State: AgentCondition.Alert, Reason: { } reason }
+                    && reason.Contains($"(run {run})", StringComparison.Ordinal),
+                "the alert was not posted"
+            );
             _bench.Time.Advance(TimeSpan.FromMinutes(4));
         }
 
@@ -176,13 +188,20 @@ public sealed class FleetAgentTests : IAsyncLifetime
     [Theory]
     [InlineData("not JSON")]
     [InlineData("""{"controller":"edge","epoch":5,"session":"x"}""")]
-    [InlineData("""{"agent":"edge","incarnation":1,"session":"x","version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}""")]
+    [InlineData(
+        """{"agent":"edge","incarnation":1,"session":"x","version":"x","hardware":{"architecture":"x64","cores":1,"memoryBytes":1,"freeStorageBytes":1},"limits":{}}"""
+    )]
     public async Task A_birth_that_is_overwritten_is_posted_again(string text)
     {
         await _bench.StartAsync();
         _bench.Time.Pass(TimeSpan.FromSeconds(12));
         await _bench.Board.PostAsync(Birth, Encoding.UTF8.GetBytes(text), CancellationToken.None);
-        await _bench.UntilAsync(() => FleetJson.Read(_bench.Board.Posted.Last(notice => notice.Topic == Birth).Json.Span, FleetJson.Default.AgentBirth)?.Version == "test", "the birth is not repaired");
+        await _bench.UntilAsync(
+            () =>
+                FleetJson.Read(_bench.Board.Posted.Last(notice => notice.Topic == Birth).Json.Span, FleetJson.Default.AgentBirth)?.Version
+                == "test",
+            "the birth is not repaired"
+        );
     }
 
     [Fact]
@@ -193,7 +212,10 @@ public sealed class FleetAgentTests : IAsyncLifetime
         _bench.Runs.FailOnce("trainer_0", new StateException("no space"));
         await _bench.UntilAsync(() => _bench.Is("trainer_0", WorkPhase.Waiting), "it does not wait");
         _bench.Time.Pass(TimeSpan.FromSeconds(6));
-        await _bench.UntilAsync(() => _bench.Runs.Started("trainer_0") == 2 && _bench.Is("trainer_0", WorkPhase.Running), "it does not go on");
+        await _bench.UntilAsync(
+            () => _bench.Runs.Started("trainer_0") == 2 && _bench.Is("trainer_0", WorkPhase.Running),
+            "it does not go on"
+        );
 
         await _bench.UntilAsync(
             () =>
@@ -201,7 +223,8 @@ public sealed class FleetAgentTests : IAsyncLifetime
                 _bench.Runs.FailOnce("aggregator_0", new StateException("no space"));
                 return _bench.Is("aggregator_0", WorkPhase.Failed);
             },
-            "no other device can take it");
+            "no other device can take it"
+        );
         Assert.InRange(_bench.Runs.Started("aggregator_0"), 3, 20);
         Assert.True(_bench.Is("trainer_0", WorkPhase.Running));
     }
@@ -216,7 +239,10 @@ public sealed class FleetAgentTests : IAsyncLifetime
         Assert.Empty(_bench.Folders.Deleted);
 
         await _bench.TaskAsync(3, AgentBench.Job(Document));
-        await _bench.UntilAsync(() => _bench.Runs.Started("trainer_0") == 2 && _bench.Is("trainer_0", WorkPhase.Running), "it does not go on");
+        await _bench.UntilAsync(
+            () => _bench.Runs.Started("trainer_0") == 2 && _bench.Is("trainer_0", WorkPhase.Running),
+            "it does not go on"
+        );
 
         await _bench.TaskAsync(4);
         await _bench.UntilAsync(() => _bench.Folders.Deleted.Count == 1 && _bench.Said()!.Work.Count == 0, "its folder is still there");
@@ -232,7 +258,10 @@ public sealed class FleetAgentTests : IAsyncLifetime
         await _bench.TaskAsync(1, AgentBench.Job(document));
         await _bench.UntilAsync(() => _bench.Is("trainer_0", WorkPhase.Failed), "it goes on for ever");
 
-        Assert.Equal("memory: 900 MB in use, at most 600 MB here; it was stopped 3 times for that. Make its model, batch or data smaller, or raise limits.memoryBytes", _bench.Report("trainer_0")!.Reason);
+        Assert.Equal(
+            "memory: 900 MB in use, at most 600 MB here; it was stopped 3 times for that. Make its model, batch or data smaller, or raise limits.memoryBytes",
+            _bench.Report("trainer_0")!.Reason
+        );
         Assert.Equal(3, _bench.Runs.Started("trainer_0"));
         Assert.True(_bench.Runs.IsRunning("aggregator_0"));
     }
@@ -248,7 +277,10 @@ public sealed class FleetAgentTests : IAsyncLifetime
         await _bench.KillAsync();
 
         await _bench.StartAsync();
-        await _bench.UntilAsync(() => _bench.Runs.Started("trainer_0") == 2 && _bench.Is("aggregator_0", WorkPhase.Failed), "the trainer was not resumed");
+        await _bench.UntilAsync(
+            () => _bench.Runs.Started("trainer_0") == 2 && _bench.Is("aggregator_0", WorkPhase.Failed),
+            "the trainer was not resumed"
+        );
 
         Assert.Equal(1, _bench.Runs.Started("aggregator_0"));
         await _bench.TaskAsync(2, AgentBench.Job(Document, attempt: 2));
@@ -320,11 +352,18 @@ public sealed class FleetAgentTests : IAsyncLifetime
         var other = await _bench.ServeAsync("other");
 
         await _bench.TaskAsync(2, AgentBench.Job(other, job: "other", workers: "aggregator_0"));
-        await _bench.UntilAsync(() => _bench.Said()!.Revision == 2 && _bench.Runs.Started("aggregator_0") == 2, "the other job waits for it");
+        await _bench.UntilAsync(
+            () => _bench.Said()!.Revision == 2 && _bench.Runs.Started("aggregator_0") == 2,
+            "the other job waits for it"
+        );
         await _bench.UntilAsync(() => _bench.Report("trainer_0")?.Reason == "stops; its current step has not ended yet", "nobody is told");
 
         // Listed again, it waits until the former run is over.
-        await _bench.TaskAsync(3, AgentBench.Job(other, job: "other", workers: "aggregator_0"), AgentBench.Job(Document, workers: "trainer_0"));
+        await _bench.TaskAsync(
+            3,
+            AgentBench.Job(other, job: "other", workers: "aggregator_0"),
+            AgentBench.Job(Document, workers: "trainer_0")
+        );
         await _bench.UntilAsync(() => _bench.Said()!.Revision == 3, "the third task was not taken");
         _bench.Time.Pass(TimeSpan.FromSeconds(10));
         Assert.True(_bench.Agent!.SinceTurn <= TimeSpan.FromSeconds(2), "the watchdog would end it");
@@ -343,11 +382,19 @@ public sealed class FleetAgentTests : IAsyncLifetime
         Document = await _bench.ServeAsync();
         await _bench.StartAsync();
         await _bench.TaskAsync(1, AgentBench.Job(Document));
-        await _bench.UntilAsync(() => _bench.Said()!.Work.Count(report => report.Phase == WorkPhase.Waiting) == 1 && _bench.Said()!.Work.Count(report => report.Phase == WorkPhase.Running) == 1, "not one of two runs");
+        await _bench.UntilAsync(
+            () =>
+                _bench.Said()!.Work.Count(report => report.Phase == WorkPhase.Waiting) == 1
+                && _bench.Said()!.Work.Count(report => report.Phase == WorkPhase.Running) == 1,
+            "not one of two runs"
+        );
 
         _bench.Gates.Clear();
         _bench.Agent!.Change(_bench.Facts);
-        await _bench.UntilAsync(() => _bench.Runs.IsRunning("trainer_0") && _bench.Runs.IsRunning("aggregator_0"), "the other does not start under the new limit");
+        await _bench.UntilAsync(
+            () => _bench.Runs.IsRunning("trainer_0") && _bench.Runs.IsRunning("aggregator_0"),
+            "the other does not start under the new limit"
+        );
     }
 
     [Fact]
@@ -369,7 +416,10 @@ public sealed class FleetAgentTests : IAsyncLifetime
         Document = await _bench.ServeAsync();
         await _bench.StartAsync();
         await _bench.TaskAsync(1, AgentBench.Job(Document, workers: "trainer_0"));
-        await _bench.UntilAsync(() => _bench.Is("trainer_0", WorkPhase.Waiting) && _bench.Said()!.State == AgentCondition.Sleeping, "it is not held");
+        await _bench.UntilAsync(
+            () => _bench.Is("trainer_0", WorkPhase.Waiting) && _bench.Said()!.State == AgentCondition.Sleeping,
+            "it is not held"
+        );
         Assert.Equal((0, gate.Hold.Reason), (_bench.Runs.Started("trainer_0"), _bench.Report("trainer_0")!.Reason));
 
         gate.Hold = null;
@@ -404,7 +454,10 @@ public sealed class FleetAgentTests : IAsyncLifetime
         await _bench.StartAsync();
         await _bench.TaskAsync(1, AgentBench.Job(Document));
 
-        await _bench.UntilAsync(() => _bench.Is("trainer_0", WorkPhase.Refused) && _bench.Is("aggregator_0", WorkPhase.Running), "the one was not refused, or the other does not run");
+        await _bench.UntilAsync(
+            () => _bench.Is("trainer_0", WorkPhase.Refused) && _bench.Is("aggregator_0", WorkPhase.Running),
+            "the one was not refused, or the other does not run"
+        );
 
         Assert.Equal("program: needs trainer, has aggregator", _bench.Report("trainer_0")!.Reason);
     }
@@ -458,7 +511,19 @@ public sealed class FleetAgentTests : IAsyncLifetime
         await _bench.StopAsync();
         await _bench.StartAsync();
         await _bench.UntilAsync(() => _bench.Said()!.Incarnation == 2, "the second run is not newer");
-        Assert.Equal(AgentCondition.Disconnected, FleetJson.Read(_bench.Board.Posted.Where(notice => notice.Topic.Kind == BulletinKind.State).Select(notice => notice.Json).First(json => FleetJson.Read(json.Span, FleetJson.Default.AgentState)!.State == AgentCondition.Disconnected).Span, FleetJson.Default.AgentState)!.State);
+        Assert.Equal(
+            AgentCondition.Disconnected,
+            FleetJson
+                .Read(
+                    _bench
+                        .Board.Posted.Where(notice => notice.Topic.Kind == BulletinKind.State)
+                        .Select(notice => notice.Json)
+                        .First(json => FleetJson.Read(json.Span, FleetJson.Default.AgentState)!.State == AgentCondition.Disconnected)
+                        .Span,
+                    FleetJson.Default.AgentState
+                )!
+                .State
+        );
         await _bench.StopAsync();
 
         _bench.State = new MemoryStateStore();
@@ -469,13 +534,19 @@ public sealed class FleetAgentTests : IAsyncLifetime
 
     [Theory]
     [InlineData("not JSON")]
-    [InlineData("""{"epoch":1,"revision":1,"controller":"c","jobs":[{"job":"../x","generation":"0123456789ab","document":"","desired":"run","leaseSeconds":1,"workers":{}}]}""")]
+    [InlineData(
+        """{"epoch":1,"revision":1,"controller":"c","jobs":[{"job":"../x","generation":"0123456789ab","document":"","desired":"run","leaseSeconds":1,"workers":{}}]}"""
+    )]
     [InlineData("""{"epoch":1,"revision":1,"controller":"c/d","jobs":[]}""")]
     public async Task A_text_that_is_no_task_changes_nothing(string text)
     {
         await RunBothAsync();
 
-        await _bench.Board.PostAsync(BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Task), System.Text.Encoding.UTF8.GetBytes(text), TestContext.Current.CancellationToken);
+        await _bench.Board.PostAsync(
+            BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Task),
+            System.Text.Encoding.UTF8.GetBytes(text),
+            TestContext.Current.CancellationToken
+        );
         await _bench.UntilAsync(() => Refusals() == 1, "nobody was told");
 
         Assert.True(_bench.Runs.IsRunning("trainer_0"));
@@ -488,10 +559,18 @@ public sealed class FleetAgentTests : IAsyncLifetime
         Document = await _bench.ServeAsync();
         await _bench.StartAsync();
         await _bench.TaskAsync(1, AgentBench.Job(Document));
-        await _bench.UntilAsync(() => _bench.Is("trainer_0", WorkPhase.Running) && _bench.Is("aggregator_0", WorkPhase.Running) && _bench.Runs.IsRunning("trainer_0") && _bench.Runs.IsRunning("aggregator_0"), "the work does not run");
+        await _bench.UntilAsync(
+            () =>
+                _bench.Is("trainer_0", WorkPhase.Running)
+                && _bench.Is("aggregator_0", WorkPhase.Running)
+                && _bench.Runs.IsRunning("trainer_0")
+                && _bench.Runs.IsRunning("aggregator_0"),
+            "the work does not run"
+        );
     }
 
-    private int Refusals() => _bench.Board.Posted.Count(notice => notice.Topic == BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Event));
+    private int Refusals() =>
+        _bench.Board.Posted.Count(notice => notice.Topic == BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Event));
 
     private static BulletinTopic Birth => BulletinTopic.OfFleet(AgentBench.Edge, BulletinKind.Birth);
 
@@ -506,6 +585,8 @@ public sealed class FleetAgentTests : IAsyncLifetime
     private sealed class Overrun(Runs runs) : IWorkGate
     {
         public WorkHold? Judge(JobSpec job, WorkerPlan worker) =>
-            worker.Dataset is not null && runs.IsRunning(worker.Id.Value) ? new("memory: 900 MB in use, at most 600 MB here", IsForGood: false) : null;
+            worker.Dataset is not null && runs.IsRunning(worker.Id.Value)
+                ? new("memory: 900 MB in use, at most 600 MB here", IsForGood: false)
+                : null;
     }
 }

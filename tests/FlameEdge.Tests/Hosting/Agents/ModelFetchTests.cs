@@ -14,15 +14,23 @@ public class ModelFetchTests
     {
         await using var bench = new AgentBench();
         var models = new JobModels(bench.State);
-        await models.UseAsync(new Dictionary<string, string>(StringComparer.Ordinal) { ["ovens"] = "absent", ["presses"] = "machines" }, CancellationToken.None);
+        await models.UseAsync(
+            new Dictionary<string, string>(StringComparer.Ordinal) { ["ovens"] = "absent", ["presses"] = "machines" },
+            CancellationToken.None
+        );
         bench.Models = models;
         await bench.StartAsync();
 
         // The document of a job stands for its model's file.
         var served = await bench.ServeAsync("machines");
-        await bench.OfferAsync(new Dictionary<string, string>(StringComparer.Ordinal) { ["absent"] = ContentExchange.HashOf([1]), ["machines"] = served });
+        await bench.OfferAsync(
+            new Dictionary<string, string>(StringComparer.Ordinal) { ["absent"] = ContentExchange.HashOf([1]), ["machines"] = served }
+        );
 
         var file = new WorkerId("live_0");
-        await bench.UntilAsync(() => bench.State.BlobsOf(file).ListAsync(CancellationToken.None).AsTask().GetAwaiter().GetResult().Contains(served), "the model has not come");
+        await bench.UntilAsync(
+            () => bench.State.BlobsOf(file).ListAsync(CancellationToken.None).AsTask().GetAwaiter().GetResult().Contains(served),
+            "the model has not come"
+        );
     }
 }

@@ -22,11 +22,24 @@ public class NoticeSizeTests
     [Fact]
     public void Figures_of_telemetry_leave_a_birth_before_its_datasets_do()
     {
-        var figures = new TelemetryFigures { Messages = 1, Rows = Enumerable.Range(0, 20).ToDictionary(index => $"class {index}", index => index, StringComparer.Ordinal), Dropped = new Dictionary<string, long>(StringComparer.Ordinal) };
+        var figures = new TelemetryFigures
+        {
+            Messages = 1,
+            Rows = Enumerable.Range(0, 20).ToDictionary(index => $"class {index}", index => index, StringComparer.Ordinal),
+            Dropped = new Dictionary<string, long>(StringComparer.Ordinal),
+        };
         var facts = AgentBench.FactsOf(datasets: 20).Birth;
 
-        var few = FleetJson.Read(NoticeSize.Fit(facts with { Telemetry = new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal) { ["a"] = figures } }), FleetJson.Default.AgentBirth)!;
-        var many = NoticeSize.Fit(facts with { Telemetry = Enumerable.Range(0, 30).ToDictionary(index => $"{index}", _ => figures, StringComparer.Ordinal) });
+        var few = FleetJson.Read(
+            NoticeSize.Fit(facts with { Telemetry = new Dictionary<string, TelemetryFigures>(StringComparer.Ordinal) { ["a"] = figures } }),
+            FleetJson.Default.AgentBirth
+        )!;
+        var many = NoticeSize.Fit(
+            facts with
+            {
+                Telemetry = Enumerable.Range(0, 30).ToDictionary(index => $"{index}", _ => figures, StringComparer.Ordinal),
+            }
+        );
 
         Assert.Equal((20, 19), (few.Datasets.Count, few.Telemetry!["a"].Rows["class 19"]));
         Assert.Equal(NoticeSize.Fit(facts), many);
@@ -65,10 +78,20 @@ public class NoticeSizeTests
             Incarnation = 1,
             State = AgentCondition.Busy,
             Config = new ConfigReport("0123", [new("name", new string('x', 500))], []),
-            Work = [.. Enumerable.Range(0, 100).Select(index => new WorkReport
-            {
-                Job = "study", Generation = "0123456789ab", Worker = $"trainer_{index}", Attempt = 1, Phase = index == 99 ? WorkPhase.Failed : WorkPhase.Running, Reason = index == 99 ? new string('y', 999) : null,
-            })],
+            Work =
+            [
+                .. Enumerable
+                    .Range(0, 100)
+                    .Select(index => new WorkReport
+                    {
+                        Job = "study",
+                        Generation = "0123456789ab",
+                        Worker = $"trainer_{index}",
+                        Attempt = 1,
+                        Phase = index == 99 ? WorkPhase.Failed : WorkPhase.Running,
+                        Reason = index == 99 ? new string('y', 999) : null,
+                    }),
+            ],
         };
 
         var json = NoticeSize.Fit(state);
@@ -83,10 +106,25 @@ public class NoticeSizeTests
     public void What_sites_know_leaves_a_state_before_its_workers_do()
     {
         SiteClass[] known = [.. Enumerable.Range(0, 16).Select(static index => new SiteClass($"fault {index}", 100) { From = "gateway" })];
-        WorkReport site = new() { Job = "job", Generation = "0123456789ab", Worker = "site_0", Attempt = 1, Phase = WorkPhase.Running };
+        WorkReport site = new()
+        {
+            Job = "job",
+            Generation = "0123456789ab",
+            Worker = "site_0",
+            Attempt = 1,
+            Phase = WorkPhase.Running,
+        };
         WorkReport[] work = [.. Enumerable.Repeat(site with { Known = known }, 8)];
 
-        var json = NoticeSize.Fit(new AgentState { Agent = "edge", Incarnation = 1, State = AgentCondition.Busy, Work = work });
+        var json = NoticeSize.Fit(
+            new AgentState
+            {
+                Agent = "edge",
+                Incarnation = 1,
+                State = AgentCondition.Busy,
+                Work = work,
+            }
+        );
 
         var cut = FleetJson.Read(json, FleetJson.Default.AgentState)!;
         Assert.InRange(json.Length, 0, BulletinTopic.MaximumRetainedBytes);

@@ -49,27 +49,28 @@ internal sealed class Runs
 
     public IRole Create(RoleContext context) => new Waiting(this, context.Job.Name.Value, context.Worker.Id.Value);
 
-    private TaskCompletionSource EndOf(string worker) => _ends.GetOrAdd(worker, _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
+    private TaskCompletionSource EndOf(string worker) =>
+        _ends.GetOrAdd(worker, _ => new(TaskCreationOptions.RunContinuationsAsynchronously));
 
     private sealed class Waiting(Runs runs, string job, string worker) : IRole
     {
         public Step Compose() => new Tasklet("wait", async cancellationToken =>
-        {
-            runs.ReadingLimit = FlameEdge.Data.ReadingBudget.Current.LimitBytes;
-            runs._started.AddOrUpdate(worker, 1, (_, count) => count + 1);
-            runs._present.AddOrUpdate(worker, 1, (_, count) => count + 1);
-            runs.HasOverlapped |= runs._inPlace.AddOrUpdate((job, worker), 1, (_, count) => count + 1) > 1;
-            try
             {
-                await runs.EndOf(worker).Task.WaitAsync(cancellationToken);
-            }
-            finally
-            {
-                await (runs._lingering.TryGetValue(worker, out var held) ? held.Task : Task.CompletedTask);
-                runs._inPlace.AddOrUpdate((job, worker), 0, (_, count) => count - 1);
-                runs._present.AddOrUpdate(worker, 0, (_, count) => count - 1);
-            }
-        });
+                runs.ReadingLimit = FlameEdge.Data.ReadingBudget.Current.LimitBytes;
+                runs._started.AddOrUpdate(worker, 1, (_, count) => count + 1);
+                runs._present.AddOrUpdate(worker, 1, (_, count) => count + 1);
+                runs.HasOverlapped |= runs._inPlace.AddOrUpdate((job, worker), 1, (_, count) => count + 1) > 1;
+                try
+                {
+                    await runs.EndOf(worker).Task.WaitAsync(cancellationToken);
+                }
+                finally
+                {
+                    await (runs._lingering.TryGetValue(worker, out var held) ? held.Task : Task.CompletedTask);
+                    runs._inPlace.AddOrUpdate((job, worker), 0, (_, count) => count - 1);
+                    runs._present.AddOrUpdate(worker, 0, (_, count) => count - 1);
+                }
+            });
 
         public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }

@@ -34,7 +34,16 @@ public sealed class AddedClassTests
     {
         string[] names = [.. Enumerable.Range(0, 64).Select(static number => $"{new string('ä', 90)}{number}")];
 
-        var json = LivePost.Of(new LiveModel { Model = "saws", Fields = names, Features = ["mean"], Classes = names, Alarms = names });
+        var json = LivePost.Of(
+            new LiveModel
+            {
+                Model = "saws",
+                Fields = names,
+                Features = ["mean"],
+                Classes = names,
+                Alarms = names,
+            }
+        );
 
         Assert.InRange(json.Length, 1, BulletinTopic.MaximumRetainedBytes);
         Assert.DoesNotContain("features", Encoding.UTF8.GetString(json), StringComparison.Ordinal);
@@ -106,7 +115,8 @@ public sealed class AddedClassTests
         Assert.Null(await saw.AnswerAsync("""{"class":"belt","add":true}"""));
         Assert.Equal(
             ["ok", "fault 3", "fault 1", "fault 2", "fault 4", "fault 5", "fault 6", "fault 7", "fault 8", "belt"],
-            saw.Run.Monitor.Terms.AllClasses);
+            saw.Run.Monitor.Terms.AllClasses
+        );
     }
 
     [Theory]
@@ -142,7 +152,15 @@ public sealed class AddedClassTests
     public async Task Home_Assistant_offers_an_added_class()
     {
         var added = await AddedClasses.LoadAsync(new MemoryStateStore(), "saws", TestContext.Current.CancellationToken);
-        var terms = MonitorTerms.Of(new() { Dataset = "saws" }, new() { Name = "saws", Fields = ["x"], Classes = ["ok"] }) with
+        var terms = MonitorTerms.Of(
+            new() { Dataset = "saws" },
+            new()
+            {
+                Name = "saws",
+                Fields = ["x"],
+                Classes = ["ok"],
+            }
+        ) with
         {
             Added = added,
         };

@@ -22,7 +22,10 @@ public sealed class AnswerTests
         await played.PlayAsync(s_minute, s_minute);
 
         var rows = await RowsOf(played).LearnedAsync(CancellationToken.None);
-        Assert.Equal(Enumerable.Range(60, 31).Select(static minute => ((float)minute, "bearing")), rows.Select(static row => (row.Values[0], row.Class)));
+        Assert.Equal(
+            Enumerable.Range(60, 31).Select(static minute => ((float)minute, "bearing")),
+            rows.Select(static row => (row.Values[0], row.Class))
+        );
         Assert.Empty(played.Refused);
     }
 
@@ -33,11 +36,17 @@ public sealed class AnswerTests
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", "\"bearing\""));
         await played.PlayAsync(s_minute, s_minute);
-        Assert.Equal([(60f, "bearing")], (await RowsOf(played).LearnedAsync(CancellationToken.None)).Select(static row => (row.Values[0], row.Class)));
+        Assert.Equal(
+            [(60f, "bearing")],
+            (await RowsOf(played).LearnedAsync(CancellationToken.None)).Select(static row => (row.Values[0], row.Class))
+        );
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", """{"from":"2026-03-02T00:59:00Z","class":"healthy"}"""));
         await played.PlayAsync(s_minute, s_minute);
-        Assert.Equal([(59f, "healthy"), (60f, "healthy")], (await RowsOf(played).LearnedAsync(CancellationToken.None)).Select(static row => (row.Values[0], row.Class)));
+        Assert.Equal(
+            [(59f, "healthy"), (60f, "healthy")],
+            (await RowsOf(played).LearnedAsync(CancellationToken.None)).Select(static row => (row.Values[0], row.Class))
+        );
 
         Assert.Null(played.Monitor.Requests.Answer("press-1", """{"from":"2026-03-02T00:00:00Z","class":"usual"}"""));
         await played.PlayAsync(s_minute, s_minute);
@@ -49,8 +58,9 @@ public sealed class AnswerTests
     {
         var played = await HoursAsync(1);
 
-        Assert.Null(played.Monitor.Requests.Answer(
-            "press-1", """{"from":"2026-02-02T00:00:00Z","to":"2026-02-03T00:00:00Z","class":"healthy"}"""));
+        Assert.Null(
+            played.Monitor.Requests.Answer("press-1", """{"from":"2026-02-02T00:00:00Z","to":"2026-02-03T00:00:00Z","class":"healthy"}""")
+        );
         await played.PlayAsync(s_minute, s_minute);
 
         Assert.Contains("nothing is known of the device at that time", Assert.Single(played.Refused), StringComparison.Ordinal);
@@ -78,7 +88,15 @@ public sealed class AnswerTests
     [Fact]
     public async Task Behaviour_that_was_called_usual_by_mistake_can_be_called_unusual()
     {
-        var played = new PlayedRun(new() { Dataset = "presses", SilentAfter = "1h", Alarm = new() { RaiseAfter = "2m", ClearAfter = "2m" } }, Presses());
+        var played = new PlayedRun(
+            new()
+            {
+                Dataset = "presses",
+                SilentAfter = "1h",
+                Alarm = new() { RaiseAfter = "2m", ClearAfter = "2m" },
+            },
+            Presses()
+        );
         var random = new Random(1);
         float[] Usual() => [1 + (float)(random.NextDouble() * 0.1), 0.1f];
         float[] Worn() => [2 + (float)(random.NextDouble() * 0.1), 0.1f];
@@ -100,7 +118,20 @@ public sealed class AnswerTests
     [InlineData("unusual", true)]
     public async Task Unusual_behaviour_becomes_usual_by_itself_unless_people_have_judged_it(string? answer, bool isAlarm)
     {
-        var played = new PlayedRun(new() { Dataset = "presses", SilentAfter = "1h", Alarm = new() { RaiseAfter = "2m", ClearAfter = "2m", AcceptAfter = "1h" } }, Presses());
+        var played = new PlayedRun(
+            new()
+            {
+                Dataset = "presses",
+                SilentAfter = "1h",
+                Alarm = new()
+                {
+                    RaiseAfter = "2m",
+                    ClearAfter = "2m",
+                    AcceptAfter = "1h",
+                },
+            },
+            Presses()
+        );
         var random = new Random(1);
         await played.PlayAsync(TimeSpan.FromDays(2), s_minute, ("press-1", () => [1 + (float)(random.NextDouble() * 0.1), 0.1f]));
         await played.PlayAsync(5 * s_minute, s_minute, ("press-1", () => [2, 0.1f]));
@@ -115,7 +146,15 @@ public sealed class AnswerTests
         Assert.Equal(isAlarm, played.Board.Retained.ContainsKey(("press-1", LiveKind.Alarm)));
     }
 
-    private static TelemetrySettings Presses() => new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["healthy", "bearing"] };
+    private static TelemetrySettings Presses() =>
+        new()
+        {
+            Name = "presses",
+            Fields = ["x"],
+            Features = ["mean", "std"],
+            DeviceLevel = 1,
+            Classes = ["healthy", "bearing"],
+        };
 
     // The first value is the minute.
     private static async Task<PlayedRun> HoursAsync(int hours)

@@ -13,5 +13,15 @@ public sealed class CertaintyTests
     [InlineData("0.4+ 0.4+ 0.4+ 0.4+ 0.4+ 0.4+ 0.4+ 0.4+ 0.2- 0.2-", 0.3)]
     [InlineData("0.8- 0.8- 0.8- 0.8- 0.8- 0.8- 0.8- 0.8- 0.8- 0.8-", 0.9)]
     public void The_limit_parts_right_answers_from_wrong_ones(string answers, double limit) =>
-        Assert.Equal(limit, Certainty.Of([.. answers.Split(' ', StringSplitOptions.RemoveEmptyEntries).Select(static answer => (answer[^1] == '+', double.Parse(answer[..^1], System.Globalization.CultureInfo.InvariantCulture)))]), 1e-9);
+        Assert.Equal(
+            limit,
+            Certainty.Of([
+                .. answers
+                    .Split(' ', StringSplitOptions.RemoveEmptyEntries)
+                    .Select(static answer =>
+                        (answer[^1] == '+', double.Parse(answer[..^1], System.Globalization.CultureInfo.InvariantCulture))
+                    ),
+            ]),
+            1e-9
+        );
 }

@@ -15,7 +15,15 @@ public sealed class LabelledWindowTests
     private static readonly TimeSpan s_step = TimeSpan.FromSeconds(2);
     private readonly PlayedRun _played = new(
         new() { Dataset = "presses", SilentAfter = "never" },
-        new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["ok", "bearing"] });
+        new()
+        {
+            Name = "presses",
+            Fields = ["x"],
+            Features = ["mean", "std"],
+            DeviceLevel = 1,
+            Classes = ["ok", "bearing"],
+        }
+    );
 
     private int _windows;
 

@@ -81,7 +81,16 @@ public sealed class LateRequestTests
     }
 
     private static PlayedRun Played(string fault) =>
-        new(dataset: new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["good", fault] });
+        new(
+            dataset: new()
+            {
+                Name = "presses",
+                Fields = ["x"],
+                Features = ["mean", "std"],
+                DeviceLevel = 1,
+                Classes = ["good", fault],
+            }
+        );
 
     private static Task<IReadOnlyList<LabelledRow>> RowsAsync(PlayedRun played) =>
         new PeoplesRows(played.State, "presses", RowForm.Of(played.Dataset)).LearnedAsync(CancellationToken.None);

@@ -22,7 +22,10 @@ public sealed class PeoplesRowsTests
 
         Assert.Equal([4, 4, 4, 9, 9, 9], Hours(await Rows().HeldAsideAsync(CancellationToken.None), "bearing"));
         Assert.Equal([4, 9], Hours(await Rows().HeldAsideAsync(CancellationToken.None), "healthy"));
-        Assert.Equal(Enumerable.Range(0, 10).Except([4, 9]), Hours(await Rows().LearnedAsync(CancellationToken.None), "bearing").Distinct());
+        Assert.Equal(
+            Enumerable.Range(0, 10).Except([4, 9]),
+            Hours(await Rows().LearnedAsync(CancellationToken.None), "bearing").Distinct()
+        );
     }
 
     [Fact]
@@ -50,7 +53,10 @@ public sealed class PeoplesRowsTests
 
         var rows = await Rows().LearnedAsync(CancellationToken.None);
 
-        Assert.Equal([(0, 85), (20, 30), (21, 85)], Hours(rows, "bearing").CountBy(static hour => hour).Select(static count => (count.Key, count.Value)));
+        Assert.Equal(
+            [(0, 85), (20, 30), (21, 85)],
+            Hours(rows, "bearing").CountBy(static hour => hour).Select(static count => (count.Key, count.Value))
+        );
         Assert.Single(Hours(rows, "healthy"));
     }
 
@@ -59,16 +65,21 @@ public sealed class PeoplesRowsTests
     {
         await PutAsync("bearing", 7, 1);
 
-        Assert.Equal<float[]>([float.NaN, 7], Assert.Single(await Rows(new(["y mean", "x mean"], "20")).LearnedAsync(CancellationToken.None)).Values);
+        Assert.Equal<float[]>(
+            [float.NaN, 7],
+            Assert.Single(await Rows(new(["y mean", "x mean"], "20")).LearnedAsync(CancellationToken.None)).Values
+        );
         Assert.Empty(await Rows(new(["y mean"], "20")).LearnedAsync(CancellationToken.None));
         Assert.Empty(await Rows(s_form with { Sampling = "1000" }).LearnedAsync(CancellationToken.None));
 
         // Other settings for a while cost nothing.
-        await Rows(new(["y mean"], "20")).PutAsync(new("press-1", s_start, s_start, []) { Class = "healthy" }, [new(s_start, [3], false)], CancellationToken.None);
+        await Rows(new(["y mean"], "20"))
+            .PutAsync(new("press-1", s_start, s_start, []) { Class = "healthy" }, [new(s_start, [3], false)], CancellationToken.None);
         Assert.Equal<float[]>([7, 0.1f], Assert.Single(await Rows().LearnedAsync(CancellationToken.None)).Values);
     }
 
-    private static IEnumerable<int> Hours(IEnumerable<LabelledRow> rows, string name) => rows.Where(row => row.Class == name).Select(static row => (int)row.Values[0]);
+    private static IEnumerable<int> Hours(IEnumerable<LabelledRow> rows, string name) =>
+        rows.Where(row => row.Class == name).Select(static row => (int)row.Values[0]);
 
     private PeoplesRows Rows(RowForm? form = null) => new(_state, "presses", form ?? s_form);
 
@@ -76,9 +87,11 @@ public sealed class PeoplesRowsTests
     private Task PutAsync(string name, int hour, int count, string device = "press-1")
     {
         var from = s_start.AddHours(hour);
-        return Rows().PutAsync(
-            new(device, from, from.AddSeconds(count), []) { Class = name },
-            [.. Enumerable.Range(0, count).Select(second => new HistoryRow(from.AddSeconds(second), [hour, 0.1f], false))],
-            CancellationToken.None);
+        return Rows()
+            .PutAsync(
+                new(device, from, from.AddSeconds(count), []) { Class = name },
+                [.. Enumerable.Range(0, count).Select(second => new HistoryRow(from.AddSeconds(second), [hour, 0.1f], false))],
+                CancellationToken.None
+            );
     }
 }

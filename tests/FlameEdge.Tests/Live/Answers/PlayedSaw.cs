@@ -26,17 +26,24 @@ internal sealed class PlayedSaw
 
     public LiveModel Model => JsonSerializer.Deserialize(Run.Board.Retained[(string.Empty, LiveKind.Model)], LiveJson.Default.LiveModel)!;
 
-    public LiveAlarm? Alarm => Run.Board.Retained.TryGetValue((Level, LiveKind.Alarm), out var json)
-        ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm)
-        : null;
+    public LiveAlarm? Alarm =>
+        Run.Board.Retained.TryGetValue((Level, LiveKind.Alarm), out var json)
+            ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm)
+            : null;
 
-    public LiveQuestion? Question => Run.Board.Retained.TryGetValue((Level, LiveKind.Question), out var json)
-        ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveQuestion)
-        : null;
+    public LiveQuestion? Question =>
+        Run.Board.Retained.TryGetValue((Level, LiveKind.Question), out var json)
+            ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveQuestion)
+            : null;
 
     public static async Task<PlayedSaw> StartAsync(List<string>? classes = null, Action<MonitorSettings>? change = null)
     {
-        var settings = new MonitorSettings { Dataset = "saws", SilentAfter = "never", Model = "saws" };
+        var settings = new MonitorSettings
+        {
+            Dataset = "saws",
+            SilentAfter = "never",
+            Model = "saws",
+        };
         change?.Invoke(settings);
         var run = new PlayedRun(
             settings,
@@ -49,14 +56,19 @@ internal sealed class PlayedSaw
                 DeviceLevel = 1,
                 Classes = classes ?? ["ok"],
             },
-            open: LimitModel.Open);
+            open: LimitModel.Open
+        );
         await run.RestartAsync();
         return new(run);
     }
 
     /// <summary>Plays windows whose vibration is up to 0.04 above or below a level.</summary>
-    public Task PlayAsync(int seconds, float vibration) => Run.PlayAsync(
-        TimeSpan.FromSeconds(seconds), Step, (Level, () => [vibration + (((++_windows % 5) - 2) * 0.02f), 60 + (_windows % 7)]));
+    public Task PlayAsync(int seconds, float vibration) =>
+        Run.PlayAsync(
+            TimeSpan.FromSeconds(seconds),
+            Step,
+            (Level, () => [vibration + (((++_windows % 5) - 2) * 0.02f), 60 + (_windows % 7)])
+        );
 
     /// <summary>Answers, and returns why that is refused.</summary>
     public async Task<string?> AnswerAsync(string text)
@@ -71,7 +83,8 @@ internal sealed class PlayedSaw
     public async Task<ILookup<string, float>> RowsAsync()
     {
         var answers = await new PeoplesRows(Run.State, "saws", Run.Monitor.Terms.Form).AllAsync(CancellationToken.None);
-        return answers.SelectMany(static answer => answer.Windows.Select(window => (answer.Class, Vibration: window[0])))
+        return answers
+            .SelectMany(static answer => answer.Windows.Select(window => (answer.Class, Vibration: window[0])))
             .ToLookup(static row => row.Class, static row => row.Vibration, StringComparer.Ordinal);
     }
 }

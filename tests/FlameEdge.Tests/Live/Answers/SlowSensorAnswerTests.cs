@@ -25,7 +25,15 @@ public sealed class SlowSensorAnswerTests
         dataset.Classes = ["cold", "warm"];
         var alarm = new AlarmSettings { RaiseAfter = raiseAfter, Classes = ["warm"] };
         var agent = new PlayedAgent(
-            dataset, new() { Dataset = "rooms", SilentAfter = "2h", Alarm = alarm }, static () => new PlayedRoom.Thermostat());
+            dataset,
+            new()
+            {
+                Dataset = "rooms",
+                SilentAfter = "2h",
+                Alarm = alarm,
+            },
+            static () => new PlayedRoom.Thermostat()
+        );
         float[] warm = [.. Enumerable.Range(20, windows).Select(static degrees => (float)degrees)];
         foreach (var celsius in warm.Prepend(4))
         {

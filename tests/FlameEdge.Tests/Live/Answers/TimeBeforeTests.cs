@@ -22,7 +22,7 @@ public sealed class TimeBeforeTests
             Assert.Null(await saw.AnswerAsync($$"""{"from":"{{from:O}}","to":"{{to:O}}","class":"bearing","add":true,"before":"ok"}"""));
 
             var kept = saw.State.Answer!;
-var rows = await saw.RowsAsync();
+            var rows = await saw.RowsAsync();
             Assert.Equal(("bearing", 58, "ok", healthyRows), (kept.Class, kept.Rows, kept.Before, kept.BeforeRows));
             Assert.Equal((from, to), (kept.From, kept.To));
             Assert.Equal((58, healthyRows), (rows["bearing"].Count(), rows["ok"].Count()));

@@ -86,7 +86,8 @@ public sealed class CheckRestartTests
         Assert.True(memory["usual"]!.AsObject().Remove("values") && memory.Remove("unusual"));
         await Agent.State.CommitAsync(
             [new("live", "gears.a", Encoding.UTF8.GetBytes(memory.ToJsonString())), new(MonitorStore.Checks, "gears.a", null)],
-            CancellationToken.None);
+            CancellationToken.None
+        );
         await Agent.StartAsync();
 
         await _gear.RunAsync(3 * Hour);

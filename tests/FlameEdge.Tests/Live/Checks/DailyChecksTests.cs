@@ -129,7 +129,11 @@ public sealed class DailyChecksTests
         for (var hour = fromHour; hour < toHour; hour++)
         {
             var values = RowOf(hour * s_step, new((ulong)hour)).Values;
-            checks.Take(values.AsSpan(0, s_names.Length), [], new(hour * s_step, DateTimeOffset.UnixEpoch + (hour * s_step), s_step, s_step));
+            checks.Take(
+                values.AsSpan(0, s_names.Length),
+                [],
+                new(hour * s_step, DateTimeOffset.UnixEpoch + (hour * s_step), s_step, s_step)
+            );
         }
     }
 }

@@ -16,7 +16,15 @@ public sealed class PeerTests
     {
         var dataset = PlayedRoom.Dataset;
         dataset.Fields = ["celsius"];
-        var agent = new PlayedAgent(dataset, new() { Dataset = "rooms", Peers = hasPeers, Alarm = new() { Checks = ["relation"] } });
+        var agent = new PlayedAgent(
+            dataset,
+            new()
+            {
+                Dataset = "rooms",
+                Peers = hasPeers,
+                Alarm = new() { Checks = ["relation"] },
+            }
+        );
         var random = new PortableRandom(5);
         var more = 0;
         await agent.PlayAsync(TimeSpan.FromDays(12), s_step, Send);

@@ -14,17 +14,26 @@ internal sealed class PlayedGear
     private readonly PortableRandom _random = new(34);
 
     public PlayedGear(AlarmSettings? alarm = null) =>
-        Agent = new(Dataset, new() { Dataset = "gears", SilentAfter = "2h", Alarm = alarm ?? new() });
+        Agent = new(
+            Dataset,
+            new()
+            {
+                Dataset = "gears",
+                SilentAfter = "2h",
+                Alarm = alarm ?? new(),
+            }
+        );
 
-    public TelemetrySettings Dataset { get; } = new()
-    {
-        Name = "gears",
-        Filter = "gears/+",
-        DeviceLevel = 1,
-        Fields = ["power", "oil", "bearing"],
-        Features = ["mean"],
-        Window = new() { Samples = 1 },
-    };
+    public TelemetrySettings Dataset { get; } =
+        new()
+        {
+            Name = "gears",
+            Filter = "gears/+",
+            DeviceLevel = 1,
+            Fields = ["power", "oil", "bearing"],
+            Features = ["mean"],
+            Window = new() { Samples = 1 },
+        };
 
     public PlayedAgent Agent { get; }
 

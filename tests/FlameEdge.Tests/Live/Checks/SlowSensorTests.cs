@@ -178,7 +178,15 @@ public sealed class SlowSensorTests
     {
         var dataset = PlayedRoom.Dataset;
         dataset.Fields = ["celsius"];
-        return new(dataset, new() { Dataset = "rooms", SilentAfter = "3h", Alarm = alarm });
+        return new(
+            dataset,
+            new()
+            {
+                Dataset = "rooms",
+                SilentAfter = "3h",
+                Alarm = alarm,
+            }
+        );
     }
 
     private double DailyCourse() => 20 - (10 * Math.Cos(HourOfDay / 24 * Math.Tau));

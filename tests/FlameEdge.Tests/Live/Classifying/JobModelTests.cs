@@ -103,7 +103,16 @@ public class JobModelTests
     public async Task A_disk_that_fails_for_a_moment_spares_no_model_its_trial()
     {
         await using var disk = new UnreadableStore();
-        var watched = new PlayedRun(new MonitorSettings { Dataset = "presses", SilentAfter = "never", Model = "machines" }, state: disk, open: LimitModel.Open);
+        var watched = new PlayedRun(
+            new MonitorSettings
+            {
+                Dataset = "presses",
+                SilentAfter = "never",
+                Model = "machines",
+            },
+            state: disk,
+            open: LimitModel.Open
+        );
         await OfferAsync(watched, s_first);
         await PlayAsync(watched, s_minute);
         await watched.RestartAsync();
@@ -127,7 +136,16 @@ public class JobModelTests
         Assert.Contains(NameOf(s_first), pinned.Board.Retained[(string.Empty, LiveKind.Model)], StringComparison.Ordinal);
     }
 
-    private static PlayedRun Played(string model) => new(new MonitorSettings { Dataset = "presses", SilentAfter = "never", Model = model }, open: LimitModel.Open);
+    private static PlayedRun Played(string model) =>
+        new(
+            new MonitorSettings
+            {
+                Dataset = "presses",
+                SilentAfter = "never",
+                Model = model,
+            },
+            open: LimitModel.Open
+        );
 
     private static string NameOf(byte[] file) => $"machines@{ContentExchange.HashOf(file)[..8]}";
 
@@ -145,7 +163,8 @@ public class JobModelTests
     private Task PlayAsync(TimeSpan length) => PlayAsync(_run, length);
 
     // Healthy and faulty by turns.
-    private Task PlayAsync(PlayedRun watched, TimeSpan length) => watched.PlayAsync(length, s_minute, ("press-1", () => [++_turns % 2 == 0 ? 3 : 7, 0]));
+    private Task PlayAsync(PlayedRun watched, TimeSpan length) =>
+        watched.PlayAsync(length, s_minute, ("press-1", () => [++_turns % 2 == 0 ? 3 : 7, 0]));
 
     private LiveModel Told() => Told(_run);
 }

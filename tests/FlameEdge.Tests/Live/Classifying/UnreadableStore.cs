@@ -14,17 +14,21 @@ internal sealed class UnreadableStore : IStateStore
 
     public IBlobStore BlobsOf(WorkerId worker) => new Blobs(this, _inner.BlobsOf(worker));
 
-    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) => _inner.ReadAsync(collection, key, cancellationToken);
+    public ValueTask<byte[]?> ReadAsync(string collection, string key, CancellationToken cancellationToken) =>
+        _inner.ReadAsync(collection, key, cancellationToken);
 
-    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) => _inner.ListAsync(collection, cancellationToken);
+    public ValueTask<IReadOnlyList<KeyValuePair<string, byte[]>>> ListAsync(string collection, CancellationToken cancellationToken) =>
+        _inner.ListAsync(collection, cancellationToken);
 
-    public ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken) => _inner.CommitAsync(changes, cancellationToken);
+    public ValueTask CommitAsync(IReadOnlyList<StateChange> changes, CancellationToken cancellationToken) =>
+        _inner.CommitAsync(changes, cancellationToken);
 
     public ValueTask DisposeAsync() => _inner.DisposeAsync();
 
     private sealed class Blobs(UnreadableStore disk, IBlobStore blobs) : IBlobStore
     {
-        public ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) => blobs.PutAsync(content, cancellationToken);
+        public ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken) =>
+            blobs.PutAsync(content, cancellationToken);
 
         public ValueTask<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken) =>
             disk.IsUnreadable ? throw new StateException("the disk cannot be read") : blobs.ReadAsync(hash, cancellationToken);

@@ -19,7 +19,12 @@ public sealed class WindowFitTests
     [InlineData(64, null, 16.0, "at 8 Hz, and the dataset has 16 Hz")]
     public async Task It_is_used_only_for_windows_of_the_same_length(int? samples, double? seconds, double? rateHz, string? reason)
     {
-        var dataset = new TelemetrySettings { Name = "presses", Fields = ["x"], RateHz = rateHz };
+        var dataset = new TelemetrySettings
+        {
+            Name = "presses",
+            Fields = ["x"],
+            RateHz = rateHz,
+        };
         dataset.Window = new() { Samples = samples, Seconds = seconds };
         var run = new PlayedRun(new() { Dataset = "presses", Model = "machines" }, dataset, open: static (_, _, _, _) => new Windowed());
         byte[] file = [1];

@@ -26,7 +26,10 @@ public sealed partial class UsualBehaviourTests
     public void The_score_is_the_largest_distance_in_halves_of_the_usual_range()
     {
         var usual = new UsualBehaviour(s_settings with { UsualPart = 1 }, 2);
-        usual.Fit([[1, 10], [3, 30]]);
+        usual.Fit([
+            [1, 10],
+            [3, 30],
+        ]);
 
         var judgement = usual.Judge([5, 25]);
 
@@ -39,7 +42,8 @@ public sealed partial class UsualBehaviourTests
     [InlineData(85)]
     public void One_reading_of_a_broken_probe_does_not_widen_the_range(float broken)
     {
-        var hourly = Enumerable.Range(0, 48)
+        var hourly = Enumerable
+            .Range(0, 48)
             .Select(static hour => new HistoryRow(DateTimeOffset.UnixEpoch.AddHours(hour), [4 + (hour % 5 / 10f)], IsUnusual: false))
             .ToList();
         var usual = new UsualBehaviour(s_settings, 1);
@@ -118,7 +122,11 @@ public sealed partial class UsualBehaviourTests
     public void Missing_values_count_for_nothing()
     {
         var usual = new UsualBehaviour(s_settings with { UsualPart = 1 }, 3);
-        usual.Fit([[1, float.NaN, float.NaN], [float.NaN, float.NaN, 10], [3, float.NaN, 30]]);
+        usual.Fit([
+            [1, float.NaN, float.NaN],
+            [float.NaN, float.NaN, 10],
+            [3, float.NaN, 30],
+        ]);
 
         Assert.Equal(3, usual.Judge([5, 1e9f, 25])!.Value.Score, 1e-6);
         Assert.Equal(0.5, usual.Judge([float.NaN, float.NaN, 25])!.Value.Score, 1e-6);
@@ -129,12 +137,26 @@ public sealed partial class UsualBehaviourTests
     [Fact]
     public void Any_numbers_give_a_finite_score_and_a_file_that_can_be_read()
     {
-        float[] odd = [0, -0f, 1, -1, 1e-30f, float.Epsilon, float.MaxValue, float.MinValue, float.NaN, float.PositiveInfinity, float.NegativeInfinity];
+        float[] odd =
+        [
+            0,
+            -0f,
+            1,
+            -1,
+            1e-30f,
+            float.Epsilon,
+            float.MaxValue,
+            float.MinValue,
+            float.NaN,
+            float.PositiveInfinity,
+            float.NegativeInfinity,
+        ];
         for (var seed = 0UL; seed < 300; seed++)
         {
             var random = new PortableRandom(seed);
             var count = 1 + random.Below(4);
-            float[] Row() => [.. Enumerable.Range(0, count).Select(_ => random.Below(3) == 0 ? odd[random.Below(odd.Length)] : (float)random.Normal())];
+            float[] Row() =>
+                [.. Enumerable.Range(0, count).Select(_ => random.Below(3) == 0 ? odd[random.Below(odd.Length)] : (float)random.Normal())];
             var usual = new UsualBehaviour(s_settings, count);
             for (var turn = 0; turn < 4; turn++)
             {
@@ -201,7 +223,10 @@ public sealed partial class UsualBehaviourTests
     public void The_ranges_say_what_would_raise_an_alarm()
     {
         var usual = new UsualBehaviour(s_settings with { UsualPart = 1 }, 1);
-        usual.Fit([[1], [3]]);
+        usual.Fit([
+            [1],
+            [3],
+        ]);
         Assert.Equal(new UsualRange(0, double.NaN, 1, 3, null, null), Assert.Single(usual.Ranges([])));
 
         usual.Count(4, TimeSpan.Zero, isAlarm: false);
@@ -218,7 +243,10 @@ public sealed partial class UsualBehaviourTests
     public void Memory_of_other_windows_is_left_out()
     {
         var usual = new UsualBehaviour(s_settings, 1);
-        usual.Fit([[1], [2]]);
+        usual.Fit([
+            [1],
+            [2],
+        ]);
 
         Assert.Null(new UsualBehaviour(s_settings, 2, usual.Save()).Judge([1, 2]));
     }

@@ -22,7 +22,7 @@ public sealed class AlarmNumberTests
     {
         var agent = PlayedRoom.Of(silentAfter: "never");
         var step = TimeSpan.FromMinutes(20);
-var count = 0;
+        var count = 0;
         await agent.PlayAsync(TimeSpan.FromHours(26), step, () => agent.Measure(100_000 + (count++ % 2)));
 
         await agent.PlayAsync(2 * step, step, () => agent.Measure(104_321));

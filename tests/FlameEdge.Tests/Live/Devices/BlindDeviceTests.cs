@@ -116,7 +116,7 @@ public sealed class BlindDeviceTests
     {
         var agent = Of(silentAfter: "1h");
         var step = TimeSpan.FromMinutes(10);
-var count = 0;
+        var count = 0;
         await agent.PlayAsync(TimeSpan.FromDays(2), step, () => agent.Measure(4 + (count++ % 5 * 0.1f)));
         await agent.PlayAsync(2 * step, step, () => agent.Measure(12));
         Assert.Equal("unusual", agent.Alarm("a")?.Kind);

@@ -22,7 +22,10 @@ public sealed class DatasetMonitorTests
         Assert.Null(played.Alarm("press-1"));
         played.Play(Seconds(3));
         Assert.Equal((true, true, "silent for 21 s"), Shown(played, "press-1"));
-        Assert.Equal(("press-1: silent for 21 s", "major", "silent"), (played.Alarm("press-1")!.Text, played.Alarm("press-1")!.Severity, played.Alarm("press-1")!.Kind));
+        Assert.Equal(
+            ("press-1: silent for 21 s", "major", "silent"),
+            (played.Alarm("press-1")!.Text, played.Alarm("press-1")!.Severity, played.Alarm("press-1")!.Kind)
+        );
 
         played.Play(Seconds(55), ("press-1", s_usual));
         Assert.Equal((false, true, "silent for 21 s"), Shown(played, "press-1"));
@@ -59,7 +62,10 @@ public sealed class DatasetMonitorTests
 
         var (devices, alarms) = played.Monitor.Overview.Count();
 
-        Assert.Equal([("normal", 1), ("paused", 1), ("silent", 1)], devices.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => (one.Key, one.Value)));
+        Assert.Equal(
+            [("normal", 1), ("paused", 1), ("silent", 1)],
+            devices.OrderBy(one => one.Key, StringComparer.Ordinal).Select(one => (one.Key, one.Value))
+        );
         Assert.Equal([("silent", 1)], alarms.Select(one => (one.Key, one.Value)));
         Assert.Equal(112, played.Monitor.Windows);
     }
@@ -257,16 +263,27 @@ public sealed class DatasetMonitorTests
     [Fact]
     public void A_class_that_lasts_raises_an_alarm_where_the_settings_say_so()
     {
-        var settings = new MonitorSettings { Dataset = "presses", SilentAfter = "20s", Alarm = new() { Classes = ["bearing", "loose"] } };
+        var settings = new MonitorSettings
+        {
+            Dataset = "presses",
+            SilentAfter = "20s",
+            Alarm = new() { Classes = ["bearing", "loose"] },
+        };
         var played = new PlayedMonitor(settings);
         played.Monitor.Model.Use(new ByMean());
         played.Play(Seconds(60), ("press-1", [0.1f, 0]));
-        Assert.Equal(("healthy", 0.9, false), (played.State("press-1")!.Class, played.State("press-1")!.Confidence, played.State("press-1")!.Alarm));
+        Assert.Equal(
+            ("healthy", 0.9, false),
+            (played.State("press-1")!.Class, played.State("press-1")!.Confidence, played.State("press-1")!.Alarm)
+        );
 
         played.Play(Seconds(20), ("press-1", [0.9f, 0]));
         Assert.Equal(("bearing", false), (played.State("press-1")!.Class, played.State("press-1")!.Alarm));
         played.Play(Seconds(15), ("press-1", [0.9f, 0]));
-        Assert.Equal(("press-1: bearing for 30 s", "major", "class"), (played.Alarm("press-1")!.Text, played.Alarm("press-1")!.Severity, played.Alarm("press-1")!.Kind));
+        Assert.Equal(
+            ("press-1: bearing for 30 s", "major", "class"),
+            (played.Alarm("press-1")!.Text, played.Alarm("press-1")!.Severity, played.Alarm("press-1")!.Kind)
+        );
         played.Play(Seconds(35), ("press-1", [1.9f, 0]));
         Assert.Equal("press-1: loose for 30 s", played.Alarm("press-1")!.Text);
 
@@ -287,7 +304,12 @@ public sealed class DatasetMonitorTests
     [InlineData("healthy")]
     public void A_wrong_class_is_corrected_until_the_device_shows_another(string answer)
     {
-        var settings = new MonitorSettings { Dataset = "presses", SilentAfter = "never", Alarm = new() { Classes = ["bearing"] } };
+        var settings = new MonitorSettings
+        {
+            Dataset = "presses",
+            SilentAfter = "never",
+            Alarm = new() { Classes = ["bearing"] },
+        };
         var played = new PlayedMonitor(settings);
         played.Monitor.Model.Use(new ByMean());
         played.Play(Seconds(40), ("press-1", [0.9f, 0]));
@@ -317,8 +339,7 @@ public sealed class DatasetMonitorTests
         Assert.Equal("healthy", played.State("press-1")!.Class);
 
         Assert.True(played.Monitor.Model.IsUnjudged);
-        played.Monitor.Model.Judge(
-        [
+        played.Monitor.Model.Judge([
             .. Enumerable.Repeat(new LabelledRow([0.6f, 0], "bearing"), 5),
             .. Enumerable.Repeat(new LabelledRow([0.9f, 0], "healthy"), 5),
         ]);
@@ -348,16 +369,17 @@ public sealed class DatasetMonitorTests
         public IReadOnlyList<string> Classes { get; } = ["healthy", "bearing", "loose"];
 
         public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window) =>
-            window[0] > 5 ? throw new ModelMismatchException("it fails here") : window[0] is > 0.2f and < 0.8f ? (Classes[0], 0.4) : (Classes[(int)Math.Round(window[0])], 0.9);
+            window[0] > 5 ? throw new ModelMismatchException("it fails here")
+            : window[0] is > 0.2f and < 0.8f ? (Classes[0], 0.4)
+            : (Classes[(int)Math.Round(window[0])], 0.9);
 
-        public void Dispose()
-        {
-        }
+        public void Dispose() { }
     }
 
     private static float[] Noise(Random random) => [1 + (float)(random.NextDouble() * 0.02), 0.1f + (float)(random.NextDouble() * 0.02)];
 
-    private static (bool Silent, bool Alarm, string Text) Shown(PlayedMonitor played, string device) => (played.State(device)!.Silent, played.State(device)!.Alarm, played.State(device)!.Text);
+    private static (bool Silent, bool Alarm, string Text) Shown(PlayedMonitor played, string device) =>
+        (played.State(device)!.Silent, played.State(device)!.Alarm, played.State(device)!.Text);
 
     private static TimeSpan Seconds(int seconds) => TimeSpan.FromSeconds(seconds);
 }

@@ -14,8 +14,12 @@ public sealed class DeviceLevelTests
     // Names without Latin letters differ only by their hash.
     private static readonly string[] s_twins =
     [
-        .. Enumerable.Range(0, 2000).Select(static number => $"\u51B7{(char)(0x4E00 + number)}")
-            .GroupBy(DeviceName.LevelOf, StringComparer.Ordinal).First(static names => names.Count() > 1).Take(2),
+        .. Enumerable
+            .Range(0, 2000)
+            .Select(static number => $"\u51B7{(char)(0x4E00 + number)}")
+            .GroupBy(DeviceName.LevelOf, StringComparer.Ordinal)
+            .First(static names => names.Count() > 1)
+            .Take(2),
     ];
 
     private readonly PlayedAgent _agent = Of(silentAfter: "20s");

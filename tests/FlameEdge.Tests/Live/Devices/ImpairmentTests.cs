@@ -39,7 +39,7 @@ public sealed class ImpairmentTests
         played.Monitor.Impair(Why);
         played.Play(s_moment);
         var time = played.Alarm("all")?.Time;
-var posts = played.Posts;
+        var posts = played.Posts;
 
         played.Monitor.Impair(Why);
         played.Play(s_moment);

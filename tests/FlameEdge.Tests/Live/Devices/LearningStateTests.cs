@@ -21,7 +21,7 @@ public sealed class LearningStateTests
     {
         var saw = await StartAsync();
         var step = TimeSpan.FromMinutes(minutesApart);
-var windows = 0;
+        var windows = 0;
         var end = saw.Now + step + TimeSpan.FromHours(hours);
         Task PlayAsync(TimeSpan length) => saw.Run.PlayAsync(length, step, (Level, () => [Healthy + (++windows % 5 * 0.01f), 63]));
 
@@ -90,7 +90,8 @@ var windows = 0;
         monitor.Hear(string.Empty);
         monitor.Lessons.Learn(
             LiveTopic.All,
-            [.. Enumerable.Range(0, 60).Select(row => new HistoryRow(_time.GetUtcNow(), [.. Enumerable.Repeat(row % 3f, 12)], false))]);
+            [.. Enumerable.Range(0, 60).Select(row => new HistoryRow(_time.GetUtcNow(), [.. Enumerable.Repeat(row % 3f, 12)], false))]
+        );
 
         monitor.Take(string.Empty, [1, 1, float.NaN, float.NaN, 1, 7, 1, 1, 1, 1, 123_456.7f, 1]);
 
@@ -111,7 +112,15 @@ var windows = 0;
 
     private DatasetMonitor Monitor(List<string> fields, bool isMetered = false, bool sendsHistory = true)
     {
-        var terms = MonitorTerms.Of(new() { Dataset = "saws" }, new() { Name = "saws", Fields = fields, Features = ["mean", "std"] });
+        var terms = MonitorTerms.Of(
+            new() { Dataset = "saws" },
+            new()
+            {
+                Name = "saws",
+                Fields = fields,
+                Features = ["mean", "std"],
+            }
+        );
         return new(terms with { IsMetered = isMetered, SendsHistory = sendsHistory }, _time);
     }
 

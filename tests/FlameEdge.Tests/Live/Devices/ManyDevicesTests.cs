@@ -99,7 +99,12 @@ public sealed class ManyDevicesTests
     [Fact]
     public void The_default_is_lower_on_an_agent_with_little_memory()
     {
-        var wide = new TelemetrySettings { Fields = ["x", "y", "z"], TimeField = "t", Window = new() { Samples = 65_536 } };
+        var wide = new TelemetrySettings
+        {
+            Fields = ["x", "y", "z"],
+            TimeField = "t",
+            Window = new() { Samples = 65_536 },
+        };
 
         Assert.Equal((4096, 4096), (DeviceLimit.Within(null, wide), DeviceLimit.Within(4L << 30, PlayedRoom.Dataset)));
         Assert.InRange(DeviceLimit.Within(256 << 20, PlayedRoom.Dataset), 512, 2048);

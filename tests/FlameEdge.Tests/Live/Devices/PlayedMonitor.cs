@@ -14,10 +14,21 @@ internal sealed class PlayedMonitor
 {
     private readonly Dictionary<(string Level, LiveKind Kind), byte[]> _standing = [];
 
-    public PlayedMonitor(MonitorSettings? settings = null, bool hasDevices = true, FakeTimeProvider? time = null, IEnumerable<DeviceMemory>? memories = null)
+    public PlayedMonitor(
+        MonitorSettings? settings = null,
+        bool hasDevices = true,
+        FakeTimeProvider? time = null,
+        IEnumerable<DeviceMemory>? memories = null
+    )
     {
         Time = time ?? new(new(2026, 3, 2, 0, 0, 0, TimeSpan.Zero));
-        var dataset = new TelemetrySettings { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = hasDevices ? 1 : null };
+        var dataset = new TelemetrySettings
+        {
+            Name = "presses",
+            Fields = ["x"],
+            Features = ["mean", "std"],
+            DeviceLevel = hasDevices ? 1 : null,
+        };
         Monitor = new(MonitorTerms.Of(settings ?? new() { Dataset = "presses" }, dataset), Time);
         Monitor.Restore(memories ?? []);
     }
@@ -32,9 +43,11 @@ internal sealed class PlayedMonitor
     /// <summary>Messages so far.</summary>
     public int Posts { get; private set; }
 
-    public LiveState? State(string level) => _standing.TryGetValue((level, LiveKind.State), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveState) : null;
+    public LiveState? State(string level) =>
+        _standing.TryGetValue((level, LiveKind.State), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveState) : null;
 
-    public LiveAlarm? Alarm(string level) => _standing.TryGetValue((level, LiveKind.Alarm), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) : null;
+    public LiveAlarm? Alarm(string level) =>
+        _standing.TryGetValue((level, LiveKind.Alarm), out var json) ? JsonSerializer.Deserialize(json, LiveJson.Default.LiveAlarm) : null;
 
     /// <summary>Lets time pass, a turn each second, with a window of each of some devices at each turn.</summary>
     public void Play(TimeSpan length, params (string Device, float[] Window)[] windows)

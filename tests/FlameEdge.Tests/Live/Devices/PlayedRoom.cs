@@ -14,18 +14,28 @@ internal static class PlayedRoom
     public const ulong Damp = 2;
     public const ulong Both = Celsius | Damp;
 
-    public static TelemetrySettings Dataset => new()
-    {
-        Name = "rooms",
-        Filter = "rooms/+",
-        DeviceLevel = 1,
-        Fields = ["celsius", "damp"],
-        Features = ["mean"],
-        Window = new() { Samples = 1 },
-    };
+    public static TelemetrySettings Dataset =>
+        new()
+        {
+            Name = "rooms",
+            Filter = "rooms/+",
+            DeviceLevel = 1,
+            Fields = ["celsius", "damp"],
+            Features = ["mean"],
+            Window = new() { Samples = 1 },
+        };
 
     public static PlayedAgent Of(string? silentAfter, AlarmSettings? alarm = null, Func<IWindowClassifier>? model = null) =>
-        new(Dataset, new() { Dataset = "rooms", SilentAfter = silentAfter, Alarm = alarm ?? new() }, model);
+        new(
+            Dataset,
+            new()
+            {
+                Dataset = "rooms",
+                SilentAfter = silentAfter,
+                Alarm = alarm ?? new(),
+            },
+            model
+        );
 
     /// <summary>A message with both values.</summary>
     public static void Measure(this PlayedAgent agent, float celsius, float damp = 60, string device = "a")
@@ -60,8 +70,6 @@ internal static class PlayedRoom
 
         public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window) => (Classes[window[0] > 15 ? 1 : 0], 0.9);
 
-        public void Dispose()
-        {
-        }
+        public void Dispose() { }
     }
 }

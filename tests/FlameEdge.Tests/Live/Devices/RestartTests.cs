@@ -7,7 +7,12 @@ namespace FlameEdge.Tests.Live.Devices;
 public sealed class RestartTests
 {
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
-    private static readonly AlarmSettings s_warm = new() { Classes = ["warm"], RaiseAfter = "10m", ClearAfter = "5s" };
+    private static readonly AlarmSettings s_warm = new()
+    {
+        Classes = ["warm"],
+        RaiseAfter = "10m",
+        ClearAfter = "5s",
+    };
 
     // Kills come after 25 s, and silence is stored each 10 s: each of them loses 5 s.
     [Theory]
@@ -126,7 +131,12 @@ public sealed class RestartTests
     [Fact]
     public void A_window_that_comes_before_the_model_is_open_ends_no_alarm()
     {
-        var settings = new MonitorSettings { Dataset = "presses", Model = "rooms.onnx", Alarm = new() { Classes = ["warm"] } };
+        var settings = new MonitorSettings
+        {
+            Dataset = "presses",
+            Model = "rooms.onnx",
+            Alarm = new() { Classes = ["warm"] },
+        };
         var before = new PlayedMonitor(settings);
         before.Monitor.Model.Use(new Thermostat());
         before.Play(s_minute, ("a", [20, 0]));
@@ -180,14 +190,16 @@ public sealed class RestartTests
     public async Task The_alarm_and_the_range_that_a_released_agent_has_stored_go_on(string kind, int silentSeconds)
     {
         var agent = Of(silentAfter: "1h", s_warm, static () => new Thermostat());
-        await agent.StartWithAsync($$"""
+        await agent.StartWithAsync(
+            $$"""
             {"name":"a","dataset":"rooms","isPosted":true,"isAnnounced":false,"watchedSeconds":200000,"silentSeconds":{{silentSeconds}},
              "silence":{"day":2,"longestSeconds":[60,60,61]},
              "usual":{"modes":[{"lows":[3,50],"highs":[5,70],"windows":2000,"isKept":false}],
                       "days":[0.5,0.5],"begun":0,"day":2,"highest":1},
              "alarm":{"text":"a: as before","severity":"major","time":"2026-03-01T23:00:00+00:00","kind":"{{kind}}","because":[]},
              "alarmClass":"warm","isJudged":false,"since":"2026-03-01T23:00:00+00:00"}
-            """);
+            """
+        );
 
         await agent.PlayAsync(30 * s_minute, s_minute);
         Assert.Equal("a: as before", agent.Alarm("a")?.Text);

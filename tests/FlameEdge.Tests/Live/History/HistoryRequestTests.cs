@@ -74,7 +74,8 @@ public sealed class HistoryRequestTests
                 """{"from":"2026-03-02T01:10:00Z","to":"2026-03-02T01:14:00Z","class":"worn","rows":5}""",
                 """{"from":"2026-03-02T01:15:00Z","to":"2026-03-02T01:30:00Z","class":"ok","rows":16}""",
             ],
-            ListOf(parts, "labels").Select(static label => label.ToJsonString()));
+            ListOf(parts, "labels").Select(static label => label.ToJsonString())
+        );
 
         Task LabelAsync(string device, string from, string to, string name)
         {
@@ -96,19 +97,33 @@ public sealed class HistoryRequestTests
     public void A_long_time_is_told_by_500_rows_from_its_first_to_its_last()
     {
         var start = new DateTimeOffset(2026, 3, 2, 0, 0, 0, TimeSpan.Zero);
-        var rows = Enumerable.Range(0, 10_080).Select(minute => new HistoryRow(start.AddMinutes(minute), [.. Enumerable.Repeat(-minute / 7f, 16)], false)).ToList();
+        var rows = Enumerable
+            .Range(0, 10_080)
+            .Select(minute => new HistoryRow(start.AddMinutes(minute), [.. Enumerable.Repeat(-minute / 7f, 16)], false))
+            .ToList();
 
-        var parts = HistoryParts.Of(new('"', 36), [.. Enumerable.Range(0, 16).Select(static value => $"vibration.x {value}0-{value}9 Hz")], [], rows);
+        var parts = HistoryParts.Of(
+            new('"', 36),
+            [.. Enumerable.Range(0, 16).Select(static value => $"vibration.x {value}0-{value}9 Hz")],
+            [],
+            rows
+        );
 
         Assert.All(parts, static part => Assert.InRange(part.Length, 1, MostBytes));
-        var times = parts.SelectMany(static part => JsonNode.Parse(part)!["rows"]!.AsArray()).Select(static row => (DateTimeOffset)row![0]!).ToList();
+        var times = parts
+            .SelectMany(static part => JsonNode.Parse(part)!["rows"]!.AsArray())
+            .Select(static row => (DateTimeOffset)row![0]!)
+            .ToList();
         Assert.Equal((500, start, rows[^1].Time), (times.Count, times[0], times[^1]));
         Assert.All(times.Zip(times.Skip(1)), static pair => Assert.InRange((pair.Second - pair.First).TotalMinutes, 20, 21));
     }
 
     [Fact]
     public void A_device_without_a_history_answers_all_the_same() =>
-        Assert.Equal("""{"id":"a1","part":1,"parts":1,"values":["x std"],"usual":[null],"rows":[]}""", Encoding.UTF8.GetString(Assert.Single(HistoryParts.Of("a1", ["x std"], [], []))));
+        Assert.Equal(
+            """{"id":"a1","part":1,"parts":1,"values":["x std"],"usual":[null],"rows":[]}""",
+            Encoding.UTF8.GetString(Assert.Single(HistoryParts.Of("a1", ["x std"], [], [])))
+        );
 
     [Fact]
     public void Too_many_at_once_are_told_to_ask_again()
@@ -126,7 +141,15 @@ public sealed class HistoryRequestTests
     private static async Task<PlayedRun> CountingAsync()
     {
         var played = new PlayedRun(
-            dataset: new() { Name = "presses", Fields = ["x"], Features = ["mean", "std"], DeviceLevel = 1, Classes = ["ok", "worn"] });
+            dataset: new()
+            {
+                Name = "presses",
+                Fields = ["x"],
+                Features = ["mean", "std"],
+                DeviceLevel = 1,
+                Classes = ["ok", "worn"],
+            }
+        );
         var minute = 0;
         await played.PlayAsync(TimeSpan.FromHours(3), s_minute, ("press-1", () => [++minute, 0]), ("press-2", () => [0, 0]));
         return played;

@@ -14,8 +14,8 @@ public sealed class LiveHistoryTests
     {
         var history = new LiveHistory(_state, "presses", ["x mean"]);
         var random = new Random(1);
-var now = s_start;
-var times = new List<DateTimeOffset>();
+        var now = s_start;
+        var times = new List<DateTimeOffset>();
         while (now < s_start.AddDays(60))
         {
             now += TimeSpan.FromMinutes(random.Next(1, 60));
@@ -36,7 +36,10 @@ var times = new List<DateTimeOffset>();
         var history = new LiveHistory(_state, "presses", values);
         foreach (var part in Enumerable.Range(0, 12).Concat(Enumerable.Range(16, 10)))
         {
-            await history.AddAsync([("press-1", new(s_start.AddMinutes(10 * part), new float[values.Length], false))], CancellationToken.None);
+            await history.AddAsync(
+                [("press-1", new(s_start.AddMinutes(10 * part), new float[values.Length], false))],
+                CancellationToken.None
+            );
         }
 
         Assert.InRange(await PartsAsync(), 1, 10);

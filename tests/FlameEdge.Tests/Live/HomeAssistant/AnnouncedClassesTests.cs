@@ -12,8 +12,18 @@ public sealed class AnnouncedClassesTests
     [Fact]
     public void A_model_with_other_classes_announces_the_devices_again()
     {
-        var terms = new MonitorTerms { Dataset = "presses", Form = new(["x"], string.Empty), HasDevices = true, RaiseAfter = default, ClearAfter = default, Model = "machines.onnx" };
-        var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), (level, _, outputs) => Encoding.UTF8.GetBytes($"{level}: {string.Join(", ", outputs.Classes)}"));
+        var terms = new MonitorTerms
+        {
+            Dataset = "presses",
+            Form = new(["x"], string.Empty),
+            HasDevices = true,
+            RaiseAfter = default,
+            ClearAfter = default,
+            Model = "machines.onnx",
+        };
+        var monitor = new DatasetMonitor(terms, new FakeTimeProvider(), (level, _, outputs) =>
+            Encoding.UTF8.GetBytes($"{level}: {string.Join(", ", outputs.Classes)}")
+        );
         monitor.Hear("press-1");
 
         monitor.Model.Use(new Named("healthy", "bearing"));

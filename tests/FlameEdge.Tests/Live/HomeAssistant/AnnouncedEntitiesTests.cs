@@ -115,8 +115,12 @@ public sealed class AnnouncedEntitiesTests
     [Fact]
     public void Two_measured_values_with_one_level_have_entities_of_their_own()
     {
-        var names = Enumerable.Range(0, 2000).Select(static number => $"temperature_of_the_baking_chamber_zone_{number}")
-            .GroupBy(static name => DeviceName.LevelOf(name)).First(static same => same.Count() > 1).ToList();
+        var names = Enumerable
+            .Range(0, 2000)
+            .Select(static number => $"temperature_of_the_baking_chamber_zone_{number}")
+            .GroupBy(static name => DeviceName.LevelOf(name))
+            .First(static same => same.Count() > 1)
+            .ToList();
         NumberLabel[] labels = [.. names.Select(static name => new NumberLabel(name, null, 0, 1))];
 
         var entities = Announce(s_terms with { Model = "baking" }, new([]) { Numbers = labels });
@@ -136,7 +140,12 @@ public sealed class AnnouncedEntitiesTests
 
     private JsonNode Announce(MonitorTerms terms, ModelOutputs outputs, string? id = null)
     {
-        var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), terms) { Id = id, Entities = _entities, Warn = _log.Add };
+        var announcement = new DeviceAnnouncement(new TestBoard(), new("bakery"), terms)
+        {
+            Id = id,
+            Entities = _entities,
+            Warn = _log.Add,
+        };
         return JsonNode.Parse(announcement.Of("oven-1", "oven-1", outputs))!["cmps"]!; // Every message has them.
     }
 }

@@ -10,7 +10,20 @@ namespace FlameEdge.Tests.Live.HomeAssistant;
 /// <summary>The message keeps to the rules of Home Assistant's documentation for device discovery: one unknown key at its root refuses all of it.</summary>
 public sealed class DeviceAnnouncementTests
 {
-    private static readonly string[] s_root = ["dev", "o", "cmps", "avty_t", "avty_tpl", "pl_avail", "pl_not_avail", "stat_t", "cmd_t", "qos", "e"];
+    private static readonly string[] s_root =
+    [
+        "dev",
+        "o",
+        "cmps",
+        "avty_t",
+        "avty_tpl",
+        "pl_avail",
+        "pl_not_avail",
+        "stat_t",
+        "cmd_t",
+        "qos",
+        "e",
+    ];
     private static readonly string[] s_common = ["p", "uniq_id", "name", "dev_cla", "json_attr_t", "json_attr_tpl"];
 
     // What a platform takes beside the common keys; the second list must be there.
@@ -31,7 +44,9 @@ public sealed class DeviceAnnouncementTests
     [InlineData("all", "all", "machines.onnx", 3, "agent, alarm, sending, test")]
     public void The_message_keeps_to_the_documented_form(string level, string name, string? model, int classes, string entities)
     {
-        using var message = JsonDocument.Parse(Announce(level, name, model, [.. Enumerable.Range(1, classes).Select(number => $"class \"{number}\"")]));
+        using var message = JsonDocument.Parse(
+            Announce(level, name, model, [.. Enumerable.Range(1, classes).Select(number => $"class \"{number}\"")])
+        );
         var root = message.RootElement;
         Assert.Empty(root.EnumerateObject().Select(key => key.Name).Except(s_root));
         Assert.Equal(name == "all" ? "presses" : name, root.GetProperty("dev").GetProperty("name").GetString());
@@ -48,7 +63,8 @@ public sealed class DeviceAnnouncementTests
             // An enum sensor must list its values, and only an enum sensor may.
             Assert.Equal(
                 entity.Name == "class" && classes is > 0 and < 3000,
-                keys.Contains("dev_cla") && entity.Value.GetProperty("dev_cla").GetString() == "enum");
+                keys.Contains("dev_cla") && entity.Value.GetProperty("dev_cla").GetString() == "enum"
+            );
             Assert.Equal(entity.Name == "answer" || (entity.Name == "class" && classes is > 0 and < 3000), keys.Contains("ops"));
         }
 
@@ -61,9 +77,20 @@ public sealed class DeviceAnnouncementTests
     [InlineData(null, "healthy, bearing", "healthy, bearing", "", "usual, healthy, bearing, unusual")]
     [InlineData("machines.onnx", "", "healthy, bearing", "healthy, bearing", "usual, healthy, bearing, unusual")]
     [InlineData(
-        "machines.onnx", "healthy, bearing, belt", "healthy, bearing", "healthy, bearing", "usual, healthy, bearing, belt, unusual")]
+        "machines.onnx",
+        "healthy, bearing, belt",
+        "healthy, bearing",
+        "healthy, bearing",
+        "usual, healthy, bearing, belt, unusual"
+    )]
     [InlineData("machines.onnx", "", "usual, bearing, bearing", "usual, bearing", "usual, bearing, unusual")]
-    public void People_answer_with_the_classes_of_the_dataset_or_else_of_the_model(string? model, string ofDataset, string known, string shown, string answers)
+    public void People_answer_with_the_classes_of_the_dataset_or_else_of_the_model(
+        string? model,
+        string ofDataset,
+        string known,
+        string shown,
+        string answers
+    )
     {
         using var message = JsonDocument.Parse(Announce("press-1", "press-1", model, Split(known), Split(ofDataset)));
         var entities = message.RootElement.GetProperty("cmps");
@@ -73,40 +100,115 @@ public sealed class DeviceAnnouncementTests
     }
 
     [Theory]
-    [InlineData(null, "power_expected: power expected in kW, power_value: power in kW, temp-c-b787_expected: temp °C expected, temp-c-b787_value: temp °C")]
-    [InlineData(60, "power_expected: power expected in kW, power_forecast: power in 1h in kW, power_value: power in kW, temp-c-b787_expected: temp °C expected, temp-c-b787_forecast: temp °C in 1h, temp-c-b787_value: temp °C")]
+    [InlineData(
+        null,
+        "power_expected: power expected in kW, power_value: power in kW, temp-c-b787_expected: temp °C expected, temp-c-b787_value: temp °C"
+    )]
+    [InlineData(
+        60,
+        "power_expected: power expected in kW, power_forecast: power in 1h in kW, power_value: power in kW, temp-c-b787_expected: temp °C expected, temp-c-b787_forecast: temp °C in 1h, temp-c-b787_value: temp °C"
+    )]
     public void Measured_values_are_sensors_with_their_unit(int? minutes, string sensors)
     {
-        using var message = JsonDocument.Parse(Announce("press-1", "press-1", "load", new ModelOutputs([]) { Numbers = [new("power", "kW", 0, 1), new("temp °C", null, 0, 1)], Ahead = minutes is { } ahead ? TimeSpan.FromMinutes(ahead) : null }));
-        var entities = message.RootElement.GetProperty("cmps").EnumerateObject().ToDictionary(entity => entity.Name, entity => entity.Value);
+        using var message = JsonDocument.Parse(
+            Announce(
+                "press-1",
+                "press-1",
+                "load",
+                new ModelOutputs([])
+                {
+                    Numbers = [new("power", "kW", 0, 1), new("temp °C", null, 0, 1)],
+                    Ahead = minutes is { } ahead ? TimeSpan.FromMinutes(ahead) : null,
+                }
+            )
+        );
+        var entities = message
+            .RootElement.GetProperty("cmps")
+            .EnumerateObject()
+            .ToDictionary(entity => entity.Name, entity => entity.Value);
 
         // With nothing but its platform an entity is removed.
         Assert.Equal("{\"p\":\"sensor\"}", entities["class"].GetRawText());
         Assert.Equal("usual, unusual", Choices(entities["answer"]));
-        var found = entities.Where(entity => entity.Key.Contains('_', StringComparison.Ordinal)).OrderBy(entity => entity.Key, StringComparer.Ordinal).ToList();
-        Assert.Equal(sensors, string.Join(", ", found.Select(entity => $"{entity.Key}: {entity.Value.GetProperty("name")}{(entity.Value.TryGetProperty("unit_of_meas", out var unit) ? $" in {unit}" : "")}")));
-        Assert.All(found, entity => Assert.Equal(("sensor", "measurement", $"flameedge_line-3_presses_press-1_{entity.Key}"), (entity.Value.GetProperty("p").GetString(), entity.Value.GetProperty("stat_cla").GetString(), entity.Value.GetProperty("uniq_id").GetString())));
-        Assert.Equal("{{ value_json.get('numbers', {}).get('power', {}).get('value', 'None') }}", entities["power_value"].GetProperty("val_tpl").GetString());
+        var found = entities
+            .Where(entity => entity.Key.Contains('_', StringComparison.Ordinal))
+            .OrderBy(entity => entity.Key, StringComparer.Ordinal)
+            .ToList();
+        Assert.Equal(
+            sensors,
+            string.Join(
+                ", ",
+                found.Select(entity =>
+                    $"{entity.Key}: {entity.Value.GetProperty("name")}{(entity.Value.TryGetProperty("unit_of_meas", out var unit) ? $" in {unit}" : "")}"
+                )
+            )
+        );
+        Assert.All(found, entity =>
+            Assert.Equal(
+                ("sensor", "measurement", $"flameedge_line-3_presses_press-1_{entity.Key}"),
+                (
+                    entity.Value.GetProperty("p").GetString(),
+                    entity.Value.GetProperty("stat_cla").GetString(),
+                    entity.Value.GetProperty("uniq_id").GetString()
+                )
+            )
+        );
+        Assert.Equal(
+            "{{ value_json.get('numbers', {}).get('power', {}).get('value', 'None') }}",
+            entities["power_value"].GetProperty("val_tpl").GetString()
+        );
     }
 
     [Fact]
     public void Eight_measured_values_are_all_announced()
     {
-        using var message = JsonDocument.Parse(Announce("press-1", "press-1", "load", new ModelOutputs([]) { Numbers = [.. Enumerable.Range(1, 8).Select(number => new NumberLabel($"temperature of zone '{number}'", "°C", 0, 1))], Ahead = TimeSpan.FromHours(1) }));
-        var names = message.RootElement.GetProperty("cmps").EnumerateObject().Where(entity => entity.Name.Contains('_', StringComparison.Ordinal)).Select(entity => entity.Value.GetProperty("name").GetString()!).ToList();
+        using var message = JsonDocument.Parse(
+            Announce(
+                "press-1",
+                "press-1",
+                "load",
+                new ModelOutputs([])
+                {
+                    Numbers = [.. Enumerable.Range(1, 8).Select(number => new NumberLabel($"temperature of zone '{number}'", "°C", 0, 1))],
+                    Ahead = TimeSpan.FromHours(1),
+                }
+            )
+        );
+        var names = message
+            .RootElement.GetProperty("cmps")
+            .EnumerateObject()
+            .Where(entity => entity.Name.Contains('_', StringComparison.Ordinal))
+            .Select(entity => entity.Value.GetProperty("name").GetString()!)
+            .ToList();
         Assert.Equal(24, names.Count);
         Assert.Equal("temperature of zone '1'", names[0]);
     }
 
     private static string[] Split(string classes) => classes.Split(", ", StringSplitOptions.RemoveEmptyEntries);
 
-    private static string Choices(JsonElement entity) => string.Join(", ", entity.GetProperty("ops").EnumerateArray().Select(choice => choice.GetString()));
+    private static string Choices(JsonElement entity) =>
+        string.Join(", ", entity.GetProperty("ops").EnumerateArray().Select(choice => choice.GetString()));
 
-    private static byte[] Announce(string level, string name, string? model, IReadOnlyList<string> classes, IReadOnlyList<string>? ofDataset = null) => Announce(level, name, model, new ModelOutputs(classes), ofDataset);
+    private static byte[] Announce(
+        string level,
+        string name,
+        string? model,
+        IReadOnlyList<string> classes,
+        IReadOnlyList<string>? ofDataset = null
+    ) => Announce(level, name, model, new ModelOutputs(classes), ofDataset);
 
     private static byte[] Announce(string level, string name, string? model, ModelOutputs outputs, IReadOnlyList<string>? ofDataset = null)
     {
-        var terms = new MonitorTerms { Dataset = "presses", Form = new([], string.Empty), HasDevices = true, RaiseAfter = default, ClearAfter = default, Model = model, Classes = ofDataset ?? [] };
+        var terms = new MonitorTerms
+        {
+            Dataset = "presses",
+            Form = new([], string.Empty),
+            HasDevices = true,
+            RaiseAfter = default,
+            ClearAfter = default,
+            Model = model,
+            Classes = ofDataset ?? [],
+        };
         var json = new DeviceAnnouncement(new TestBoard(), new("line-3"), terms).Of(level, name, outputs);
         Assert.True(json.Length <= LiveTopic.LongestListBytes);
         return json;

@@ -97,7 +97,7 @@ public sealed class AlarmBookTests : IDisposable
     public void Devices_that_keep_their_alarm_after_that_of_all_are_reported_a_minute_later()
     {
         var first = NotifyBench.Source("cnc-1");
-var second = NotifyBench.Source("cnc-2");
+        var second = NotifyBench.Source("cnc-2");
         Take(0, Alarm("silent", 0));
         var silent = Alarm("silent", 0);
         Assert.Equal("began silent", Change(0.1, new(s_all, silent), new(first, null) { IsCovered = true }));
@@ -114,7 +114,15 @@ var second = NotifyBench.Source("cnc-2");
     [InlineData(false, "ended silent")]
     public void After_a_restart_the_agent_has_a_minute_to_find_again_what_it_cannot_see(bool isFound, string expected)
     {
-        _book.Restore(new() { Source = s_all, Present = Alarm("silent", 0), Reported = Alarm("silent", 0), ReportedAt = At(0) });
+        _book.Restore(
+            new()
+            {
+                Source = s_all,
+                Present = Alarm("silent", 0),
+                Reported = Alarm("silent", 0),
+                ReportedAt = At(0),
+            }
+        );
 
         Assert.Empty(Change(30, new AlarmChange(s_all, null)));
         Assert.Empty(Change(30.5, new AlarmChange(s_all, isFound ? Alarm("silent", 30.5) : null)));

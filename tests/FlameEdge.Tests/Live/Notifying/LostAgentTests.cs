@@ -67,7 +67,13 @@ public sealed class LostAgentTests : IAsyncDisposable
     public async Task An_agent_that_was_stopped_is_not_lost_but_one_that_has_failed_is(string? reason, int messages)
     {
         await LoseAsync();
-        var state = new AgentState { Agent = s_agent.Value, Incarnation = 1, State = AgentCondition.Disconnected, Reason = reason };
+        var state = new AgentState
+        {
+            Agent = s_agent.Value,
+            Incarnation = 1,
+            State = AgentCondition.Disconnected,
+            Reason = reason,
+        };
         var json = FleetJson.Write(state, FleetJson.Default.AgentState);
 
         await _board.PostAsync(BulletinTopic.OfFleet(s_agent, BulletinKind.State), json, Token);

@@ -17,7 +17,8 @@ public sealed class MonitorNotifyTests : IAsyncDisposable
     private static readonly string[] s_devices = ["a", "b", "c"];
     private readonly PlayedAgent _agent = new(
         TelemetryReading.Read(Encoding.UTF8.GetBytes(Telemetry)).Sources[0],
-        MonitorReading.Read(Encoding.UTF8.GetBytes(Monitors)).Monitors[0]);
+        MonitorReading.Read(Encoding.UTF8.GetBytes(Monitors)).Monitors[0]
+    );
 
     private readonly NotifyBench _bench;
 
@@ -114,10 +115,10 @@ public sealed class MonitorNotifyTests : IAsyncDisposable
         await _agent.StartAsync();
     }
 
-    private Task PlayAsync(double minutes, params string[] sending) => _agent.PlayAsync(
-        TimeSpan.FromMinutes(minutes),
-        TimeSpan.FromSeconds(5),
-        () => Array.ForEach(sending, device => _agent.Send($"plant/{device}", """{"x":1}""")));
+    private Task PlayAsync(double minutes, params string[] sending) =>
+        _agent.PlayAsync(TimeSpan.FromMinutes(minutes), TimeSpan.FromSeconds(5), () =>
+            Array.ForEach(sending, device => _agent.Send($"plant/{device}", """{"x":1}"""))
+        );
 
     private async Task<IEnumerable<string>> MessagesAsync() =>
         (await _bench.StoredAsync()).Select(static message => $"{message.Source.Name} {message.State} {message.Alarm.Kind}");

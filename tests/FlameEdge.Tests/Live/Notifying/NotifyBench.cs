@@ -13,9 +13,7 @@ internal sealed class NotifyBench(TestClock time, IStateStore state) : IAsyncDis
     private Notifier? _notifier;
 
     public NotifyBench()
-        : this(new(), new FullDiskStore())
-    {
-    }
+        : this(new(), new FullDiskStore()) { }
 
     public TestClock Time => time;
 

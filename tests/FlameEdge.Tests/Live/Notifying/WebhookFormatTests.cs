@@ -41,7 +41,8 @@ public sealed class WebhookFormatTests
 
         Assert.Equal(
             "cnc-2: the alarm has ended. It was: bearing for 30 s\nAgent gw-1. This was 3 h ago. 3 other alarms since the last message.",
-            (await SendAsync("text", message)).Body);
+            (await SendAsync("text", message)).Body
+        );
     }
 
     [Fact]
@@ -55,7 +56,8 @@ public sealed class WebhookFormatTests
         Assert.Equal("application/json", request.Headers["Content-Type"]);
         Assert.Equal(
             ["gw-1", "cnc", Markup, "began", "class", "2026-01-01T12:00:00Z", message.Id],
-            keys.Select(key => json.RootElement.GetProperty(key).GetString()));
+            keys.Select(key => json.RootElement.GetProperty(key).GetString())
+        );
         var alarm = json.RootElement.Deserialize(LiveJson.Default.LiveAlarm);
         Assert.Equal((message.Alarm.Text, 4.25), (alarm?.Text, alarm?.Because[0].Is));
     }

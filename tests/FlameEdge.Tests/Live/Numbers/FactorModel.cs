@@ -21,12 +21,18 @@ internal sealed class FactorModel(float factor, TimeSpan? lag = null, TimeSpan? 
     public IReadOnlyList<OlderValue> Older { get; } = lag is { } age ? [new(0, age)] : [];
 
     /// <summary>A file that <see cref="Open"/> reads.</summary>
-    public static byte[] File(float factor, string label = "power") => Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{factor} {label}"));
+    public static byte[] File(float factor, string label = "power") =>
+        Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{factor} {label}"));
 
     public static IWindowClassifier Open(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes) =>
-        Encoding.UTF8.GetString(content).Split(' ') is [var factor, var label] ? new FactorModel(float.Parse(factor, CultureInfo.InvariantCulture)) { Labels = [new(label, "kW", 10, 2)] } : throw new ModelMismatchException($"{name} takes other values");
+        Encoding.UTF8.GetString(content).Split(' ') is [var factor, var label]
+            ? new FactorModel(float.Parse(factor, CultureInfo.InvariantCulture)) { Labels = [new(label, "kW", 10, 2)] }
+            : throw new ModelMismatchException($"{name} takes other values");
 
-    public float[] Predict(IReadOnlyList<float[]> windows) => _isClosed ? throw new ObjectDisposedException(nameof(FactorModel)) : [.. windows.Select(window => factor * window[Older.Count == 0 ? 1 : ^1])];
+    public float[] Predict(IReadOnlyList<float[]> windows) =>
+        _isClosed
+            ? throw new ObjectDisposedException(nameof(FactorModel))
+            : [.. windows.Select(window => factor * window[Older.Count == 0 ? 1 : ^1])];
 
     public void Dispose() => _isClosed = true;
 }

@@ -23,7 +23,15 @@ public sealed class MonitoredNumbersTests
         played.Play(TimeSpan.FromSeconds(1), ("press-1", [3.4f, 0.31f]));
 
         var state = played.State("press-1")!;
-        Assert.Equal(new LiveNumber { Unit = "kW", Value = 3.4, Expected = 3.1 }, state.Numbers!["power"]);
+        Assert.Equal(
+            new LiveNumber
+            {
+                Unit = "kW",
+                Value = 3.4,
+                Expected = 3.1,
+            },
+            state.Numbers!["power"]
+        );
         Assert.Null(state.Class);
     }
 
@@ -88,10 +96,27 @@ public sealed class MonitoredNumbersTests
         var run = new PlayedRun();
         run.Monitor.Model.Use(new FactorModel(10, ahead: s_hour));
         await run.PlayAsync(50 * s_minute, s_minute, ("press-1", () => [7, 0.5f]));
-        Assert.Equal(new LiveNumber { Unit = "kW", Value = 7, Forecast = 5 }, State(run).Numbers!["power"]);
+        Assert.Equal(
+            new LiveNumber
+            {
+                Unit = "kW",
+                Value = 7,
+                Forecast = 5,
+            },
+            State(run).Numbers!["power"]
+        );
 
         await run.PlayAsync(12 * s_minute, s_minute, ("press-1", () => [7, 0.9f]));
-        Assert.Equal(new LiveNumber { Unit = "kW", Value = 7, Expected = 5, Forecast = 9 }, State(run).Numbers!["power"]);
+        Assert.Equal(
+            new LiveNumber
+            {
+                Unit = "kW",
+                Value = 7,
+                Expected = 5,
+                Forecast = 9,
+            },
+            State(run).Numbers!["power"]
+        );
     }
 
     [Fact]
@@ -155,7 +180,13 @@ public sealed class MonitoredNumbersTests
     [Fact]
     public void A_label_that_no_feature_shows_is_watched_too()
     {
-        var dataset = new TelemetrySettings { Name = "presses", Fields = ["x"], Features = ["mean"], Label = new() { Fields = ["x", "power"] } };
+        var dataset = new TelemetrySettings
+        {
+            Name = "presses",
+            Fields = ["x"],
+            Features = ["mean"],
+            Label = new() { Fields = ["x", "power"] },
+        };
         var terms = FlameEdge.Live.Devices.MonitorTerms.Of(new() { Dataset = "presses" }, dataset);
         var monitor = new FlameEdge.Live.Devices.DatasetMonitor(terms, TimeProvider.System);
         Assert.Equal(["x mean", "power mean"], terms.Values);
@@ -168,7 +199,8 @@ public sealed class MonitoredNumbersTests
     private static LiveState State(PlayedRun run) =>
         JsonSerializer.Deserialize(run.Board.Retained[("press-1", LiveKind.State)], LiveJson.Default.LiveState)!;
 
-    private static (double? Value, double? Expected) Power(PlayedRun run) => State(run).Numbers!["power"] is { } power ? (power.Value, power.Expected) : default;
+    private static (double? Value, double? Expected) Power(PlayedRun run) =>
+        State(run).Numbers!["power"] is { } power ? (power.Value, power.Expected) : default;
 
     // A minute more with each window.
     private float[] Rising() => [++_load, 0];

@@ -15,7 +15,12 @@ public sealed class NumberTrialTests
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
 
     // Measured 3, 2, 9; ten times the second value is 2, 2, 6: errors 1, 0, 3.
-    private static readonly HistoryRow[] s_rows = [new(s_noon, [3, 0.2f], false), new(s_noon + s_minute, [2, 0.2f], false), new(s_noon + (2 * s_minute), [9, 0.6f], false)];
+    private static readonly HistoryRow[] s_rows =
+    [
+        new(s_noon, [3, 0.2f], false),
+        new(s_noon + s_minute, [2, 0.2f], false),
+        new(s_noon + (2 * s_minute), [9, 0.6f], false),
+    ];
 
     [Theory]
     [InlineData(10, null)] // The same errors.
@@ -33,7 +38,9 @@ public sealed class NumberTrialTests
     {
         HistoryRow[] rows = [new(s_noon - s_minute, [50, 1], false), .. s_rows, new(s_noon + (3 * s_minute), [50, 1], true)];
         Assert.NotNull(FaultOf(new FactorModel(5), rows));
-        Assert.Null(FaultOf(new FactorModel(15), [new(s_noon - s_minute, [1, 1], false), .. s_rows, new(s_noon + (3 * s_minute), [1, 1], true)]));
+        Assert.Null(
+            FaultOf(new FactorModel(15), [new(s_noon - s_minute, [1, 1], false), .. s_rows, new(s_noon + (3 * s_minute), [1, 1], true)])
+        );
     }
 
     [Theory]
@@ -41,9 +48,18 @@ public sealed class NumberTrialTests
     [InlineData(7, false)]
     public async Task The_model_of_a_job_is_tried_for_a_day(float factor, bool takesOver)
     {
-        byte[] first = FactorModel.File(9), second = FactorModel.File(factor);
-        var run = new PlayedRun(new MonitorSettings { Dataset = "presses", SilentAfter = "never", Model = "load" }, open: FactorModel.Open);
-var turn = 0;
+        byte[] first = FactorModel.File(9),
+            second = FactorModel.File(factor);
+        var run = new PlayedRun(
+            new MonitorSettings
+            {
+                Dataset = "presses",
+                SilentAfter = "never",
+                Model = "load",
+            },
+            open: FactorModel.Open
+        );
+        var turn = 0;
         await OfferAsync(run, first);
         await PlayAsync(TimeSpan.FromHours(1));
         await OfferAsync(run, second);

@@ -34,8 +34,12 @@ public sealed class KeptKnowledgeTests
 
         var wasKnown = await new KeptKnowledge(replay, agent.State).StoreAsync("recorded", "Press 1", now, cancellation);
         var level = FlameEdge.Telemetry.DeviceName.LevelOf("Press 1");
-        var history =
-            await new LiveHistory(agent.State, "presses", replay.Terms.Values).ReadAsync(level, now.AddDays(-7), now, cancellation);
+        var history = await new LiveHistory(agent.State, "presses", replay.Terms.Values).ReadAsync(
+            level,
+            now.AddDays(-7),
+            now,
+            cancellation
+        );
         await agent.StartAsync();
         await agent.PlayAsync(TimeSpan.FromHours(10), s_pace, () => Send(agent, Sound()));
         var whileSound = agent.Raised.Count;
@@ -67,8 +71,9 @@ public sealed class KeptKnowledgeTests
     private async Task<Replay> PlayAsync(double days)
     {
         var replay = new Replay(new(_dataset, _monitor, ["recorded"]), s_lastYear, static _ => { }, static _ => { });
-        var rows =
-            Enumerable.Range(0, (int)(TimeSpan.FromDays(days) / s_pace)).Select(row => new RecordedRow(s_lastYear + (s_pace * row), 0, Sound()));
+        var rows = Enumerable
+            .Range(0, (int)(TimeSpan.FromDays(days) / s_pace))
+            .Select(row => new RecordedRow(s_lastYear + (s_pace * row), 0, Sound()));
         await replay.PlayAsync(rows, TestContext.Current.CancellationToken);
         return replay;
     }

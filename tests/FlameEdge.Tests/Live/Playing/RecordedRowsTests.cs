@@ -28,8 +28,9 @@ public sealed class RecordedRowsTests : IDisposable
     [InlineData("time", "offset")]
     public void Every_form_of_time_gives_the_same_rows(string header, string form)
     {
-        using var rows =
-            Open(Options(Enumerable.Range(0, Long).Select(row => $"{TextOf(TimeOf(row), form)},{row % 7}").Prepend($"{header},oil")));
+        using var rows = Open(
+            Options(Enumerable.Range(0, Long).Select(row => $"{TextOf(TimeOf(row), form)},{row % 7}").Prepend($"{header},oil"))
+        );
 
         Assert.Equal(["oil"], rows.Fields);
         Assert.Equal(Enumerable.Range(0, Long).Select(static row => (TimeOf(row), row % 7.0)), Read(rows));
@@ -54,8 +55,13 @@ public sealed class RecordedRowsTests : IDisposable
         string[] lines = ["time,oil", "2026-10-25 01:30,4", "2026-10-25 02:30,1", "2026-10-25 02:30,3", "2026-10-25 03:30,2"];
         var back = TimeZoneInfo.TransitionTime.CreateFixedDateRule(DateTime.MinValue.AddHours(3), 10, 25);
         var forth = TimeZoneInfo.TransitionTime.CreateFixedDateRule(DateTime.MinValue.AddHours(2), 3, 29);
-        var summer =
-            TimeZoneInfo.AdjustmentRule.CreateAdjustmentRule(new(2026, 1, 1), new(2026, 12, 31), TimeSpan.FromHours(1), forth, back);
+        var summer = TimeZoneInfo.AdjustmentRule.CreateAdjustmentRule(
+            new(2026, 1, 1),
+            new(2026, 12, 31),
+            TimeSpan.FromHours(1),
+            forth,
+            back
+        );
         var zone = TimeZoneInfo.CreateCustomTimeZone("plant", TimeSpan.FromHours(1), "plant", "winter", "summer", [summer]);
 
         using var rows = Open(Options(lines) with { Zone = zone });
@@ -67,12 +73,16 @@ public sealed class RecordedRowsTests : IDisposable
     [Fact]
     public void All_that_is_left_out_is_reported()
     {
-        var lines = Enumerable.Range(0, 40).Select(static row => row switch
-        {
-            10 => "10,never,press-1,,5",
-            20 => $"20,{TimeOf(row):O},press-1,,broken",
-            _ => $"{row},{TimeOf(row / 2):O},press-{row % 2},,{row % 7}",
-        });
+        var lines = Enumerable
+            .Range(0, 40)
+            .Select(static row =>
+                row switch
+                {
+                    10 => "10,never,press-1,,5",
+                    20 => $"20,{TimeOf(row):O},press-1,,broken",
+                    _ => $"{row},{TimeOf(row / 2):O},press-{row % 2},,{row % 7}",
+                }
+            );
         var options = Options(lines.Prepend("index,time,machine,spare,oil"));
         using var rows = Open(options);
 
@@ -80,8 +90,12 @@ public sealed class RecordedRowsTests : IDisposable
 
         string[] expected =
         [
-            "left out: 'index' (row number), 'machine' (text)", "press.csv:12: column 'time' holds \"never\"",
-            "press.csv:22: column 'oil' holds \"broken\"", "add --device 'machine'", "no value: 'spare'", "1 of 'oil'",
+            "left out: 'index' (row number), 'machine' (text)",
+            "press.csv:12: column 'time' holds \"never\"",
+            "press.csv:22: column 'oil' holds \"broken\"",
+            "add --device 'machine'",
+            "no value: 'spare'",
+            "1 of 'oil'",
             "Shorter than two days: press",
         ];
         Assert.All(expected, part => Assert.Contains(part, notes, StringComparison.Ordinal));
@@ -103,8 +117,9 @@ public sealed class RecordedRowsTests : IDisposable
         var options = Options(["time,oil", "03/04/2026 10:00,1", "03/04/2026 11:00,5"]);
         using var rows = Open(options);
 
-        Assert.Contains(
-            RecordingRemarks.Of(rows, options), static note => note.Contains("is read as 4 March 2026", StringComparison.Ordinal));
+        Assert.Contains(RecordingRemarks.Of(rows, options), static note =>
+            note.Contains("is read as 4 March 2026", StringComparison.Ordinal)
+        );
     }
 
     [Theory]
@@ -117,14 +132,15 @@ public sealed class RecordedRowsTests : IDisposable
 
     private static DateTimeOffset TimeOf(int row) => s_start.AddMinutes(5 * row);
 
-    private static string TextOf(DateTimeOffset time, string form) => form switch
-    {
-        "seconds" => $"{time.ToUnixTimeSeconds()}",
-        "milliseconds" => $"{time.ToUnixTimeMilliseconds()}",
-        "spreadsheet" => time.UtcDateTime.ToOADate().ToString(CultureInfo.InvariantCulture),
-        "offset" => $"{time.ToOffset(TimeSpan.FromHours(time.Day < 20 ? 1 : 2)):O}",
-        _ => time.ToString(form, CultureInfo.InvariantCulture),
-    };
+    private static string TextOf(DateTimeOffset time, string form) =>
+        form switch
+        {
+            "seconds" => $"{time.ToUnixTimeSeconds()}",
+            "milliseconds" => $"{time.ToUnixTimeMilliseconds()}",
+            "spreadsheet" => time.UtcDateTime.ToOADate().ToString(CultureInfo.InvariantCulture),
+            "offset" => $"{time.ToOffset(TimeSpan.FromHours(time.Day < 20 ? 1 : 2)):O}",
+            _ => time.ToString(form, CultureInfo.InvariantCulture),
+        };
 
     private static RecordedRows Open(RecordingOptions options) => RecordedRows.Open(options, TestContext.Current.CancellationToken);
 

@@ -28,13 +28,17 @@ public sealed class SameAlarmsTests
             Features = ["mean"],
             Window = new() { Samples = samples },
         };
-        var monitor = new MonitorSettings { Dataset = "presses", Alarm = new() { AcceptAfter = acceptAfter } };
+        var monitor = new MonitorSettings
+        {
+            Dataset = "presses",
+            Alarm = new() { AcceptAfter = acceptAfter },
+        };
         var agent = new PlayedAgent(dataset, monitor);
         var start = agent.Time.GetUtcNow();
         var rows = RowsOf(pace).ToLookup(static row => row.Second);
         using var folder = new TemporaryFolder();
-        var lines =
-            rows.SelectMany(static second => second).Select(row => $"{start.AddSeconds(row.Second):O},{row.Device},{row.Load},{row.Oil}");
+        var lines = rows.SelectMany(static second => second)
+            .Select(row => $"{start.AddSeconds(row.Second):O},{row.Device},{row.Load},{row.Oil}");
         await File.WriteAllLinesAsync(folder["rows.csv"], lines.Prepend("time,press,load,oil"), TestContext.Current.CancellationToken);
 
         for (var second = 0; second <= Hours * 3600; second++)
@@ -54,12 +58,16 @@ public sealed class SameAlarmsTests
 
         Assert.Equal(
             agent.Raised.Select(static one => (one.Alarm.Time, one.Alarm.Kind, one.Alarm.Text)).Order(),
-            alarms.Where(static one => one.Alarm.Renewed is null).Select(static one => (one.From, one.Alarm.Kind, one.Alarm.Text)).Order());
+            alarms.Where(static one => one.Alarm.Renewed is null).Select(static one => (one.From, one.Alarm.Kind, one.Alarm.Text)).Order()
+        );
         var ends = alarms.Where(one => !one.IsOpen && !alarms.Any(next => next.Device == one.Device && next.From == one.To));
         Assert.Equal(
-            agent.Ended.Select(one => (start + one.At, one.Level)).Order(), ends.Select(static one => (one.To, one.Device)).Order());
-        Assert.Contains(alarms, one => one is { Device: "press-1", IsUnusual: true }
-            && one.From == start.AddHours(60).AddSeconds(30 + Lag()));
+            agent.Ended.Select(one => (start + one.At, one.Level)).Order(),
+            ends.Select(static one => (one.To, one.Device)).Order()
+        );
+        Assert.Contains(alarms, one =>
+            one is { Device: "press-1", IsUnusual: true } && one.From == start.AddHours(60).AddSeconds(30 + Lag())
+        );
         Assert.Contains(alarms, static one => one.Alarm.Text.StartsWith("press-2: silent", StringComparison.Ordinal));
         Assert.Contains(alarms, static one => one.Alarm.Text.StartsWith("press-2: no oil", StringComparison.Ordinal));
 

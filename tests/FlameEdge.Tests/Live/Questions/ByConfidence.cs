@@ -7,9 +7,8 @@ internal sealed class ByConfidence : IWindowClassifier
 {
     public IReadOnlyList<string> Classes { get; } = ["healthy", "bearing"];
 
-    public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window) => window[0] > 1 ? (Classes[1], window[0] - 1) : (Classes[0], window[0]);
+    public (string Class, double Confidence)? Classify(ReadOnlySpan<float> window) =>
+        window[0] > 1 ? (Classes[1], window[0] - 1) : (Classes[0], window[0]);
 
-    public void Dispose()
-    {
-    }
+    public void Dispose() { }
 }

@@ -58,7 +58,10 @@ public sealed class ChangeWatchTests
     [InlineData(120, 1)]
     [InlineData(3600, 2)]
     public void A_value_that_soon_follows_another_is_the_same_change(int secondsLater, int questions) =>
-        Assert.Equal(questions, Count(5, Noise(1), [s_signals["step"], (second, noise) => s_signals["drop"](second - secondsLater, noise)]));
+        Assert.Equal(
+            questions,
+            Count(5, Noise(1), [s_signals["step"], (second, noise) => s_signals["drop"](second - secondsLater, noise)])
+        );
 
     private static Func<double> Noise(int seed)
     {
@@ -70,10 +73,20 @@ public sealed class ChangeWatchTests
     {
         var terms = MonitorTerms.Of(
             new() { Dataset = "plant" },
-            new() { Name = "plant", Fields = [.. signals.Select(static (_, at) => $"x{at}")], Features = ["mean"] });
+            new()
+            {
+                Name = "plant",
+                Fields = [.. signals.Select(static (_, at) => $"x{at}")],
+                Features = ["mean"],
+            }
+        );
         var watch = new ChangeWatch(terms, null);
-        return Enumerable.Range(0, 86_400 / step).Select(window => TimeSpan.FromSeconds(window * step)).Count(now =>
-            watch.Take([.. signals.Select(signal => (float)signal(now.TotalSeconds, noise))], true, now, DateTimeOffset.UnixEpoch + now)
-                is not null);
+        return Enumerable
+            .Range(0, 86_400 / step)
+            .Select(window => TimeSpan.FromSeconds(window * step))
+            .Count(now =>
+                watch.Take([.. signals.Select(signal => (float)signal(now.TotalSeconds, noise))], true, now, DateTimeOffset.UnixEpoch + now)
+                    is not null
+            );
     }
 }

@@ -25,7 +25,10 @@ public sealed class QuestionTests
 
         var question = await AskedAsync(played);
 
-        Assert.Equal(("w1", "healthy", 0.55, new DateTimeOffset(2026, 3, 2, 3, 0, 40, TimeSpan.Zero)), (question.Id, question.Guess, question.Confidence, question.Time));
+        Assert.Equal(
+            ("w1", "healthy", 0.55, new DateTimeOffset(2026, 3, 2, 3, 0, 40, TimeSpan.Zero)),
+            (question.Id, question.Guess, question.Confidence, question.Time)
+        );
         Assert.Equal(["healthy", "bearing"], question.Classes);
         Assert.Equal("x mean", question.Because[0].Value);
         Assert.InRange(played.Time.GetUtcNow() - question.Time, TimeSpan.Zero, 2 * s_minute);
@@ -135,7 +138,21 @@ public sealed class QuestionTests
     [Fact]
     public async Task Where_something_else_gives_labels_nobody_is_asked()
     {
-        var played = await BegunAsync(new() { Rules = [new() { Field = "x", Above = 3, Class = "bearing" }] }, raiseAfter: "30s");
+        var played = await BegunAsync(
+            new()
+            {
+                Rules =
+                [
+                    new()
+                    {
+                        Field = "x",
+                        Above = 3,
+                        Class = "bearing",
+                    },
+                ],
+            },
+            raiseAfter: "30s"
+        );
 
         await played.PlayAsync(10 * s_minute, s_minute, ("press-1", () => [0.3f, 0]));
 
@@ -147,7 +164,12 @@ public sealed class QuestionTests
     {
         // The first value sets the confidence. It never lasts as long as raiseAfter, so it is no question about a change.
         var played = new PlayedRun(
-            new() { Dataset = "presses", SilentAfter = "1h", Alarm = new() { RaiseAfter = raiseAfter } },
+            new()
+            {
+                Dataset = "presses",
+                SilentAfter = "1h",
+                Alarm = new() { RaiseAfter = raiseAfter },
+            },
             new()
             {
                 Name = "presses",
@@ -157,7 +179,8 @@ public sealed class QuestionTests
                 Classes = ["healthy", "bearing"],
                 Label = label ?? new(),
             },
-            state);
+            state
+        );
         played.Monitor.Model.Use(new ByConfidence());
         var random = new Random(1);
         await played.PlayAsync(TimeSpan.FromHours(3), s_minute, ("press-1", () => [0.96f + (float)(random.NextDouble() * 0.02), 0]));

@@ -37,8 +37,8 @@ public sealed class QuestionsOfWeeksTests
         played.Monitor.Model.Use(new ByConfidence());
         played.Monitor.Requests.BeginToAsk(new());
         var random = new Random(1);
-var asked = new int[days];
-var open = new Dictionary<string, string>();
+        var asked = new int[days];
+        var open = new Dictionary<string, string>();
         for (var minute = 0; minute < days * 24 * 60; minute += 5)
         {
             played.Time.Advance(TimeSpan.FromMinutes(5));
@@ -54,7 +54,11 @@ var open = new Dictionary<string, string>();
                 played.Learn(due, [.. Enumerable.Range(0, 100).Select(row => new[] { 0.5f + (row * 0.001f), row * 0.01f })]);
             }
 
-            foreach (var device in s_devices.Where(device => played.Memories[device].Question is { } question && question.Text.Id != open.GetValueOrDefault(device)))
+            foreach (
+                var device in s_devices.Where(device =>
+                    played.Memories[device].Question is { } question && question.Text.Id != open.GetValueOrDefault(device)
+                )
+            )
             {
                 var text = played.Memories[device].Question!.Text;
                 asked[minute / (24 * 60)]++;

@@ -12,16 +12,33 @@ public sealed class MonitorReadingTests
         var reading = Read("""[{ "dataset": "presses" }]""");
 
         Assert.Empty(reading.Refused);
-        Assert.Equal(("presses", null, "30s", "60s", 1.0), (reading.Monitors[0].Dataset, reading.Monitors[0].SilentAfter, reading.Monitors[0].Alarm.RaiseAfter, reading.Monitors[0].Alarm.ClearAfter, reading.Monitors[0].Alarm.FalseAlarmsPerWeek));
+        Assert.Equal(
+            ("presses", null, "30s", "60s", 1.0),
+            (
+                reading.Monitors[0].Dataset,
+                reading.Monitors[0].SilentAfter,
+                reading.Monitors[0].Alarm.RaiseAfter,
+                reading.Monitors[0].Alarm.ClearAfter,
+                reading.Monitors[0].Alarm.FalseAlarmsPerWeek
+            )
+        );
     }
 
     [Theory]
     [InlineData("""{ "dataset": "presses" }""", "monitors", "it must be a list")]
     [InlineData("""[{ }]""", "monitors[0].dataset", "name a dataset")]
     [InlineData("""[{ "dataset": "presses", "silentafter": "5s" }]""", "monitors[0].silentafter", "did you mean 'silentAfter'?")]
-    [InlineData("""[{ "dataset": "presses", "silentAfter": "soon" }]""", "monitors[0].silentAfter", "'soon' is no time; write one such as 30s, 5m, 8h or 7d, or never")]
+    [InlineData(
+        """[{ "dataset": "presses", "silentAfter": "soon" }]""",
+        "monitors[0].silentAfter",
+        "'soon' is no time; write one such as 30s, 5m, 8h or 7d, or never"
+    )]
     [InlineData("""[{ "dataset": "presses", "alarm": { "raiseAfter": "never" } }]""", "monitors[0].alarm.raiseAfter", "is no time")]
-    [InlineData("""[{ "dataset": "presses", "alarm": { "falseAlarmsPerWeek": 9 } }]""", "monitors[0].alarm.falseAlarmsPerWeek", "from 0.05 to 5")]
+    [InlineData(
+        """[{ "dataset": "presses", "alarm": { "falseAlarmsPerWeek": 9 } }]""",
+        "monitors[0].alarm.falseAlarmsPerWeek",
+        "from 0.05 to 5"
+    )]
     [InlineData("""[{ "dataset": "presses", "alarm": { "classes": [""] } }]""", "monitors[0].alarm.classes", "name classes")]
     [InlineData("""[{ "dataset": "presses", "model": "machines.h5" }]""", "monitors[0].model", "'machines.h5' is no model; name a job")]
     [InlineData("""[{ "dataset": "presses", "discovery": "hass/#" }]""", "monitors[0].discovery", "such as homeassistant")]
@@ -49,7 +66,10 @@ public sealed class MonitorReadingTests
         var reading = Read("""[{ "dataset": "presses" }, { "dataset": "pumbs" }]""").For(["presses", "pumps"]);
 
         Assert.Equal(["presses"], reading.Monitors.Select(monitor => monitor.Dataset));
-        Assert.Equal(("monitors[1].dataset", "the section telemetry has no dataset 'pumbs'; did you mean 'pumps'?"), (reading.Refused[0].Key, reading.Refused[0].Why));
+        Assert.Equal(
+            ("monitors[1].dataset", "the section telemetry has no dataset 'pumbs'; did you mean 'pumps'?"),
+            (reading.Refused[0].Key, reading.Refused[0].Why)
+        );
     }
 
     private static MonitorReading Read(string json) => MonitorReading.Read(Encoding.UTF8.GetBytes(json));

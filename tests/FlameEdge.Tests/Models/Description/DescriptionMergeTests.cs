@@ -72,14 +72,26 @@ public class DescriptionMergeTests
         var merged = Merge(Report("a.csv", [name, "hot"]), Report("b.csv", [other, "hot"]));
 
         Assert.Equal(3, merged.Description.Classes.Count);
-        Assert.Equal($"a.csv has '{name}', b.csv has '{other}': they count as 2 names of a class. Write one spelling if they mean the same.", Assert.Single(merged.Warnings));
+        Assert.Equal(
+            $"a.csv has '{name}', b.csv has '{other}': they count as 2 names of a class. Write one spelling if they mean the same.",
+            Assert.Single(merged.Warnings)
+        );
         Assert.Empty(Merge(Report("a.csv", ["1-2", "A-", "+"]), Report("b.csv", ["12", "A", "-"])).Warnings);
     }
 
     [Fact]
     public void A_list_that_the_job_has_keeps_its_order_and_gains_nothing()
     {
-        var merged = Merge(Report("a.csv", ["Worn", "cracked"]) with { NamedClasses = ["worn", "healthy"] }, Report("b.csv", ["healthy"]) with { NamedClasses = ["worn", "healthy"] });
+        var merged = Merge(
+            Report("a.csv", ["Worn", "cracked"]) with
+            {
+                NamedClasses = ["worn", "healthy"],
+            },
+            Report("b.csv", ["healthy"]) with
+            {
+                NamedClasses = ["worn", "healthy"],
+            }
+        );
 
         Assert.Equal(["worn", "healthy"], merged.Description.Classes);
     }
@@ -118,7 +130,10 @@ public class DescriptionMergeTests
 
         var refused = Assert.Single(merged.Refused);
         Assert.Equal("b.csv", refused.Key);
-        Assert.Equal("b.csv: column 'state' holds numbers (0, 1), a.csv has names (ok, worn). Write the same in both files, or correct 'label'.", refused.Value);
+        Assert.Equal(
+            "b.csv: column 'state' holds numbers (0, 1), a.csv has names (ok, worn). Write the same in both files, or correct 'label'.",
+            refused.Value
+        );
     }
 
     [Fact]
@@ -129,15 +144,43 @@ public class DescriptionMergeTests
     public void A_category_has_the_values_of_all_files()
     {
         static DataReport With(string file, params string[] values) =>
-            Report(file, ["ok"]) with { HasNamedFeatures = true, Columns = [new() { Column = "product", Kind = "category", Values = values }] };
+            Report(file, ["ok"]) with
+            {
+                HasNamedFeatures = true,
+                Columns =
+                [
+                    new()
+                    {
+                        Column = "product",
+                        Kind = "category",
+                        Values = values,
+                    },
+                ],
+            };
 
-        Assert.Equal(["brass", "steel", "zinc"], Assert.Single(Merge(With("a.csv", "steel", "brass"), With("b.csv", "zinc", "steel")).Description.Features).Values);
+        Assert.Equal(
+            ["brass", "steel", "zinc"],
+            Assert.Single(Merge(With("a.csv", "steel", "brass"), With("b.csv", "zinc", "steel")).Description.Features).Values
+        );
     }
 
     [Fact]
     public void A_description_is_the_same_after_it_has_travelled()
     {
-        var bytes = DescriptionText.Write(Merge(Report("a.csv", ["é", "worn"]), Report("b.csv", ["ok"])).Description with { Features = [new() { Column = "t", Mean = [0.1 + 0.2], Deviation = [1e-300] }] });
+        var bytes = DescriptionText.Write(
+            Merge(Report("a.csv", ["é", "worn"]), Report("b.csv", ["ok"])).Description with
+            {
+                Features =
+                [
+                    new()
+                    {
+                        Column = "t",
+                        Mean = [0.1 + 0.2],
+                        Deviation = [1e-300],
+                    },
+                ],
+            }
+        );
 
         Assert.Equal(bytes, DescriptionText.Write(DescriptionText.ReadDescription(bytes)));
     }
@@ -158,18 +201,21 @@ public class DescriptionMergeTests
     public void What_no_file_could_have_brought_about_is_refused(string json) =>
         Assert.Throws<PayloadException>(() => DescriptionText.ReadDescription(System.Text.Encoding.UTF8.GetBytes(json)));
 
-    private static MergedData Merge(params DataReport[] reports) => DescriptionMerge.Of([.. reports.Select(report => new SourceReport(report.Source, report))]);
+    private static MergedData Merge(params DataReport[] reports) =>
+        DescriptionMerge.Of([.. reports.Select(report => new SourceReport(report.Source, report))]);
 
-    private static DataReport Report(string file, string[] classes, params string[] columns) => Report(file, [.. classes.Select(name => (name, 1L))], columns);
+    private static DataReport Report(string file, string[] classes, params string[] columns) =>
+        Report(file, [.. classes.Select(name => (name, 1L))], columns);
 
-    private static DataReport Report(string file, (string Name, long Rows)[] classes, params string[] columns) => new()
-    {
-        Source = file,
-        Label = "state",
-        Rows = classes.Sum(found => found.Rows),
-        Classes = [.. classes.Select(found => new ReportedClass(found.Name, found.Rows))],
-        Columns = [.. (columns.Length == 0 ? ["t"] : columns).Select(column => new DescribedFeature { Column = column })],
-    };
+    private static DataReport Report(string file, (string Name, long Rows)[] classes, params string[] columns) =>
+        new()
+        {
+            Source = file,
+            Label = "state",
+            Rows = classes.Sum(found => found.Rows),
+            Classes = [.. classes.Select(found => new ReportedClass(found.Name, found.Rows))],
+            Columns = [.. (columns.Length == 0 ? ["t"] : columns).Select(column => new DescribedFeature { Column = column })],
+        };
 
     private static DataReport Numbers(string file, string[] classes) => Report(file, classes) with { Labels = LabelKind.Numbers };
 }

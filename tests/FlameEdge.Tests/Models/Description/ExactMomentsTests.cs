@@ -10,40 +10,52 @@ namespace FlameEdge.Tests.Models.Description;
 public sealed class ExactMomentsTests
 {
     // What sensors give: offsets far larger than the spread, empty cells, constants, and the odd value of another size.
-    private static readonly Gen<double[]> s_columns = Gen.Select(Gen.Double[-1e6, 1e6], Gen.Double[-10, 10], (offset, size) => (offset, spread: Math.Pow(10, size / 2)))
-        .SelectMany(column => Gen.Frequency((8, Gen.Double[-1, 1].Select(value => column.offset + (value * column.spread))), (1, Gen.Const(double.NaN)), (1, Gen.Const(column.offset))).Array[1, 200]);
+    private static readonly Gen<double[]> s_columns = Gen.Select(Gen.Double[-1e6, 1e6], Gen.Double[-10, 10], (offset, size) =>
+            (offset, spread: Math.Pow(10, size / 2))
+        )
+        .SelectMany(column =>
+            Gen.Frequency(
+                (8, Gen.Double[-1, 1].Select(value => column.offset + (value * column.spread))),
+                (1, Gen.Const(double.NaN)),
+                (1, Gen.Const(column.offset))
+            ).Array[1, 200]
+        );
 
     [Fact]
-    public void Mean_and_deviation_are_those_of_two_passes_over_the_rows() => s_columns.Sample(values =>
-    {
-        var table = new Column(values);
-        var expected = FeatureStatistics.Of([(table, Rows(values))]);
+    public void Mean_and_deviation_are_those_of_two_passes_over_the_rows() =>
+        s_columns.Sample(values =>
+        {
+            var table = new Column(values);
+            var expected = FeatureStatistics.Of([(table, Rows(values))]);
 
-        var moments = Assert.Single(TableMoments.Of(table, Rows(values)));
+            var moments = Assert.Single(TableMoments.Of(table, Rows(values)));
 
-        // Two passes in double lose digits of the deviation where the mean is large beside it; the sums lose none.
-        var lost = Math.Abs(expected.Mean[0]) / expected.Deviation[0] * 1e-15;
-        Assert.Equal(0, (moments.Mean - expected.Mean[0]) / Math.Max(1e-300, Math.Abs(expected.Mean[0])), 1e-12);
-        Assert.Equal(1, moments.Deviation / expected.Deviation[0], 1e-12 + lost);
-    });
+            // Two passes in double lose digits of the deviation where the mean is large beside it; the sums lose none.
+            var lost = Math.Abs(expected.Mean[0]) / expected.Deviation[0] * 1e-15;
+            Assert.Equal(0, (moments.Mean - expected.Mean[0]) / Math.Max(1e-300, Math.Abs(expected.Mean[0])), 1e-12);
+            Assert.Equal(1, moments.Deviation / expected.Deviation[0], 1e-12 + lost);
+        });
 
     [Fact]
     public void Any_order_and_any_grouping_give_the_same_bits() =>
-        Gen.Select(Gen.OneOf(s_columns, Gen.Double.Where(double.IsFinite).Array[0, 50]), Gen.Int[0, 1000]).Sample((values, seed) =>
-        {
-            var whole = Of(values);
-            var random = new Random(seed);
-            var shuffled = (double[])values.Clone();
-            random.Shuffle(shuffled);
-            var parts = shuffled.Chunk(random.Next(1, 20)).Select(Of).ToArray();
-            random.Shuffle(parts);
+        Gen.Select(Gen.OneOf(s_columns, Gen.Double.Where(double.IsFinite).Array[0, 50]), Gen.Int[0, 1000])
+            .Sample(
+                (values, seed) =>
+                {
+                    var whole = Of(values);
+                    var random = new Random(seed);
+                    var shuffled = (double[])values.Clone();
+                    random.Shuffle(shuffled);
+                    var parts = shuffled.Chunk(random.Next(1, 20)).Select(Of).ToArray();
+                    random.Shuffle(parts);
 
-            var merged = parts.Aggregate(ExactMoments.None, (sum, part) => sum.Plus(part));
+                    var merged = parts.Aggregate(ExactMoments.None, (sum, part) => sum.Plus(part));
 
-            Assert.Equal(whole, merged);
-            Assert.Equal((whole.Mean, whole.Deviation), (merged.Mean, merged.Deviation));
-            Assert.Equal(whole, JsonSerializer.Deserialize<ExactMoments>(JsonSerializer.Serialize(whole)));
-        });
+                    Assert.Equal(whole, merged);
+                    Assert.Equal((whole.Mean, whole.Deviation), (merged.Mean, merged.Deviation));
+                    Assert.Equal(whole, JsonSerializer.Deserialize<ExactMoments>(JsonSerializer.Serialize(whole)));
+                }
+            );
 
     [Theory]
     [InlineData(new[] { 1e16, 1, -1e16 }, 1 / 3.0)] // In double the 1 is lost.
@@ -104,7 +116,11 @@ public sealed class ExactMomentsTests
         var read = DescriptionText.ReadReport(DescriptionText.Write(report));
 
         Assert.Equal(report.Columns[0].Moments, read.Columns[0].Moments);
-        Assert.Throws<PayloadException>(() => DescriptionText.ReadReport(DescriptionText.Write(report with { Columns = [new() { Column = "temperature", Moments = [Of([1]), Of([1])] }] })));
+        Assert.Throws<PayloadException>(() =>
+            DescriptionText.ReadReport(
+                DescriptionText.Write(report with { Columns = [new() { Column = "temperature", Moments = [Of([1]), Of([1])] }] })
+            )
+        );
     }
 
     private static ExactMoments Of(double[] values) => TableMoments.Of(new Column(values), Rows(values))[0];
@@ -116,13 +132,14 @@ public sealed class ExactMomentsTests
         private readonly double[] _values;
 
         [System.Diagnostics.CodeAnalysis.SetsRequiredMembers]
-        public Column(double[] values) {
-_values = values;
-Name = "column";
-SampleShape = [1];
-ClassCount = 1;
-Labels = new int[values.Length];
-}
+        public Column(double[] values)
+        {
+            _values = values;
+            Name = "column";
+            SampleShape = [1];
+            ClassCount = 1;
+            Labels = new int[values.Length];
+        }
 
         public override void Read(int row, Span<double> features) => features[0] = _values[row];
     }

@@ -24,8 +24,10 @@ public sealed class OddDescriptionTests
         AssertReadOrRejected(DescriptionText.Write(s_report), static json => DescriptionText.ReadReport(json));
 
     [Fact]
-    public void A_description_with_any_key_missing_or_odd_is_read_or_rejected() => AssertReadOrRejected(
-        DescriptionText.Write(DescriptionMerge.Of([new("a", s_report)]).Description), static json => DescriptionText.ReadDescription(json));
+    public void A_description_with_any_key_missing_or_odd_is_read_or_rejected() =>
+        AssertReadOrRejected(DescriptionText.Write(DescriptionMerge.Of([new("a", s_report)]).Description), static json =>
+            DescriptionText.ReadDescription(json)
+        );
 
     [Theory]
     [InlineData(LabelKind.Numbers, "no number")]
@@ -41,7 +43,8 @@ public sealed class OddDescriptionTests
     {
         read(sound);
 
-        var errors = OddNotices.Of(Encoding.UTF8.GetString(sound))
+        var errors = OddNotices
+            .Of(Encoding.UTF8.GetString(sound))
             .Select(odd => Record.Exception(() => read(Encoding.UTF8.GetBytes(odd))))
             .OfType<Exception>()
             .ToList();

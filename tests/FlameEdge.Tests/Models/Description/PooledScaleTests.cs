@@ -14,7 +14,9 @@ public sealed class PooledScaleTests : TemporaryFiles
     public void Files_on_several_devices_get_the_mean_and_deviation_of_all_their_rows()
     {
         // 10, 20 and 60 together: mean 30, variance (400 + 100 + 900) / 3. The second file writes the column in another case, the third lacks it.
-        var merged = DescriptionMerge.Of([Report("a", ("temp", [10, 20]), ("load", [1])), Report("b", ("Temp", [60]), ("load", [3])), Report("c", ("load", [5]))]).Description;
+        var merged = DescriptionMerge
+            .Of([Report("a", ("temp", [10, 20]), ("load", [1])), Report("b", ("Temp", [60]), ("load", [3])), Report("c", ("load", [5]))])
+            .Description;
 
         Assert.Equal(["temp", "load"], merged.Features.Select(feature => feature.Column));
         Assert.Equal([30.0, 3.0], merged.Features.Select(feature => feature.Mean![0]));
@@ -34,12 +36,30 @@ public sealed class PooledScaleTests : TemporaryFiles
     }
 
     [Theory]
-    [InlineData("pooled", "none", "a.csv has standardize: pooled, b.csv none: there is no common scale. Write the same for all; beside onBoard it holds for every device.")]
-    [InlineData("local", "pooled", "b.csv has standardize: pooled, a.csv local: there is no common scale. Write the same for all; beside onBoard it holds for every device.")]
+    [InlineData(
+        "pooled",
+        "none",
+        "a.csv has standardize: pooled, b.csv none: there is no common scale. Write the same for all; beside onBoard it holds for every device."
+    )]
+    [InlineData(
+        "local",
+        "pooled",
+        "b.csv has standardize: pooled, a.csv local: there is no common scale. Write the same for all; beside onBoard it holds for every device."
+    )]
     [InlineData("local", "none", null)]
     public void Devices_that_ask_for_a_common_scale_which_others_do_not_are_named(string first, string second, string? expected)
     {
-        DataReport[] reports = [Report("a", ("temp", [10, 20])).Report with { Standardize = first }, Report("b", ("temp", [60])).Report with { Standardize = second }];
+        DataReport[] reports =
+        [
+            Report("a", ("temp", [10, 20])).Report with
+            {
+                Standardize = first,
+            },
+            Report("b", ("temp", [60])).Report with
+            {
+                Standardize = second,
+            },
+        ];
 
         Assert.Equal(expected, PooledScale.Fault(new() { Labels = LabelKind.Names, Classes = [] }, reports));
     }
@@ -47,7 +67,17 @@ public sealed class PooledScaleTests : TemporaryFiles
     [Fact]
     public void Images_are_scaled_value_by_value()
     {
-        DataReport[] reports = [.. new[] { 1.0, 3.0 }.Select(value => new DataReport { Source = "images", Shape = [1, 1, 2], Classes = [new("0", 1)], Labels = LabelKind.Numbers, Moments = [Sum([value]), Sum([7])] })];
+        DataReport[] reports =
+        [
+            .. new[] { 1.0, 3.0 }.Select(value => new DataReport
+            {
+                Source = "images",
+                Shape = [1, 1, 2],
+                Classes = [new("0", 1)],
+                Labels = LabelKind.Numbers,
+                Moments = [Sum([value]), Sum([7])],
+            }),
+        ];
 
         var merged = DescriptionMerge.Of([new("a", reports[0]), new("b", reports[1])]).Description;
 
@@ -59,7 +89,17 @@ public sealed class PooledScaleTests : TemporaryFiles
     public void The_order_of_devices_and_how_the_rows_lie_on_them_change_no_bit()
     {
         // An hour is two features, a product is not scaled, and every seventh temperature is missing.
-        string[] rows = [.. Enumerable.Range(0, 300).Select(row => string.Create(CultureInfo.InvariantCulture, $"{(row % 7 == 0 ? string.Empty : 60 + (row * 0.37 % 9))},{row % 24},{(row % 3 == 0 ? "steel" : "brass")},{row % 2}"))];
+        string[] rows =
+        [
+            .. Enumerable
+                .Range(0, 300)
+                .Select(row =>
+                    string.Create(
+                        CultureInfo.InvariantCulture,
+                        $"{(row % 7 == 0 ? string.Empty : 60 + (row * 0.37 % 9))},{row % 24},{(row % 3 == 0 ? "steel" : "brass")},{row % 2}"
+                    )
+                ),
+        ];
 
         var together = FiguresOf(rows);
 
@@ -68,23 +108,52 @@ public sealed class PooledScaleTests : TemporaryFiles
         Assert.Equal(DescriptionText.Write(together), DescriptionText.Write(FiguresOf(rows[200..], rows[..11], rows[11..200])));
     }
 
-    private DataDescription FiguresOf(params string[][] files) => DescriptionMerge.Of([.. files.Select((rows, index) =>
-    {
-        var source = new SourceSpec
-        {
-            Format = "csv", Paths = [Write($"press-{index}.csv", $"temperature,hour,product,state\n{string.Join('\n', rows)}\n")], Label = "state",
-            Features = [new() { Column = "temperature" }, new() { Column = "hour", Kind = "cycle", Period = 24 }, new() { Column = "product", Kind = "category" }],
-        };
-        var table = CsvRows.Open(source, null, (path, columns, spec) => CsvTable.Read(DataFolder.Everywhere, path, columns, spec));
-        int[] all = [.. Enumerable.Range(0, table.Count)];
-        return new SourceReport($"press-{index}", TableMoments.AddTo(table.Report(all), table, all));
-    })]).Description;
+    private DataDescription FiguresOf(params string[][] files) =>
+        DescriptionMerge
+            .Of([
+                .. files.Select(
+                    (rows, index) =>
+                    {
+                        var source = new SourceSpec
+                        {
+                            Format = "csv",
+                            Paths = [Write($"press-{index}.csv", $"temperature,hour,product,state\n{string.Join('\n', rows)}\n")],
+                            Label = "state",
+                            Features =
+                            [
+                                new() { Column = "temperature" },
+                                new()
+                                {
+                                    Column = "hour",
+                                    Kind = "cycle",
+                                    Period = 24,
+                                },
+                                new() { Column = "product", Kind = "category" },
+                            ],
+                        };
+                        var table = CsvRows.Open(source, null, (path, columns, spec) =>
+                            CsvTable.Read(DataFolder.Everywhere, path, columns, spec)
+                        );
+                        int[] all = [.. Enumerable.Range(0, table.Count)];
+                        return new SourceReport($"press-{index}", TableMoments.AddTo(table.Report(all), table, all));
+                    }
+                ),
+            ])
+            .Description;
 
-    private static SourceReport Report(string name, params (string Column, double[] Values)[] columns) => new(name, new DataReport
-    {
-        Source = $"{name}.csv", Label = "state", Rows = columns[0].Values.Length, Classes = [new("healthy", columns[0].Values.Length)], Standardize = "pooled",
-        Columns = [.. columns.Select(column => new DescribedFeature { Column = column.Column, Moments = [Sum(column.Values)] })],
-    });
+    private static SourceReport Report(string name, params (string Column, double[] Values)[] columns) =>
+        new(
+            name,
+            new DataReport
+            {
+                Source = $"{name}.csv",
+                Label = "state",
+                Rows = columns[0].Values.Length,
+                Classes = [new("healthy", columns[0].Values.Length)],
+                Standardize = "pooled",
+                Columns = [.. columns.Select(column => new DescribedFeature { Column = column.Column, Moments = [Sum(column.Values)] })],
+            }
+        );
 
     private static ExactMoments Sum(double[] values)
     {

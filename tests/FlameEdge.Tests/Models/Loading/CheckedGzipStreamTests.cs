@@ -15,7 +15,8 @@ public class CheckedGzipStreamTests
     [Fact]
     public void A_file_that_ends_or_differs_anywhere_but_between_members_is_refused()
     {
-        byte[] first = Pack("1,2\n3,4\n"), whole = [.. first, .. Pack("5,6\n")];
+        byte[] first = Pack("1,2\n3,4\n"),
+            whole = [.. first, .. Pack("5,6\n")];
         for (var length = 0; length < whole.Length; length++)
         {
             if (length != first.Length)

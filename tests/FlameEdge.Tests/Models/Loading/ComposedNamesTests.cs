@@ -8,8 +8,10 @@ namespace FlameEdge.Tests.Models.Loading;
 /// <summary>A name is the same in both Unicode forms.</summary>
 public class ComposedNamesTests : TemporaryFiles
 {
-    private const string Height = "H\u00F6he", SplitHeight = "Ho\u0308he";
-    private const string Pump = "\u30DD\u30F3\u30D7", SplitPump = "\u30DB\u309A\u30F3\u30D5\u309A";
+    private const string Height = "H\u00F6he",
+        SplitHeight = "Ho\u0308he";
+    private const string Pump = "\u30DD\u30F3\u30D7",
+        SplitPump = "\u30DB\u309A\u30F3\u30D5\u309A";
 
     private readonly DatasetLoader _loader = new();
 
@@ -61,7 +63,16 @@ public class ComposedNamesTests : TemporaryFiles
             Label = "state",
             Labels = LabelKind.Names,
             Classes = ["ok", text],
-            Features = [new() { Column = column }, new() { Column = "kind", Kind = "category", Values = ["fan", text] }],
+            Features =
+            [
+                new() { Column = column },
+                new()
+                {
+                    Column = "kind",
+                    Kind = "category",
+                    Values = ["fan", text],
+                },
+            ],
         };
 
         var file = MeasuredFile.Read(Write("new.csv", $"{filesColumn},kind,state\n7,{filesText},{filesText}\n"), model);
@@ -73,5 +84,14 @@ public class ComposedNamesTests : TemporaryFiles
     }
 
     private DatasetSpec Dataset(string name, string text) =>
-        new() { Id = new("rows"), Source = new() { Format = "csv", Paths = [Write(name, text)], Label = "state" } };
+        new()
+        {
+            Id = new("rows"),
+            Source = new()
+            {
+                Format = "csv",
+                Paths = [Write(name, text)],
+                Label = "state",
+            },
+        };
 }

@@ -19,7 +19,12 @@ public class CsvLoadingTests : TemporaryFiles
     [Fact]
     public void Quotes_commas_line_ends_and_a_byte_order_mark_are_read_as_rfc_4180_says()
     {
-        var data = Load(Csv("\uFEFF\"a\",\"the \"\"label\"\", quoted\"\r\n\"1\",\"x,\r\ny\"\r\n2,z") with { Label = "the \"label\", quoted" });
+        var data = Load(
+            Csv("\uFEFF\"a\",\"the \"\"label\"\", quoted\"\r\n\"1\",\"x,\r\ny\"\r\n2,z") with
+            {
+                Label = "the \"label\", quoted",
+            }
+        );
 
         Assert.Equal([1, 2], data.Features.ToArray());
         Assert.Equal([0, 1], data.Labels.ToArray());
@@ -50,10 +55,21 @@ public class CsvLoadingTests : TemporaryFiles
     [Fact]
     public void Cycles_and_compass_points_become_sine_and_cosine()
     {
-        var data = Load(Csv("hour,wd,label\n6,E,0\n0,SSW,0\n") with
-        {
-            Features = [new FeatureSpec { Column = "hour", Kind = "cycle", Period = 24 }, new FeatureSpec { Column = "wd", Kind = "compass" }],
-        });
+        var data = Load(
+            Csv("hour,wd,label\n6,E,0\n0,SSW,0\n") with
+            {
+                Features =
+                [
+                    new FeatureSpec
+                    {
+                        Column = "hour",
+                        Kind = "cycle",
+                        Period = 24,
+                    },
+                    new FeatureSpec { Column = "wd", Kind = "compass" },
+                ],
+            }
+        );
 
         float[] expected = [1, 0, 1, 0, 0, 1, -0.38268343f, -0.9238795f];
         Assert.All(expected.Zip(data.Features.ToArray()), pair => Assert.Equal(pair.First, pair.Second, 1e-7f));
@@ -85,7 +101,13 @@ public class CsvLoadingTests : TemporaryFiles
         var source = Csv("a,label\n1,y\n2,x\n");
         var second = Write("second.csv.gz", Packed(Encoding.UTF8.GetBytes("label,a\nz,3\n")));
 
-        var data = Load(source with { Paths = [.. source.Paths, second], Rows = new RowsSpec { First = 1 } });
+        var data = Load(
+            source with
+            {
+                Paths = [.. source.Paths, second],
+                Rows = new RowsSpec { First = 1 },
+            }
+        );
 
         Assert.Equal([2, 3], data.Features.ToArray());
         Assert.Equal([0, 2], data.Labels.ToArray());
@@ -96,9 +118,19 @@ public class CsvLoadingTests : TemporaryFiles
     {
         // Each device has two files of two rows. The last row of each device is asked for, not all rows but the first three.
         var source = Csv("a,label\n1,0\n2,0\n");
-        string[] others = [.. Enumerable.Range(1, 3).Select(file => Write($"{file}.csv", $"a,label\n{(2 * file) + 1},0\n{(2 * file) + 2},0\n"))];
+        string[] others =
+        [
+            .. Enumerable.Range(1, 3).Select(file => Write($"{file}.csv", $"a,label\n{(2 * file) + 1},0\n{(2 * file) + 2},0\n")),
+        ];
 
-        var data = Load(source with { Paths = [.. source.Paths, .. others], FilesPerDevice = 2, Rows = new RowsSpec { First = 3 } });
+        var data = Load(
+            source with
+            {
+                Paths = [.. source.Paths, .. others],
+                FilesPerDevice = 2,
+                Rows = new RowsSpec { First = 3 },
+            }
+        );
 
         Assert.Equal([4, 8], data.Features.ToArray());
     }
@@ -137,19 +169,35 @@ public class CsvLoadingTests : TemporaryFiles
     [InlineData("1e999")]
     [InlineData("1,5,2")]
     public void A_named_feature_must_be_a_finite_number(string field) =>
-        Assert.Contains(":3: column 'a': ", Refused(Csv($"a,label\n1,0\n\"{field}\",0\n") with { Features = [new FeatureSpec { Column = "a" }] }), StringComparison.Ordinal);
+        Assert.Contains(
+            ":3: column 'a': ",
+            Refused(Csv($"a,label\n1,0\n\"{field}\",0\n") with { Features = [new FeatureSpec { Column = "a" }] }),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void Settings_that_cannot_be_are_refused()
     {
         var source = Csv("a,wd,label\n1,N,0\n2,Q,1\n");
 
-        Assert.Contains("did you mean 'cycle'?", Refused(source with { Features = [new FeatureSpec { Column = "a", Kind = "cycel" }] }), StringComparison.Ordinal);
-        Assert.Contains(":3: column 'wd': 'Q' is not one of the 16", Refused(source with { Features = [new FeatureSpec { Column = "wd", Kind = "compass" }] }), StringComparison.Ordinal);
+        Assert.Contains(
+            "did you mean 'cycle'?",
+            Refused(source with { Features = [new FeatureSpec { Column = "a", Kind = "cycel" }] }),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            ":3: column 'wd': 'Q' is not one of the 16",
+            Refused(source with { Features = [new FeatureSpec { Column = "wd", Kind = "compass" }] }),
+            StringComparison.Ordinal
+        );
         Assert.Contains("label 1 is outside 0..0", Refused(source with { Classes = 1 }), StringComparison.Ordinal);
         Assert.Contains("bands must ascend", Refused(source with { Bands = [2, 1] }), StringComparison.Ordinal);
         Assert.Contains("no rows are selected", Refused(source with { Rows = new RowsSpec { First = 2 } }), StringComparison.Ordinal);
-        Assert.Contains("no rows are selected", Refused(source with { Rows = new RowsSpec { Where = new Dictionary<string, string> { ["wd"] = "S" } } }), StringComparison.Ordinal);
+        Assert.Contains(
+            "no rows are selected",
+            Refused(source with { Rows = new RowsSpec { Where = new Dictionary<string, string> { ["wd"] = "S" } } }),
+            StringComparison.Ordinal
+        );
         Assert.Contains("every 0 cannot be", Refused(source with { Rows = new RowsSpec { Every = 0 } }), StringComparison.Ordinal);
         Assert.Contains("did you mean 'csv'?", Refused(source with { Format = "cvs" }), StringComparison.Ordinal);
         Assert.Contains("does not exist", Refused(source with { Paths = [Missing("no.csv")] }), StringComparison.Ordinal);
@@ -157,12 +205,18 @@ public class CsvLoadingTests : TemporaryFiles
 
     [Fact]
     public void Class_names_must_be_as_many_as_the_job_says() =>
-        Assert.Contains("has 2 class names, but the job says 3", Refused(Csv("a,label\n1,x\n2,y\n") with { Classes = 3 }), StringComparison.Ordinal);
+        Assert.Contains(
+            "has 2 class names, but the job says 3",
+            Refused(Csv("a,label\n1,x\n2,y\n") with { Classes = 3 }),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void A_cut_gzip_file_is_refused()
     {
-        var packed = Packed(Encoding.UTF8.GetBytes("a,label\n" + string.Concat(Enumerable.Range(0, 5000).Select(i => $"{i * 7919 % 5003},{i % 3}\n"))));
+        var packed = Packed(
+            Encoding.UTF8.GetBytes("a,label\n" + string.Concat(Enumerable.Range(0, 5000).Select(i => $"{i * 7919 % 5003},{i % 3}\n")))
+        );
 
         foreach (var length in new[] { 0, 5, packed.Length / 2, packed.Length - 9, packed.Length - 1 })
         {
@@ -175,9 +229,19 @@ public class CsvLoadingTests : TemporaryFiles
     [Fact]
     public void Text_of_two_encodings_and_endless_lines_are_refused()
     {
-        Assert.Contains("latin.csv:3: the text is not UTF-8 from here on", Refused(Csv("") with { Paths = [Write("latin.csv", [0x61, 0x0A, 0xC3, 0xA9, 0x0A, 0xE9, 0x0A])], Label = "a" }), StringComparison.Ordinal);
+        Assert.Contains(
+            "latin.csv:3: the text is not UTF-8 from here on",
+            Refused(Csv("") with { Paths = [Write("latin.csv", [0x61, 0x0A, 0xC3, 0xA9, 0x0A, 0xE9, 0x0A])], Label = "a" }),
+            StringComparison.Ordinal
+        );
         Assert.Contains("the line is longer than", Refused(Csv(new string('x', 5_000_000))), StringComparison.Ordinal);
     }
 
-    private SourceSpec Csv(string text) => new() { Format = "csv", Paths = [Write("data.csv", text)], Label = "label" };
+    private SourceSpec Csv(string text) =>
+        new()
+        {
+            Format = "csv",
+            Paths = [Write("data.csv", text)],
+            Label = "label",
+        };
 }

@@ -33,7 +33,11 @@ public class DescribedLoadingTests : TemporaryFiles
 
         Assert.Equal([1, 2], loaded.Rows.Features.ToArray());
         Assert.Contains("part: 2 rows of 'cracked' left out; the job's classes are hot, ok, Worn.", loaded.Warnings);
-        Assert.Contains("no row is of the job's classes", Assert.Throws<DatasetException>(() => _loader.Load(Dataset("temperature,vibration,state\n3,4,cracked\n"), s_machines)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "no row is of the job's classes",
+            Assert.Throws<DatasetException>(() => _loader.Load(Dataset("temperature,vibration,state\n3,4,cracked\n"), s_machines)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -42,13 +46,21 @@ public class DescribedLoadingTests : TemporaryFiles
         var dataset = Dataset("temperature,state\n1,ok\n3,hot\n", new StandardizeSpec { Kind = "local" });
 
         Assert.Equal([-1, 0, 1, 0], _loader.Load(dataset, s_machines).Rows.Features.ToArray());
-        Assert.Contains("column 'vibration' is empty", Assert.Throws<DatasetException>(() => _loader.Load(dataset with { Standardize = new StandardizeSpec() }, s_machines)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "column 'vibration' is empty",
+            Assert.Throws<DatasetException>(() => _loader.Load(dataset with { Standardize = new StandardizeSpec() }, s_machines)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void Pooled_figures_are_completed_once_and_used_by_who_cannot_read_the_pool()
     {
-        var pool = new[] { Source("a.csv", "temperature,vibration,state\n1,10,ok\n3,30,ok\n"), Source("b.csv", "vibration,temperature,state\n30,3,hot\n10,1,hot\n") };
+        var pool = new[]
+        {
+            Source("a.csv", "temperature,vibration,state\n1,10,ok\n3,30,ok\n"),
+            Source("b.csv", "vibration,temperature,state\n30,3,hot\n10,1,hot\n"),
+        };
         var dataset = ReferenceSpecs.Dataset(pool[0], standardize: new StandardizeSpec { Kind = "pooled", Pool = pool });
 
         var complete = _loader.Complete(dataset, s_machines);
@@ -63,7 +75,17 @@ public class DescribedLoadingTests : TemporaryFiles
     {
         var source = Source("a.csv", "x,state\n1,a\n2,b\n5,b\n");
 
-        var report = _loader.Survey(ReferenceSpecs.Dataset(source, new PartSpec { Kind = "blocks", Parts = 3, Index = 2 }));
+        var report = _loader.Survey(
+            ReferenceSpecs.Dataset(
+                source,
+                new PartSpec
+                {
+                    Kind = "blocks",
+                    Parts = 3,
+                    Index = 2,
+                }
+            )
+        );
 
         Assert.Equal(1, report.Rows);
         Assert.Equal([new("a", 0), new("b", 1)], report.Classes);
@@ -83,7 +105,14 @@ public class DescribedLoadingTests : TemporaryFiles
         Assert.Equal([1760000000, 1, 1760000060, 2, 1760000120, 3], released.Features.ToArray());
     }
 
-    private DatasetSpec Dataset(string text, StandardizeSpec? standardize = null) => ReferenceSpecs.Dataset(Source("data.csv", text), standardize: standardize);
+    private DatasetSpec Dataset(string text, StandardizeSpec? standardize = null) =>
+        ReferenceSpecs.Dataset(Source("data.csv", text), standardize: standardize);
 
-    private SourceSpec Source(string name, string text) => new() { Format = "csv", Paths = [Write(name, text)], Label = "state" };
+    private SourceSpec Source(string name, string text) =>
+        new()
+        {
+            Format = "csv",
+            Paths = [Write(name, text)],
+            Label = "state",
+        };
 }

@@ -59,13 +59,14 @@ public sealed class FetchedRowsTests
         Assert.Contains("the query took too long", fault.Message, StringComparison.Ordinal);
     }
 
-    private static DatasetSpec DatasetOf(Func<CancellationToken, Task<Dataset>> fetch) => new()
-    {
-        Id = new("presses"),
-        Source = new()
+    private static DatasetSpec DatasetOf(Func<CancellationToken, Task<Dataset>> fetch) =>
+        new()
         {
-            Format = "query",
-            Own = new(BuiltInKinds.Format, "query", new KindSettings("query", new SpecScalar(new("test"), "query"), new()), fetch),
-        },
-    };
+            Id = new("presses"),
+            Source = new()
+            {
+                Format = "query",
+                Own = new(BuiltInKinds.Format, "query", new KindSettings("query", new SpecScalar(new("test"), "query"), new()), fetch),
+            },
+        };
 }

@@ -66,16 +66,17 @@ public class HeldValuesTests : TimedFiles
         Assert.Contains("hold is only used by 'ahead' and 'lags'", string.Join('\n', JobTexts.Read(Job(""" "hold": "12h" """)).Found.All));
     }
 
-    private static string Job(string keys) => $$"""
-        {
-          "job": "tank", "predict": "number", "model": { "kind": "softmax" },
-          "topology": {
-            "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
-            "channels": [ { "name": "param", "pair": [ "trainer", "aggregator" ] } ]
-          },
-          "datasets": [ { "name": "tank", "path": "tank.csv", "label": "level", {{keys}} } ]
-        }
-        """;
+    private static string Job(string keys) =>
+        $$"""
+            {
+              "job": "tank", "predict": "number", "model": { "kind": "softmax" },
+              "topology": {
+                "roles": [ { "name": "trainer", "isDataConsumer": true }, { "name": "aggregator" } ],
+                "channels": [ { "name": "param", "pair": [ "trainer", "aggregator" ] } ]
+              },
+              "datasets": [ { "name": "tank", "path": "tank.csv", "label": "level", {{keys}} } ]
+            }
+            """;
 
     // The level is the minute at which it was set.
     private SourceSpec Changes() => Source(s_minutes.Select(minute => $"{At(minute)},{minute}"));

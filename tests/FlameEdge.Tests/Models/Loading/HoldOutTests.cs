@@ -11,10 +11,21 @@ public sealed class HoldOutTests : TemporaryFiles
     public void The_last_rows_of_each_class_in_each_file_are_held_out()
     {
         // Class 0: 10 rows in the first file and 5 in the second; class 1: 4 and 1, too few to spare one.
-        var first = Write("first.csv", "a,label\n" + string.Concat(Enumerable.Range(0, 14).Select(row => $"{row},{(row % 3 == 1 && row < 12 ? 1 : 0)}\n")));
+        var first = Write(
+            "first.csv",
+            "a,label\n" + string.Concat(Enumerable.Range(0, 14).Select(row => $"{row},{(row % 3 == 1 && row < 12 ? 1 : 0)}\n"))
+        );
         var second = Write("second.csv", "a,label\n100,0\n101,0\n102,0\n103,0\n104,0\n105,1\n");
 
-        var (learned, held) = Both(new() { Format = "csv", Paths = [first, second], Label = "label" }, 0.2);
+        var (learned, held) = Both(
+            new()
+            {
+                Format = "csv",
+                Paths = [first, second],
+                Label = "label",
+            },
+            0.2
+        );
 
         Assert.Equal([12, 13, 104], held);
         Assert.Equal([.. Enumerable.Range(0, 12).Select(row => (float)row), 100, 101, 102, 103, 105], learned);
@@ -41,7 +52,13 @@ public sealed class HoldOutTests : TemporaryFiles
         var all = new List<float>();
         foreach (var index in Enumerable.Range(0, 4))
         {
-            var part = new PartSpec { Kind = kind, Parts = 4, Index = index, Seed = 3 };
+            var part = new PartSpec
+            {
+                Kind = kind,
+                Parts = 4,
+                Index = index,
+                Seed = 3,
+            };
             var whole = Load(source, part).Features.ToArray();
 
             var (learned, held) = Both(source, 0.25, part);
@@ -75,7 +92,12 @@ public sealed class HoldOutTests : TemporaryFiles
     public void Only_learned_rows_make_the_scale()
     {
         // Learned: 1 and 3 in turn, mean 2 and deviation 1. The last two rows would shift both.
-        var source = new SourceSpec { Format = "csv", Paths = [Write("data.csv", "a,label\n1,0\n3,0\n1,0\n3,0\n1,0\n3,0\n1,0\n3,0\n50,0\n52,0\n")], Label = "label" };
+        var source = new SourceSpec
+        {
+            Format = "csv",
+            Paths = [Write("data.csv", "a,label\n1,0\n3,0\n1,0\n3,0\n1,0\n3,0\n1,0\n3,0\n50,0\n52,0\n")],
+            Label = "label",
+        };
         var dataset = ReferenceSpecs.Dataset(source, null, new() { Kind = "local" }) with { HoldOut = 0.2 };
 
         Assert.Equal([-1, 1, -1, 1, -1, 1, -1, 1], new DatasetLoader().Load(dataset).Features.ToArray());
@@ -92,7 +114,13 @@ public sealed class HoldOutTests : TemporaryFiles
 
     // One class; the feature is the row's number.
     private SourceSpec Csv(int rows) =>
-        new() { Format = "csv", Paths = [Write("rows.csv", "a,label\n" + string.Concat(Enumerable.Range(0, rows).Select(row => $"{row},0\n")))], Label = "label", Features = [new() { Column = "a" }] };
+        new()
+        {
+            Format = "csv",
+            Paths = [Write("rows.csv", "a,label\n" + string.Concat(Enumerable.Range(0, rows).Select(row => $"{row},0\n")))],
+            Label = "label",
+            Features = [new() { Column = "a" }],
+        };
 
     private static (float[] Learned, float[] Held) Both(SourceSpec source, double share, PartSpec? part = null)
     {

@@ -9,7 +9,13 @@ public class IdxLoadingTests : TemporaryFiles
     [Fact]
     public void Images_keep_their_shape_and_are_scaled()
     {
-        var data = Load(Idx(Idx(s_fourPixelsTwice, 2, 2, 2), Idx([3, 1], 2)) with { Scale = 1 / 255.0, Rows = new RowsSpec { Count = 1 } });
+        var data = Load(
+            Idx(Idx(s_fourPixelsTwice, 2, 2, 2), Idx([3, 1], 2)) with
+            {
+                Scale = 1 / 255.0,
+                Rows = new RowsSpec { Count = 1 },
+            }
+        );
 
         Assert.Equal([1, 2, 2], data.SampleShape);
         Assert.Equal([0, 0.2f, 0.4f, 1], data.Features.ToArray());
@@ -21,7 +27,7 @@ public class IdxLoadingTests : TemporaryFiles
     public void A_packed_file_equals_the_plain_one()
     {
         var images = Idx(s_fourPixelsTwice, 2, 4);
-var labels = Idx([0, 1], 2);
+        var labels = Idx([0, 1], 2);
 
         var packed = Load(Idx(Packed(images), Packed(labels), ".gz"));
 
@@ -51,7 +57,7 @@ var labels = Idx([0, 1], 2);
     public void Broken_files_are_refused()
     {
         var images = Idx(s_fourPixelsTwice, 2, 2, 2);
-var labels = Idx([0, 1], 2);
+        var labels = Idx([0, 1], 2);
         byte[] badMagic = [1, .. images[1..]];
 
         Assert.Contains("starts with 01000803", Refused(Idx(badMagic, labels)), StringComparison.Ordinal);
@@ -67,10 +73,11 @@ var labels = Idx([0, 1], 2);
         Assert.Contains("'labelsPath'", Refused(Idx(images, labels) with { LabelsPath = null }), StringComparison.Ordinal);
     }
 
-    private SourceSpec Idx(byte[] images, byte[] labels, string extension = "") => new()
-    {
-        Format = "idx",
-        Paths = [Write($"images{extension}", images)],
-        LabelsPath = Write($"labels{extension}", labels),
-    };
+    private SourceSpec Idx(byte[] images, byte[] labels, string extension = "") =>
+        new()
+        {
+            Format = "idx",
+            Paths = [Write($"images{extension}", images)],
+            LabelsPath = Write($"labels{extension}", labels),
+        };
 }

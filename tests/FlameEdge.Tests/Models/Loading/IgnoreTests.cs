@@ -44,7 +44,8 @@ public sealed class IgnoreTests : TemporaryFiles
         Assert.StartsWith("ignore: no file that was read has", IgnoredColumns.Check([lacking], areAll: false), StringComparison.Ordinal);
         Assert.Equal(
             "ignore: no file has a column 'cause'; did you mean 'causes'?",
-            Assert.Throws<DatasetException>(() => IgnoredColumns.Check([lacking], areAll: true)).Message);
+            Assert.Throws<DatasetException>(() => IgnoredColumns.Check([lacking], areAll: true)).Message
+        );
     }
 
     [Theory]
@@ -53,7 +54,8 @@ public sealed class IgnoreTests : TemporaryFiles
     public void Datasets_without_the_key_cause_a_warning_only_if_they_are_the_majority(int with, int without, string? warning)
     {
         const string Text = "heat,cause,state\n5,1,ok\n";
-        var reports = Enumerable.Repeat(Survey(Source("a.csv", Text, "cause")), with)
+        var reports = Enumerable
+            .Repeat(Survey(Source("a.csv", Text, "cause")), with)
             .Concat(Enumerable.Repeat(Survey(Source("b.csv", Text)), without));
 
         var merged = DescriptionMerge.Of([.. reports.Select(static (report, at) => new SourceReport($"{at}", report))]);
@@ -75,7 +77,13 @@ public sealed class IgnoreTests : TemporaryFiles
     }
 
     private SourceSpec Source(string name, string text, params string[] ignore) =>
-        new() { Format = "csv", Paths = [Write(name, text)], Label = "state", Ignore = ignore };
+        new()
+        {
+            Format = "csv",
+            Paths = [Write(name, text)],
+            Label = "state",
+            Ignore = ignore,
+        };
 
     // As it arrives at an aggregator.
     private DataReport Survey(SourceSpec source) =>

@@ -15,19 +15,37 @@ public class NumberLoadingTests : TemporaryFiles
     [Fact]
     public void Values_are_labels_in_their_own_unit()
     {
-        var data = Load(Source("heat,power\n1,3.5\n2,\n3,-4\n") with { Labels = [new() { Column = "power", Unit = "kW" }] }, out var report);
+        var data = Load(
+            Source("heat,power\n1,3.5\n2,\n3,-4\n") with
+            {
+                Labels = [new() { Column = "power", Unit = "kW" }],
+            },
+            out var report
+        );
 
         Assert.Equal([3.5, -4], data.Measured!.Values.ToArray());
-        Assert.Equal(("power", "kW", -0.25, 3.75), (data.Measured.Labels[0].Column, data.Measured.Labels[0].Unit, data.Measured.Labels[0].Mean, data.Measured.Labels[0].Deviation));
+        Assert.Equal(
+            ("power", "kW", -0.25, 3.75),
+            (data.Measured.Labels[0].Column, data.Measured.Labels[0].Unit, data.Measured.Labels[0].Mean, data.Measured.Labels[0].Deviation)
+        );
         Assert.Equal([1, -1], data.Targets.ToArray());
         Assert.Equal([1, 3], data.Features.ToArray());
-        Assert.Contains(report.Warnings, line => line.EndsWith("rows.csv: 1 of 3 rows are left out, for their label is missing.", StringComparison.Ordinal));
+        Assert.Contains(report.Warnings, line =>
+            line.EndsWith("rows.csv: 1 of 3 rows are left out, for their label is missing.", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public void Several_values_stand_beside_each_other()
     {
-        var data = Load(Source("a,b,c\n1,10,100\n2,20,200\n") with { Label = "c", Labels = [new() { Column = "c" }, new() { Column = "a" }] }, out _);
+        var data = Load(
+            Source("a,b,c\n1,10,100\n2,20,200\n") with
+            {
+                Label = "c",
+                Labels = [new() { Column = "c" }, new() { Column = "a" }],
+            },
+            out _
+        );
 
         Assert.Equal([100, 1, 200, 2], data.Measured!.Values.ToArray());
         Assert.Equal(2, data.ClassCount);
@@ -55,16 +73,20 @@ public class NumberLoadingTests : TemporaryFiles
 
         Assert.Equal(
             [(0, 1), (3, 4), (4, 5), (5, 6)],
-            data.Features.ToArray().Zip(data.Measured!.Values.ToArray(), (now, later) => ((int)now, (int)later)));
+            data.Features.ToArray().Zip(data.Measured!.Values.ToArray(), (now, later) => ((int)now, (int)later))
+        );
     }
 
     [Fact]
     public void No_label_comes_from_held_out_rows()
     {
-        var dataset = Dataset(Hours([.. Enumerable.Range(0, 23)]) with { Ahead = TimeSpan.FromHours(3), Lags = [TimeSpan.Zero] }) with { HoldOut = 0.25 };
+        var dataset = Dataset(Hours([.. Enumerable.Range(0, 23)]) with { Ahead = TimeSpan.FromHours(3), Lags = [TimeSpan.Zero] }) with
+        {
+            HoldOut = 0.25,
+        };
 
         var learned = s_loader.Load(dataset);
-var held = s_loader.Load(dataset with { IsScored = true });
+        var held = s_loader.Load(dataset with { IsScored = true });
 
         // 20 rows have a label; the last 5 of them, 15 to 19, are held out. So nothing from 15 on may be learned.
         Assert.Equal([3, 14], [learned.Measured!.Values.Span[0], learned.Measured.Values.Span[^1]]);
@@ -74,7 +96,12 @@ var held = s_loader.Load(dataset with { IsScored = true });
     [Fact]
     public void Rows_that_conditions_refuse_give_no_labels()
     {
-        var source = Hours([.. Enumerable.Range(0, 10)]) with { Ahead = TimeSpan.FromHours(1), Lags = [TimeSpan.Zero], Rows = new() { Before = [new("x", 5)] } };
+        var source = Hours([.. Enumerable.Range(0, 10)]) with
+        {
+            Ahead = TimeSpan.FromHours(1),
+            Lags = [TimeSpan.Zero],
+            Rows = new() { Before = [new("x", 5)] },
+        };
 
         Assert.Equal([1, 2, 3, 4], Load(source, out _).Measured!.Values.ToArray());
     }
@@ -82,10 +109,31 @@ var held = s_loader.Load(dataset with { IsScored = true });
     [Fact]
     public void Devices_in_one_file_know_nothing_of_each_other()
     {
-        var path = Write("both.csv", "at,device,x\n2025-01-01 00:00,a,0\n2025-01-01 00:00,b,100\n2025-01-01 01:00,a,1\n2025-01-01 01:00,b,101\n2025-01-01 02:00,a,2\n2025-01-01 02:00,b,102\n");
-        var source = new SourceSpec { Format = "csv", Paths = [path], Label = "x", PredictsNumbers = true, Ahead = TimeSpan.FromHours(1), Lags = [TimeSpan.Zero] };
+        var path = Write(
+            "both.csv",
+            "at,device,x\n2025-01-01 00:00,a,0\n2025-01-01 00:00,b,100\n2025-01-01 01:00,a,1\n2025-01-01 01:00,b,101\n2025-01-01 02:00,a,2\n2025-01-01 02:00,b,102\n"
+        );
+        var source = new SourceSpec
+        {
+            Format = "csv",
+            Paths = [path],
+            Label = "x",
+            PredictsNumbers = true,
+            Ahead = TimeSpan.FromHours(1),
+            Lags = [TimeSpan.Zero],
+        };
 
-        var data = s_loader.Load(Dataset(source) with { Part = new() { Kind = "column", Column = "device", Value = "b" } });
+        var data = s_loader.Load(
+            Dataset(source) with
+            {
+                Part = new()
+                {
+                    Kind = "column",
+                    Column = "device",
+                    Value = "b",
+                },
+            }
+        );
 
         Assert.Equal([101, 102], data.Measured!.Values.ToArray());
     }
@@ -103,9 +151,18 @@ var held = s_loader.Load(dataset with { IsScored = true });
     public void Times_are_read_as_people_write_them(string text)
     {
         var columns = text.Split('\n')[0];
-var rows = text.Split('\n')[1].Split(';');
+        var rows = text.Split('\n')[1].Split(';');
         var path = Write("times.csv", $"{columns},x\n{string.Join('\n', rows.Select((row, index) => $"{row},{index}"))}\n");
-        var source = new SourceSpec { Format = "csv", Paths = [path], Label = "x", PredictsNumbers = true, Ahead = TimeSpan.FromDays(1), Lags = [TimeSpan.Zero], Time = columns.Split(',') };
+        var source = new SourceSpec
+        {
+            Format = "csv",
+            Paths = [path],
+            Label = "x",
+            PredictsNumbers = true,
+            Ahead = TimeSpan.FromDays(1),
+            Lags = [TimeSpan.Zero],
+            Time = columns.Split(','),
+        };
 
         Assert.Equal([1, 2], Load(source, out _).Measured!.Values.ToArray());
     }
@@ -115,24 +172,57 @@ var rows = text.Split('\n')[1].Split(';');
     [InlineData("heat,power\n1,hot\n2,cold\n", "number", "'hot' is not a finite number")]
     [InlineData("heat,power\n1,\n", "number", "no row has a value of 'power'")]
     public void What_is_no_such_label_is_refused(string text, string? predicts, string message) =>
-        Assert.Contains(message, Assert.Throws<DatasetException>(() => Load(Source(text) with { PredictsNumbers = predicts is not null }, out _)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            message,
+            Assert.Throws<DatasetException>(() => Load(Source(text) with { PredictsNumbers = predicts is not null }, out _)).Message,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void Times_that_the_file_does_not_have_are_refused()
     {
-        Assert.Contains("its rows are 1h apart", Assert.Throws<DatasetException>(() => Load(Hours(0, 1, 2) with { Ahead = TimeSpan.FromMinutes(10), Lags = [TimeSpan.Zero] }, out _)).Message, StringComparison.Ordinal);
-        Assert.Contains("no column holds time stamps", Assert.Throws<DatasetException>(() => Load(Source("heat,power\n1,3\n2,4\n") with { Ahead = TimeSpan.FromHours(1) }, out _)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "its rows are 1h apart",
+            Assert
+                .Throws<DatasetException>(() =>
+                    Load(Hours(0, 1, 2) with { Ahead = TimeSpan.FromMinutes(10), Lags = [TimeSpan.Zero] }, out _)
+                )
+                .Message,
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "no column holds time stamps",
+            Assert
+                .Throws<DatasetException>(() => Load(Source("heat,power\n1,3\n2,4\n") with { Ahead = TimeSpan.FromHours(1) }, out _))
+                .Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public void Devices_share_one_scale_and_one_unit()
     {
-        DataReport Report(string name, double[] values, string unit) => s_loader.Survey(Dataset(Source($"heat,power\n{string.Join('\n', values.Select(value => $"1,{value}"))}\n", name) with { Labels = [new() { Column = "power", Unit = unit }] }));
+        DataReport Report(string name, double[] values, string unit) =>
+            s_loader.Survey(
+                Dataset(
+                    Source($"heat,power\n{string.Join('\n', values.Select(value => $"1,{value}"))}\n", name) with
+                    {
+                        Labels = [new() { Column = "power", Unit = unit }],
+                    }
+                )
+            );
 
-        var merged = DescriptionMerge.Of([new("a", Report("a.csv", [1, 3], "kW")), new("b", Report("b.csv", [5, 7], "kW")), new("c", Report("c.csv", [5000], "W"))]);
+        var merged = DescriptionMerge.Of([
+            new("a", Report("a.csv", [1, 3], "kW")),
+            new("b", Report("b.csv", [5, 7], "kW")),
+            new("c", Report("c.csv", [5000], "W")),
+        ]);
 
         Assert.Equal((4, Math.Sqrt(5)), (merged.Description.Measured![0].Mean, merged.Description.Measured[0].Deviation));
-        Assert.Equal("c.csv: it learns 'power' in W, a.csv 'power' in kW. Write the same label and unit for both.", Assert.Single(merged.Refused).Value);
+        Assert.Equal(
+            "c.csv: it learns 'power' in W, a.csv 'power' in kW. Write the same label and unit for both.",
+            Assert.Single(merged.Refused).Value
+        );
         Assert.Equal(merged.Description.Measured, DescriptionText.ReadDescription(DescriptionText.Write(merged.Description)).Measured);
     }
 
@@ -144,8 +234,20 @@ var rows = text.Split('\n')[1].Split(';');
         return s_loader.Load(Dataset(source));
     }
 
-    private SourceSpec Source(string text, string name = "rows.csv") => new() { Format = "csv", Paths = [Write(name, text)], Label = "power", PredictsNumbers = true };
+    private SourceSpec Source(string text, string name = "rows.csv") =>
+        new()
+        {
+            Format = "csv",
+            Paths = [Write(name, text)],
+            Label = "power",
+            PredictsNumbers = true,
+        };
 
     private SourceSpec Hours(params int[] hours) =>
-        Source($"at,x\n{string.Join('\n', hours.Select(hour => $"{new DateTime(2025, 1, 1).AddHours(hour):yyyy-MM-dd HH:mm},{hour}"))}\n") with { Label = "x" };
+        Source(
+            $"at,x\n{string.Join('\n', hours.Select(hour => $"{new DateTime(2025, 1, 1).AddHours(hour):yyyy-MM-dd HH:mm},{hour}"))}\n"
+        ) with
+        {
+            Label = "x",
+        };
 }

@@ -33,7 +33,10 @@ public sealed class OwnFormatTests : IDisposable
 
         Assert.Equal(Parts, parts.Count);
         Assert.Equal(Rows, parts.Sum(part => _loader.Survey(part).Rows));
-        Assert.Equal(Enumerable.Range(0, Rows), parts.SelectMany(part => _loader.Load(part).Features.ToArray()).Select(value => (int)value).Order());
+        Assert.Equal(
+            Enumerable.Range(0, Rows),
+            parts.SelectMany(part => _loader.Load(part).Features.ToArray()).Select(value => (int)value).Order()
+        );
         Assert.Equal(1, _readings);
     }
 
@@ -64,17 +67,26 @@ public sealed class OwnFormatTests : IDisposable
     {
         var part = Declared("""{ "kind": "column", "column": "site", "values": [1, 2] }""")[0];
 
-        Assert.Contains("the source has no columns to be cut by; choose another partition", Assert.Throws<DatasetException>(() => _loader.Load(part)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "the source has no columns to be cut by; choose another partition",
+            Assert.Throws<DatasetException>(() => _loader.Load(part)).Message,
+            StringComparison.Ordinal
+        );
     }
 
-    private void Write(int rows) => File.WriteAllLines(_folder["all.lines"], Enumerable.Range(0, rows).Select(row => row.ToString(CultureInfo.InvariantCulture)));
+    private void Write(int rows) =>
+        File.WriteAllLines(_folder["all.lines"], Enumerable.Range(0, rows).Select(row => row.ToString(CultureInfo.InvariantCulture)));
 
     // Each line of a file is the only feature of a row.
     private Dataset Read(SourceSpec source)
     {
         _readings++;
         var path = source.Paths[0];
-        float[] values = [.. File.ReadLines(Directory.Exists(path) ? Path.Combine(path, "all.lines") : path).Select(line => float.Parse(line, CultureInfo.InvariantCulture))];
+        float[] values =
+        [
+            .. File.ReadLines(Directory.Exists(path) ? Path.Combine(path, "all.lines") : path)
+                .Select(line => float.Parse(line, CultureInfo.InvariantCulture)),
+        ];
         return new("lines", [1], 3, values, Array.ConvertAll(values, value => (int)value % 3));
     }
 
@@ -83,7 +95,10 @@ public sealed class OwnFormatTests : IDisposable
         var found = new SpecProblems();
         var text = $$"""[{ "name": "machines", "format": "lines", "path": "{{path}}", "partition": {{partition}} }]""";
         var list = (SpecSequence)JsonSpecReader.Read(System.Text.Encoding.UTF8.GetBytes(text), "agent.json", found)!; // Not null: it is JSON.
-        List<DatasetSpec> parts = [.. DatasetDeclarations.Read(list, _folder.Path, found, new KindCatalog().AddDatasetFormat("lines", Read)).Values];
+        List<DatasetSpec> parts =
+        [
+            .. DatasetDeclarations.Read(list, _folder.Path, found, new KindCatalog().AddDatasetFormat("lines", Read)).Values,
+        ];
         Assert.Empty(found.All);
         return parts;
     }

@@ -45,7 +45,7 @@ public sealed class ReadingBudgetTests : TemporaryFiles
         var text = Repeated("x,y,z,state\n", "1,2,3,a\n4,5,6,b\n", 40_000);
         string[] paths = [.. Enumerable.Range(0, 4).Select(file => Write($"day-{file}.csv", text))];
         var loader = new DatasetLoader();
-var token = TestContext.Current.CancellationToken;
+        var token = TestContext.Current.CancellationToken;
 
         Assert.Equal(80_000, (await LoadAsync(Csv(paths[0]))).Count);
         var error = await Assert.ThrowsAsync<DatasetException>(() => LoadAsync(Csv(paths)));
@@ -60,18 +60,28 @@ var token = TestContext.Current.CancellationToken;
     public void A_call_reads_by_itself_if_the_worker_that_it_waited_for_is_stopped()
     {
         var dataset = Csv(Write("rows.csv", "x,state\n1,a\n2,b\n"));
-var calls = 0;
+        var calls = 0;
 
         var rows = new DatasetLoader().Read(
             dataset,
             loader => ++calls == 1 ? throw new OperationCanceledException() : loader.Load(dataset),
-            TestContext.Current.CancellationToken);
+            TestContext.Current.CancellationToken
+        );
 
         Assert.Equal(2, rows.Count);
     }
 
     private static DatasetSpec Csv(params string[] paths) =>
-        ReferenceSpecs.Dataset(new SourceSpec { Format = "csv", Paths = paths, Label = "state" }, null, null);
+        ReferenceSpecs.Dataset(
+            new SourceSpec
+            {
+                Format = "csv",
+                Paths = paths,
+                Label = "state",
+            },
+            null,
+            null
+        );
 
     private static string Repeated(string head, string row, int count) =>
         new StringBuilder(head).Insert(head.Length, row, count).ToString();
@@ -84,7 +94,12 @@ var calls = 0;
             case "idx":
                 var images = Write("large.idx.gz", Packed(Idx(new byte[50_000_000], 5000, 100, 100)));
                 var labels = Write("labels.idx", Idx(new byte[5000], 5000));
-                var source = new SourceSpec { Format = "idx", Paths = [images], LabelsPath = labels };
+                var source = new SourceSpec
+                {
+                    Format = "idx",
+                    Paths = [images],
+                    LabelsPath = labels,
+                };
                 return () => loader.Load(ReferenceSpecs.Dataset(source, null, null));
             case "json":
                 var rows = Large("json", string.Concat(Enumerable.Range(0, 4000).Select(static key => $"{{\"k{key}\":1}}\n")));
@@ -98,15 +113,18 @@ var calls = 0;
         }
     }
 
-    private static string Table(string kind) => kind switch
-    {
-        "wide rows" => Repeated(
-            string.Concat(Enumerable.Range(0, 2000).Select(static column => $"c{column},")) + "state\n",
-            Repeated("", "1,", 2000) + "a\n",
-            5000),
-        "long texts" => "x,state\n" + string.Concat(Enumerable.Range(0, 2000).Select(static row => $"1,{new string('t', 10_000)}{row}\n")),
-        _ => Repeated("x,state\n", "1,a\n", 4_000_000),
-    };
+    private static string Table(string kind) =>
+        kind switch
+        {
+            "wide rows" => Repeated(
+                string.Concat(Enumerable.Range(0, 2000).Select(static column => $"c{column},")) + "state\n",
+                Repeated("", "1,", 2000) + "a\n",
+                5000
+            ),
+            "long texts" => "x,state\n"
+                + string.Concat(Enumerable.Range(0, 2000).Select(static row => $"1,{new string('t', 10_000)}{row}\n")),
+            _ => Repeated("x,state\n", "1,a\n", 4_000_000),
+        };
 
     private string Large(string format, string text) => Write($"large.{format}.gz", Packed(Encoding.UTF8.GetBytes(text)));
 }

@@ -44,7 +44,22 @@ public class ReferenceCurveTests
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
         var pooled = new StandardizeSpec { Kind = "pooled", Pool = [Wisdm("train")] };
-        var clients = Users.Select(user => Loader.Load(Dataset(Wisdm("train"), new PartSpec { Kind = "column", Column = "user", Value = $"{user}" }, pooled))).ToList();
+        var clients = Users
+            .Select(user =>
+                Loader.Load(
+                    Dataset(
+                        Wisdm("train"),
+                        new PartSpec
+                        {
+                            Kind = "column",
+                            Column = "user",
+                            Value = $"{user}",
+                        },
+                        pooled
+                    )
+                )
+            )
+            .ToList();
         var test = Loader.Load(Dataset(Wisdm("test"), standardize: pooled));
 
         var curve = SoftmaxReference.Curve(clients, test, learningRate: 0.2, steps: 5, rounds: 10);

@@ -74,7 +74,18 @@ public class ReferenceDataTests
         Assert.Equal([4513, 43, 6], [all.Count, all.FeatureCount, all.ClassCount]);
         foreach (var user in reference.GetProperty("rows_per_user").EnumerateObject())
         {
-            var part = Loader.Load(Dataset(source, new PartSpec { Kind = "column", Column = "user", Value = user.Name }, local));
+            var part = Loader.Load(
+                Dataset(
+                    source,
+                    new PartSpec
+                    {
+                        Kind = "column",
+                        Column = "user",
+                        Value = user.Name,
+                    },
+                    local
+                )
+            );
             Assert.Equal(user.Value.GetInt32(), part.Count);
             Assert.Equal(6, part.ClassCount);
         }
@@ -93,7 +104,11 @@ public class ReferenceDataTests
 
         Assert.Equal(Integers(reference.GetProperty("class_counts_train")), ClassCounts(raw));
         Assert.Equal(Integers(reference.GetProperty("class_counts_test")), ClassCounts(test));
-        foreach (var (feature, (mean, deviation)) in Doubles(reference.GetProperty("feature_mean")).Zip(Doubles(reference.GetProperty("feature_std"))).Index())
+        foreach (
+            var (feature, (mean, deviation)) in Doubles(reference.GetProperty("feature_mean"))
+                .Zip(Doubles(reference.GetProperty("feature_std")))
+                .Index()
+        )
         {
             // The loader's own mean and deviation, solved from two rows: x = mean + deviation · z. Printed with six decimals; floats carry seven digits.
             var (actualMean, actualDeviation) = Recover(raw, standardized, feature);
@@ -107,10 +122,19 @@ public class ReferenceDataTests
     {
         Assert.SkipWhen(SharedData.IsAbsent, SharedData.Absent);
 
-        var rows = Stations.ToDictionary(station => station, station =>
-            Loader.Load(Dataset(Beijing(train: true, station))).Count + Loader.Load(Dataset(Beijing(train: false, station))).Count);
+        var rows = Stations.ToDictionary(
+            station => station,
+            station =>
+                Loader.Load(Dataset(Beijing(train: true, station))).Count + Loader.Load(Dataset(Beijing(train: false, station))).Count
+        );
 
-        Assert.Equal(Reference("beijing-air").GetProperty("complete_rows").EnumerateObject().ToDictionary(pair => pair.Name, pair => pair.Value.GetInt32()), rows);
+        Assert.Equal(
+            Reference("beijing-air")
+                .GetProperty("complete_rows")
+                .EnumerateObject()
+                .ToDictionary(pair => pair.Name, pair => pair.Value.GetInt32()),
+            rows
+        );
     }
 
     private static (double Mean, double Deviation) Recover(Dataset raw, Dataset standardized, int feature)

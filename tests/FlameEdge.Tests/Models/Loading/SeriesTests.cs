@@ -11,7 +11,12 @@ public class SeriesTests : TimedFiles
     private const string Header = "unit,at,level,sensor";
 
     private static readonly string[] s_sensors = ["east", "west", "roof"];
-    private static readonly PartSpec s_west = new() { Kind = "column", Column = "sensor", Value = "west" };
+    private static readonly PartSpec s_west = new()
+    {
+        Kind = "column",
+        Column = "sensor",
+        Value = "west",
+    };
     private static readonly RowsSpec s_onlyWest = new() { Where = new Dictionary<string, string> { ["sensor"] = "west" } };
 
     [Theory]
@@ -37,9 +42,11 @@ public class SeriesTests : TimedFiles
     }
 
     [Fact]
-    public void Times_that_are_too_coarse_are_refused() => Assert.Contains(
-        "No column tells such rows apart",
-        Refusal(Source(Enumerable.Range(0, 12).Select(row => $"{At(row / 4 * 10)},{row}"))));
+    public void Times_that_are_too_coarse_are_refused() =>
+        Assert.Contains(
+            "No column tells such rows apart",
+            Refusal(Source(Enumerable.Range(0, 12).Select(row => $"{At(row / 4 * 10)},{row}")))
+        );
 
     [Theory]
     [InlineData("by sensor")]
@@ -115,7 +122,11 @@ public class SeriesTests : TimedFiles
     public void A_pool_with_named_features_is_cut_into_the_same_series()
     {
         var source = Source(Rows("by time"), Header) with { Features = [new() { Column = "level" }] };
-        var dataset = Dataset(source) with { Part = s_west, Standardize = new() { Kind = "pooled", Pool = [source] } };
+        var dataset = Dataset(source) with
+        {
+            Part = s_west,
+            Standardize = new() { Kind = "pooled", Pool = [source] },
+        };
 
         var description = Loader.Complete(dataset, DataDescription.Of([Loader.Survey(dataset)]));
 
@@ -164,9 +175,15 @@ public class SeriesTests : TimedFiles
     private static IEnumerable<string> Rows(string order)
     {
         var rows = from step in Enumerable.Range(0, 30) from sensor in Enumerable.Range(0, 3) select (Step: step, Sensor: sensor);
-        rows = order switch { "newest first" => rows.Reverse(), "by sensor" => rows.OrderBy(row => row.Sensor), _ => rows };
+        rows = order switch
+        {
+            "newest first" => rows.Reverse(),
+            "by sensor" => rows.OrderBy(row => row.Sensor),
+            _ => rows,
+        };
         var apart = order == "seconds apart" ? 0.5 : 0;
         return rows.Select(row =>
-            $"cm,{At((10 * row.Step) + (apart * row.Sensor))},{(1000 * row.Sensor) + row.Step},{s_sensors[row.Sensor]}");
+            $"cm,{At((10 * row.Step) + (apart * row.Sensor))},{(1000 * row.Sensor) + row.Step},{s_sensors[row.Sensor]}"
+        );
     }
 }

@@ -18,7 +18,12 @@ internal sealed class SoftmaxReference
     }
 
     public static IEnumerable<(double Accuracy, double Loss, double Norm)> Curve(
-        IReadOnlyList<Dataset> clients, Dataset test, double learningRate, int steps, int rounds)
+        IReadOnlyList<Dataset> clients,
+        Dataset test,
+        double learningRate,
+        int steps,
+        int rounds
+    )
     {
         var model = new SoftmaxReference(test.FeatureCount, test.ClassCount);
         var clientColumns = clients.Select(Columns).ToList();
@@ -55,7 +60,7 @@ internal sealed class SoftmaxReference
     {
         var probabilities = Probabilities(columns, _parameters);
         var right = 0;
-var loss = 0.0;
+        var loss = 0.0;
         var row = new double[_classes];
         for (var i = 0; i < test.Count; i++)
         {
@@ -69,7 +74,11 @@ var loss = 0.0;
             loss -= Math.Log(row[label]);
         }
 
-        return ((double)right / test.Count, loss / test.Count, Math.Sqrt(_parameters.Sum(values => TensorPrimitives.SumOfSquares<double>(values))));
+        return (
+            (double)right / test.Count,
+            loss / test.Count,
+            Math.Sqrt(_parameters.Sum(values => TensorPrimitives.SumOfSquares<double>(values)))
+        );
     }
 
     private void Step(Dataset data, double[][] columns, double[][] parameters, double learningRate)

@@ -8,7 +8,11 @@ public class StandardizeTests : TemporaryFiles
     public void Local_uses_the_population_deviation_of_its_own_rows()
     {
         // Rows 1 and 3 of the part: mean 2, deviation 1 (ddof 0); the constant column's deviation counts as 1.
-        var data = Load(Csv("a,b,label\n1,5,0\n100,7,0\n3,5,0\n"), new PartSpec { Kind = "modulo", Parts = 2 }, new StandardizeSpec { Kind = "local" });
+        var data = Load(
+            Csv("a,b,label\n1,5,0\n100,7,0\n3,5,0\n"),
+            new PartSpec { Kind = "modulo", Parts = 2 },
+            new StandardizeSpec { Kind = "local" }
+        );
 
         Assert.Equal([-1, 0, 1, 0], data.Features.ToArray());
     }
@@ -38,7 +42,16 @@ public class StandardizeTests : TemporaryFiles
     {
         var source = Csv("user,a,label\n1,1,0\n2,3,0\n");
 
-        var data = Load(source, new PartSpec { Kind = "column", Column = "user", Value = "2" }, new StandardizeSpec { Kind = "pooled", Pool = [source] });
+        var data = Load(
+            source,
+            new PartSpec
+            {
+                Kind = "column",
+                Column = "user",
+                Value = "2",
+            },
+            new StandardizeSpec { Kind = "pooled", Pool = [source] }
+        );
 
         Assert.Equal([1], data.Features.ToArray());
     }
@@ -46,7 +59,10 @@ public class StandardizeTests : TemporaryFiles
     [Fact]
     public void Columns_of_the_pool_are_matched_by_name()
     {
-        var data = Load(Csv("a,label\n1,0\n3,0\n"), standardize: new StandardizeSpec { Kind = "pooled", Pool = [Csv("b,a,label\n70,1,0\n90,3,0\n", "wide.csv")] });
+        var data = Load(
+            Csv("a,label\n1,0\n3,0\n"),
+            standardize: new StandardizeSpec { Kind = "pooled", Pool = [Csv("b,a,label\n70,1,0\n90,3,0\n", "wide.csv")] }
+        );
 
         Assert.Equal([-1, 1], data.Features.ToArray());
     }
@@ -54,7 +70,15 @@ public class StandardizeTests : TemporaryFiles
     [Fact]
     public void Given_statistics_are_used_as_they_are()
     {
-        var data = Load(Csv("a,b,label\n1,5,0\n"), standardize: new StandardizeSpec { Kind = "given", Mean = [3, 1], Deviation = [4, 0] });
+        var data = Load(
+            Csv("a,b,label\n1,5,0\n"),
+            standardize: new StandardizeSpec
+            {
+                Kind = "given",
+                Mean = [3, 1],
+                Deviation = [4, 0],
+            }
+        );
 
         Assert.Equal([-0.5f, 4], data.Features.ToArray());
     }
@@ -72,12 +96,54 @@ public class StandardizeTests : TemporaryFiles
     {
         var source = Csv("a,label\n1,0\n1e308,1\n1e308,1\n");
 
-        Assert.Contains("1 features, but 2 means", Refused(source, standardize: new StandardizeSpec { Kind = "given", Mean = [1, 2], Deviation = [1] }), StringComparison.Ordinal);
-        Assert.Contains("no deviation below 0", Refused(source, standardize: new StandardizeSpec { Kind = "given", Mean = [1], Deviation = [-1] }), StringComparison.Ordinal);
-        Assert.Contains("the pool names no source", Refused(source, standardize: new StandardizeSpec { Kind = "pooled" }), StringComparison.Ordinal);
-        Assert.Contains("did you mean 'pooled'?", Refused(source, standardize: new StandardizeSpec { Kind = "poold" }), StringComparison.Ordinal);
-        Assert.Contains("too large to be averaged", Refused(source, standardize: new StandardizeSpec { Kind = "local" }), StringComparison.Ordinal);
+        Assert.Contains(
+            "1 features, but 2 means",
+            Refused(
+                source,
+                standardize: new StandardizeSpec
+                {
+                    Kind = "given",
+                    Mean = [1, 2],
+                    Deviation = [1],
+                }
+            ),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "no deviation below 0",
+            Refused(
+                source,
+                standardize: new StandardizeSpec
+                {
+                    Kind = "given",
+                    Mean = [1],
+                    Deviation = [-1],
+                }
+            ),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "the pool names no source",
+            Refused(source, standardize: new StandardizeSpec { Kind = "pooled" }),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "did you mean 'pooled'?",
+            Refused(source, standardize: new StandardizeSpec { Kind = "poold" }),
+            StringComparison.Ordinal
+        );
+        Assert.Contains(
+            "too large to be averaged",
+            Refused(source, standardize: new StandardizeSpec { Kind = "local" }),
+            StringComparison.Ordinal
+        );
     }
 
-    private SourceSpec Csv(string text, string name = "data.csv") => new() { Format = "csv", Paths = [Write(name, text)], Label = "label" };
+    private SourceSpec Csv(string text, string name = "data.csv") =>
+        new()
+        {
+            Format = "csv",
+            Paths = [Write(name, text)],
+            Label = "label",
+        };
 }

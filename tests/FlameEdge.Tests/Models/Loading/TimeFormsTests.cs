@@ -95,19 +95,25 @@ public class TimeFormsTests : TimedFiles
         Assert.Contains($".csv:2: {fault}; 1 of 5 rows have none", Warnings(Source(Steps(0, 1, 2, 3).Prepend($"{cell},9"))));
 
     [Fact]
-    public void A_column_without_times_is_refused_with_its_first_cell() => Assert.Contains(
-        ".csv:2: column 'at' holds \"early\", which is no time",
-        Refusal(Source(["early,1", "late,2"]) with { Time = ["at"] }));
+    public void A_column_without_times_is_refused_with_its_first_cell() =>
+        Assert.Contains(
+            ".csv:2: column 'at' holds \"early\", which is no time",
+            Refusal(Source(["early,1", "late,2"]) with { Time = ["at"] })
+        );
 
     [Fact]
     public void Any_text_is_a_time_or_not_without_an_error()
     {
         string[] pieces = ["2025-01-05", "20250105", " ", "T", "24:00", ":00", " - ", "-", "/", "+1", "UTC", "CET", "(", ")", "PM", "9999"];
 
-        Gen.Int[0, pieces.Length - 1].Array[0, 9].Select(places => string.Concat(places.Select(place => pieces[place]))).Sample(
-            text => !TimeStamps.IsTime(text) || text.Any(char.IsAsciiDigit) || text.Contains("PM", StringComparison.Ordinal),
-            seed: "0000KfQ2_M34",
-            iter: 2000,
-            threads: 1);
+        Gen.Int[0, pieces.Length - 1]
+            .Array[0, 9]
+            .Select(places => string.Concat(places.Select(place => pieces[place])))
+            .Sample(
+                text => !TimeStamps.IsTime(text) || text.Any(char.IsAsciiDigit) || text.Contains("PM", StringComparison.Ordinal),
+                seed: "0000KfQ2_M34",
+                iter: 2000,
+                threads: 1
+            );
     }
 }

@@ -8,17 +8,18 @@ public class TimeOrderTests : TimedFiles
 {
     private static readonly int[] s_all = [.. Enumerable.Range(0, 60)];
 
-    public static TheoryData<string, int[]> Orders => new()
-    {
-        { "newest first", [.. s_all.OrderDescending()] },
-        { "newest hour first", [.. s_all.OrderByDescending(step => step / 6)] },
-        { "exports in the wrong order", [.. s_all[40..], .. s_all[..20], .. s_all[20..40]] },
-        { "a backlog at the end", [.. s_all[..10], .. s_all[35..], .. s_all[10..35]] },
-        { "late rows at the end", [.. s_all.OrderBy(step => step % 9 == 4)] },
-        { "exports that overlap", [.. s_all[..40], .. s_all[15..]] },
-        { "each row three times", [.. s_all.SelectMany(step => new[] { step, step, step })] },
-        { "the whole file twice", [.. s_all, .. s_all] },
-    };
+    public static TheoryData<string, int[]> Orders =>
+        new()
+        {
+            { "newest first", [.. s_all.OrderDescending()] },
+            { "newest hour first", [.. s_all.OrderByDescending(step => step / 6)] },
+            { "exports in the wrong order", [.. s_all[40..], .. s_all[..20], .. s_all[20..40]] },
+            { "a backlog at the end", [.. s_all[..10], .. s_all[35..], .. s_all[10..35]] },
+            { "late rows at the end", [.. s_all.OrderBy(step => step % 9 == 4)] },
+            { "exports that overlap", [.. s_all[..40], .. s_all[15..]] },
+            { "each row three times", [.. s_all.SelectMany(step => new[] { step, step, step })] },
+            { "the whole file twice", [.. s_all, .. s_all] },
+        };
 
     [Theory]
     [MemberData(nameof(Orders))]
@@ -32,11 +33,10 @@ public class TimeOrderTests : TimedFiles
 
     [Fact]
     public void Any_order_with_any_repeated_rows_gives_the_sorted_file() =>
-        Gen.Int[0, 59].Array[0, 30].SelectMany(again => Gen.Shuffle<int>((int[])[.. s_all, .. again])).Sample(
-            steps => Assert.Equal(Following(s_all[..^1]), Pairs(Source(Steps(steps)))),
-            seed: "e_1iAd5QcEw7",
-            iter: 40,
-            threads: 1);
+        Gen.Int[0, 59]
+            .Array[0, 30]
+            .SelectMany(again => Gen.Shuffle<int>((int[])[.. s_all, .. again]))
+            .Sample(steps => Assert.Equal(Following(s_all[..^1]), Pairs(Source(Steps(steps)))), seed: "e_1iAd5QcEw7", iter: 40, threads: 1);
 
     [Fact]
     public void Warnings_name_the_lines_of_a_step_back_and_of_a_repeated_row()
@@ -68,7 +68,15 @@ public class TimeOrderTests : TimedFiles
     public void Each_part_is_put_in_order_by_itself()
     {
         var rows = s_all.SelectMany(step => new[] { $"{At(10 * step)},{step},up", $"{At(10 * (59 - step))},{159 - step},down" });
-        var dataset = Dataset(Source(rows, "at,level,tank")) with { Part = new() { Kind = "column", Column = "tank", Value = "down" } };
+        var dataset = Dataset(Source(rows, "at,level,tank")) with
+        {
+            Part = new()
+            {
+                Kind = "column",
+                Column = "tank",
+                Value = "down",
+            },
+        };
 
         Assert.Equal(Following(Enumerable.Range(100, 59)), Pairs(Loader.Load(dataset)));
     }
@@ -122,7 +130,12 @@ public class TimeOrderTests : TimedFiles
     [Fact]
     public void Short_recordings_that_count_from_zero_stay_apart_although_rows_agree_by_chance()
     {
-        int[][] recordings = [[0, 1, 2, 3, 4, 5], [0, 11, 12, 13, 14], [0, 21, 22, 23]];
+        int[][] recordings =
+        [
+            [0, 1, 2, 3, 4, 5],
+            [0, 11, 12, 13, 14],
+            [0, 21, 22, 23],
+        ];
         var rows = recordings.SelectMany(levels => levels.Select((level, second) => $"{second},{level}"));
         var source = Source(rows) with { Time = ["at"], Ahead = TimeSpan.FromSeconds(1) };
 
@@ -138,9 +151,11 @@ public class TimeOrderTests : TimedFiles
     }
 
     [Fact]
-    public void A_refusal_names_the_line_where_time_steps_back() => Assert.Contains(
-        "Time steps back in line 6.",
-        Refusal(Source(Steps(0, 1, 2, 3, 0, 1, 2).Select((row, at) => row + at)) with { Ahead = 5 * Step }));
+    public void A_refusal_names_the_line_where_time_steps_back() =>
+        Assert.Contains(
+            "Time steps back in line 6.",
+            Refusal(Source(Steps(0, 1, 2, 3, 0, 1, 2).Select((row, at) => row + at)) with { Ahead = 5 * Step })
+        );
 
     [Fact]
     public void A_file_to_predict_keeps_its_order()

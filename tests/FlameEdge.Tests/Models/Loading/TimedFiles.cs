@@ -31,15 +31,16 @@ public abstract class TimedFiles : TemporaryFiles
     protected string FileOf(IEnumerable<string> rows, string header = "at,level") =>
         Write($"tank-{_files++}.csv", $"{header}\n{string.Join('\n', rows)}\n");
 
-    protected SourceSpec Source(IEnumerable<string> rows, string header = "at,level") => new()
-    {
-        Format = "csv",
-        Paths = [FileOf(rows, header)],
-        Label = "level",
-        PredictsNumbers = true,
-        Ahead = Step,
-        Lags = [TimeSpan.Zero],
-    };
+    protected SourceSpec Source(IEnumerable<string> rows, string header = "at,level") =>
+        new()
+        {
+            Format = "csv",
+            Paths = [FileOf(rows, header)],
+            Label = "level",
+            PredictsNumbers = true,
+            Ahead = Step,
+            Lags = [TimeSpan.Zero],
+        };
 
     protected (int Now, int Later)[] Pairs(SourceSpec source) => Pairs(Loader.Load(Dataset(source)));
 

@@ -37,7 +37,7 @@ public class VibrationTests : TemporaryFiles
     public void Held_out_windows_are_others_and_show_every_class_equally_often()
     {
         var own = Load(Source(("windows", 40)));
-var heldOut = Load(Source(("windows", 40), ("test", 1)));
+        var heldOut = Load(Source(("windows", 40), ("test", 1)));
 
         Assert.Equal([10, 10, 10, 10], ReferenceSpecs.ClassCounts(heldOut));
         Assert.Empty(own.Features.ToArray().Intersect(heldOut.Features.ToArray()));
@@ -55,7 +55,10 @@ var heldOut = Load(Source(("windows", 40), ("test", 1)));
     {
         var data = Load(Source(("site", -1), ("test", 1), ("variation", 0), ("windows", 40), ("sites", 2), ("severity", 2)));
 
-        double[] firstOrder = MeanByClass(data, "order 1"), halfOrder = MeanByClass(data, "order 0.5"), kurtosis = MeanByClass(data, "kurtosis"), strikes = MeanByClass(data, "envelope at bearing order");
+        double[] firstOrder = MeanByClass(data, "order 1"),
+            halfOrder = MeanByClass(data, "order 0.5"),
+            kurtosis = MeanByClass(data, "kurtosis"),
+            strikes = MeanByClass(data, "envelope at bearing order");
         Assert.True(firstOrder[1] > 2 * firstOrder[0]);
         Assert.True(halfOrder[3] > 5 * halfOrder[0]);
         Assert.True(kurtosis[2] > kurtosis.Where((_, index) => index != 2).Max());
@@ -66,7 +69,12 @@ var heldOut = Load(Source(("windows", 40), ("test", 1)));
     public void A_tone_is_measured_as_what_it_is()
     {
         // An amplitude of 3 at 100 Hz, 20 whole periods in the window: rms 3/√2, crest √2, kurtosis 1.5, energy 9/4 at its line (power is counted on one side).
-        double[] samples = [.. Enumerable.Range(0, VibrationSignal.Length).Select(i => 0.5 + (3 * Math.Sin(2 * Math.PI * 100 * i / VibrationSignal.RateHz)))];
+        double[] samples =
+        [
+            .. Enumerable
+                .Range(0, VibrationSignal.Length)
+                .Select(i => 0.5 + (3 * Math.Sin(2 * Math.PI * 100 * i / VibrationSignal.RateHz))),
+        ];
 
         var features = VibrationFeatures.Of(samples, speedHz: 100, bearingOrder: 3);
 
@@ -94,7 +102,10 @@ var heldOut = Load(Source(("windows", 40), ("test", 1)));
     {
         var loader = new DatasetLoader();
         var pooled = new StandardizeSpec { Kind = "pooled", Pool = [Source(("site", -1))] };
-        var sites = Enumerable.Range(0, 10).Select(site => loader.Load(ReferenceSpecs.Dataset(Source(("site", site)), standardize: pooled))).ToList();
+        var sites = Enumerable
+            .Range(0, 10)
+            .Select(site => loader.Load(ReferenceSpecs.Dataset(Source(("site", site)), standardize: pooled)))
+            .ToList();
         var test = loader.Load(ReferenceSpecs.Dataset(Source(("site", -1), ("test", 1), ("windows", 100)), standardize: pooled));
 
         var federated = SoftmaxReference.Curve(sites, test, 0.3, 5, 20).Last().Accuracy;
@@ -117,7 +128,11 @@ var heldOut = Load(Source(("windows", 40), ("test", 1)));
 
     [Fact]
     public void Too_many_windows_are_refused_before_they_are_made() =>
-        Assert.Contains("at most 1000000 windows", Refused(Source(("site", -1), ("sites", 100), ("windows", 100_000))), StringComparison.Ordinal);
+        Assert.Contains(
+            "at most 1000000 windows",
+            Refused(Source(("site", -1), ("sites", 100), ("windows", 100_000))),
+            StringComparison.Ordinal
+        );
 
     private static SourceSpec Source(params (string Name, double Value)[] settings) =>
         new() { Format = "vibration", Generator = settings.ToDictionary(setting => setting.Name, setting => setting.Value) };
@@ -129,5 +144,11 @@ var heldOut = Load(Source(("windows", 40), ("test", 1)));
     }
 
     private static double[] MeanByClass(Dataset data, string name) =>
-        [.. Column(data, name).Zip(data.Labels.ToArray()).GroupBy(pair => pair.Second).OrderBy(group => group.Key).Select(group => group.Average(pair => pair.First))];
+        [
+            .. Column(data, name)
+                .Zip(data.Labels.ToArray())
+                .GroupBy(pair => pair.Second)
+                .OrderBy(group => group.Key)
+                .Select(group => group.Average(pair => pair.First)),
+        ];
 }

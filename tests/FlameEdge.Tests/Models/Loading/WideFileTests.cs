@@ -9,7 +9,8 @@ public sealed class WideFileTests : TemporaryFiles
     [Fact]
     public void The_questions_for_each_cell_of_a_prediction_do_not_search_the_columns()
     {
-        const int Columns = 4000, Rows = 100;
+        const int Columns = 4000,
+            Rows = 100;
         string[] names = [.. Enumerable.Range(0, Columns).Select(static column => $"c{column}")];
         var rows = Enumerable.Repeat(string.Join(',', names.Select(static _ => "1.5")), Rows);
         var path = Write("wide.csv", string.Join('\n', rows.Prepend(string.Join(',', names))));

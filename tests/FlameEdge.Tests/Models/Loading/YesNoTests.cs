@@ -107,7 +107,15 @@ public class YesNoTests : TemporaryFiles
     [Fact]
     public void A_job_that_could_not_run_with_the_column_runs_without_it()
     {
-        var given = Fan("on", "off") with { Standardize = new() { Kind = "given", Mean = [5], Deviation = [1] } };
+        var given = Fan("on", "off") with
+        {
+            Standardize = new()
+            {
+                Kind = "given",
+                Mean = [5],
+                Deviation = [1],
+            },
+        };
 
         Assert.Equal([0, 1], _loader.Load(given).Features.ToArray());
         Assert.Equal([5, 6], _loader.Load(Fan("on", "off") with { ModelInputs = 1 }).Features.ToArray());
@@ -122,7 +130,8 @@ public class YesNoTests : TemporaryFiles
     [InlineData(""" "kind": "onnx", "path": "own.onnx" """, 0)]
     public void A_dataset_knows_how_many_features_the_model_takes(string model, int? inputs)
     {
-        var job = JobTexts.Sound($$"""
+        var job = JobTexts.Sound(
+            $$"""
             {
               "job": "fans", "model": { {{model}} },
               "topology": {
@@ -131,7 +140,8 @@ public class YesNoTests : TemporaryFiles
               },
               "datasets": [ { "name": "fan", "path": "fan.csv", "label": "state" } ]
             }
-            """);
+            """
+        );
 
         Assert.Equal(inputs, job.Datasets.Values.Single().ModelInputs);
     }
@@ -150,6 +160,15 @@ public class YesNoTests : TemporaryFiles
     {
         var rows = cells.Select((cell, row) => $"{5 + (row % 3)},{cell},{(row % 2 == 0 ? "hot" : "ok")}");
         var path = Write("fan.csv", $"heat,fan,state\n{string.Join('\n', rows)}\n");
-        return new() { Id = new("fan"), Source = new() { Format = "csv", Paths = [path], Label = "state" } };
+        return new()
+        {
+            Id = new("fan"),
+            Source = new()
+            {
+                Format = "csv",
+                Paths = [path],
+                Label = "state",
+            },
+        };
     }
 }

@@ -34,13 +34,15 @@ public sealed class InfluxPayloadTests
     {
         var reader = PlayedReader.Of($$"""{{Influx}}, "fields":["motor.heat","amps"], "deviceField":["site","unit"]""");
 
-        var samples = reader.Show("""
+        var samples = reader.Show(
+            """
             motor,site=Hall\ 2,unit=a heat=61 1800000010
             motor,site=Hall\ 2,unit=a heat=60 1800000000
             cpu,host=gateway heat=45 1800000000
             motor,unit=b,site=yard heat=20 1800000000
             supply,site=Hall\ 2,unit=a amps=7i 1800000000
-            """);
+            """
+        );
 
         Assert.Equal(["Hall 2/a@1800000000: 60 7", "yard/b@1800000000: 20 -", "Hall 2/a@1800000010: 61 -"], samples);
         Assert.Empty(reader.Last.All);
@@ -50,9 +52,11 @@ public sealed class InfluxPayloadTests
     [Fact]
     public void The_measurement_may_name_the_device_and_a_tag_the_class()
     {
-        var reader = PlayedReader.Of($$"""
+        var reader = PlayedReader.Of(
+            $$"""
             {{Influx}}, "fields":["rpm"], "deviceField":"_measurement", "classes":["on","off"], "label":{"field":"mode"}
-            """);
+            """
+        );
 
         var samples = reader.Read("fan,mode=on rpm=900\nfan,mode=off rpm=0");
 
@@ -117,21 +121,30 @@ public sealed class InfluxPayloadTests
     public void What_was_written_with_escapes_comes_back()
     {
         var names = Gen.String[Gen.Char["ab ,=\\\"ü"], 1, 6].Select(static name => $"k{name}z");
-        Gen.Select(names, names, names, Gen.Double[-1e30, 1e30]).Sample(
-            (measurement, key, device, value) =>
-            {
-                var reader = new PlayedReader(new() { Format = "influx", Fields = [key], DeviceFields = ["id"] });
-                var note = device.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
-                var number = value.ToString("R", CultureInfo.InvariantCulture);
-                var line = $"{Escaped(measurement)},id={Escaped(device)} note=\"{note}\",{Escaped(key)}={number}";
+        Gen.Select(names, names, names, Gen.Double[-1e30, 1e30])
+            .Sample(
+                (measurement, key, device, value) =>
+                {
+                    var reader = new PlayedReader(
+                        new()
+                        {
+                            Format = "influx",
+                            Fields = [key],
+                            DeviceFields = ["id"],
+                        }
+                    );
+                    var note = device.Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal);
+                    var number = value.ToString("R", CultureInfo.InvariantCulture);
+                    var line = $"{Escaped(measurement)},id={Escaped(device)} note=\"{note}\",{Escaped(key)}={number}";
 
-                var found = Assert.Single(reader.Read(line));
+                    var found = Assert.Single(reader.Read(line));
 
-                Assert.Equal((device, value), (found.Device, found.Fields[0][0]));
-            },
-            seed: Seed,
-            iter: 500,
-            threads: 1);
+                    Assert.Equal((device, value), (found.Device, found.Fields[0][0]));
+                },
+                seed: Seed,
+                iter: 500,
+                threads: 1
+            );
 
         static string Escaped(string name) =>
             string.Concat(name.Select(static one => one is ' ' or ',' or '=' or '\\' ? $"\\{one}" : $"{one}"));
@@ -139,20 +152,23 @@ public sealed class InfluxPayloadTests
 
     [Fact]
     public void Any_other_text_makes_finite_samples_or_a_fault() =>
-        Gen.OneOf<string>("m", "x", "x=", "m x=1", ",", " ", "=", "\"", "\\", "\n", "#", "1", "i", "1e99", "\0").Array[0, 20].Sample(
-            parts =>
-            {
-                var reader = new PlayedReader(new() { Format = "influx", Fields = ["x"] });
+        Gen.OneOf<string>("m", "x", "x=", "m x=1", ",", " ", "=", "\"", "\\", "\n", "#", "1", "i", "1e99", "\0")
+            .Array[0, 20]
+            .Sample(
+                parts =>
+                {
+                    var reader = new PlayedReader(new() { Format = "influx", Fields = ["x"] });
 
-                var samples = reader.Read(string.Concat(parts));
+                    var samples = reader.Read(string.Concat(parts));
 
-                Assert.True(samples.Count > 0 || reader.Last.All.Any());
-                Assert.All(samples, static found => Assert.InRange(found.Fields[0][0], float.MinValue, float.MaxValue));
-                Assert.All(reader.Last.All, static fault => Assert.DoesNotContain(fault.Why, char.IsControl));
-            },
-            seed: Seed,
-            iter: 3000,
-            threads: 1);
+                    Assert.True(samples.Count > 0 || reader.Last.All.Any());
+                    Assert.All(samples, static found => Assert.InRange(found.Fields[0][0], float.MinValue, float.MaxValue));
+                    Assert.All(reader.Last.All, static fault => Assert.DoesNotContain(fault.Why, char.IsControl));
+                },
+                seed: Seed,
+                iter: 3000,
+                threads: 1
+            );
 
     [Fact]
     public void A_message_brings_no_more_samples_than_its_bound()

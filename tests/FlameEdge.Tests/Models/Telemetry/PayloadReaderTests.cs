@@ -12,7 +12,15 @@ public sealed class PayloadReaderTests
 
     private static TelemetrySettings Json(params string[] fields) => new() { Fields = [.. fields] };
 
-    private static TelemetrySettings Csv() => new() { Format = "csv", Columns = ["t", "note", "x"], Fields = ["x"], TimeField = "t", TimeUnitSeconds = 0.001 };
+    private static TelemetrySettings Csv() =>
+        new()
+        {
+            Format = "csv",
+            Columns = ["t", "note", "x"],
+            Fields = ["x"],
+            TimeField = "t",
+            TimeUnitSeconds = 0.001,
+        };
 
     [Fact]
     public void Json_paths_hold_a_value_or_samples()
@@ -23,18 +31,51 @@ public sealed class PayloadReaderTests
         var samples = Assert.Single(Read(settings, """{ "t": 1500, "v": { "x": [1, 2.5], "y": [-3, 4e1] }, "other": "text" }""").Samples);
 
         Assert.Equal(1.5, samples.TimeSeconds);
-        Assert.Equal([[1, 2.5], [-3, 40]], samples.Fields);
-        Assert.Equal([[7.0]], Assert.Single(Read(Json("x"), """{"x":7}""").Samples).Fields);
-        Assert.Equal([[8.0]], Assert.Single(Read(Json("Line 4.Oven.Temp"), """{"Line 4.Oven.Temp":8}""").Samples).Fields);
+        Assert.Equal(
+            [
+                [1, 2.5],
+                [-3, 40],
+            ],
+            samples.Fields
+        );
+        Assert.Equal(
+            [
+                [7.0],
+            ],
+            Assert.Single(Read(Json("x"), """{"x":7}""").Samples).Fields
+        );
+        Assert.Equal(
+            [
+                [8.0],
+            ],
+            Assert.Single(Read(Json("Line 4.Oven.Temp"), """{"Line 4.Oven.Temp":8}""").Samples).Fields
+        );
     }
 
     [Fact]
     public void Texts_and_truth_values_are_numbers_and_null_is_a_missing_one()
     {
-        var samples = Assert.Single(Read(Json("a", "b", "c", "d", "e", "f"), """{"a":"31.5","b":true,"c":null,"d":" -1e2 ","e":"OFF","f":"nan"}""").Samples);
+        var samples = Assert.Single(
+            Read(Json("a", "b", "c", "d", "e", "f"), """{"a":"31.5","b":true,"c":null,"d":" -1e2 ","e":"OFF","f":"nan"}""").Samples
+        );
 
-        Assert.Equal([[31.5], [1], [None], [-100], [0], [None]], samples.Fields);
-        Assert.Equal([[1, None, 3]], Assert.Single(Read(Json("a"), """{"a":[1,null,3]}""").Samples).Fields);
+        Assert.Equal(
+            [
+                [31.5],
+                [1],
+                [None],
+                [-100],
+                [0],
+                [None],
+            ],
+            samples.Fields
+        );
+        Assert.Equal(
+            [
+                [1, None, 3],
+            ],
+            Assert.Single(Read(Json("a"), """{"a":[1,null,3]}""").Samples).Fields
+        );
     }
 
     [Fact]
@@ -42,16 +83,38 @@ public sealed class PayloadReaderTests
     {
         var samples = Assert.Single(Read(Json("a", "b", "nan"), """{"a":NaN,"note":"NaN, \"nan","b":[1,nan],"nan":3,}""").Samples);
 
-        Assert.Equal([[None, None], [1, None], [3, 3]], samples.Fields);
-        Assert.Equal([[None, -1, None]], Assert.Single(Read(Json("a"), """{"a":[-nan,-1,-NaN]}""").Samples).Fields);
+        Assert.Equal(
+            [
+                [None, None],
+                [1, None],
+                [3, 3],
+            ],
+            samples.Fields
+        );
+        Assert.Equal(
+            [
+                [None, -1, None],
+            ],
+            Assert.Single(Read(Json("a"), """{"a":[-nan,-1,-NaN]}""").Samples).Fields
+        );
     }
 
     [Fact]
     public void An_array_of_phases_stands_beside_an_array_of_samples()
     {
-        var samples = Assert.Single(Read(Json("volt.0", "volt.1", "volt.2", "sound"), """{"volt":[229.9,230.4,231.2],"sound":[5,6,7,8]}""").Samples);
+        var samples = Assert.Single(
+            Read(Json("volt.0", "volt.1", "volt.2", "sound"), """{"volt":[229.9,230.4,231.2],"sound":[5,6,7,8]}""").Samples
+        );
 
-        Assert.Equal([[229.9, 229.9, 229.9, 229.9], [230.4, 230.4, 230.4, 230.4], [231.2, 231.2, 231.2, 231.2], [5, 6, 7, 8]], samples.Fields);
+        Assert.Equal(
+            [
+                [229.9, 229.9, 229.9, 229.9],
+                [230.4, 230.4, 230.4, 230.4],
+                [231.2, 231.2, 231.2, 231.2],
+                [5, 6, 7, 8],
+            ],
+            samples.Fields
+        );
     }
 
     [Theory]
@@ -98,9 +161,12 @@ public sealed class PayloadReaderTests
     {
         var settings = Json("x");
         settings.Classes = ["ok", "3"];
-settings.Label.Field = "machine.status";
+        settings.Label.Field = "machine.status";
 
-        var (samples, _) = Read(settings, """{"x":1,"machine":{"status":"ok"}}{"x":1,"machine":{"status":3}}{"x":1,"machine":{"status":null}}{"x":1}""");
+        var (samples, _) = Read(
+            settings,
+            """{"x":1,"machine":{"status":"ok"}}{"x":1,"machine":{"status":3}}{"x":1,"machine":{"status":null}}{"x":1}"""
+        );
 
         Assert.Equal(["ok", "3", null, null], samples.Select(found => found.Label));
     }
@@ -145,7 +211,12 @@ settings.Label.Field = "machine.status";
         var samples = Assert.Single(Read(Csv(), payload).Samples);
 
         Assert.Equal(0.25, samples.TimeSeconds);
-        Assert.Equal([[1.5, -2]], samples.Fields);
+        Assert.Equal(
+            [
+                [1.5, -2],
+            ],
+            samples.Fields
+        );
     }
 
     [Fact]
@@ -153,12 +224,18 @@ settings.Label.Field = "machine.status";
     {
         var settings = Csv();
         settings.Classes = ["good", "bad"];
-settings.Label.Field = "note";
+        settings.Label.Field = "note";
 
         var (samples, _) = Read(settings, "0,good,1\n1000,good,\n2026-01-05T08:00:11Z,bad,3\n");
 
         Assert.Equal([("good", 0.0), ("bad", 1767600011.0)], samples.Select(found => (found.Label!, found.TimeSeconds!.Value))); // Each line has both.
-        Assert.Equal([[1, None], [3]], samples.Select(found => found.Fields[0]));
+        Assert.Equal(
+            [
+                [1, None],
+                [3],
+            ],
+            samples.Select(found => found.Fields[0])
+        );
     }
 
     [Theory]
@@ -182,7 +259,15 @@ settings.Label.Field = "note";
     [Fact]
     public void A_decimal_comma_separates_no_values()
     {
-        var (samples, faults) = Read(new() { Format = "csv", Columns = ["note", "x"], Fields = ["x"] }, "ok;21,5");
+        var (samples, faults) = Read(
+            new()
+            {
+                Format = "csv",
+                Columns = ["note", "x"],
+                Fields = ["x"],
+            },
+            "ok;21,5"
+        );
 
         Assert.Empty(samples);
         Assert.Contains("'21,5'", faults["x"].Why, StringComparison.Ordinal);
@@ -207,7 +292,10 @@ settings.Label.Field = "note";
         Assert.Equal(value is null ? ["temperature"] : [], faults.All.Select(fault => fault.Field));
     }
 
-    internal static (IReadOnlyList<TelemetrySamples> Samples, IReadOnlyDictionary<string, (long Count, string Why)> Faults) Read(TelemetrySettings settings, string payload)
+    internal static (IReadOnlyList<TelemetrySamples> Samples, IReadOnlyDictionary<string, (long Count, string Why)> Faults) Read(
+        TelemetrySettings settings,
+        string payload
+    )
     {
         var faults = new PayloadFaults();
         var samples = new PayloadReader(settings).Read("a/b", Encoding.UTF8.GetBytes(payload), faults);

@@ -63,7 +63,8 @@ public sealed class SparkplugPayloadTests
             Metric(Name("a"), Number(7, 1), IntValue(0)),
             Metric(Name("b"), Quality(0), IntValue(0)),
             Metric(Name("c"), Quality(500), IntValue(4)),
-            Metric(Name("d"), Quality(192), IntValue(5)));
+            Metric(Name("d"), Quality(192), IntValue(5))
+        );
 
         Assert.Equal(["NaN NaN NaN 5"], reader.Show(message, Data));
         Assert.Empty(reader.Read(Metric(Name("b"), Number(7, 1)), Data));
@@ -82,7 +83,8 @@ public sealed class SparkplugPayloadTests
             Noon + 20_000,
             Metric(Name("a"), At(Noon + 5000), IntValue(3)),
             Metric(Name("a"), IntValue(5)),
-            Metric(Name("b"), At(Noon + 5004), IntValue(4)));
+            Metric(Name("b"), At(Noon + 5004), IntValue(4))
+        );
 
         Assert.Equal(["@1800000000: 1 2"], reader.Show(birth, Birth));
         Assert.Equal(["@1800000005: 3 4", "@1800000020: 5 -"], reader.Show(stored, Data));
@@ -232,43 +234,57 @@ public sealed class SparkplugPayloadTests
     }
 
     [Fact]
-    public void What_was_written_comes_back() => Gen.Select(Gen.ULong, Gen.Int, s_exactLongs, Gen.Double[-1e30, 1e30]).Sample(
-        (alias, small, large, real) =>
-        {
-            var reader = new PlayedReader(new() { Format = "sparkplug", Fields = ["a", "b", "c"] });
-            reader.Read(Metric(Name("a"), Alias(alias), DataType(3)), Birth);
-            var message = Message(
-                Noon,
-                Metric(IntValue((uint)small), Alias(alias)),
-                Metric(Name("b"), DataType(4), LongValue((ulong)large), Text(99, "unknown")),
-                Metric(Name("c"), DoubleValue(real)));
+    public void What_was_written_comes_back() =>
+        Gen.Select(Gen.ULong, Gen.Int, s_exactLongs, Gen.Double[-1e30, 1e30])
+            .Sample(
+                (alias, small, large, real) =>
+                {
+                    var reader = new PlayedReader(new() { Format = "sparkplug", Fields = ["a", "b", "c"] });
+                    reader.Read(Metric(Name("a"), Alias(alias), DataType(3)), Birth);
+                    var message = Message(
+                        Noon,
+                        Metric(IntValue((uint)small), Alias(alias)),
+                        Metric(Name("b"), DataType(4), LongValue((ulong)large), Text(99, "unknown")),
+                        Metric(Name("c"), DoubleValue(real))
+                    );
 
-            Assert.Equal([[small], [large], [real]], Assert.Single(reader.Read(message, Data)).Fields);
-        },
-        seed: Seed,
-        iter: 300,
-        threads: 1);
+                    Assert.Equal(
+                        [
+                            [small],
+                            [large],
+                            [real],
+                        ],
+                        Assert.Single(reader.Read(message, Data)).Fields
+                    );
+                },
+                seed: Seed,
+                iter: 300,
+                threads: 1
+            );
 
     [Fact]
     public void Any_damage_makes_finite_samples_or_is_counted()
     {
         var template = Metric(Name("t"), Nested(18, Metric(Name("b"), IntValue(2))));
         var sound = Message(Noon, Metric(Name("a"), Alias(1), DoubleValue(1)), template);
-        Gen.Select(Gen.Int[0, sound.Length - 1], Gen.Byte).Array[1, 4].Sample(
-            changes =>
-            {
-                var reader = new PlayedReader(new() { Format = "sparkplug", Fields = ["a", "t/b"] });
-                var damaged = sound.ToArray();
-                Array.ForEach(changes, change => damaged[change.Item1] = change.Item2);
+        Gen.Select(Gen.Int[0, sound.Length - 1], Gen.Byte)
+            .Array[1, 4]
+            .Sample(
+                changes =>
+                {
+                    var reader = new PlayedReader(new() { Format = "sparkplug", Fields = ["a", "t/b"] });
+                    var damaged = sound.ToArray();
+                    Array.ForEach(changes, change => damaged[change.Item1] = change.Item2);
 
-                var samples = reader.Read(damaged, Birth);
+                    var samples = reader.Read(damaged, Birth);
 
-                Assert.True(samples.Count > 0 || reader.Last.All.Any());
-                Assert.DoesNotContain(samples, static found => Math.Abs(found.Fields[0][0]) > float.MaxValue);
-            },
-            seed: Seed,
-            iter: 3000,
-            threads: 1);
+                    Assert.True(samples.Count > 0 || reader.Last.All.Any());
+                    Assert.DoesNotContain(samples, static found => Math.Abs(found.Fields[0][0]) > float.MaxValue);
+                },
+                seed: Seed,
+                iter: 3000,
+                threads: 1
+            );
     }
 
     private static byte[] Session(ulong number) => Metric(Name("bdSeq"), DataType(8), LongValue(number));

@@ -37,14 +37,20 @@ public sealed class SpectrumTests
     [Theory]
     [InlineData("spectrum", 3)]
     [InlineData("envelope", 4)]
-    public void Missing_samples_add_nothing(string feature, double odd) =>
-        Assert.All(
-            Of(feature, 32, at => at < 2 ? double.NaN : at % 2 == 0 ? 3 : odd), static value => Assert.Equal(Nothing, value, Tolerance));
+    public void Missing_samples_add_nothing(string feature, double odd) => Assert.All(Of(feature, 32, at => at < 2 ? double.NaN
+                : at % 2 == 0 ? 3
+                : odd), static value => Assert.Equal(Nothing, value, Tolerance));
 
     [Fact]
     public void The_values_are_named_in_the_order_of_the_features()
     {
-        var settings = new TelemetrySettings { Fields = ["a1"], Features = ["spectrum", "rms"], RateHz = 8, Bands = [1, 2] };
+        var settings = new TelemetrySettings
+        {
+            Fields = ["a1"],
+            Features = ["spectrum", "rms"],
+            RateHz = 8,
+            Bands = [1, 2],
+        };
 
         string[] names = [.. WindowFeatures.NamesOf(settings)];
 
@@ -66,11 +72,19 @@ public sealed class SpectrumTests
     }
 
     [Fact]
-    public void A_field_is_named_once_among_the_values_that_moved() => Assert.Equal(
-        "x spectrum 3/16 up, y down", MovedValues.Of(["x spectrum 3/16", "x envelope 1/16", "x 4-8 Hz", "y mean"], [9, 8, 7, -4]));
+    public void A_field_is_named_once_among_the_values_that_moved() =>
+        Assert.Equal(
+            "x spectrum 3/16 up, y down",
+            MovedValues.Of(["x spectrum 3/16", "x envelope 1/16", "x 4-8 Hz", "y mean"], [9, 8, 7, -4])
+        );
 
     private static float[] Of(string feature, int samples, Func<int, double> signal) =>
-        WindowFeatures.Of(new() { Fields = ["x"], Features = [feature] }, [[.. Enumerable.Range(0, samples).Select(signal)]]);
+        WindowFeatures.Of(
+            new() { Fields = ["x"], Features = [feature] },
+            [
+                [.. Enumerable.Range(0, samples).Select(signal)],
+            ]
+        );
 
     private static void AssertNear(IEnumerable<double> expected, float[] row) =>
         Assert.Equal(expected, row.Select(static value => (double)value), static (one, other) => Math.Abs(one - other) < Tolerance);

@@ -7,8 +7,22 @@ namespace FlameEdge.Tests.Models.Telemetry;
 /// <summary>Values that have a name in a list, dots in their key, or an object around them.</summary>
 public sealed class TagListTests
 {
-    private static readonly Gen<string> s_keys =
-        Gen.OneOf<string>("a", "b", "a.b", "1.8.0", "0", "1", "PM2.5", "v", "name", "id", "Zone 1", "é", "", ".");
+    private static readonly Gen<string> s_keys = Gen.OneOf<string>(
+        "a",
+        "b",
+        "a.b",
+        "1.8.0",
+        "0",
+        "1",
+        "PM2.5",
+        "v",
+        "name",
+        "id",
+        "Zone 1",
+        "é",
+        "",
+        "."
+    );
 
     [Theory]
     [InlineData("tags.Kiln.Zone1.val", """{"tags":[{"tag":"Kiln","val":1},{"tag":"Kiln.Zone1","val":900}]}""", "900")]
@@ -88,10 +102,12 @@ public sealed class TagListTests
     {
         var reader = PlayedReader.Of(""" "fields":["volts.v","open"], "deviceField":"bn" """);
 
-        var samples = reader.Show("""
+        var samples = reader.Show(
+            """
             [{"bn":"urn:dev:a1:","bt":1700000060,"bv":200,"n":"volts","v":31},{"n":"volts","t":-60,"v":29},{"n":"open","vb":true},
              {"n":"open","t":-60,"vb":false},{"n":"rssi","v":3},{"bn":"urn:dev:b2:","bv":0},{"n":"volts","t":5,"v":12}]
-            """);
+            """
+        );
 
         Assert.Equal(["urn:dev:a1@1700000000: 229 0", "urn:dev:a1@1700000060: 231 1", "urn:dev:b2@1700000065: 12 -"], samples);
         Assert.Empty(reader.Last.All);
@@ -136,22 +152,25 @@ public sealed class TagListTests
     {
         var listed = 0;
         var tags = Gen.Select(s_keys, Trees(1), static (name, value) => $$"""{"n":"{{name}}","v":{{value}}}""").Array[1, 3];
-        Gen.OneOf(Objects(3), tags.Select(static items => $"[{string.Join(',', items)}]")).Sample(
-            payload =>
-            {
-                var why = PayloadReaderTests.Read(new() { Fields = ["unknown"] }, payload).Faults["unknown"].Why;
-                var names = why.Split("; it has ")[1].Split(". Correct")[0].Split(", ");
-                foreach (var name in names.Where(static name => !name.StartsWith("nothing", StringComparison.Ordinal)))
+        Gen.OneOf(Objects(3), tags.Select(static items => $"[{string.Join(',', items)}]"))
+            .Sample(
+                payload =>
                 {
-                    listed++;
-                    var reader = new PlayedReader(new() { Fields = [name] });
-                    var isFound = reader.Read(payload).Count > 0 || reader.Fault.Why.Contains("null or empty", StringComparison.Ordinal);
-                    Assert.True(isFound, $"'{name}' in {payload}");
-                }
-            },
-            seed: "0000KOIPe402",
-            iter: 1500,
-            threads: 1);
+                    var why = PayloadReaderTests.Read(new() { Fields = ["unknown"] }, payload).Faults["unknown"].Why;
+                    var names = why.Split("; it has ")[1].Split(". Correct")[0].Split(", ");
+                    foreach (var name in names.Where(static name => !name.StartsWith("nothing", StringComparison.Ordinal)))
+                    {
+                        listed++;
+                        var reader = new PlayedReader(new() { Fields = [name] });
+                        var isFound =
+                            reader.Read(payload).Count > 0 || reader.Fault.Why.Contains("null or empty", StringComparison.Ordinal);
+                        Assert.True(isFound, $"'{name}' in {payload}");
+                    }
+                },
+                seed: "0000KOIPe402",
+                iter: 1500,
+                threads: 1
+            );
 
         Assert.InRange(listed, 1500, int.MaxValue);
     }
@@ -168,7 +187,8 @@ public sealed class TagListTests
     }
 
     private static Gen<string> Objects(int depth) =>
-        Gen.Select(s_keys, Trees(depth - 1), static (key, value) => $"\"{key}\":{value}").Array[1, 4]
+        Gen.Select(s_keys, Trees(depth - 1), static (key, value) => $"\"{key}\":{value}")
+            .Array[1, 4]
             .Select(static members => $"{{{string.Join(',', members)}}}");
 
     private static Gen<string> Trees(int depth)

@@ -21,15 +21,23 @@ public sealed class TelemetrySettingsTests
 
         Assert.Equal("press-1", Assert.Single(reading.Sources).Name);
         Assert.Contains(reading.Refused, refusal => refusal.Key == "telemetry[1].name");
-        Assert.Contains(reading.Refused, refusal => refusal.Key == "telemetry[2]" && refusal.Why.Contains("wrong kind", StringComparison.Ordinal));
+        Assert.Contains(reading.Refused, refusal =>
+            refusal.Key == "telemetry[2]" && refusal.Why.Contains("wrong kind", StringComparison.Ordinal)
+        );
         Assert.Contains(reading.Refused, refusal => refusal.Key == "telemetry[3].name");
-        Assert.Contains(reading.Refused, refusal => refusal.Key == "telemetry[4].name" && refusal.Why.Contains("taken", StringComparison.Ordinal));
+        Assert.Contains(reading.Refused, refusal =>
+            refusal.Key == "telemetry[4].name" && refusal.Why.Contains("taken", StringComparison.Ordinal)
+        );
     }
 
     [Fact]
     public void Numbers_as_texts_comments_and_trailing_commas_are_read()
     {
-        var reading = TelemetryReading.Read(Encoding.UTF8.GetBytes($"[ {Sound.Replace("512", "\"512\" /* a second */", StringComparison.Ordinal).Replace("[0, 50, 256]", "[0, 50, 256,]", StringComparison.Ordinal)}, ]"));
+        var reading = TelemetryReading.Read(
+            Encoding.UTF8.GetBytes(
+                $"[ {Sound.Replace("512", "\"512\" /* a second */", StringComparison.Ordinal).Replace("[0, 50, 256]", "[0, 50, 256,]", StringComparison.Ordinal)}, ]"
+            )
+        );
 
         Assert.Empty(reading.Refused);
         Assert.Equal(512, Assert.Single(reading.Sources).RateHz);
@@ -50,11 +58,28 @@ public sealed class TelemetrySettingsTests
 
     [Fact]
     public void A_value_of_the_wrong_kind_is_shown() =>
-        Assert.Equal(new("telemetry[0].deviceLevel", "its value 1.5 is of the wrong kind"), Assert.Single(TelemetryReading.Read(Encoding.UTF8.GetBytes($"[{Sound.Replace("\"deviceLevel\": 1", "\"deviceLevel\": 1.5", StringComparison.Ordinal)}]")).Refused));
+        Assert.Equal(
+            new("telemetry[0].deviceLevel", "its value 1.5 is of the wrong kind"),
+            Assert.Single(
+                TelemetryReading
+                    .Read(
+                        Encoding.UTF8.GetBytes($"[{Sound.Replace("\"deviceLevel\": 1", "\"deviceLevel\": 1.5", StringComparison.Ordinal)}]")
+                    )
+                    .Refused
+            )
+        );
 
     [Fact]
     public void Text_in_another_encoding_is_refused_with_the_remedy() =>
-        Assert.Contains("save the file as UTF-8", Assert.Single(TelemetryReading.Read(Encoding.Latin1.GetBytes($"[{Sound.Replace("good", "kühl", StringComparison.Ordinal)}]")).Refused).Why, StringComparison.Ordinal);
+        Assert.Contains(
+            "save the file as UTF-8",
+            Assert
+                .Single(
+                    TelemetryReading.Read(Encoding.Latin1.GetBytes($"[{Sound.Replace("good", "kühl", StringComparison.Ordinal)}]")).Refused
+                )
+                .Why,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData("surprise", "1", "surprise")]
@@ -133,7 +158,11 @@ public sealed class TelemetrySettingsTests
     [InlineData("classes", "[\"on\", \"off\"]", "ahead")]
     public void A_label_without_classes_is_a_measured_value(string key, string value, string? refused)
     {
-        var item = JsonNode.Parse("""{ "name": "oven", "filter": "plant/oven", "fields": ["speed"], "rateHz": 1, "window": { "samples": 10 }, "label": { "field": "power" } }""")!.AsObject(); // It is an object.
+        var item = JsonNode
+            .Parse(
+                """{ "name": "oven", "filter": "plant/oven", "fields": ["speed"], "rateHz": 1, "window": { "samples": 10 }, "label": { "field": "power" } }"""
+            )!
+            .AsObject(); // It is an object.
         item["ahead"] = refused == "fields" ? null : "1m";
         item[key] = JsonNode.Parse(value);
 
@@ -146,9 +175,14 @@ public sealed class TelemetrySettingsTests
     [Fact]
     public void What_waits_for_a_later_value_must_fit_the_memory()
     {
-        var wide = $"[{{ \"name\": \"oven\", \"filter\": \"a\", \"fields\": [{string.Join(',', Enumerable.Range(0, 64).Select(static field => $"\"f{field}\""))}], \"rateHz\": 1000, \"window\": {{ \"samples\": 1000 }}, \"bands\": [{string.Join(',', Enumerable.Range(0, 20))}], \"label\": {{ \"field\": \"power\" }}, \"ahead\": \"1h\" }}]";
+        var wide =
+            $"[{{ \"name\": \"oven\", \"filter\": \"a\", \"fields\": [{string.Join(',', Enumerable.Range(0, 64).Select(static field => $"\"f{field}\""))}], \"rateHz\": 1000, \"window\": {{ \"samples\": 1000 }}, \"bands\": [{string.Join(',', Enumerable.Range(0, 20))}], \"label\": {{ \"field\": \"power\" }}, \"ahead\": \"1h\" }}]";
 
-        Assert.Contains("more than 16 MB", Assert.Single(TelemetryReading.Read(Encoding.UTF8.GetBytes(wide)).Refused).Why, StringComparison.Ordinal);
+        Assert.Contains(
+            "more than 16 MB",
+            Assert.Single(TelemetryReading.Read(Encoding.UTF8.GetBytes(wide)).Refused).Why,
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -159,7 +193,8 @@ public sealed class TelemetrySettingsTests
     [InlineData("+/+/+/state", false)]
     [InlineData("+/data/#", false)]
     [InlineData("+/+/#", false)]
-    public void A_filter_may_begin_with_a_plus_where_it_brings_nothing_of_ours(string filter, bool isFit) => Assert.Equal(isFit, TopicFilter.Problem(filter) is null);
+    public void A_filter_may_begin_with_a_plus_where_it_brings_nothing_of_ours(string filter, bool isFit) =>
+        Assert.Equal(isFit, TopicFilter.Problem(filter) is null);
 
     [Theory]
     [InlineData("{ \"x\": \"a/x\", \"y\": \"a/y\" }", "", true)]
@@ -185,7 +220,11 @@ public sealed class TelemetrySettingsTests
 
     [Fact]
     public void The_sample_is_sound() =>
-        Assert.Empty(TelemetryReading.Read(File.ReadAllBytes(Path.Combine(SharedData.RepositoryRoot, "samples", "telemetry-to-model", "telemetry.json"))).Refused);
+        Assert.Empty(
+            TelemetryReading
+                .Read(File.ReadAllBytes(Path.Combine(SharedData.RepositoryRoot, "samples", "telemetry-to-model", "telemetry.json")))
+                .Refused
+        );
 
     [Fact]
     public void The_manuals_example_is_sound()
@@ -210,5 +249,6 @@ public sealed class TelemetrySettingsTests
     [InlineData("a/+/c", "a//c", true)]
     [InlineData("a/b", "a/b/", false)]
     [InlineData("a/b", "a/bc", false)]
-    public void A_filter_matches_as_a_brokers_does(string filter, string topic, bool matches) => Assert.Equal(matches, TopicFilter.Matches(filter, topic));
+    public void A_filter_matches_as_a_brokers_does(string filter, string topic, bool matches) =>
+        Assert.Equal(matches, TopicFilter.Matches(filter, topic));
 }

@@ -31,11 +31,22 @@ public sealed class TimeUnitTests
         const string Message = """{"at":1800000000,"x":1}""";
 
         Assert.Equal(["@1800000: 1"], PlayedReader.Of($"{Timed}, \"timeUnitSeconds\":0.001").Show(Message));
-        Assert.Equal(["@1800000: 1"], new PlayedReader(new() { Fields = ["x"], TimeField = "at", TimeUnitSeconds = 0.001 }).Show(Message));
+        Assert.Equal(
+            ["@1800000: 1"],
+            new PlayedReader(
+                new()
+                {
+                    Fields = ["x"],
+                    TimeField = "at",
+                    TimeUnitSeconds = 0.001,
+                }
+            ).Show(Message)
+        );
         Assert.Equal(0.001, new TelemetrySettings().TimeUnitSeconds);
         Assert.NotEqual(
             JsonSerializer.Serialize(new(), TelemetryJson.Default.TelemetrySettings),
-            JsonSerializer.Serialize(new() { TimeUnitSeconds = 0.001 }, TelemetryJson.Default.TelemetrySettings));
+            JsonSerializer.Serialize(new() { TimeUnitSeconds = 0.001 }, TelemetryJson.Default.TelemetrySettings)
+        );
     }
 
     [Fact]

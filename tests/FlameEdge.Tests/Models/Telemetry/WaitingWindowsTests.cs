@@ -33,7 +33,10 @@ public sealed class WaitingWindowsTests
         Assert.Equal([(180, 360), (240, 420), (300, 480)], rows.Select(static row => ((int)row.Features[0], (int)row.Values![0]))); // They have values.
         Assert.Equal<float[]>([180, -180, 120, 60], rows[0].Features);
         Assert.Equal<IEnumerable<double>?>([180], rows[0].Last);
-        Assert.Equal(["power mean", "speed mean", "power 1m before", "power 2m before"], LearnedColumns.Of(settings).All.Select(static column => column.Input));
+        Assert.Equal(
+            ["power mean", "speed mean", "power 1m before", "power 2m before"],
+            LearnedColumns.Of(settings).All.Select(static column => column.Input)
+        );
         Assert.Empty(_dropped);
     }
 
@@ -55,7 +58,11 @@ public sealed class WaitingWindowsTests
     public void No_label_comes_from_beyond_a_gap_or_from_a_repeated_hour(double[] times, double[] labels)
     {
         // None stands for a window whose value is missing.
-        var rows = Take(Settings("2m"), [.. times.Select(static (time, at) => ("a", double.IsNaN(time) ? 60.0 * (at + 1) : time))], missing: Array.FindIndex(times, double.IsNaN));
+        var rows = Take(
+            Settings("2m"),
+            [.. times.Select(static (time, at) => ("a", double.IsNaN(time) ? 60.0 * (at + 1) : time))],
+            missing: Array.FindIndex(times, double.IsNaN)
+        );
 
         Assert.Equal(labels, rows.Select(static row => row.Values![0])); // They have values.
     }
@@ -72,7 +79,10 @@ public sealed class WaitingWindowsTests
     [Fact]
     public void A_row_knows_how_many_others_were_labelled_while_it_waited()
     {
-        var rows = Take(Settings("2m"), [.. Enumerable.Range(1, 6).SelectMany(static minute => new[] { ("a", 60.0 * minute), ("b", (60.0 * minute) + 1) })]);
+        var rows = Take(
+            Settings("2m"),
+            [.. Enumerable.Range(1, 6).SelectMany(static minute => new[] { ("a", 60.0 * minute), ("b", (60.0 * minute) + 1) })]
+        );
 
         Assert.Equal([0, 0, 0, 0, 4, 4, 4, 4], rows.Select(static (row, at) => at < 4 ? 0 : row.Waited));
     }
@@ -96,7 +106,11 @@ public sealed class WaitingWindowsTests
         var most = (int)(WaitingWindows.MostBytes / WaitingWindows.BytesOf(settings));
         var windows = new WaitingWindows(settings, (reason, _, count) => _dropped.AddRange(Enumerable.Repeat(reason.Name, (int)count)));
         var features = new float[64 * 7];
-        void Fill(int start) => Enumerable.Range(start, 3000).ToList().ForEach(second => Array.ForEach(["a", "b", "c", "d"], device => windows.Take(device, second, [second], features)));
+        void Fill(int start) =>
+            Enumerable
+                .Range(start, 3000)
+                .ToList()
+                .ForEach(second => Array.ForEach(["a", "b", "c", "d"], device => windows.Take(device, second, [second], features)));
 
         Fill(0);
         Assert.InRange(12_000 - _dropped.Count, most - 10, most);
@@ -108,25 +122,35 @@ public sealed class WaitingWindowsTests
         Assert.Equal("too far ahead", Assert.Single(_dropped.Distinct()));
     }
 
-    private static TelemetrySettings Settings(string? ahead, params string[] lags) => new()
-    {
-        Name = "rows",
-        Filter = "a",
-        Fields = ["power", "speed"],
-        Window = new() { Samples = 1 },
-        Features = ["mean"],
-        Label = new() { Field = "power" },
-        Ahead = ahead,
-        Lags = [.. lags],
-    };
+    private static TelemetrySettings Settings(string? ahead, params string[] lags) =>
+        new()
+        {
+            Name = "rows",
+            Filter = "a",
+            Fields = ["power", "speed"],
+            Window = new() { Samples = 1 },
+            Features = ["mean"],
+            Label = new() { Field = "power" },
+            Ahead = ahead,
+            Lags = [.. lags],
+        };
 
     private List<TelemetryRow> Take(TelemetrySettings settings, (string Device, double Seconds)[] arrivals, int missing = -1)
     {
         var windows = new WaitingWindows(settings, (reason, _, count) => _dropped.AddRange(Enumerable.Repeat(reason.Name, (int)count)));
-        return [.. arrivals.SelectMany((arrival, at) => windows.Take(
-            arrival.Device,
-            arrival.Seconds,
-            [at == missing ? None : arrival.Seconds],
-            settings.Fields.Count == 1 ? [(float)-arrival.Seconds] : [(float)arrival.Seconds, (float)-arrival.Seconds]).Labelled)];
+        return
+        [
+            .. arrivals.SelectMany(
+                (arrival, at) =>
+                    windows
+                        .Take(
+                            arrival.Device,
+                            arrival.Seconds,
+                            [at == missing ? None : arrival.Seconds],
+                            settings.Fields.Count == 1 ? [(float)-arrival.Seconds] : [(float)arrival.Seconds, (float)-arrival.Seconds]
+                        )
+                        .Labelled
+            ),
+        ];
     }
 }

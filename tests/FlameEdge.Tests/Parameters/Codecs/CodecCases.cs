@@ -25,7 +25,12 @@ internal static class CodecCases
 
     /// <summary>The layout of the float32 golden file, with another number of values.</summary>
     public static ParameterLayout LayoutOf(int length) =>
-        ParameterLayout.Opaque(ParameterLayout.Of([("layer1.weight", [2, 2], ParameterKind.Trainable), ("layer1.bias", [2], ParameterKind.Trainable)]).Signature, length);
+        ParameterLayout.Opaque(
+            ParameterLayout
+                .Of([("layer1.weight", [2, 2], ParameterKind.Trainable), ("layer1.bias", [2], ParameterKind.Trainable)])
+                .Signature,
+            length
+        );
 
     public static byte[] Encode(UpdateCodec codec, float[] values)
     {

@@ -20,8 +20,12 @@ public class CodecGoldenTests
         foreach (var item in Cases("small-floats.json", "cases"))
         {
             var value = BitConverter.UInt32BitsToSingle(Convert.ToUInt32(item.GetProperty("float32_bits").GetString(), 16));
-            Check(new Float16Values(), value, item.GetProperty("float16_bits").GetString()!, bits => (float)BitConverter.UInt16BitsToHalf(bits));
-            Check(new BFloat16Values(), value, item.GetProperty("bfloat16_bits").GetString()!, bits => BitConverter.UInt32BitsToSingle((uint)bits << 16));
+            Check(new Float16Values(), value, item.GetProperty("float16_bits").GetString()!, bits =>
+                (float)BitConverter.UInt16BitsToHalf(bits)
+            );
+            Check(new BFloat16Values(), value, item.GetProperty("bfloat16_bits").GetString()!, bits =>
+                BitConverter.UInt32BitsToSingle((uint)bits << 16)
+            );
         }
 
         static void Check(ValueFormat format, float value, string expected, Func<ushort, float> decoded)
@@ -32,7 +36,10 @@ public class CodecGoldenTests
             for (var i = 0; i < Repeats; i++)
             {
                 var bits = BinaryPrimitives.ReadUInt16LittleEndian(bytes.AsSpan(2 * i));
-                Assert.True(expected == "nan" ? float.IsNaN(decoded(bits)) : expected == $"{bits:x4}", $"{format} of {value:R} at {i}: {bits:x4} instead of {expected}");
+                Assert.True(
+                    expected == "nan" ? float.IsNaN(decoded(bits)) : expected == $"{bits:x4}",
+                    $"{format} of {value:R} at {i}: {bits:x4} instead of {expected}"
+                );
                 Assert.Equal(BitConverter.SingleToInt32Bits(decoded(bits)), BitConverter.SingleToInt32Bits(read[i]));
             }
         }
@@ -46,7 +53,7 @@ public class CodecGoldenTests
             var block = item.GetProperty("block").GetInt32();
             var values = Floats(item.GetProperty("values"));
             var scales = Floats(item.GetProperty("scales"));
-var codes = item.GetProperty("codes").EnumerateArray().Select(code => code.GetInt32()).ToArray();
+            var codes = item.GetProperty("codes").EnumerateArray().Select(code => code.GetInt32()).ToArray();
             var uncertain = item.GetProperty("codes_that_may_differ_by_one").EnumerateArray().Select(index => index.GetInt32()).ToHashSet();
             var format = new Int8Values(block);
             var bytes = new byte[format.BytesOf(values.Length)];
@@ -56,7 +63,11 @@ var codes = item.GetProperty("codes").EnumerateArray().Select(code => code.GetIn
             for (var i = 0; i < values.Length; i++)
             {
                 Assert.Equal(scales[i / block], BinaryPrimitives.ReadSingleLittleEndian(bytes.AsSpan(i / block * (block + 4))));
-                Assert.InRange((sbyte)bytes[(i / block * (block + 4)) + 4 + (i % block)], codes[i] - (uncertain.Contains(i) ? 1 : 0), codes[i] + (uncertain.Contains(i) ? 1 : 0));
+                Assert.InRange(
+                    (sbyte)bytes[(i / block * (block + 4)) + 4 + (i % block)],
+                    codes[i] - (uncertain.Contains(i) ? 1 : 0),
+                    codes[i] + (uncertain.Contains(i) ? 1 : 0)
+                );
             }
 
             if (uncertain.Count == 0)
@@ -86,7 +97,10 @@ var codes = item.GetProperty("codes").EnumerateArray().Select(code => code.GetIn
         }
 
         // The tolerance the file states for float32.
-        static void Near(JsonElement expected, float[] actual) => Assert.All(Floats(expected).Zip(actual), pair => Assert.Equal(pair.First, pair.Second, 2e-6f * Math.Max(1, Math.Abs(pair.First))));
+        static void Near(JsonElement expected, float[] actual) =>
+            Assert.All(Floats(expected).Zip(actual), pair =>
+                Assert.Equal(pair.First, pair.Second, 2e-6f * Math.Max(1, Math.Abs(pair.First)))
+            );
     }
 
     [Fact]
@@ -95,7 +109,7 @@ var codes = item.GetProperty("codes").EnumerateArray().Select(code => code.GetIn
         foreach (var item in Cases("error-feedback.json", "top_k"))
         {
             var length = item.GetProperty("length").GetInt32();
-var count = item.GetProperty("k").GetInt32();
+            var count = item.GetProperty("k").GetInt32();
             var codec = new UpdateCodec(new Float32Values(), (double)count / length);
             var error = new float[length];
             foreach (var step in item.GetProperty("steps").EnumerateArray())

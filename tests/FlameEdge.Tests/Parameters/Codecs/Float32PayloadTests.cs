@@ -8,8 +8,10 @@ namespace FlameEdge.Tests.Parameters.Codecs;
 
 public class Float32PayloadTests
 {
-    private static readonly ParameterLayout s_layout = ParameterLayout.Of(
-        [("layer1.weight", [2, 2], ParameterKind.Trainable), ("layer1.bias", [2], ParameterKind.Trainable)]);
+    private static readonly ParameterLayout s_layout = ParameterLayout.Of([
+        ("layer1.weight", [2, 2], ParameterKind.Trainable),
+        ("layer1.bias", [2], ParameterKind.Trainable),
+    ]);
 
     private static readonly float[] s_values = [1f, -2.5f, 0f, 3.4028235e38f, 1e-45f, -0f];
 
@@ -26,35 +28,46 @@ public class Float32PayloadTests
 
     [Fact]
     public void Decoding_what_was_encoded_gives_it_back_however_it_is_cut() =>
-        Gen.Select(Gen.Float.Where(float.IsFinite).Array[6], Gen.Int[1, 71]).Sample((values, cut) =>
-        {
-            var bytes = Encode(values);
-            var decoded = new float[6];
-            UpdateCodec.Plain.Decode(Cut(bytes, cut), s_layout, decoded);
-            return decoded.Select(BitConverter.SingleToInt32Bits).SequenceEqual(values.Select(BitConverter.SingleToInt32Bits));
-        });
+        Gen.Select(Gen.Float.Where(float.IsFinite).Array[6], Gen.Int[1, 71])
+            .Sample(
+                (values, cut) =>
+                {
+                    var bytes = Encode(values);
+                    var decoded = new float[6];
+                    UpdateCodec.Plain.Decode(Cut(bytes, cut), s_layout, decoded);
+                    return decoded.Select(BitConverter.SingleToInt32Bits).SequenceEqual(values.Select(BitConverter.SingleToInt32Bits));
+                }
+            );
 
     [Fact]
     public void Truncated_prolonged_or_changed_bytes_never_pass_as_something_else() =>
-        Gen.Select(Gen.Int[0, 71], Gen.Byte[1, 255], Gen.Int[0, 2]).Sample((position, change, kind) =>
-        {
-            var bytes = Encoded();
-            byte[] hostile = kind switch { 0 => bytes[..position], 1 => [.. bytes, change], _ => [.. bytes] };
-            if (kind == 2)
-            {
-                hostile[position] ^= change;
-            }
+        Gen.Select(Gen.Int[0, 71], Gen.Byte[1, 255], Gen.Int[0, 2])
+            .Sample(
+                (position, change, kind) =>
+                {
+                    var bytes = Encoded();
+                    byte[] hostile = kind switch
+                    {
+                        0 => bytes[..position],
+                        1 => [.. bytes, change],
+                        _ => [.. bytes],
+                    };
+                    if (kind == 2)
+                    {
+                        hostile[position] ^= change;
+                    }
 
-            try
-            {
-                UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(hostile), s_layout, new float[6]);
-                return kind == 2 && position >= PayloadHeader.Bytes;
-            }
-            catch (Exception error) when (error is PayloadException or ModelMismatchException)
-            {
-                return true;
-            }
-        });
+                    try
+                    {
+                        UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(hostile), s_layout, new float[6]);
+                        return kind == 2 && position >= PayloadHeader.Bytes;
+                    }
+                    catch (Exception error) when (error is PayloadException or ModelMismatchException)
+                    {
+                        return true;
+                    }
+                }
+            );
 
     [Theory]
     [InlineData(float.NaN)]
@@ -63,7 +76,9 @@ public class Float32PayloadTests
     {
         var bytes = Encode([1, 2, bad, 4, 5, 6]);
 
-        var error = Assert.Throws<PayloadException>(() => UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(bytes), s_layout, new float[6]));
+        var error = Assert.Throws<PayloadException>(() =>
+            UpdateCodec.Plain.Decode(new ReadOnlySequence<byte>(bytes), s_layout, new float[6])
+        );
 
         Assert.Contains("not finite", error.Message);
     }

@@ -7,8 +7,13 @@ public class LargestValuesTests
 {
     [Fact]
     public void They_are_those_a_full_sort_finds_ties_by_the_lower_index() =>
-        Gen.Select(Gen.Int[1, 400], Gen.Int[0, 400], Gen.Int[1, 12]).SelectMany((length, count, kinds) => Gen.Select(Gen.Int[-kinds, kinds].Array[length], Gen.Const(Math.Min(count, length))))
-            .Sample((values, count) => Expected([.. values.Select(value => value / 4f)], count).SequenceEqual(LargestValues.Find([.. values.Select(value => value / 4f)], count)));
+        Gen.Select(Gen.Int[1, 400], Gen.Int[0, 400], Gen.Int[1, 12])
+            .SelectMany((length, count, kinds) => Gen.Select(Gen.Int[-kinds, kinds].Array[length], Gen.Const(Math.Min(count, length))))
+            .Sample(
+                (values, count) =>
+                    Expected([.. values.Select(value => value / 4f)], count)
+                        .SequenceEqual(LargestValues.Find([.. values.Select(value => value / 4f)], count))
+            );
 
     [Theory]
     [InlineData(1)]

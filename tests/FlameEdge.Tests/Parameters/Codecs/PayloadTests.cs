@@ -28,14 +28,18 @@ public class PayloadTests
     [Theory]
     [MemberData(nameof(Names))]
     public void What_was_decoded_encodes_to_the_same_bytes_and_values_however_it_is_cut(string name) =>
-        Gen.Select(s_vector, Gen.Int[1, 500]).Sample((values, piece) =>
-        {
-            var codec = CodecCases.All[name];
-            var bytes = CodecCases.Encode(codec, values);
-            var once = CodecCases.Decode(codec, CodecCases.Cut(bytes, piece), values.Length);
-            var twice = CodecCases.Decode(codec, CodecCases.Encode(codec, once), values.Length);
-            return bytes.Length <= codec.LargestBytesOf(values.Length) && (codec.KeepsError || Near(once, twice));
-        }, iter: 200);
+        Gen.Select(s_vector, Gen.Int[1, 500])
+            .Sample(
+                (values, piece) =>
+                {
+                    var codec = CodecCases.All[name];
+                    var bytes = CodecCases.Encode(codec, values);
+                    var once = CodecCases.Decode(codec, CodecCases.Cut(bytes, piece), values.Length);
+                    var twice = CodecCases.Decode(codec, CodecCases.Encode(codec, once), values.Length);
+                    return bytes.Length <= codec.LargestBytesOf(values.Length) && (codec.KeepsError || Near(once, twice));
+                },
+                iter: 200
+            );
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -45,7 +49,7 @@ public class PayloadTests
         var values = Enumerable.Range(0, Long).Select(i => ((i * 7919 % 20011) / 1000f) - 10f).ToArray();
         var bytes = CodecCases.Encode(codec, values);
         var folded = new ExactSum(Long, SumStep.For(100, 64));
-var added = new ExactSum(Long, SumStep.For(100, 64));
+        var added = new ExactSum(Long, SumStep.For(100, 64));
 
         foreach (var piece in new[] { bytes.Length, 1000, 17 })
         {
@@ -69,7 +73,10 @@ var added = new ExactSum(Long, SumStep.For(100, 64));
         float[] wide = [.. sound];
         wide[^1] = 6000;
 
-        Assert.Equal(SumRefusal.ValueOutOfRange, codec.Fold(new ReadOnlySequence<byte>(CodecCases.Encode(codec, wide)), CodecCases.LayoutOf(Long), 3, sum));
+        Assert.Equal(
+            SumRefusal.ValueOutOfRange,
+            codec.Fold(new ReadOnlySequence<byte>(CodecCases.Encode(codec, wide)), CodecCases.LayoutOf(Long), 3, sum)
+        );
 
         Assert.Equal(before, Mean(sum));
         Assert.Equal(3, sum.Weight);
@@ -89,7 +96,12 @@ var added = new ExactSum(Long, SumStep.For(100, 64));
             sum.Add(1, Enumerable.Repeat(2f, Long).ToArray());
 
             Assert.Contains("not finite", Assert.Throws<PayloadException>(() => CodecCases.Decode(codec, bytes, Long)).Message);
-            Assert.Contains("not finite", Assert.Throws<PayloadException>(() => codec.Fold(new ReadOnlySequence<byte>(bytes), CodecCases.LayoutOf(Long), 1, sum)).Message);
+            Assert.Contains(
+                "not finite",
+                Assert
+                    .Throws<PayloadException>(() => codec.Fold(new ReadOnlySequence<byte>(bytes), CodecCases.LayoutOf(Long), 1, sum))
+                    .Message
+            );
             Assert.All(Mean(sum), value => Assert.Equal(2f, value));
         }
     }
@@ -97,25 +109,36 @@ var added = new ExactSum(Long, SumStep.For(100, 64));
     [Theory]
     [MemberData(nameof(Names))]
     public void Truncated_prolonged_or_changed_bytes_end_in_a_refusal_or_in_finite_values(string name) =>
-        Gen.Select(Gen.Int[0, 200], Gen.Byte[1, 255], Gen.Int[0, 2]).Sample((at, change, kind) =>
-        {
-            var bytes = CodecCases.Encode(CodecCases.All[name], CodecCases.Values);
-            var position = at % bytes.Length;
-            byte[] hostile = kind switch { 0 => bytes[..position], 1 => [.. bytes, change], _ => [.. bytes] };
-            if (kind == 2)
-            {
-                hostile[position] ^= change;
-            }
+        Gen.Select(Gen.Int[0, 200], Gen.Byte[1, 255], Gen.Int[0, 2])
+            .Sample(
+                (at, change, kind) =>
+                {
+                    var bytes = CodecCases.Encode(CodecCases.All[name], CodecCases.Values);
+                    var position = at % bytes.Length;
+                    byte[] hostile = kind switch
+                    {
+                        0 => bytes[..position],
+                        1 => [.. bytes, change],
+                        _ => [.. bytes],
+                    };
+                    if (kind == 2)
+                    {
+                        hostile[position] ^= change;
+                    }
 
-            try
-            {
-                return CodecCases.Decode(CodecCases.All[name], hostile, CodecCases.Values.Length).All(float.IsFinite) && kind == 2 && position >= PayloadHeader.Bytes;
-            }
-            catch (Exception error) when (error is PayloadException or ModelMismatchException)
-            {
-                return true;
-            }
-        }, iter: 2000);
+                    try
+                    {
+                        return CodecCases.Decode(CodecCases.All[name], hostile, CodecCases.Values.Length).All(float.IsFinite)
+                            && kind == 2
+                            && position >= PayloadHeader.Bytes;
+                    }
+                    catch (Exception error) when (error is PayloadException or ModelMismatchException)
+                    {
+                        return true;
+                    }
+                },
+                iter: 2000
+            );
 
     [Fact]
     public void A_payload_of_another_codec_block_or_share_is_refused_before_its_values_are_looked_at()
@@ -123,11 +146,17 @@ var added = new ExactSum(Long, SumStep.For(100, 64));
         foreach (var (name, codec) in CodecCases.All)
         {
             var bytes = CodecCases.Encode(codec, CodecCases.Values);
-            Assert.All(CodecCases.All.Where(other => other.Key != name), other => Assert.Throws<PayloadException>(() => CodecCases.Decode(other.Value, bytes, 10)));
+            Assert.All(CodecCases.All.Where(other => other.Key != name), other =>
+                Assert.Throws<PayloadException>(() => CodecCases.Decode(other.Value, bytes, 10))
+            );
         }
 
-        Assert.Throws<PayloadException>(() => CodecCases.Decode(new(new Int8Values(16)), CodecCases.Encode(new(new Int8Values(8)), CodecCases.Values), 10));
-        Assert.Throws<PayloadException>(() => CodecCases.Decode(new(new Float32Values(), 0.3), CodecCases.Encode(new(new Float32Values(), 0.4), CodecCases.Values), 10));
+        Assert.Throws<PayloadException>(() =>
+            CodecCases.Decode(new(new Int8Values(16)), CodecCases.Encode(new(new Int8Values(8)), CodecCases.Values), 10)
+        );
+        Assert.Throws<PayloadException>(() =>
+            CodecCases.Decode(new(new Float32Values(), 0.3), CodecCases.Encode(new(new Float32Values(), 0.4), CodecCases.Values), 10)
+        );
     }
 
     // After the header: number of indices, bytes of indices, the gaps, the values.
@@ -146,7 +175,13 @@ var added = new ExactSum(Long, SumStep.For(100, 64));
     public void Indices_that_are_out_of_range_or_malformed_are_refused(string counts, string gaps, bool isSound)
     {
         var codec = CodecCases.All["top-k"];
-        byte[] bytes = [.. CodecCases.Encode(codec, CodecCases.Values)[..PayloadHeader.Bytes], .. Convert.FromHexString(counts), .. Convert.FromHexString(gaps), .. new byte[16]];
+        byte[] bytes =
+        [
+            .. CodecCases.Encode(codec, CodecCases.Values)[..PayloadHeader.Bytes],
+            .. Convert.FromHexString(counts),
+            .. Convert.FromHexString(gaps),
+            .. new byte[16],
+        ];
         BinaryPrimitives.WriteSingleLittleEndian(bytes.AsSpan(bytes.Length - 4), 1.5f);
 
         if (isSound)
@@ -193,14 +228,21 @@ var added = new ExactSum(Long, SumStep.For(100, 64));
         var codec = CodecCases.All["delta"];
         float[] held = [.. Enumerable.Repeat(0.5f, 10)];
 
-        codec.DecodeAndAdd(new ReadOnlySequence<byte>(CodecCases.Encode(codec, [1, -1, 0.25f, 2, 4, 0, -0.5f, 8, 1, 1])), CodecCases.LayoutOf(10), held);
+        codec.DecodeAndAdd(
+            new ReadOnlySequence<byte>(CodecCases.Encode(codec, [1, -1, 0.25f, 2, 4, 0, -0.5f, 8, 1, 1])),
+            CodecCases.LayoutOf(10),
+            held
+        );
 
         Assert.Equal([1.5f, -0.5f, 0.75f, 2.5f, 4.5f, 0.5f, 0f, 8.5f, 1.5f, 1.5f], held);
     }
 
     // The scale of a subnormal block may round to its neighbour, and a code multiplies that step by up to 127.
-    private static bool Near(float[] once, float[] twice) => once.Zip(twice).All(static pair =>
-        Math.Abs(pair.First - pair.Second) <= Math.Max(Math.Abs(pair.First) * 1e-6f, sbyte.MaxValue * float.Epsilon));
+    private static bool Near(float[] once, float[] twice) =>
+        once.Zip(twice)
+            .All(static pair =>
+                Math.Abs(pair.First - pair.Second) <= Math.Max(Math.Abs(pair.First) * 1e-6f, sbyte.MaxValue * float.Epsilon)
+            );
 
     private static float[] Mean(ExactSum sum)
     {

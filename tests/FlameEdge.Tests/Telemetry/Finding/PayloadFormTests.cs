@@ -10,11 +10,12 @@ namespace FlameEdge.Tests.Telemetry.Finding;
 public sealed class PayloadFormTests
 {
     public static TheoryData<string> Profiles =>
-    [
-        .. Directory.EnumerateDirectories(PlayedSurvey.Profiles)
-            .Where(static folder => !File.Exists(Path.Combine(folder, "publish.props")))
-            .Select(static folder => Path.GetFileName(folder)),
-    ];
+        [
+            .. Directory
+                .EnumerateDirectories(PlayedSurvey.Profiles)
+                .Where(static folder => !File.Exists(Path.Combine(folder, "publish.props")))
+                .Select(static folder => Path.GetFileName(folder)),
+        ];
 
     [Theory]
     [InlineData("a/b", "{'motor':{'heat':61},'mode':'auto'}", "'fields':['motor.heat']", 61)]
@@ -72,8 +73,12 @@ public sealed class PayloadFormTests
         var settings = ProfileOf(name).Settings?.GetProperty("telemetry")[0];
         var dataset = Assert.Single(proposal.Datasets, dataset => dataset.Devices.Contains(DeviceOf(name, "left")));
         Assert.Equal([DeviceOf(name, "left"), DeviceOf(name, "right")], dataset.Devices);
-        Assert.All(["fields", "window"], key => Assert.Equal(
-            $"{settings?.GetProperty(key)}".Replace(" ", string.Empty, StringComparison.Ordinal), dataset.Telemetry[key]?.ToJsonString()));
+        Assert.All(["fields", "window"], key =>
+            Assert.Equal(
+                $"{settings?.GetProperty(key)}".Replace(" ", string.Empty, StringComparison.Ordinal),
+                dataset.Telemetry[key]?.ToJsonString()
+            )
+        );
         Assert.Equal(Profiles.Count, proposal.Datasets.Count);
     }
 
@@ -108,7 +113,8 @@ public sealed class PayloadFormTests
         Assert.Contains(
             "'filter':'spBv1.0/works/+/edge/#','format':'sparkplug','deviceLevel':4,'fields':['Oven/Heat']",
             PlayedSurvey.Text(Assert.Single(proposal.Datasets).Telemetry),
-            StringComparison.Ordinal);
+            StringComparison.Ordinal
+        );
         Assert.StartsWith("Sparkplug aliases without a birth", Assert.Single(proposal.LeftOut).Why, StringComparison.Ordinal);
     }
 

@@ -14,7 +14,9 @@ internal sealed class PlayedSurvey
     public const int Listening = 30;
 
     private static readonly string[] s_profiles =
-        [.. Directory.EnumerateFiles(Profiles, "profile.json", SearchOption.AllDirectories).Select(File.ReadAllText)];
+    [
+        .. Directory.EnumerateFiles(Profiles, "profile.json", SearchOption.AllDirectories).Select(File.ReadAllText),
+    ];
 
     public static string Profiles => Path.Combine(SharedData.RepositoryRoot, "firmware-profiles");
 
@@ -48,13 +50,16 @@ internal sealed class PlayedSurvey
     /// <summary>Proposes, and checks that the agent accepts all datasets together.</summary>
     public DatasetProposal Propose(params FoundDataset[] existing)
     {
-        var proposal = new DatasetProposal(Survey.Read().Topics, new(Filters, Listening)
-        {
-            Profiles = [.. s_profiles.Select(static text => KnownSender.Of(JsonNode.Parse(text))).OfType<KnownSender>()],
-            Existing = Read(existing).Sources,
-            Names = [.. existing.Select(static dataset => dataset.Name)],
-            Others = Others,
-        });
+        var proposal = new DatasetProposal(
+            Survey.Read().Topics,
+            new(Filters, Listening)
+            {
+                Profiles = [.. s_profiles.Select(static text => KnownSender.Of(JsonNode.Parse(text))).OfType<KnownSender>()],
+                Existing = Read(existing).Sources,
+                Names = [.. existing.Select(static dataset => dataset.Name)],
+                Others = Others,
+            }
+        );
         Assert.Empty(Read([.. existing, .. proposal.Datasets]).Refused);
         Assert.All(proposal.Datasets, static dataset => Assert.Empty(MonitorReading.Read(ListOf([dataset.Monitor])).Refused));
         return proposal;

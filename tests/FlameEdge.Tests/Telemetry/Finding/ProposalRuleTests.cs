@@ -11,9 +11,9 @@ public sealed class ProposalRuleTests
         foreach (var topic in new[] { "factory/hall-1/cnc-1/data", "factory/hall-1/cnc-2/data", "factory/hall-2/cnc-3/data" })
         {
             _survey.Every(0.5, topic, static at => $$"""
-                {'ts':{{1_767_571_200_000 + (at * 500)}},'spindle':{'temp':{{40 + at}}},'vib':{{at % 3}},'limit':4,
-                 'made':{{at / 40}},'rssi':-60,'battery':90,'uptime':{{at}}}
-                """);
+                    {'ts':{{1_767_571_200_000 + (at * 500)}},'spindle':{'temp':{{40 + at}}},'vib':{{at % 3}},'limit':4,
+                     'made':{{at / 40}},'rssi':-60,'battery':90,'uptime':{{at}}}
+                    """);
         }
 
         var proposal = _survey.Propose();
@@ -22,12 +22,14 @@ public sealed class ProposalRuleTests
         Assert.Equal(
             "{'name':'cnc','filter':'factory/+/+/data','deviceLevel':2,'timeField':'ts','fields':['spindle.temp','vib','limit'],"
                 + "'window':{'samples':4},'features':['mean','std'],'classes':['ok']}",
-            PlayedSurvey.Text(dataset.Telemetry));
+            PlayedSurvey.Text(dataset.Telemetry)
+        );
         Assert.Equal("{'dataset':'cnc','model':'cnc','silentAfter':'1m'}", PlayedSurvey.Text(dataset.Monitor));
         Assert.Equal(["cnc-1", "cnc-2", "cnc-3"], dataset.Devices);
         Assert.Equal(
             ["made counters", "ts times", "rssi radio", "battery battery", "uptime uptime"],
-            proposal.LeftOut.Select(static one => $"{one.What} {one.Why}"));
+            proposal.LeftOut.Select(static one => $"{one.What} {one.Why}")
+        );
     }
 
     [Theory]

@@ -6,7 +6,8 @@ namespace FlameEdge.Tests.Telemetry.Finding;
 /// <summary>No device is watched twice: not by two agents, and not by two datasets of one agent.</summary>
 public sealed class SeveralGatewaysTests
 {
-    private const string Model = "{'model':'cnc','fields':['vib','load','bar'],'window':{'samples':8,'step':2},'features':['max'],"
+    private const string Model =
+        "{'model':'cnc','fields':['vib','load','bar'],'window':{'samples':8,'step':2},'features':['max'],"
         + "'datasetClasses':['ok','bearing']}";
 
     [Theory]
@@ -85,7 +86,8 @@ public sealed class SeveralGatewaysTests
         Assert.Equal(
             "{'name':'cnc','filter':'f/+','deviceLevel':1,'fields':['vib','load','bar'],'window':{'samples':8,'step':2},"
                 + "'features':['max'],'classes':['ok','bearing']}",
-            PlayedSurvey.Text(Assert.Single(proposal.Datasets).Telemetry));
+            PlayedSurvey.Text(Assert.Single(proposal.Datasets).Telemetry)
+        );
         Assert.Equal(["cnc has the fields, window and classes of gw-1."], proposal.Notes);
     }
 

@@ -77,43 +77,76 @@ public sealed class SurveyLimitTests
     {
         var level = Gen.OneOf<string>("a", "cnc-1", "cnc-2", "temp", "state", "7", "", "Küche 1", "x.y", "fleet");
         var piece = Gen.OneOf<string>(
-            "{'x':1}", "{'v':2,'t':1767571200}", "{'id':", "{'name':", "{'':", "'n'", "1.5", "7", "}", "[", "]", ",", ";", "\n",
-            "m,t=a ", "x=1", "on", "\0", "'\\ud800'", "null", "[{'bn':'a','n':'x','v':1}]", "{'a':[1,2],'a.0':{'v':[3]}}");
-        Gen.Select(level.Array[1, 4], piece.Array[1, 3]).Array[1, 12].Sample(
-            static messages =>
-            {
-                var survey = new PlayedSurvey();
-                foreach (var (second, (levels, pieces)) in messages.Index())
+            "{'x':1}",
+            "{'v':2,'t':1767571200}",
+            "{'id':",
+            "{'name':",
+            "{'':",
+            "'n'",
+            "1.5",
+            "7",
+            "}",
+            "[",
+            "]",
+            ",",
+            ";",
+            "\n",
+            "m,t=a ",
+            "x=1",
+            "on",
+            "\0",
+            "'\\ud800'",
+            "null",
+            "[{'bn':'a','n':'x','v':1}]",
+            "{'a':[1,2],'a.0':{'v':[3]}}"
+        );
+        Gen.Select(level.Array[1, 4], piece.Array[1, 3])
+            .Array[1, 12]
+            .Sample(
+                static messages =>
                 {
-                    survey.Send(string.Join('/', levels), string.Concat(pieces), second);
-                }
+                    var survey = new PlayedSurvey();
+                    foreach (var (second, (levels, pieces)) in messages.Index())
+                    {
+                        survey.Send(string.Join('/', levels), string.Concat(pieces), second);
+                    }
 
-                FoundDataset[] found = [.. survey.Propose().Datasets];
-                Assert.Empty(survey.Propose(found).Datasets);
-            },
-            seed: Seed,
-            iter: 1000,
-            threads: 1);
+                    FoundDataset[] found = [.. survey.Propose().Datasets];
+                    Assert.Empty(survey.Propose(found).Datasets);
+                },
+                seed: Seed,
+                iter: 1000,
+                threads: 1
+            );
     }
 
     [Fact]
     public void Each_machine_that_the_user_names_and_no_other_agent_watches_is_read_exactly_once() =>
-        Gen.Select(Gen.Int[0, 2], Gen.Int[0, 3]).Array[1, 12].Sample(
-            static machines =>
-            {
-                // The second number decides: 0 is another agent's, 1 is not named, the others are wanted.
-                var all = machines.Select(static (one, at) => (Topic: $"f/hall-{one.Item1}/saw-{at}", Kind: one.Item2)).ToList();
-                var named = all.FindAll(static machine => machine.Kind != 1);
-                var survey = new PlayedSurvey { Filters = named.Count == all.Count ? ["#"] : [.. named.Select(static one => one.Topic)] };
-                named.ForEach(machine => survey.Send(machine.Topic, "{'heat':1}"));
-                named.FindAll(static machine => machine.Kind == 0)
-                    .ForEach(machine => survey.Post("gw-1", "saw", machine.Topic.Split('/')[2], LiveKind.State, "{}"));
+        Gen.Select(Gen.Int[0, 2], Gen.Int[0, 3])
+            .Array[1, 12]
+            .Sample(
+                static machines =>
+                {
+                    // The second number decides: 0 is another agent's, 1 is not named, the others are wanted.
+                    var all = machines.Select(static (one, at) => (Topic: $"f/hall-{one.Item1}/saw-{at}", Kind: one.Item2)).ToList();
+                    var named = all.FindAll(static machine => machine.Kind != 1);
+                    var survey = new PlayedSurvey
+                    {
+                        Filters = named.Count == all.Count ? ["#"] : [.. named.Select(static one => one.Topic)],
+                    };
+                    named.ForEach(machine => survey.Send(machine.Topic, "{'heat':1}"));
+                    named
+                        .FindAll(static machine => machine.Kind == 0)
+                        .ForEach(machine => survey.Post("gw-1", "saw", machine.Topic.Split('/')[2], LiveKind.State, "{}"));
 
-                var filters = survey.Propose().Datasets.Select(static dataset => $"{dataset.Telemetry["filter"]}").ToList();
+                    var filters = survey.Propose().Datasets.Select(static dataset => $"{dataset.Telemetry["filter"]}").ToList();
 
-                Assert.All(all, one => Assert.Equal(one.Kind > 1 ? 1 : 0, filters.Count(filter => TopicFilter.Matches(filter, one.Topic))));
-            },
-            seed: Seed,
-            iter: 300,
-            threads: 1);
+                    Assert.All(all, one =>
+                        Assert.Equal(one.Kind > 1 ? 1 : 0, filters.Count(filter => TopicFilter.Matches(filter, one.Topic)))
+                    );
+                },
+                seed: Seed,
+                iter: 300,
+                threads: 1
+            );
 }

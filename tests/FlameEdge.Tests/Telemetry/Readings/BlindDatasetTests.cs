@@ -157,7 +157,8 @@ public sealed class BlindDatasetTests
     {
         var played = new PlayedIntake(
             "'filter':'s','fields':['v'],'timeField':'t','timeUnitSeconds':60,'window':{'samples':4},"
-            + "'label':{'field':'v'},'ahead':'2h','lags':['4h']");
+                + "'label':{'field':'v'},'ahead':'2h','lags':['4h']"
+        );
 
         played.Send(0, 1);
         Assert.Equal("the first window has 1 of 4 samples", played.Intake.Waiting);
@@ -174,8 +175,19 @@ public sealed class BlindDatasetTests
     {
         await using var collector = new TelemetryCollector(new TestFeed(), new MemoryStateStore(), new TestClock(), static _ => { });
 
-        var error = await Assert.ThrowsAsync<ArgumentException>(
-            () => collector.ApplyAsync([new() { Name = "bare", Filter = "a", Fields = ["x"] }], TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<ArgumentException>(() =>
+            collector.ApplyAsync(
+                [
+                    new()
+                    {
+                        Name = "bare",
+                        Filter = "a",
+                        Fields = ["x"],
+                    },
+                ],
+                TestContext.Current.CancellationToken
+            )
+        );
 
         Assert.StartsWith("telemetry 'bare' has no valid 'window': give samples, or seconds", error.Message, StringComparison.Ordinal);
         Assert.False(collector.Has(new("bare")));
@@ -184,8 +196,10 @@ public sealed class BlindDatasetTests
     [Fact]
     public void Every_reason_has_an_explanation_for_doctor_and_a_line_in_the_manual()
     {
-        var declared = typeof(DropReason).GetProperties(BindingFlags.Public | BindingFlags.Static)
-            .Select(static property => property.GetValue(null)).OfType<DropReason>();
+        var declared = typeof(DropReason)
+            .GetProperties(BindingFlags.Public | BindingFlags.Static)
+            .Select(static property => property.GetValue(null))
+            .OfType<DropReason>();
         var manual = File.ReadAllText(Path.Combine(SourceTree.Root, "docs", "readings.md"));
 
         Assert.Equal(DropReason.All, declared);

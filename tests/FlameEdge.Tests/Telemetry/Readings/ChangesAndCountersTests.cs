@@ -20,7 +20,8 @@ public sealed class ChangesAndCountersTests
         // The value of minute 50 is 40 minutes old at minute 90, and that of minute 100 is too old at minute 190.
         Assert.Equal(
             [(2, 1, 4), (3, 1, 4), (4, 3, 5), (5, 3, 5), (6, 5, 6)],
-            played.Rows.Select(static row => ((int)row.Features[0], (int)row.Features[1], (int)row.Values![0])));
+            played.Rows.Select(static row => ((int)row.Features[0], (int)row.Features[1], (int)row.Values![0]))
+        );
         Assert.Equal("no older value 1", played.Dropped);
     }
 

@@ -87,9 +87,9 @@ internal sealed class PlayedIntake : IWindowObserver
     public Task StartAsync(string? keys = null, TimeProvider? clock = null)
     {
         if (keys is not null)
-{
-Settings = Assert.Single(Read(keys).Sources);
-}
+        {
+            Settings = Assert.Single(Read(keys).Sources);
+        }
 
         Intake = new(Settings, clock ?? Clock, Log.Add) { Observer = Intake.Observer };
         _store = new(State, Settings, Intake, clock ?? Clock);

@@ -20,27 +20,32 @@ public sealed class ReadingOrderTests
     [InlineData("'window':{'seconds':200}")]
     [InlineData("'window':{'samples':3},'counters':['v']")]
     public void Slightly_late_and_repeated_messages_give_the_same_windows_and_signs_of_life(string window) =>
-        Gen.Select(Gen.Double[0, 3.9], Gen.Int[0, 5], Gen.Double[0, 20]).Array[60].Sample(
-            disturbances =>
-            {
-                var calm = new PlayedIntake($"{Timed},{window}");
-var disturbed = new PlayedIntake($"{Timed},{window}");
-                var arrivals = Enumerable.Range(0, 5).Select(static minute => (Minute: minute, At: (double)minute)).ToList();
-                foreach (var (index, (delay, repeat, later)) in disturbances.Index())
+        Gen.Select(Gen.Double[0, 3.9], Gen.Int[0, 5], Gen.Double[0, 20])
+            .Array[60]
+            .Sample(
+                disturbances =>
                 {
-                    var minute = 5 + index;
-                    arrivals.Add((minute, minute + delay));
-                    arrivals.AddRange(repeat == 0 ? [(minute, minute + delay + later)] : []);
-                }
+                    var calm = new PlayedIntake($"{Timed},{window}");
+                    var disturbed = new PlayedIntake($"{Timed},{window}");
+                    var arrivals = Enumerable.Range(0, 5).Select(static minute => (Minute: minute, At: (double)minute)).ToList();
+                    foreach (var (index, (delay, repeat, later)) in disturbances.Index())
+                    {
+                        var minute = 5 + index;
+                        arrivals.Add((minute, minute + delay));
+                        arrivals.AddRange(repeat == 0 ? [(minute, minute + delay + later)] : []);
+                    }
 
-                Enumerable.Range(0, 65).ToList().ForEach(minute => calm.Send(minute, minute * minute));
-                arrivals.OrderBy(static one => one.At).ToList().ForEach(one => disturbed.Send(one.Minute, one.Minute * one.Minute));
+                    Enumerable.Range(0, 65).ToList().ForEach(minute => calm.Send(minute, minute * minute));
+                    arrivals.OrderBy(static one => one.At).ToList().ForEach(one => disturbed.Send(one.Minute, one.Minute * one.Minute));
 
-                Assert.Equal(calm.Windows, disturbed.Windows);
-                Assert.Equal(calm.Heard, disturbed.Heard);
-                Assert.Equal(arrivals.Count - 65, disturbed.Intake.Drops.ByReason.GetValueOrDefault("repeated"));
-            },
-            seed: "0N0XIzNsQ0O2", iter: 40, threads: 1);
+                    Assert.Equal(calm.Windows, disturbed.Windows);
+                    Assert.Equal(calm.Heard, disturbed.Heard);
+                    Assert.Equal(arrivals.Count - 65, disturbed.Intake.Drops.ByReason.GetValueOrDefault("repeated"));
+                },
+                seed: "0N0XIzNsQ0O2",
+                iter: 40,
+                threads: 1
+            );
 
     [Fact]
     public void Blocks_of_samples_that_are_swapped_make_no_gap()
@@ -56,7 +61,7 @@ var disturbed = new PlayedIntake($"{Timed},{window}");
     public async Task A_reading_after_a_lost_one_waits_only_five_seconds()
     {
         var feed = new TestFeed();
-var clock = new TestClock();
+        var clock = new TestClock();
         await using var collector = new TelemetryCollector(feed, new MemoryStateStore(), clock, static _ => { });
         await collector.ApplyAsync(PlayedIntake.Read(Single).Sources, TestContext.Current.CancellationToken);
 
@@ -246,6 +251,8 @@ var clock = new TestClock();
         Assert.Equal([1, 2, 3, 4], played.Firsts);
     }
 
-    private static void AssertTrue(PlayedIntake played) => Assert.All(
-        played.Rows, static row => Assert.Equal((row.Features[0] + 60.0, row.Features[0] - 120), (row.Values![0], row.Features[1])));
+    private static void AssertTrue(PlayedIntake played) =>
+        Assert.All(played.Rows, static row =>
+            Assert.Equal((row.Features[0] + 60.0, row.Features[0] - 120), (row.Values![0], row.Features[1]))
+        );
 }

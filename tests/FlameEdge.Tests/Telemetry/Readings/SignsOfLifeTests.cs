@@ -37,7 +37,13 @@ public sealed class SignsOfLifeTests
         played.Send("tank/a/flow", "nan");
 
         Assert.Equal([new(2, 0), new(1, 0), new(0, 2), new(1, 0), new FieldSigns(0, 2)], played.Heard.Select(static heard => heard.Signs));
-        Assert.Equal([[1, 4], [2, float.NaN]], played.Windows);
+        Assert.Equal(
+            [
+                [1, 4],
+                [2, float.NaN],
+            ],
+            played.Windows
+        );
     }
 
     [Fact]
@@ -45,13 +51,44 @@ public sealed class SignsOfLifeTests
     {
         var latest = new LatestValues([false, false]);
         TelemetrySamples[] samples =
-            [new(null, [[1], [7]]), new(null, [[2], [8]]), new(null, [[3], [double.NaN]]) { Absent = [false, true] }];
+        [
+            new(
+                null,
+                [
+                    [1],
+                    [7],
+                ]
+            ),
+            new(
+                null,
+                [
+                    [2],
+                    [8],
+                ]
+            ),
+            new(
+                null,
+                [
+                    [3],
+                    [double.NaN],
+                ]
+            )
+            {
+                Absent = [false, true],
+            },
+        ];
 
         latest.Fill(samples[0], isNewest: true);
         latest.Fill(samples[1], isNewest: false);
         latest.Fill(samples[2], isNewest: true);
 
-        Assert.Equal([[3], [7]], samples[2].Fields);
+        Assert.Equal(
+            [
+                [3],
+                [7],
+            ],
+            samples[2].Fields
+        );
     }
 
     [Fact]
@@ -65,7 +102,15 @@ public sealed class SignsOfLifeTests
         played.Send("tank/g/data", "{'id':'y','level':6}");
         played.Send("tank/g/will", "offline");
 
-        Assert.Equal([[1, 2], [3, 4], [5, 2], [6, float.NaN]], played.Windows);
+        Assert.Equal(
+            [
+                [1, 2],
+                [3, 4],
+                [5, 2],
+                [6, float.NaN],
+            ],
+            played.Windows
+        );
         Assert.Equal([("g/x", new(1, 0)), ("g/y", new(0, 2)), ("g/y", new FieldSigns(1, 0))], played.Heard[2..]);
         Assert.Equal(["g/x", "g/y"], played.Offline);
     }
@@ -107,12 +152,21 @@ public sealed class SignsOfLifeTests
     [Fact]
     public void Any_bytes_are_read_as_a_report_without_an_error() =>
         Gen.OneOf(Gen.Byte.Array[0, 40], Gen.Byte.Array[0, 20].Select(static rest => (byte[])[.. "{\"state\":\""u8, .. rest, .. "\"}"u8]))
-            .Sample(static bytes => { OfflineText.IsOffline(bytes); }, seed: "0N0XIzNsQ0O2", iter: 2000, threads: 1);
+            .Sample(
+                static bytes =>
+                {
+                    OfflineText.IsOffline(bytes);
+                },
+                seed: "0N0XIzNsQ0O2",
+                iter: 2000,
+                threads: 1
+            );
 
     [Fact]
     public void A_report_above_the_limit_is_not_read() =>
-        Assert.Null(OfflineText.IsOffline(
-            Encoding.UTF8.GetBytes($$"""{"state":"offline","x":"{{new('x', OfflineText.LargestBytes)}}"}""")));
+        Assert.Null(
+            OfflineText.IsOffline(Encoding.UTF8.GetBytes($$"""{"state":"offline","x":"{{new('x', OfflineText.LargestBytes)}}"}"""))
+        );
 
     [Fact]
     public void A_retained_report_counts_also_before_the_monitor_starts_and_before_a_retained_reading()

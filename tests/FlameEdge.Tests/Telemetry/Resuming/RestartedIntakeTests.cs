@@ -26,8 +26,8 @@ public sealed class RestartedIntakeTests
     {
         keys += ",'filter':'s/+','deviceLevel':1,'fields':['v','w'],'features':['mean','max']";
         var calm = new PlayedIntake(keys);
-var disturbed = new PlayedIntake(keys);
-var random = new PortableRandom(7);
+        var disturbed = new PlayedIntake(keys);
+        var random = new PortableRandom(7);
         for (var step = 0; step < 200; step++)
         {
             var value = random.Below(3) == 0 ? string.Empty : $"'v':{random.Below(100)},";
@@ -206,7 +206,7 @@ var random = new PortableRandom(7);
         var many = $"{{'v':[{string.Join(',', Enumerable.Repeat(1, 3999))}]}}";
         Enumerable.Range(0, 255).ToList().ForEach(device => played.Send($"{device}", many));
         var written = 0L;
-var last = Array.Empty<byte>();
+        var last = Array.Empty<byte>();
         for (var minute = 0; minute < 120; minute++)
         {
             played.Send("small", "{'v':1}");
@@ -214,7 +214,7 @@ var last = Array.Empty<byte>();
             await played.SaveAsync();
             var json = Assert.Single(await StoredAsync(played)).Value;
             written = written + (json.SequenceEqual(last) ? 0 : json.Length);
-last = json;
+            last = json;
         }
 
         Assert.InRange(written - last.Length, last.Length, 120 * (32 << 10));

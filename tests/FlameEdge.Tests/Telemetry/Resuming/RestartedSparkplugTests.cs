@@ -22,7 +22,8 @@ public sealed class RestartedSparkplugTests
             255,
             Metric(Name("door"), Alias(10), DataType(11), Number(14, 0)),
             Metric(Name("heat"), Alias(11), DataType(2), IntValue(7)),
-            Metric(Name("flow"), Alias(12), DataType(10), DoubleValue(1)));
+            Metric(Name("flow"), Alias(12), DataType(10), DoubleValue(1))
+        );
     }
 
     [Fact]

@@ -4,7 +4,8 @@ using Microsoft.Extensions.Hosting;
 using PressAgent;
 
 var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { Args = args, ContentRootPath = AppContext.BaseDirectory });
-builder.Services.AddFlameEdge(builder.Configuration)
+builder
+    .Services.AddFlameEdge(builder.Configuration)
     .AddAgent()
     .AddMonitor("presses", monitor => monitor.SilentAfter = "5m")
     .AddRobustRule("mid-range", settings => new MidRange());

@@ -12,17 +12,40 @@ internal sealed record Schedule(int Batches, IReadOnlyList<(int Site, IReadOnlyL
     public static IReadOnlyList<string> Workloads { get; } = ["W1", "W1b", "W2", "W3", "W4", "W5", "W6", "W7"];
 
     /// <summary>The schedule of a workload.</summary>
-    public static Schedule Of(string workload, StreamRoles roles) => workload switch
-    {
-        "W1" or "W7" => new(150, [(0, [Appear(0, roles.New)])]),
-        "W1b" => new(240, [(0, [Appear(0, roles.New)])], NewShare: 0.05),
-        "W2" => new(120, [(0, [.. Enumerable.Range(0, 8).Select(turn => turn % 2 == 0 ? Appear(15 * turn, roles.New) : Disappear(15 * turn, roles.New))])]),
-        "W3" => new(60, [(0, [Appear(0, roles.New), Disappear(8, roles.New)])]),
-        "W4" => new(90, [(0, [Appear(0, roles.New.Take(1)), Disappear(30, roles.New.Take(1))]), (2, [Appear(30, roles.New.Take(1)), Disappear(60, roles.New.Take(1))]), (4, [Appear(60, roles.New.Take(1))])]),
-        "W5" => new(150, [(0, [])]),
-        "W6" => new(300, [(0, [])]),
-        _ => throw new ArgumentException($"there is no workload '{workload}'; use one of {string.Join(", ", Workloads)}", nameof(workload)),
-    };
+    public static Schedule Of(string workload, StreamRoles roles) =>
+        workload switch
+        {
+            "W1" or "W7" => new(150, [(0, [Appear(0, roles.New)])]),
+            "W1b" => new(240, [(0, [Appear(0, roles.New)])], NewShare: 0.05),
+            "W2" => new(
+                120,
+                [
+                    (
+                        0,
+                        [
+                            .. Enumerable
+                                .Range(0, 8)
+                                .Select(turn => turn % 2 == 0 ? Appear(15 * turn, roles.New) : Disappear(15 * turn, roles.New)),
+                        ]
+                    ),
+                ]
+            ),
+            "W3" => new(60, [(0, [Appear(0, roles.New), Disappear(8, roles.New)])]),
+            "W4" => new(
+                90,
+                [
+                    (0, [Appear(0, roles.New.Take(1)), Disappear(30, roles.New.Take(1))]),
+                    (2, [Appear(30, roles.New.Take(1)), Disappear(60, roles.New.Take(1))]),
+                    (4, [Appear(60, roles.New.Take(1))]),
+                ]
+            ),
+            "W5" => new(150, [(0, [])]),
+            "W6" => new(300, [(0, [])]),
+            _ => throw new ArgumentException(
+                $"there is no workload '{workload}'; use one of {string.Join(", ", Workloads)}",
+                nameof(workload)
+            ),
+        };
 
     /// <summary>Percentages of bad packets there are.</summary>
     public static IReadOnlyList<string> BadShares { get; } = ["20", "50", "100"];

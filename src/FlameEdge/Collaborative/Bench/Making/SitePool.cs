@@ -7,7 +7,12 @@ namespace FlameEdge.Collaborative.Bench.Making;
 /// <param name="Before">Rows by class for what was learned before the change.</param>
 /// <param name="After">Rows by class for what comes after it.</param>
 /// <param name="Test">Test rows, ascending; null where site 0's serve.</param>
-internal sealed record SitePool(IReadOnlyList<int> Classes, IReadOnlyList<int[]> Before, IReadOnlyList<int[]> After, IReadOnlyList<int>? Test);
+internal sealed record SitePool(
+    IReadOnlyList<int> Classes,
+    IReadOnlyList<int[]> Before,
+    IReadOnlyList<int[]> After,
+    IReadOnlyList<int>? Test
+);
 
 /// <summary>What a seed of a dataset consists of.</summary>
 internal sealed record SeedPools(StreamRoles Roles, IReadOnlyList<SitePool> Sites);

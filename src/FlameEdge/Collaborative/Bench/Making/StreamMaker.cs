@@ -31,15 +31,35 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
         var isShifted = workload == "W5";
         var drawn = Pools();
         var random = Random("base");
-        var sites = drawn.Sites.Select((site, i) => new StreamSite(
-            i,
-            site.Classes,
-            i == 0 ? TargetBatches : HelperBatches,
-            [.. Enumerable.Range(0, Batch * (i == 0 ? TargetBatches : CycleBatches)).Select(_ => Look(Draw(site.Before, site.Classes, random), isShifted && i is 1 or 3))],
-            site.Test is null ? null : [.. site.Test.Select(row => Look(row, isShifted))]));
+        var sites = drawn.Sites.Select(
+            (site, i) =>
+                new StreamSite(
+                    i,
+                    site.Classes,
+                    i == 0 ? TargetBatches : HelperBatches,
+                    [
+                        .. Enumerable
+                            .Range(0, Batch * (i == 0 ? TargetBatches : CycleBatches))
+                            .Select(_ => Look(Draw(site.Before, site.Classes, random), isShifted && i is 1 or 3)),
+                    ],
+                    site.Test is null ? null : [.. site.Test.Select(row => Look(row, isShifted))]
+                )
+        );
         return new StreamBase(
-            card.Name, DrawnFrom(seed), card.Files, card.Classes, drawn.Roles, new StreamModel(card.Layers),
-            Batch, ReplayPerClass: 20, ReplayedPerStep: 16, Momentum: 0.9f, WeightDecay: 1e-4f, s_rates, [.. sites]);
+            card.Name,
+            DrawnFrom(seed),
+            card.Files,
+            card.Classes,
+            drawn.Roles,
+            new StreamModel(card.Layers),
+            Batch,
+            ReplayPerClass: 20,
+            ReplayedPerStep: 16,
+            Momentum: 0.9f,
+            WeightDecay: 1e-4f,
+            s_rates,
+            [.. sites]
+        );
     }
 
     /// <summary>What happens after the change.</summary>
@@ -49,14 +69,35 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
         var schedule = Schedule.Of(workload, drawn.Roles);
         var random = Random(workload);
         // Without a change the world stays: a season does not move either.
-        return new StreamWorkload(card.Name, workload, seed, $"base{(workload == "W5" ? "-W5" : "")}-s{seed}.json.gz", schedule.Batches, [.. schedule.Phases.Select(site =>
-        {
-            var pool = drawn.Sites[site.Site];
-            return new SiteStream(site.Site, site.Phases, Drawn(schedule, site.Phases, pool.Classes, workload == "W6" ? pool.Before : pool.After, random, workload == "W5"));
-        })], workload == "W7" ? Schedule.Offers(seed) : null);
+        return new StreamWorkload(
+            card.Name,
+            workload,
+            seed,
+            $"base{(workload == "W5" ? "-W5" : "")}-s{seed}.json.gz",
+            schedule.Batches,
+            [
+                .. schedule.Phases.Select(site =>
+                {
+                    var pool = drawn.Sites[site.Site];
+                    return new SiteStream(
+                        site.Site,
+                        site.Phases,
+                        Drawn(schedule, site.Phases, pool.Classes, workload == "W6" ? pool.Before : pool.After, random, workload == "W5")
+                    );
+                }),
+            ],
+            workload == "W7" ? Schedule.Offers(seed) : null
+        );
     }
 
-    private int[] Drawn(Schedule schedule, IReadOnlyList<StreamPhase> phases, IReadOnlyList<int> known, IReadOnlyList<int[]> pool, PortableRandom random, bool isShifted)
+    private int[] Drawn(
+        Schedule schedule,
+        IReadOnlyList<StreamPhase> phases,
+        IReadOnlyList<int> known,
+        IReadOnlyList<int[]> pool,
+        PortableRandom random,
+        bool isShifted
+    )
     {
         var drawn = new int[Batch * schedule.Batches];
         List<int> fresh = [];
@@ -69,7 +110,16 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
             }
 
             var isNew = schedule.NewShare > 0 && random.NextDouble() < schedule.NewShare * fresh.Count;
-            drawn[i] = Look(Draw(pool, schedule.NewShare == 0 ? [.. known, .. fresh] : isNew ? fresh : known, random), isShifted);
+            drawn[i] = Look(
+                Draw(
+                    pool,
+                    schedule.NewShare == 0 ? [.. known, .. fresh]
+                        : isNew ? fresh
+                        : known,
+                    random
+                ),
+                isShifted
+            );
         }
 
         return drawn;
@@ -85,5 +135,6 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
 
     private SeedPools Pools() => _pools ??= PoolDraws.Draw(card, rows, Random("pools"));
 
-    private PortableRandom Random(string purpose) => new(_key, (ulong)DrawnFrom(seed), BitConverter.ToUInt64(System.IO.Hashing.XxHash3.Hash(Encoding.UTF8.GetBytes(purpose))));
+    private PortableRandom Random(string purpose) =>
+        new(_key, (ulong)DrawnFrom(seed), BitConverter.ToUInt64(System.IO.Hashing.XxHash3.Hash(Encoding.UTF8.GetBytes(purpose))));
 }

@@ -22,8 +22,8 @@ internal sealed class AgentFigures
     public AgentFigures(AgentMetrics first)
     {
         Last = first;
-_bytesToday = first.BytesToday;
-_incarnation = first.Incarnation;
+        _bytesToday = first.BytesToday;
+        _incarnation = first.Incarnation;
         _windows = first.Windows ?? _windows;
     }
 
@@ -42,8 +42,8 @@ _incarnation = first.Incarnation;
         }
 
         Last = metrics;
-_bytesToday = metrics.BytesToday;
-_incarnation = metrics.Incarnation;
-_windows = metrics.Windows ?? _windows;
+        _bytesToday = metrics.BytesToday;
+        _incarnation = metrics.Incarnation;
+        _windows = metrics.Windows ?? _windows;
     }
 }

@@ -15,7 +15,8 @@ internal sealed record FleetFigures(
     IReadOnlyDictionary<string, int> Alarms,
     IReadOnlyDictionary<string, int> Devices,
     IReadOnlyList<JobFigures> Rounds,
-    IReadOnlyList<SeenFigures> Each)
+    IReadOnlyList<SeenFigures> Each
+)
 {
     // What may stand in a series. Others would be an agent's invention.
     private static readonly string[] s_alarmKinds = ["silent", "class", "unusual", "test"];
@@ -38,9 +39,23 @@ internal sealed record FleetFigures(
             Sum(s_agentConditions, [new("up", up.Count), new("lost", agents.Count - up.Count)]),
             s_phases.ToDictionary(NameOf, phase => CountOf(core, phase), StringComparer.Ordinal),
             Sum(s_alarmKinds, up.SelectMany(static agent => agent.Figures?.Last.Alarms ?? new Dictionary<string, int>())),
-            Sum(s_deviceConditions, up.Where(static agent => !LiveMetrics.IsHere(agent.Name)).SelectMany(static agent => agent.Figures?.Last.Devices ?? new Dictionary<string, int>())),
+            Sum(
+                s_deviceConditions,
+                up.Where(static agent => !LiveMetrics.IsHere(agent.Name))
+                    .SelectMany(static agent => agent.Figures?.Last.Devices ?? new Dictionary<string, int>())
+            ),
             [.. core.Lives.Values.Select(static life => new JobFigures(life.Record.Job, life.Record.Round, life.Record.Accuracy))],
-            [.. agents.Where(agent => measured.Contains(agent.Name)).Select(agent => new SeenFigures(agent.Name, !IsLost(agent), IsLost(agent) ? null : agent.Figures?.Last, agent.Figures?.Bytes))]);
+            [
+                .. agents
+                    .Where(agent => measured.Contains(agent.Name))
+                    .Select(agent => new SeenFigures(
+                        agent.Name,
+                        !IsLost(agent),
+                        IsLost(agent) ? null : agent.Figures?.Last,
+                        agent.Figures?.Bytes
+                    )),
+            ]
+        );
 
         bool IsLost(SeenAgent agent) => agent.LostSince <= now.Own;
     }

@@ -29,7 +29,12 @@ internal sealed class FleetMetrics(int most, Action wake)
     /// <summary>An agent has posted its figures.</summary>
     public static void Take(SeenAgent? agent, ReadOnlyMemory<byte> json)
     {
-        if (agent is null || !IsWanted || FleetJson.Read(json.Span, FleetJson.Default.AgentMetrics) is not { } metrics || metrics.Agent != agent.Name)
+        if (
+            agent is null
+            || !IsWanted
+            || FleetJson.Read(json.Span, FleetJson.Default.AgentMetrics) is not { } metrics
+            || metrics.Agent != agent.Name
+        )
         {
             return;
         }
@@ -50,7 +55,7 @@ internal sealed class FleetMetrics(int most, Action wake)
         if (!IsWanted)
         {
             _figures = null;
-_countedAt = null;
+            _countedAt = null;
         }
         else if (_countedAt is { } last && last + s_pause > now.Own)
         {
@@ -59,7 +64,7 @@ _countedAt = null;
         else
         {
             _figures = FleetFigures.Of(core, now, _measured, most);
-_countedAt = now.Own;
+            _countedAt = now.Own;
         }
     }
 
@@ -70,23 +75,73 @@ _countedAt = now.Own;
         return
         [
             .. new ProcessFigures(
-                "flameedge.agents", "flameedge.agent.count", "{agent}", "Agents of the fleet, by condition.", "flameedge.agent.condition",
-                static () => Each(static fleet => fleet.Agents)).Instruments,
+                "flameedge.agents",
+                "flameedge.agent.count",
+                "{agent}",
+                "Agents of the fleet, by condition.",
+                "flameedge.agent.condition",
+                static () => Each(static fleet => fleet.Agents)
+            ).Instruments,
             .. new ProcessFigures(
-                "flameedge.jobs", "flameedge.job.count", "{job}", "Jobs of the fleet, by phase.", "flameedge.job.phase",
-                static () => Each(static fleet => fleet.Jobs)).Instruments,
+                "flameedge.jobs",
+                "flameedge.job.count",
+                "{job}",
+                "Jobs of the fleet, by phase.",
+                "flameedge.job.phase",
+                static () => Each(static fleet => fleet.Jobs)
+            ).Instruments,
             .. new ProcessFigures(
-                "flameedge.alarms", "flameedge.alarm.count", "{alarm}", "Alarms of watched devices, by kind.", "flameedge.alarm.kind",
-                static () => Each(static fleet => fleet.Alarms)).Instruments,
-            meter.CreateObservableGauge("flameedge.job.round", static () => OfJobs<int>(static job => job.Round), "{round}", "The newest round of a job."),
-            meter.CreateObservableGauge("flameedge.job.accuracy", static () => OfJobs(static job => job.Accuracy), "1", "Accuracy of a job's newest model, from 0 to 1."),
-            meter.CreateObservableGauge("flameedge.agent.up", static () => OfAgents<int>(static agent => agent.IsUp ? 1 : 0), "{agent}", "1 while the agent is there, 0 while it is lost."),
+                "flameedge.alarms",
+                "flameedge.alarm.count",
+                "{alarm}",
+                "Alarms of watched devices, by kind.",
+                "flameedge.alarm.kind",
+                static () => Each(static fleet => fleet.Alarms)
+            ).Instruments,
+            meter.CreateObservableGauge(
+                "flameedge.job.round",
+                static () => OfJobs<int>(static job => job.Round),
+                "{round}",
+                "The newest round of a job."
+            ),
+            meter.CreateObservableGauge(
+                "flameedge.job.accuracy",
+                static () => OfJobs(static job => job.Accuracy),
+                "1",
+                "Accuracy of a job's newest model, from 0 to 1."
+            ),
+            meter.CreateObservableGauge(
+                "flameedge.agent.up",
+                static () => OfAgents<int>(static agent => agent.IsUp ? 1 : 0),
+                "{agent}",
+                "1 while the agent is there, 0 while it is lost."
+            ),
             meter.CreateObservableGauge("flameedge.agent.alarms", AgentAlarms, "{alarm}", "Alarms of an agent's devices."),
             meter.CreateObservableGauge("flameedge.agent.alarm.count", AgentAlarms, "{alarm}", "The same as flameedge.agent.alarms."),
-            meter.CreateObservableGauge("flameedge.agent.memory.usage", static () => OfAgents(static agent => agent.Last?.MemoryBytes), "By", "Memory of an agent's process."),
-            meter.CreateObservableGauge("flameedge.agent.cpu.utilization", static () => OfAgents(static agent => agent.Last?.Processor), "1", "Share of all processor cores that an agent uses, from 0 to 1."),
-            meter.CreateObservableGauge("flameedge.agent.temperature", static () => OfAgents(static agent => agent.Last?.TemperatureCelsius), "Cel", "Temperature of an agent's processor."),
-            meter.CreateObservableCounter("flameedge.agent.network.io", static () => OfAgents(static agent => agent.Bytes), "By", "Size of the messages that an agent has sent and received."),
+            meter.CreateObservableGauge(
+                "flameedge.agent.memory.usage",
+                static () => OfAgents(static agent => agent.Last?.MemoryBytes),
+                "By",
+                "Memory of an agent's process."
+            ),
+            meter.CreateObservableGauge(
+                "flameedge.agent.cpu.utilization",
+                static () => OfAgents(static agent => agent.Last?.Processor),
+                "1",
+                "Share of all processor cores that an agent uses, from 0 to 1."
+            ),
+            meter.CreateObservableGauge(
+                "flameedge.agent.temperature",
+                static () => OfAgents(static agent => agent.Last?.TemperatureCelsius),
+                "Cel",
+                "Temperature of an agent's processor."
+            ),
+            meter.CreateObservableCounter(
+                "flameedge.agent.network.io",
+                static () => OfAgents(static agent => agent.Bytes),
+                "By",
+                "Size of the messages that an agent has sent and received."
+            ),
         ];
     }
 

@@ -17,8 +17,10 @@ internal sealed class ReportedRounds(string job)
     public void Take(string agent, TopAggregatorReport report)
     {
         // An agent in this process records its rounds itself.
-        if (report is not { Outcome: { } outcome, Round: { } round, Seconds: >= 0 and < double.MaxValue and var seconds }
-            || LiveMetrics.IsHere(agent))
+        if (
+            report is not { Outcome: { } outcome, Round: { } round, Seconds: >= 0 and < double.MaxValue and var seconds }
+            || LiveMetrics.IsHere(agent)
+        )
         {
             return;
         }
@@ -43,7 +45,8 @@ internal sealed class ReportedRounds(string job)
         var listed = (report.NotCounted ?? []).Select(static worker => worker.Verdict).OfType<string>().Where(s_verdicts.Contains).ToList();
         var counted = Math.Max(0, report.Counted);
         var others = Math.Max(counted, report.Workers) - counted - listed.Count;
-        return listed.CountBy(static verdict => verdict, StringComparer.Ordinal)
+        return listed
+            .CountBy(static verdict => verdict, StringComparer.Ordinal)
             .Append(new("counted", counted))
             .Append(new(Other, others))
             .Where(static count => count.Value > 0);

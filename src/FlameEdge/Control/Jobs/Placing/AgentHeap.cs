@@ -8,8 +8,11 @@ internal sealed class AgentHeap(IReadOnlyList<PlacementOffer> offers, OfferJudge
     private readonly PriorityQueue<int, Rank> _heap = new(offers.Select(static (offer, index) => (index, RankOf(offer))), Order);
 
     /// <summary>The order of agents: the one with the fewest workers comes first.</summary>
-    public static Comparer<Rank> Order { get; } = Comparer<Rank>.Create(static (one, other) =>
-        one.Workers != other.Workers ? one.Workers.CompareTo(other.Workers) : string.CompareOrdinal(one.Agent, other.Agent));
+    public static Comparer<Rank> Order { get; } =
+        Comparer<Rank>.Create(
+            static (one, other) =>
+                one.Workers != other.Workers ? one.Workers.CompareTo(other.Workers) : string.CompareOrdinal(one.Agent, other.Agent)
+        );
 
     public static Rank RankOf(PlacementOffer offer) => new(offer.Workers, offer.Birth.Agent);
 

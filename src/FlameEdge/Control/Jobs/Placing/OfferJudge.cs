@@ -16,7 +16,7 @@ internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
         }
 
         var birth = offer.Birth;
-var limits = offer.Birth.Limits;
+        var limits = offer.Birth.Limits;
         var left = limits with
         {
             MemoryBytes = Fitness.MemoryOf(birth) - offer.MemoryTaken,

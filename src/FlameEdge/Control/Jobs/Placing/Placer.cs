@@ -26,9 +26,8 @@ internal sealed class Placer
 
     private IEnumerable<int> All => Enumerable.Range(0, _offers.Length);
 
-    public RoleNeeds NeedsOf(RoleName role) => _needs.TryGetValue(role, out var needs)
-        ? needs
-        : _needs[role] = new(Job, Job.Graph.Roles.First(spec => spec.Name == role));
+    public RoleNeeds NeedsOf(RoleName role) =>
+        _needs.TryGetValue(role, out var needs) ? needs : _needs[role] = new(Job, Job.Graph.Roles.First(spec => spec.Name == role));
 
     /// <summary>Changes the offer of an agent that has got more to do. Its load must not fall.</summary>
     public void Load(string agent, Func<PlacementOffer, PlacementOffer> change)
@@ -99,13 +98,17 @@ internal sealed class Placer
             : [.. OffersAt(Holders(dataset.IsLive)[id.Value].Union(named), refused)];
     }
 
-    private ILookup<string, int> Holders(bool isLive) => _byDataset.TryGetValue(isLive, out var known)
-        ? known
-        : _byDataset[isLive] = All
-            .SelectMany(index => _offers[index].Birth.DatasetsFor(isLive), static (index, dataset) => (dataset.Name, Index: index))
-            .ToLookup(static entry => entry.Name, static entry => entry.Index, StringComparer.Ordinal);
+    private ILookup<string, int> Holders(bool isLive) =>
+        _byDataset.TryGetValue(isLive, out var known)
+            ? known
+            : _byDataset[isLive] = All.SelectMany(
+                    index => _offers[index].Birth.DatasetsFor(isLive),
+                    static (index, dataset) => (dataset.Name, Index: index)
+                )
+                .ToLookup(static entry => entry.Name, static entry => entry.Index, StringComparer.Ordinal);
 
-    private IEnumerable<PlacementOffer> OffersAt(IEnumerable<int> indices, IReadOnlyDictionary<string, string> refused) => indices
-        .Select(index => _offers[index])
-        .Select(offer => refused.TryGetValue(offer.Birth.Agent, out var why) ? offer with { Refusal = why } : offer);
+    private IEnumerable<PlacementOffer> OffersAt(IEnumerable<int> indices, IReadOnlyDictionary<string, string> refused) =>
+        indices
+            .Select(index => _offers[index])
+            .Select(offer => refused.TryGetValue(offer.Birth.Agent, out var why) ? offer with { Refusal = why } : offer);
 }

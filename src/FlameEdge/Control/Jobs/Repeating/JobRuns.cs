@@ -26,9 +26,8 @@ internal sealed class JobRuns
 
     /// <summary>All that must be kept.</summary>
     [JsonIgnore]
-    public IEnumerable<string> Content => new[] { Start?.Checkpoint, Trial?.Checkpoint, Trial?.Model }
-        .Concat(Accepted.Select(model => model.Checkpoint))
-        .OfType<string>();
+    public IEnumerable<string> Content =>
+        new[] { Start?.Checkpoint, Trial?.Checkpoint, Trial?.Model }.Concat(Accepted.Select(model => model.Checkpoint)).OfType<string>();
 
     /// <summary>The file for live data was made of a checkpoint, or cannot be.</summary>
     /// <returns>False where it is to be offered to all at once.</returns>
@@ -37,7 +36,7 @@ internal sealed class JobRuns
         if (Trial?.Checkpoint == checkpoint)
         {
             Trial.IsMade = true;
-Trial.Model = model;
+            Trial.Model = model;
             return true;
         }
 
@@ -53,14 +52,18 @@ Trial.Model = model;
 
     /// <summary>Lets a model count. Where it is the same as the one in use, the one before that is still what an operator goes back to.</summary>
     public void Accept(FleetTrial trial) =>
-        Accepted = [new(trial.Checkpoint, trial.Model, trial.Accuracy) { Numbers = trial.Numbers }, .. Accepted.Where(known => known.Model is null || known.Model != trial.Model).Take(1)];
+        Accepted = [
+            new(trial.Checkpoint, trial.Model, trial.Accuracy) { Numbers = trial.Numbers },
+            .. Accepted.Where(known => known.Model is null || known.Model != trial.Model).Take(1),
+        ];
 
     /// <summary>Ends the trial.</summary>
     /// <param name="why">Why the model does not count; null where it does.</param>
-    public void EndTrial(string? why) {
-Trial = null;
-Refused = why;
-}
+    public void EndTrial(string? why)
+    {
+        Trial = null;
+        Refused = why;
+    }
 
     /// <summary>Goes back to the model before the last one; false where there is none.</summary>
     public bool TakeBack()

@@ -22,8 +22,12 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
     /// <summary>An agent reports on the model of a dataset.</summary>
     public void Hear(string agent, ReadOnlySpan<byte> json, IReadOnlyDictionary<string, JobLife> jobs)
     {
-        if (FleetJson.Read(json, ControllerJson.Default.ModelNote) is not { Model: { } used } note || LearnedModelName.Read(used) is not { } name
-            || jobs.GetValueOrDefault(name.Job)?.Record.Runs?.Trial is not { Model: { } hash } trial || !trial.Agents.Contains(agent))
+        if (
+            FleetJson.Read(json, ControllerJson.Default.ModelNote) is not { Model: { } used } note
+            || LearnedModelName.Read(used) is not { } name
+            || jobs.GetValueOrDefault(name.Job)?.Record.Runs?.Trial is not { Model: { } hash } trial
+            || !trial.Agents.Contains(agent)
+        )
         {
             return;
         }
@@ -41,9 +45,9 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
         else if (note.Trial is { Until: { } until } && note.Trial.Model == tried)
         {
             if (!(trial.Until > until))
-{
-trial.Until = until;
-}
+            {
+                trial.Until = until;
+            }
         }
     }
 
@@ -74,7 +78,13 @@ trial.Until = until;
         if (record is { Outcome: JobPhase.Completed, Checkpoints: [var newest, ..] } && runs.Last != newest.Hash)
         {
             runs.Last = newest.Hash;
-            runs.Trial = new() { Checkpoint = newest.Hash, Accuracy = record.Accuracy, Numbers = record.Numbers, Since = now.World };
+            runs.Trial = new()
+            {
+                Checkpoint = newest.Hash,
+                Accuracy = record.Accuracy,
+                Numbers = record.Numbers,
+                Since = now.World,
+            };
         }
     }
 
@@ -112,7 +122,7 @@ trial.Until = until;
     private void Judge(JobRecord record, JobRuns runs, FleetTrial trial, bool isUsed, Moment now, Effects effects)
     {
         var taken = trial.Agents.Count(trial.Taken.Contains);
-var refused = trial.Agents.Count(trial.Refused.ContainsKey);
+        var refused = trial.Agents.Count(trial.Refused.ContainsKey);
         var isOver = now.World - trial.Since >= s_longest;
         if (trial.Model is { } model && record.LeftModels.Contains(model))
         {
@@ -137,7 +147,8 @@ var refused = trial.Agents.Count(trial.Refused.ContainsKey);
     }
 
     // It cannot be used on live data, or is in use there already.
-    private static bool IsNoNews(JobRecord record, FleetTrial trial) => trial.IsMade && (trial.Model is null || trial.Model == record.Models.FirstOrDefault());
+    private static bool IsNoNews(JobRecord record, FleetTrial trial) =>
+        trial.IsMade && (trial.Model is null || trial.Model == record.Models.FirstOrDefault());
 
     // What waited for the end of the trial is looked at again.
     private static void End(JobRuns runs, string? refused, Effects effects)

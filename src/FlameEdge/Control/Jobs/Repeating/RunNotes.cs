@@ -12,15 +12,17 @@ internal static class RunNotes
     {
         var record = life.Record;
         var told = status with { Model = NameOf(record, record.Models.FirstOrDefault()) };
-        return record.Runs is not { } runs ? told : told with
-        {
-            Run = life.Terms.Repeat is null ? null : runs.Count,
-            NextRun = NextRun.TimeOf(life),
-            FormerAccuracy = runs.Start?.Accuracy,
-            FormerNumbers = runs.Start?.Numbers?.Select(static number => number with { Mean = null, Last = null }).ToList(),
-            Trial = runs.Trial is { } trial ? TrialOf(record, trial) : null,
-            RefusedModel = runs.Refused,
-        };
+        return record.Runs is not { } runs
+            ? told
+            : told with
+            {
+                Run = life.Terms.Repeat is null ? null : runs.Count,
+                NextRun = NextRun.TimeOf(life),
+                FormerAccuracy = runs.Start?.Accuracy,
+                FormerNumbers = runs.Start?.Numbers?.Select(static number => number with { Mean = null, Last = null }).ToList(),
+                Trial = runs.Trial is { } trial ? TrialOf(record, trial) : null,
+                RefusedModel = runs.Refused,
+            };
     }
 
     private static JobTrial TrialOf(JobRecord record, FleetTrial trial) =>

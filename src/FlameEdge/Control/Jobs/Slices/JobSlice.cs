@@ -26,19 +26,21 @@ internal sealed record JobSlice(List<SlicePart> Parts)
             : throw new TopologyException("the slice in the job's document cannot be read; give agent and controller the same version");
 
     /// <summary>The document with the slice's workers.</summary>
-    public JobDocument AddTo(JobDocument document) => document with
-    {
-        Workers =
-        [
-            .. from part in Parts
-               from worker in part.Workers
-               select new PlacedWorker(worker[Name], worker[Agent], worker.ElementAtOrDefault(Dataset), part.Groups, Attempt: 0),
-        ],
-        OnBoard = Parts.SelectMany(static part => part.Workers)
-            .Where(static worker => worker.Length > NameOnDevice)
-            .DistinctBy(static worker => worker[Dataset], StringComparer.Ordinal)
-            .ToDictionary(static worker => worker[Dataset], static worker => worker[NameOnDevice], StringComparer.Ordinal),
-    };
+    public JobDocument AddTo(JobDocument document) =>
+        document with
+        {
+            Workers =
+            [
+                .. from part in Parts
+                from worker in part.Workers
+                select new PlacedWorker(worker[Name], worker[Agent], worker.ElementAtOrDefault(Dataset), part.Groups, Attempt: 0),
+            ],
+            OnBoard = Parts
+                .SelectMany(static part => part.Workers)
+                .Where(static worker => worker.Length > NameOnDevice)
+                .DistinctBy(static worker => worker[Dataset], StringComparer.Ordinal)
+                .ToDictionary(static worker => worker[Dataset], static worker => worker[NameOnDevice], StringComparer.Ordinal),
+        };
 
     /// <summary>The job of the document's text, with the slice's datasets and quorum.</summary>
     /// <exception cref="TopologyException">The text lacks a dataset that the slice refers to.</exception>
@@ -60,9 +62,18 @@ internal sealed record JobSlice(List<SlicePart> Parts)
             }
         }
 
-        return job with { Datasets = datasets, Rounds = job.Rounds with { Quorum = Quorum } };
+        return job with
+        {
+            Datasets = datasets,
+            Rounds = job.Rounds with { Quorum = Quorum },
+        };
     }
 
-    private bool IsValid() => Quorum is null or > 0 && Parts.TrueForAll(static part => part.Workers.TrueForAll(worker =>
-        worker.Length > (part.Like is null ? Agent : Dataset) && worker.Skip(Dataset).All(SafeName.IsSafe)));
+    private bool IsValid() =>
+        Quorum is null or > 0
+        && Parts.TrueForAll(static part =>
+            part.Workers.TrueForAll(worker =>
+                worker.Length > (part.Like is null ? Agent : Dataset) && worker.Skip(Dataset).All(SafeName.IsSafe)
+            )
+        );
 }

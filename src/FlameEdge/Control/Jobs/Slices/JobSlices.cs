@@ -21,16 +21,22 @@ internal sealed class JobSlices
     /// <summary>The programs that work with a slice. Canoe, a ring without a server, and users' programs may need all workers.</summary>
     public static IReadOnlyList<string> FittingPrograms { get; } =
     [
-        Programs.Trainer, Programs.HybridTrainer, Programs.MiddleAggregator,
-        Programs.Aggregator, Programs.AsynchronousAggregator, Programs.Coordinator,
+        Programs.Trainer,
+        Programs.HybridTrainer,
+        Programs.MiddleAggregator,
+        Programs.Aggregator,
+        Programs.AsynchronousAggregator,
+        Programs.Coordinator,
     ];
 
     /// <summary>The slices for the workers that have a place. Returns null for a job whose agents need the whole document.</summary>
     public static JobSlices? Of(JobRecord record, JobReading reading)
     {
-        if (reading.Job is not { } job
+        if (
+            reading.Job is not { } job
             || !job.Graph.Roles.All(static role => FittingPrograms.Contains(role.Program))
-            || SharedText.Of(NextRun.TextForAgents(reading.Filled), job) is not { } shared)
+            || SharedText.Of(NextRun.TextForAgents(reading.Filled), job) is not { } shared
+        )
         {
             return null;
         }

@@ -27,9 +27,12 @@ internal sealed record SharedText(JsonElement Text, IReadOnlyDictionary<string, 
 
         var likes = LikesOf(entries, job, keepsGroups);
         var root = JsonObject.Create(text)!; // not null: it has a property
-        root["datasets"] = new JsonArray([.. entries.EnumerateArray()
-            .Where(entry => !likes.ContainsKey(NameOf(entry)))
-            .Select(static entry => JsonNode.Parse(entry.GetRawText()))]);
+        root["datasets"] = new JsonArray([
+            .. entries
+                .EnumerateArray()
+                .Where(entry => !likes.ContainsKey(NameOf(entry)))
+                .Select(static entry => JsonNode.Parse(entry.GetRawText())),
+        ]);
         foreach (var role in (root["topology"]?["roles"] as JsonArray)?.OfType<JsonObject>() ?? [])
         {
             RemoveFromRole(role["datasets"], likes);
@@ -47,11 +50,12 @@ internal sealed record SharedText(JsonElement Text, IReadOnlyDictionary<string, 
 
     private static Dictionary<string, string> LikesOf(JsonElement entries, JobSpec job, bool keepsGroups)
     {
-        var uses = (from role in job.Graph.Roles
-                    from learned in role.DatasetGroups
-                    from id in learned.Value
-                    select (Name: id.Value, Use: (role.Name, keepsGroups ? learned.Key : GroupName.Default)))
-            .ToLookup(static one => one.Name, static one => one.Use, StringComparer.Ordinal);
+        var uses = (
+            from role in job.Graph.Roles
+            from learned in role.DatasetGroups
+            from id in learned.Value
+            select (Name: id.Value, Use: (role.Name, keepsGroups ? learned.Key : GroupName.Default))
+        ).ToLookup(static one => one.Name, static one => one.Use, StringComparer.Ordinal);
         var named = entries.EnumerateArray().Select(ScaleOf).Append(job.Evaluation?.Value).ToHashSet(StringComparer.Ordinal);
         var firsts = new Dictionary<string, string>(StringComparer.Ordinal);
         var likes = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -59,7 +63,7 @@ internal sealed record SharedText(JsonElement Text, IReadOnlyDictionary<string, 
         foreach (var entry in entries.EnumerateArray().Where(entry => IsPlain(entry) && uses.Contains(NameOf(entry))))
         {
             var name = NameOf(entry);
-var settings = SettingsOf(entry);
+            var settings = SettingsOf(entry);
             var count = kept.Count;
             kept.UnionWith(uses[name].Select(use => (settings, use)));
             firsts.TryAdd(settings, name);

@@ -9,7 +9,8 @@ namespace FlameEdge.Control.Jobs.Slices;
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     AllowDuplicateProperties = false,
     RespectNullableAnnotations = true,
-    RespectRequiredConstructorParameters = true)]
+    RespectRequiredConstructorParameters = true
+)]
 [JsonSerializable(typeof(SlicedDocument))]
 internal sealed partial class SliceJson : JsonSerializerContext;
 

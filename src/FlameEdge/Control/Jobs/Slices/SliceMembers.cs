@@ -18,9 +18,8 @@ internal sealed class SliceMembers
     }
 
     /// <summary>A text that is the same for workers with the same slice, such as the members of a ring.</summary>
-    public string KeyOf(WorkerPlan worker) => ChannelsOf(worker).Any(channel => MeetsEquals(channel, worker))
-        ? $"{worker.Role}{string.Concat(worker.Groups)}"
-        : worker.Id.Value;
+    public string KeyOf(WorkerPlan worker) =>
+        ChannelsOf(worker).Any(channel => MeetsEquals(channel, worker)) ? $"{worker.Role}{string.Concat(worker.Groups)}" : worker.Id.Value;
 
     /// <summary>The positions in the plan of all workers in the slice, in ascending order.</summary>
     /// <param name="own">The agent's workers.</param>
@@ -30,14 +29,15 @@ internal sealed class SliceMembers
     // Every worker asks the plan who is the top, whether any data need an agreement, and which dataset sets the common scale.
     // The oldest worker answers the second question, because no device that joins takes its place.
     private static WorkerPlan?[] CommonWorkers(JobPlan plan) =>
-    [
-        plan.Top,
-        plan.Workers.Where(worker => DataOpenness.MayBeOpen(plan.Job, worker))
-            .OrderBy(static worker => worker.Id.Value.Length)
-            .ThenBy(static worker => worker.Id.Value, StringComparer.Ordinal)
-            .FirstOrDefault(),
-        plan.Workers.FirstOrDefault(worker => worker.Dataset is { } id && CommonScale.HasFigures(plan.Job.Datasets[id])),
-    ];
+        [
+            plan.Top,
+            plan
+                .Workers.Where(worker => DataOpenness.MayBeOpen(plan.Job, worker))
+                .OrderBy(static worker => worker.Id.Value.Length)
+                .ThenBy(static worker => worker.Id.Value, StringComparer.Ordinal)
+                .FirstOrDefault(),
+            plan.Workers.FirstOrDefault(worker => worker.Dataset is { } id && CommonScale.HasFigures(plan.Job.Datasets[id])),
+        ];
 
     // Replicas share the workers below them.
     private static bool MeetsEquals(ChannelSpec channel, WorkerPlan worker) =>
@@ -47,9 +47,12 @@ internal sealed class SliceMembers
         _plan.Job.Graph.Channels.Where(channel => worker.Groups.ContainsKey(channel.Name));
 
     // The top reports on every worker. An aggregator below it passes on the reports of all datasets beneath it.
-    private IEnumerable<WorkerId> KnownTo(WorkerPlan worker) => _plan.IsTop(worker)
-        ? _places.Keys
-        : _plan.Experiment(worker).Concat(ChannelsOf(worker).SelectMany(channel => MetOn(channel, worker)).Select(static met => met.Id));
+    private IEnumerable<WorkerId> KnownTo(WorkerPlan worker) =>
+        _plan.IsTop(worker)
+            ? _places.Keys
+            : _plan
+                .Experiment(worker)
+                .Concat(ChannelsOf(worker).SelectMany(channel => MetOn(channel, worker)).Select(static met => met.Id));
 
     private IEnumerable<WorkerPlan> MetOn(ChannelSpec channel, WorkerPlan worker)
     {

@@ -21,9 +21,9 @@ internal static class CatchUp
         if (former is { State: JobPhase.Completed or JobPhase.Failed or JobPhase.Stopped } && former.Generation == record.Generation)
         {
             record.Outcome = former.State;
-record.OverSince = now.World;
-record.Reason = former.Reason;
-record.Round = former.Round;
+            record.OverSince = now.World;
+            record.Reason = former.Reason;
+            record.Round = former.Round;
             record.Workers.ForEach(static worker => worker.Phase = WorkPhase.Done);
             return;
         }
@@ -51,7 +51,10 @@ record.Round = former.Round;
 
     // An agent may claim anything, so its word counts only for a broker that has lost its task, and for a worker without data.
     private static IEnumerable<(string Agent, string Id, int Attempt, TaskJob? Task)> Reported(
-        JobRecord record, SeenAgent agent, Dictionary<string, WorkerRecord> workers) =>
+        JobRecord record,
+        SeenAgent agent,
+        Dictionary<string, WorkerRecord> workers
+    ) =>
         from report in agent is { HasTask: false, Birth: not null, State: { } state } ? state.Work : []
         where report.Job == record.Job && report.Generation == record.Generation && report.Attempt < int.MaxValue / 2
         where workers.GetValueOrDefault(report.Worker) is { Dataset: null }
@@ -60,19 +63,22 @@ record.Round = former.Round;
     private static void Place(JobRecord record, WorkerRecord worker, string agent, int attempt, TaskJob? task, Moment now)
     {
         worker.Agent = agent;
-worker.Attempt = attempt;
+        worker.Attempt = attempt;
         worker.BeganAt = now.World;
-worker.BeganAfterRound = record.Round;
-worker.DoneSince = null;
-worker.WasShort = false;
+        worker.BeganAfterRound = record.Round;
+        worker.DoneSince = null;
+        worker.WasShort = false;
         worker.Phase = null;
-worker.Why = null;
-worker.RetryAt = null;
-worker.IsLeaving = false;
+        worker.Why = null;
+        worker.RetryAt = null;
+        worker.IsLeaving = false;
 
         // A worker without data is leased from its beginning. Others count as leased when their agent has confirmed it.
         worker.IsLeaseSure = worker.Dataset is null;
-        worker.LeaseSeconds = task?.Leased.Contains(worker.Id) == true ? task.LeaseSeconds : worker.IsLeaseSure ? 0 : null;
+        worker.LeaseSeconds =
+            task?.Leased.Contains(worker.Id) == true ? task.LeaseSeconds
+            : worker.IsLeaseSure ? 0
+            : null;
         worker.Checkpoint = attempt > 1 ? record.Checkpoints.Find(checkpoint => checkpoint.Worker == worker.Id)?.Hash : null;
     }
 

@@ -82,8 +82,8 @@ internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend
             }
 
             _held = hash;
-_source = active;
-_fault = null;
+            _source = active;
+            _fault = null;
             await AnnounceAsync(cancellationToken);
         }
 

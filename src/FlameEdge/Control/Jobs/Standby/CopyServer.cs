@@ -77,7 +77,7 @@ internal sealed class CopyServer(ControllerParts parts, IChannelBackend backend)
         {
             _offers = [.. _offers.TakeLast(KeptLists - 1), await ListAsync(cancellationToken)];
             _offeredAt = now;
-_hasChanged = false;
+            _hasChanged = false;
         }
         else if (isReady)
         {
@@ -104,9 +104,11 @@ _hasChanged = false;
             Number + 1,
             parts.Core.Origin,
             Add(_stored[(ControllerCore.Self, ControllerCore.Self)]),
-            _stored.Where(static entry => entry.Key.Collection == ControllerCore.Jobs)
+            _stored
+                .Where(static entry => entry.Key.Collection == ControllerCore.Jobs)
                 .ToDictionary(static entry => entry.Key.Key, entry => Add(entry.Value), StringComparer.Ordinal),
-            [.. (await _blobs.ListAsync(cancellationToken)).Where(used.Contains)]);
+            [.. (await _blobs.ListAsync(cancellationToken)).Where(used.Contains)]
+        );
         return new(Add(FleetJson.Write(list, ControllerJson.Default.StateList)), list, documents);
     }
 

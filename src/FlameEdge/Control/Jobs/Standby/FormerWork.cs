@@ -9,7 +9,8 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
 {
     private const int MostStates = 4096;
 
-    private const string Remedy = "agents work on it, but this controller has no record of it, and replaces no lost worker. "
+    private const string Remedy =
+        "agents work on it, but this controller has no record of it, and replaces no lost worker. "
         + "Start the controller that has its state folder, or restore a backup. A new submission starts it at round 0";
 
     private readonly Dictionary<(string Job, string Controller), JobStatus> _states = [];
@@ -66,7 +67,9 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
     {
         bool HasOwnState(string job) => core.Lives.ContainsKey(job) || posted.IsRefused(job);
 
-        var worked = core.Fleet.Agents.SelectMany(static agent => agent.Foreign).Where(task => !HasOwnState(task.Job))
+        var worked = core
+            .Fleet.Agents.SelectMany(static agent => agent.Foreign)
+            .Where(task => !HasOwnState(task.Job))
             .DistinctBy(static task => task.Job)
             .ToDictionary(static task => task.Job, static task => task.Generation, StringComparer.Ordinal);
         foreach (var job in _unknown.Keys.Except(worked.Keys).ToList())
@@ -83,7 +86,12 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
             _unknown[job] = (generation, core.Epoch);
             JobStatus status = new()
             {
-                Job = job, Generation = generation, State = JobPhase.Unknown, Reason = Remedy, Controller = controller, Epoch = core.Epoch,
+                Job = job,
+                Generation = generation,
+                State = JobPhase.Unknown,
+                Reason = Remedy,
+                Controller = controller,
+                Epoch = core.Epoch,
             };
             effects.Notices.Add((TopicOf(job, controller, BulletinKind.State), JobStatusText.Write(status)));
             effects.Warnings.Add($"job '{job}' is unknown: {Remedy}");

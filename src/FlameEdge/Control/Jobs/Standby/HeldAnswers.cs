@@ -55,7 +55,8 @@ internal sealed class HeldAnswers(ControllerCore core, string controller)
 
     private byte[]? WithWarning(string job, byte[]? json, Effects effects)
     {
-        var warning = $"no standby has copied this request within {Patience.TotalSeconds:0} s, so a takeover would lose it; "
+        var warning =
+            $"no standby has copied this request within {Patience.TotalSeconds:0} s, so a takeover would lose it; "
             + $"check '{core.Controllers.Standbys.FirstOrDefault()?.Controller}' and its log";
         effects.Warnings.Add($"job '{job}': {warning}");
         return FleetJson.ReadStored(json, FleetJson.Default.JobStatus) is { } status

@@ -57,9 +57,9 @@ internal sealed class SeenControllers(ControllerOptions options)
         if (name == options.Name)
         {
             if (!(now - _ownEcho <= s_longestGap))
-{
-_listensSince = now;
-}
+            {
+                _listensSince = now;
+            }
 
             _ownEcho = now;
         }

@@ -22,7 +22,7 @@ internal sealed class StandbyService(ControllerParts parts, IChannelBackend chan
     {
         Copies.Note(effects.Changes);
         var requested = _answers.TakeRequested();
-var before = Copies.Number;
+        var before = Copies.Number;
         var ended = Core.Lives.Values.Count(static life => life.IsOver);
         try
         {

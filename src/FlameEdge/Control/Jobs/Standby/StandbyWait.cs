@@ -64,8 +64,10 @@ internal sealed class StandbyWait
                     return true;
                 }
 
-                Report("no controller answers this standby, but it does not take over: it has no copy of the newest state. "
-                    + "Start or upgrade the former controller, or start this one without --standby to go on with what it has");
+                Report(
+                    "no controller answers this standby, but it does not take over: it has no copy of the newest state. "
+                        + "Start or upgrade the former controller, or start this one without --standby to go on with what it has"
+                );
             }
             else if (Others.Active is { Copy: null } && Now - since > SeenControllers.Silence)
             {

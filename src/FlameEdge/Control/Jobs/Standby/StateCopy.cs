@@ -24,9 +24,12 @@ internal sealed class StateCopy(IStateStore state)
         var self = await state.ReadAsync(ControllerCore.Self, ControllerCore.Self, cancellationToken);
         var memory = FleetJson.ReadStored(self, ControllerJson.Default.ControllerMemory);
         _epoch = memory?.Epoch ?? 0;
-_origin = memory?.Origin;
-        _jobs = (await state.ListAsync(ControllerCore.Jobs, cancellationToken))
-            .ToDictionary(static job => job.Key, static job => ContentExchange.HashOf(job.Value), StringComparer.Ordinal);
+        _origin = memory?.Origin;
+        _jobs = (await state.ListAsync(ControllerCore.Jobs, cancellationToken)).ToDictionary(
+            static job => job.Key,
+            static job => ContentExchange.HashOf(job.Value),
+            StringComparer.Ordinal
+        );
     }
 
     /// <summary>Fetches what the folder lacks of a list, then replaces the state in one commit.</summary>
@@ -41,7 +44,9 @@ _origin = memory?.Origin;
         }
 
         List<StateChange> changes =
-            [.. _jobs.Keys.Except(list.Jobs.Keys).Select(static job => new StateChange(ControllerCore.Jobs, job, null, IsManifest: true))];
+        [
+            .. _jobs.Keys.Except(list.Jobs.Keys).Select(static job => new StateChange(ControllerCore.Jobs, job, null, IsManifest: true)),
+        ];
         foreach (var (job, hash) in list.Jobs.Where(job => job.Value != _jobs.GetValueOrDefault(job.Key)))
         {
             changes.Add(new(ControllerCore.Jobs, job, await fetch(hash), IsManifest: true));
@@ -58,9 +63,9 @@ _origin = memory?.Origin;
         }
 
         _jobs = new(list.Jobs);
-_self = list.Self;
-_origin = list.Origin;
-_number = list.Number;
+        _self = list.Self;
+        _origin = list.Origin;
+        _number = list.Number;
         Interlocked.Exchange(ref _epoch, list.Epoch);
         foreach (var hash in present.Except(list.Content))
         {
@@ -75,7 +80,8 @@ _number = list.Number;
         {
             throw new StateException(
                 $"this folder has {_jobs.Count} jobs from another state. To keep them, start this controller once without --standby. "
-                + "To drop them, delete its state folder");
+                    + "To drop them, delete its state folder"
+            );
         }
 
         if (list.Origin == _origin && (list.Epoch, list.Number).CompareTo((Epoch, _number)) < 0)

@@ -10,7 +10,13 @@ namespace FlameEdge.Control.Jobs.Standby;
 /// <param name="Jobs">The records, by job.</param>
 /// <param name="Content">Files, documents, checkpoints and models.</param>
 internal sealed record StateList(
-    long Epoch, long Number, string? Origin, string Self, IReadOnlyDictionary<string, string> Jobs, IReadOnlyList<string> Content)
+    long Epoch,
+    long Number,
+    string? Origin,
+    string Self,
+    IReadOnlyDictionary<string, string> Jobs,
+    IReadOnlyList<string> Content
+)
 {
     private const int HashDigits = 64;
 

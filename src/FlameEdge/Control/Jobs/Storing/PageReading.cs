@@ -14,7 +14,10 @@ internal static class PageReading
 
     /// <summary>Reads the pages that the records name. Missing and damaged ones are left out.</summary>
     public static async Task<Dictionary<string, byte[]>> ReadAsync(
-        IEnumerable<byte[]> stored, IBlobStore blobs, CancellationToken cancellationToken)
+        IEnumerable<byte[]> stored,
+        IBlobStore blobs,
+        CancellationToken cancellationToken
+    )
     {
         var named = Records(stored)
             .SelectMany(static record => record.Pages is { Workers: not null, Joined: not null } pages ? pages.Hashes() : []);
@@ -42,10 +45,9 @@ internal static class PageReading
         record.Workers.AddRange(pages.Workers.SelectMany(hash => Read(hash, ControllerJson.Default.ListWorkerRecord)));
         record.Joined.AddRange(pages.Joined.SelectMany(hash => Read(hash, ControllerJson.Default.ListJoinedDataset)));
         if (pages.Text is not null)
-{
-record.Text = JsonElement.Parse(Find(pages.Text));
-}
-
+        {
+            record.Text = JsonElement.Parse(Find(pages.Text));
+        }
 
         List<T> Read<T>(string hash, JsonTypeInfo<List<T>> type) => FleetJson.ReadStored(Find(hash), type) ?? throw Missing(hash);
 

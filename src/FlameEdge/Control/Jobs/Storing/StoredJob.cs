@@ -15,10 +15,18 @@ internal sealed class StoredJob
     private static readonly JsonElement s_noText = JsonElement.Parse("{}");
 
     private readonly PagedList<WorkerRecord> _workers = new(
-        ControllerJson.Default.ListWorkerRecord, static worker => worker.Id, static worker => worker.Copy(), WorkerRecord.AreStoredAlike);
+        ControllerJson.Default.ListWorkerRecord,
+        static worker => worker.Id,
+        static worker => worker.Copy(),
+        WorkerRecord.AreStoredAlike
+    );
 
     private readonly PagedList<JoinedDataset> _joined = new(
-        ControllerJson.Default.ListJoinedDataset, static dataset => dataset.Id, static dataset => dataset, static (a, b) => a == b);
+        ControllerJson.Default.ListJoinedDataset,
+        static dataset => dataset.Id,
+        static dataset => dataset,
+        static (a, b) => a == b
+    );
 
     private (string Hash, byte[] Content)? _text;
     private byte[] _stored = [];
@@ -28,25 +36,28 @@ internal sealed class StoredJob
     {
         var before = record.Pages?.Hashes() ?? [];
         var pages = new JobPages(
-            _workers.Store(record.Workers, effects), _joined.Store(record.Joined, effects), StoreText(record, effects));
+            _workers.Store(record.Workers, effects),
+            _joined.Store(record.Joined, effects),
+            StoreText(record, effects)
+        );
         record.Pages = pages.Hashes().Any() ? pages : null;
         effects.HasWaste |= !before.SequenceEqual(pages.Hashes(), StringComparer.Ordinal);
 
         var head = record.Copy();
         if (pages.Workers.Count > 0)
-{
-head.Workers = [];
-}
+        {
+            head.Workers = [];
+        }
 
         if (pages.Joined.Count > 0)
-{
-head.Joined = [];
-}
+        {
+            head.Joined = [];
+        }
 
         if (pages.Text is not null)
-{
-head.Text = s_noText;
-}
+        {
+            head.Text = s_noText;
+        }
 
         var json = FleetJson.Write(head, ControllerJson.Default.JobRecord);
         if (!json.AsSpan().SequenceEqual(_stored))

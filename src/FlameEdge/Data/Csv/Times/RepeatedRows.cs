@@ -11,12 +11,13 @@ internal static class RepeatedRows
     /// <remarks>The table keeps only some columns. So the file is read again, but only if rows agree in time and label.</remarks>
     public static Dictionary<int, int> Of(TimedRows rows, IEnumerable<int[]> series)
     {
-        var suspects = series.SelectMany(one => rows.EqualTimes(rows.Sorted(one)))
+        var suspects = series
+            .SelectMany(one => rows.EqualTimes(rows.Sorted(one)))
             .SelectMany(group => group.GroupBy(row => rows.Labels is [var label, ..] ? label[row] : 0))
             .Where(static alike => alike.Count() > 1)
             .SelectMany(static alike => alike);
         var firsts = new Dictionary<UInt128, int>();
-var repeated = new Dictionary<int, int>();
+        var repeated = new Dictionary<int, int>();
         foreach (var (row, cells) in rows.Table.CellsOf(suspects))
         {
             var hash = HashOf(cells);

@@ -16,7 +16,7 @@ internal sealed class SeenTimes
     public void Add(double[] times)
     {
         First = Math.Min(First, times[0]);
-Last = Math.Max(Last, times[^1]);
+        Last = Math.Max(Last, times[^1]);
         while (_lists.Count > 0 && _lists[^1].Length <= 2L * times.Length)
         {
             times = [.. _lists[^1], .. times];
@@ -31,7 +31,7 @@ Last = Math.Max(Last, times[^1]);
     public (double Before, double After) Around(double time)
     {
         var before = double.NegativeInfinity;
-var after = double.PositiveInfinity;
+        var after = double.PositiveInfinity;
         foreach (var list in _lists)
         {
             var at = Array.BinarySearch(list, time);
@@ -41,14 +41,14 @@ var after = double.PositiveInfinity;
             }
 
             if (~at > 0)
-{
-before = Math.Max(before, list[~at - 1]);
-}
+            {
+                before = Math.Max(before, list[~at - 1]);
+            }
 
             if (~at < list.Length)
-{
-after = Math.Min(after, list[~at]);
-}
+            {
+                after = Math.Min(after, list[~at]);
+            }
         }
 
         return (before, after);

@@ -38,7 +38,9 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
     {
         var names = rows.Table.Columns;
         int[] columns =
-            [.. Unused(rows).Where(at => SeriesTurns.IsId(names[at]) || rows.Table.Numbers(names[at]) is not { IsNumeric: true })];
+        [
+            .. Unused(rows).Where(at => SeriesTurns.IsId(names[at]) || rows.Table.Numbers(names[at]) is not { IsNumeric: true }),
+        ];
         var start = rows.Table.CellsOf(columns.Length == 0 ? [] : series.Take(RowsLookedAt)).OrderBy(row => rows.Times[row.Row]).ToList();
         var found =
             from column in columns
@@ -63,8 +65,10 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
         var followEachOther = Changes(sorted) > (4L * Changes(series)) + 4;
         return (shared > 1 && shared * 10L > series.Count(Matches))
             || followEachOther
-            || (SeriesTurns.MayName(column.Name, text)
-                && SeriesTurns.AreIn(rows, Array.ConvertAll(sorted, row => (row, column.Code(row))), code => matching[code]));
+            || (
+                SeriesTurns.MayName(column.Name, text)
+                && SeriesTurns.AreIn(rows, Array.ConvertAll(sorted, row => (row, column.Code(row))), code => matching[code])
+            );
 
         bool Matches(int row) => matching[column.Code(row)];
 
@@ -82,7 +86,7 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
 
         var shown = Values.Where(static value => value.Length > 0).Take(ValuesShown).Select(static value => FaultText.Short(value));
         var first = shown.First();
-var values = string.Join(", ", shown) + (Values.Count > ValuesShown ? ", …" : string.Empty);
+        var values = string.Join(", ", shown) + (Values.Count > ValuesShown ? ", …" : string.Empty);
         DataText where = $"rows: {{ where: {{ {Name:shown}: {first} }} }}";
         DataText partition = $"partition: {{ kind: column, column: {Name:shown}, values: [{values}] }}";
         return $"{name} Choose one with {where}, or make a dataset of each with {partition}";

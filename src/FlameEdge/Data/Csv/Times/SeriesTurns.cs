@@ -15,7 +15,8 @@ internal static class SeriesTurns
     private static readonly string[] s_idEnds = ["_id", " id", ".id", "-id"];
 
     /// <summary>True for a column such as <c>sensor</c> or <c>deviceId</c>, whose numbers are names.</summary>
-    public static bool IsId(string column) => s_ids.Contains(column, StringComparer.OrdinalIgnoreCase)
+    public static bool IsId(string column) =>
+        s_ids.Contains(column, StringComparer.OrdinalIgnoreCase)
         || column is [.., >= 'a' and <= 'z', 'I', 'd' or 'D']
         || Array.Exists(s_idEnds, end => column.EndsWith(end, StringComparison.OrdinalIgnoreCase));
 
@@ -33,9 +34,9 @@ internal static class SeriesTurns
     {
         var latest = new Dictionary<int, double>();
         var count = 0;
-var turns = 0;
-var toOwn = 0.0;
-var toOther = 0.0;
+        var turns = 0;
+        var toOwn = 0.0;
+        var toOther = 0.0;
         (int Series, double Value) previous = (-1, double.NaN);
         foreach (var (row, series) in order)
         {
@@ -61,8 +62,10 @@ var toOther = 0.0;
     // Each series has a steady rate. Rows of different series follow each other closely, and a long pause ends most periods.
     private static bool AreWrittenTogether(double[] times, (int Row, int Series)[] order, Func<int, bool> counts)
     {
-        var own = order.Where(at => counts(at.Series))
-            .GroupBy(static at => at.Series, static at => at.Row, static (_, rows) => rows.ToArray()).ToList();
+        var own = order
+            .Where(at => counts(at.Series))
+            .GroupBy(static at => at.Series, static at => at.Row, static (_, rows) => rows.ToArray())
+            .ToList();
         var steps = Stretches.SortedSteps(times, own);
         if (steps.Count < FewestTurns || !Stretches.AreSteady(steps))
         {
@@ -70,8 +73,8 @@ var toOther = 0.0;
         }
 
         var period = steps[steps.Count / 2];
-var close = 0;
-var pauses = 0;
+        var close = 0;
+        var pauses = 0;
         foreach (var (before, after) in order.Zip(order.Skip(1)))
         {
             var step = times[after.Row] - times[before.Row];

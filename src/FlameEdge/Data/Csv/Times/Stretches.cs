@@ -11,13 +11,16 @@ internal sealed class Stretches
     private const double LongestDoubled = 2 * 3600;
 
     // Fewer rows among earlier ones are late rows. Without a steady rate, late rows leave no gap that would show it.
-    private const int FewestRepeating = 3, FewestRepeatingUnsteady = 8;
+    private const int FewestRepeating = 3,
+        FewestRepeatingUnsteady = 8;
 
     // In a shuffled file every second step goes back. In a short one it may be far fewer by chance, but its rate is never steady.
-    private const double ShuffledShare = 0.4, ShuffledShareUnsteady = 0.25;
+    private const double ShuffledShare = 0.4,
+        ShuffledShareUnsteady = 0.25;
 
     // A rate is steady if seven of ten steps are within a quarter of the usual one.
-    private const double SteadyShare = 0.7, SteadyDeviation = 0.25;
+    private const double SteadyShare = 0.7,
+        SteadyDeviation = 0.25;
 
     private readonly TimedRows _rows;
     private readonly List<(double First, double Last)> _doubled = [];
@@ -80,7 +83,7 @@ internal sealed class Stretches
     public static (int Rises, int Falls) StepsOf(double[] times, int[] rows)
     {
         var rises = 0;
-var falls = 0;
+        var falls = 0;
         for (var at = 1; at < rows.Length; at++)
         {
             rises += times[rows[at]] > times[rows[at - 1]] ? 1 : 0;
@@ -129,7 +132,7 @@ var falls = 0;
         if (Repeating(times) is { Count: >= FewestRepeating } repeating)
         {
             var first = repeating[0];
-var last = repeating[^1];
+            var last = repeating[^1];
 
             // Short recordings that each count from zero repeat each other for less than two hours.
             var isLong = last - first >= LongestDoubled || first <= _seen.First + (_step / 2) || repeating.Count * 2 >= _open.Count;
@@ -172,7 +175,7 @@ var last = repeating[^1];
         All.Add(sorted);
         _doubled.Sort();
         var next = 0;
-var until = double.NegativeInfinity;
+        var until = double.NegativeInfinity;
         foreach (var row in sorted)
         {
             while (next < _doubled.Count && _doubled[next].First <= _rows.Times[row])

@@ -17,9 +17,9 @@ internal static class TimeColumn
         if (looksCloser)
         {
             var start = table.CellsOf(Enumerable.Range(0, Math.Min(table.Count, RowsLookedAt))).ToList();
-            found = Array.FindAll(
-                columns,
-                column => column.IsNumeric ? HasStamps(column) : start.Count(row => IsTime(row.Cells[column.Index])) * 2 > start.Count);
+            found = Array.FindAll(columns, column =>
+                column.IsNumeric ? HasStamps(column) : start.Count(row => IsTime(row.Cells[column.Index])) * 2 > start.Count
+            );
         }
 
         if (found is [var only])
@@ -28,20 +28,30 @@ internal static class TimeColumn
         }
 
         var names = string.Join(", ", found.Select(static column => Excerpt.Of(column.Name)));
-        throw SourceFile.Fault(table.Path, found.Length == 0
-            ? DataText.Of("no column holds time stamps, and 'ahead' and 'lags' need them; "
-                + "name the columns, such as time: at, or time: [year, month, day, hour]")
-            : $"several columns hold time stamps ({names:shown}); name one, such as time: {found[0].Name:shown}");
+        throw SourceFile.Fault(
+            table.Path,
+            found.Length == 0
+                ? DataText.Of(
+                    "no column holds time stamps, and 'ahead' and 'lags' need them; "
+                        + "name the columns, such as time: at, or time: [year, month, day, hour]"
+                )
+                : $"several columns hold time stamps ({names:shown}); name one, such as time: {found[0].Name:shown}"
+        );
     }
 
     /// <summary>All columns with time stamps, dates or times of day, in the file's order.</summary>
     public static IEnumerable<NumberColumn> All(CsvTable table)
     {
         var start = table.CellsOf(Enumerable.Range(0, Math.Min(table.Count, RowsLookedAt))).ToList();
-        return table.Columns.Where(static name => name.Length > 0).Select(table.Numbers).OfType<NumberColumn>().Where(column =>
-            column.IsNumeric
-                ? ColumnUse.WhyNot(column) == ColumnUse.TimeStamp || HasStamps(column)
-                : start.Count(row => IsTime(row.Cells[column.Index])) * 2 > start.Count);
+        return table
+            .Columns.Where(static name => name.Length > 0)
+            .Select(table.Numbers)
+            .OfType<NumberColumn>()
+            .Where(column =>
+                column.IsNumeric
+                    ? ColumnUse.WhyNot(column) == ColumnUse.TimeStamp || HasStamps(column)
+                    : start.Count(row => IsTime(row.Cells[column.Index])) * 2 > start.Count
+            );
     }
 
     private static bool IsTime(string cell) => cell.Any(char.IsAsciiDigit) && TimeStamps.IsTime(cell);

@@ -57,7 +57,7 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
         if (!CanShift(offset))
         {
             var step = Durations.Text(TimeSpan.FromSeconds(Math.Round(2 * Tolerance, 3)));
-var asked = Durations.Text(offset.Duration());
+            var asked = Durations.Text(offset.Duration());
             DataText what = $"its rows are {step:shown} apart, so there is none {asked:shown} away";
             throw SourceFile.Fault(Path, $"{what}; write a longer time under 'ahead' or 'lags'. {TimedFile.HoldAdvice:shown}");
         }
@@ -79,9 +79,9 @@ var asked = Durations.Text(offset.Duration());
         for (var row = 0; Doubled.Count > 0 && row < found.Length; row++)
         {
             if (Doubled.Contains(row) || Doubled.Contains(found[row]))
-{
-found[row] = -1;
-}
+            {
+                found[row] = -1;
+            }
         }
 
         foreach (var (row, twin) in Twins)
@@ -114,9 +114,10 @@ found[row] = -1;
     // The nearest row, if it is at most half a step away.
     private void FindNearest(int[] stretch, double offset, Func<int, bool>? isFit, int[] found)
     {
-        var fit = isFit is null && Passed.Count == 0
-            ? stretch
-            : Array.FindAll(stretch, row => isFit?.Invoke(row) != false && !Passed.Contains(row));
+        var fit =
+            isFit is null && Passed.Count == 0
+                ? stretch
+                : Array.FindAll(stretch, row => isFit?.Invoke(row) != false && !Passed.Contains(row));
         var at = 0;
         foreach (var row in fit.Length == 0 ? [] : stretch)
         {

@@ -4,7 +4,10 @@ namespace FlameEdge.Data.Csv.Times;
 internal static class TimeNumbers
 {
     // Seconds since 1970 of the years 2000 to 2100, and days of a spreadsheet from 1970 to 2100.
-    private const double FirstSecond = 946_684_800, LastSecond = 4_102_444_800, FirstDay = 25_569, LastDay = 73_050;
+    private const double FirstSecond = 946_684_800,
+        LastSecond = 4_102_444_800,
+        FirstDay = 25_569,
+        LastDay = 73_050;
 
     // A spreadsheet writes a day of its first year where it has no date.
     private const double LastWrongDay = 366;
@@ -67,15 +70,16 @@ internal static class TimeNumbers
 
         var (date, time) = Math.DivRem((long)value, 1_000_000);
         var hour = time / 10_000;
-var minute = time / 100 % 100;
-var second = time % 100;
+        var minute = time / 100 % 100;
+        var second = time % 100;
         return time <= 240_000 && minute < 60 && second < 60 ? OfDate(date) + (hour * 3600) + (minute * 60) + second : double.NaN;
     }
 
     // Days of a spreadsheet have a time of day behind the point; a counter of seconds has none.
     private static double[] OfDays(double[] values, double lastWrong)
     {
-        var isDays = Array.TrueForAll(values, value => double.IsNaN(value) || IsDay(value) || value <= lastWrong)
+        var isDays =
+            Array.TrueForAll(values, value => double.IsNaN(value) || IsDay(value) || value <= lastWrong)
             && AreMost(values, IsDay)
             && Array.Exists(values, static value => IsDay(value) && value != Math.Floor(value));
         return isDays ? Array.ConvertAll(values, static value => Math.Round(value * TimeSpan.SecondsPerDay, 3)) : values;
@@ -101,7 +105,7 @@ var second = time % 100;
     private static bool AreMost(double[] values, Func<double, bool> fits)
     {
         var filled = 0L;
-var others = 0L;
+        var others = 0L;
         foreach (var value in values)
         {
             filled += double.IsNaN(value) ? 0 : 1;

@@ -108,8 +108,8 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
 
     private DatasetException SeveralSeries(int shared, int count)
     {
-        var advice = SeriesColumn.Between(rows, _pairs)?.Advice(isPredicted) ?? DataText.Of(
-            "No column tells such rows apart. Give each series a file of its own, or write more exact times");
+        var advice = SeriesColumn.Between(rows, _pairs)?.Advice(isPredicted)
+            ?? DataText.Of("No column tells such rows apart. Give each series a file of its own, or write more exact times");
         DataText what = $"{shared} of {count} rows have the same time as another row, and other values";
         return SourceFile.Fault(rows.Table.Place(_pairs[0].Second), $"{what}; 'ahead' and 'lags' need one series. {advice}");
     }
@@ -131,7 +131,9 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
 
         if (_repetition is var (first, second))
         {
-            var pairs = first.Take(RowsAtStep).Concat(first.TakeLast(RowsAtStep))
+            var pairs = first
+                .Take(RowsAtStep)
+                .Concat(first.TakeLast(RowsAtStep))
                 .Zip(second.Take(RowsAtStep).Concat(second.Take(RowsAtStep)));
             var advice = AdviceOf(SeriesColumn.Between(rows, [.. pairs]));
             var place = rows.Place(Math.Max(first.Min(), second.Min()));

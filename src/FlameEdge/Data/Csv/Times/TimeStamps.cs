@@ -17,8 +17,8 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     private static readonly string[] s_days =
     [
         .. from date in (string[])["d.M.yyyy", "d/M/yyyy", "d-M-yyyy", "d.M.yy", "d/M/yy"]
-           from time in (string[])["", " H:m", " H:m:s", " H:m:s.FFFFFFF", " h:m tt", " h:m:s tt"]
-           select date + time,
+        from time in (string[])["", " H:m", " H:m:s", " H:m:s.FFFFFFF", " h:m tt", " h:m:s tt"]
+        select date + time,
     ];
 
     /// <summary>How dates that are texts were read.</summary>
@@ -57,16 +57,18 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
     public double SecondsOf(string text, DateOrder order)
     {
         var (plain, more) = TimeTexts.Plain(text, AreRanges);
-        return more + order switch
-        {
-            DateOrder.MonthFirst => MonthFirst(plain),
-            DateOrder.YearFirst => MonthFirst(TimeTexts.WithYearFirst(plain)),
-            _ => DayFirst(plain) is not double.NaN and var day ? day : MonthFirst(TimeTexts.WithDayFirst(plain) ?? plain),
-        };
+        return more
+            + order switch
+            {
+                DateOrder.MonthFirst => MonthFirst(plain),
+                DateOrder.YearFirst => MonthFirst(TimeTexts.WithYearFirst(plain)),
+                _ => DayFirst(plain) is not double.NaN and var day ? day : MonthFirst(TimeTexts.WithDayFirst(plain) ?? plain),
+            };
     }
 
     /// <summary>True for a text that can be read as a time.</summary>
-    public static bool IsTime(string text) => TimeTexts.Plain(text, isRange: false).Text is var plain
+    public static bool IsTime(string text) =>
+        TimeTexts.Plain(text, isRange: false).Text is var plain
         && !(double.IsNaN(MonthFirst(plain)) && double.IsNaN(DayFirst(plain)) && double.IsNaN(MonthFirst(TimeTexts.WithDayFirst(plain))));
 
     /// <summary>Names the cell of a row that has no time.</summary>
@@ -98,8 +100,8 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
         var isRange = TimeTexts.AreRanges(Enumerable.Range(0, table.Count).Select(row => TextOf(texts, row)).Distinct());
         var known = new Dictionary<string, (double Month, double Day, double Year)>(StringComparer.Ordinal);
         var monthFirst = new double[table.Count];
-var dayFirst = new double[table.Count];
-var yearFirst = new double[table.Count];
+        var dayFirst = new double[table.Count];
+        var yearFirst = new double[table.Count];
         var isRewritten = false;
         for (var row = 0; row < table.Count; row++)
         {
@@ -126,14 +128,18 @@ var yearFirst = new double[table.Count];
         var best = table.HasFormerRules ? former : new[] { monthFirst, dayFirst, yearFirst }.MinBy(Fit) ?? former;
         if (best.Count(double.IsNaN) * 2L <= best.Length)
         {
-            var order = best == monthFirst ? DateOrder.MonthFirst : best == dayFirst ? DateOrder.DayFirst : DateOrder.YearFirst;
+            var order =
+                best == monthFirst ? DateOrder.MonthFirst
+                : best == dayFirst ? DateOrder.DayFirst
+                : DateOrder.YearFirst;
             return new(best, isRewritten || best != former) { Order = order, AreRanges = isRange };
         }
 
         var odd = Array.FindIndex(best, double.IsNaN);
         throw SourceFile.Fault(
             table.Place(odd),
-            $"{Fault(table, columns, odd)}; write times like 2025-01-31 14:05, or name other columns under 'time'");
+            $"{Fault(table, columns, odd)}; write times like 2025-01-31 14:05, or name other columns under 'time'"
+        );
     }
 
     private static string TextOf(TextColumn[] texts, int row) =>
@@ -143,8 +149,10 @@ var yearFirst = new double[table.Count];
         DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, Styles, out var time) ? SecondsOf(time) : double.NaN;
 
     // Trying all forms is slow, and none of them starts with a year.
-    private static double DayFirst(string text) => !StartsWithYear(text)
-        && DateTimeOffset.TryParseExact(text, s_days, CultureInfo.InvariantCulture, Styles, out var time) ? SecondsOf(time) : double.NaN;
+    private static double DayFirst(string text) =>
+        !StartsWithYear(text) && DateTimeOffset.TryParseExact(text, s_days, CultureInfo.InvariantCulture, Styles, out var time)
+            ? SecondsOf(time)
+            : double.NaN;
 
     private static bool StartsWithYear(string text) => text is [_, _, _, _, '-', _, _, '-', ..];
 
@@ -154,11 +162,11 @@ var yearFirst = new double[table.Count];
     private static (int Faults, bool IsFalling, double Way, double Span) Fit(double[] times)
     {
         var missing = 0;
-var rises = 0;
-var falls = 0;
+        var rises = 0;
+        var falls = 0;
         var way = 0.0;
-var first = double.NaN;
-var last = double.NaN;
+        var first = double.NaN;
+        var last = double.NaN;
         foreach (var time in times)
         {
             if (double.IsNaN(time))
@@ -171,7 +179,7 @@ var last = double.NaN;
             falls += time < last ? 1 : 0;
             way += double.IsNaN(last) ? 0 : Math.Min(Math.Abs(time - last), LongestStep);
             first = double.IsNaN(first) ? time : first;
-last = time;
+            last = time;
         }
 
         return (missing + Math.Min(rises, falls), falls > rises, way, Math.Abs(last - first));
@@ -180,15 +188,15 @@ last = time;
     private static (int Faults, double Span) FormerFit(double[] times)
     {
         var faults = 0;
-var first = double.NaN;
-var last = double.NegativeInfinity;
+        var first = double.NaN;
+        var last = double.NegativeInfinity;
         foreach (var time in times)
         {
             faults += double.IsNaN(time) || time < last ? 1 : 0;
             if (!double.IsNaN(time))
-{
-(first, last) = (double.IsNaN(first) ? time : first, time);
-}
+            {
+                (first, last) = (double.IsNaN(first) ? time : first, time);
+            }
         }
 
         return (faults, last - first);

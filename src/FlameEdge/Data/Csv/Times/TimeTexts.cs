@@ -13,29 +13,68 @@ internal static partial class TimeTexts
     private const int ShortestDate = 8;
 
     // Offsets change twice a year. The ends of ranges change in each row.
-    private const int CellsLookedAt = 48, MostOffsets = 3;
+    private const int CellsLookedAt = 48,
+        MostOffsets = 3;
 
     private const RegexOptions Options = RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant;
 
     private static readonly string[] s_compact =
     [
-        "yyyyMMdd'T'HHmmssK", "yyyyMMdd'T'HHmmK", "yyyyMMdd HHmmss", "yyyyMMdd HHmm", "yyyyMMdd H:mm:ss", "yyyyMMdd H:mm",
-        "yyyyMMddHH:mm", "yyyyMMdd:HHmm", "yyyyMMdd_HHmmss", "yyyyMMdd-HHmmss",
+        "yyyyMMdd'T'HHmmssK",
+        "yyyyMMdd'T'HHmmK",
+        "yyyyMMdd HHmmss",
+        "yyyyMMdd HHmm",
+        "yyyyMMdd H:mm:ss",
+        "yyyyMMdd H:mm",
+        "yyyyMMddHH:mm",
+        "yyyyMMdd:HHmm",
+        "yyyyMMdd_HHmmss",
+        "yyyyMMdd-HHmmss",
     ];
 
     // Hours east of UTC. Only differences within a file matter, so a zone without summer time needs no entry.
     private static readonly Dictionary<string, double> s_zones = new(StringComparer.Ordinal)
     {
-        ["WEST"] = 1, ["BST"] = 1, ["IST"] = 1, ["CET"] = 1, ["CEST"] = 2, ["MEZ"] = 1, ["MESZ"] = 2, ["MET"] = 1, ["MEST"] = 2,
-        ["EET"] = 2, ["EEST"] = 3, ["AST"] = -4, ["ADT"] = -3, ["EST"] = -5, ["EDT"] = -4, ["CST"] = -6, ["CDT"] = -5,
-        ["MST"] = -7, ["MDT"] = -6, ["PST"] = -8, ["PDT"] = -7, ["AKST"] = -9, ["AKDT"] = -8, ["ACST"] = 9.5, ["ACDT"] = 10.5,
-        ["AEST"] = 10, ["AEDT"] = 11, ["NZST"] = 12, ["NZDT"] = 13,
+        ["WEST"] = 1,
+        ["BST"] = 1,
+        ["IST"] = 1,
+        ["CET"] = 1,
+        ["CEST"] = 2,
+        ["MEZ"] = 1,
+        ["MESZ"] = 2,
+        ["MET"] = 1,
+        ["MEST"] = 2,
+        ["EET"] = 2,
+        ["EEST"] = 3,
+        ["AST"] = -4,
+        ["ADT"] = -3,
+        ["EST"] = -5,
+        ["EDT"] = -4,
+        ["CST"] = -6,
+        ["CDT"] = -5,
+        ["MST"] = -7,
+        ["MDT"] = -6,
+        ["PST"] = -8,
+        ["PDT"] = -7,
+        ["AKST"] = -9,
+        ["AKDT"] = -8,
+        ["ACST"] = 9.5,
+        ["ACDT"] = 10.5,
+        ["AEST"] = 10,
+        ["AEDT"] = 11,
+        ["NZST"] = 12,
+        ["NZDT"] = 13,
     };
 
     /// <summary>True if cells such as <c>2026-02-02 13:00-14:00</c> are ranges, and not times with an offset.</summary>
-    public static bool AreRanges(IEnumerable<string> cells) => cells.Take(CellsLookedAt).Where(static cell => cell.Length <= LongestText)
-        .Select(static cell => ShortRange().Match(cell)).Where(static end => end.Success)
-        .DistinctBy(static end => end.Value, StringComparer.Ordinal).Count() > MostOffsets;
+    public static bool AreRanges(IEnumerable<string> cells) =>
+        cells
+            .Take(CellsLookedAt)
+            .Where(static cell => cell.Length <= LongestText)
+            .Select(static cell => ShortRange().Match(cell))
+            .Where(static end => end.Success)
+            .DistinctBy(static end => end.Value, StringComparer.Ordinal)
+            .Count() > MostOffsets;
 
     /// <summary>A text that .NET reads, and the seconds to add to its time.</summary>
     /// <param name="text">A cell.</param>
@@ -71,7 +110,7 @@ internal static partial class TimeTexts
         }
 
         var day = NumberOf(date.Groups["day"]);
-var month = NumberOf(date.Groups["month"]);
+        var month = NumberOf(date.Groups["month"]);
         var year = CultureInfo.InvariantCulture.Calendar.ToFourDigitYear((int)NumberOf(date.Groups["year"]));
         var rest = text[(date.Index + date.Length)..];
         return string.Create(CultureInfo.InvariantCulture, $"{text[..date.Index]}{year:0000}-{month:00}-{day:00}{rest}");
@@ -82,8 +121,10 @@ var month = NumberOf(date.Groups["month"]);
         text is [_, _, '-' or '/' or '.', _, _, '-' or '/' or '.', _, _, .. "" or [' ' or ',' or 'T', ..]] ? $"20{text}" : null;
 
     // Asked of every cell, so it uses no pattern.
-    private static bool MayBeSpecial(ReadOnlySpan<char> text) => text.Length >= 5
-        && (text[^1] is ')' or ']'
+    private static bool MayBeSpecial(ReadOnlySpan<char> text) =>
+        text.Length >= 5
+        && (
+            text[^1] is ')' or ']'
             || (char.IsAsciiLetter(text[^1]) && char.IsAsciiLetter(text[^2]))
             || !text[..Math.Min(8, text.Length)].ContainsAnyExceptInRange('0', '9')
             || text.Contains("24:00", StringComparison.Ordinal)
@@ -92,7 +133,8 @@ var month = NumberOf(date.Groups["month"]);
             || text.Contains("UTC", StringComparison.Ordinal)
             || text.Contains("GMT", StringComparison.Ordinal)
             || text.Contains('\u2013')
-            || (text.IndexOf(':') is >= 0 and var colon && text.LastIndexOf('/') > colon));
+            || (text.IndexOf(':') is >= 0 and var colon && text.LastIndexOf('/') > colon)
+        );
 
     // An offset in figures counts more than a name behind it.
     private static (string Text, double? Hours) WithoutZone(string text)
@@ -119,7 +161,8 @@ var month = NumberOf(date.Groups["month"]);
         @"(?<=[0-9Z]|[AP]M)(\s+[(\[]?|[(\[]|(?<=[0-9]))(?![AP]M$)(?<name>[A-Z]{2,5}|[A-Z][A-Za-z]+/[A-Za-z_/-]+)"
             + @"((?<=UTC|GMT)(?<sign>[+-])(?<hours>[0-9]{1,2})(:?(?<minutes>[0-9]{2}))?)?[)\]]?$",
         Options,
-        matchTimeoutMilliseconds: 10_000)]
+        matchTimeoutMilliseconds: 10_000
+    )]
     private static partial Regex Zone();
 
     [GeneratedRegex(@":[0-9]{2}(\.[0-9]+)?\s*(Z|[+-][0-9]{2}(:?[0-9]{2})?)$", Options, matchTimeoutMilliseconds: 10_000)]
@@ -140,6 +183,7 @@ var month = NumberOf(date.Groups["month"]);
     [GeneratedRegex(
         @"(?<=^|\s)(?<day>[0-9]{1,2})[./-] ?(?<month>[0-9]{1,2})[./-] ?(?<year>[0-9]{4}|[0-9]{2})(?![0-9:])",
         Options,
-        matchTimeoutMilliseconds: 10_000)]
+        matchTimeoutMilliseconds: 10_000
+    )]
     private static partial Regex ShortDate();
 }

@@ -74,7 +74,12 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
     }
 
     private static TimedRows RowsOf(
-        CsvTable table, TimeStamps stamps, IReadOnlyList<string> time, string[] labels, IReadOnlyList<string> parts)
+        CsvTable table,
+        TimeStamps stamps,
+        IReadOnlyList<string> time,
+        string[] labels,
+        IReadOnlyList<string> parts
+    )
     {
         var values = labels.Select(table.Numbers).OfType<NumberColumn>().Select(static column => column.Values);
         return new(table, stamps.Seconds, [.. values], [.. time, .. labels, .. parts]);
@@ -104,7 +109,12 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
     }
 
     private static (TimeLine Line, Dictionary<int, int> Moved) Order(
-        TimedRows rows, IReadOnlyList<string> time, List<int[]> series, TimeSpan? hold, bool isPredicted)
+        TimedRows rows,
+        IReadOnlyList<string> time,
+        List<int[]> series,
+        TimeSpan? hold,
+        bool isPredicted
+    )
     {
         var order = new TimeOrder(rows, holds: hold is not null, isPredicted);
         if (Array.FindIndex(rows.Times, double.IsNaN) is >= 0 and var odd)

@@ -52,7 +52,10 @@ internal sealed record TimedRows(CsvTable Table, double[] Times, NumberValues[] 
     /// <summary>The rows that have a time, in the file's order: a list for each combination of texts in some columns.</summary>
     public List<int[]> SeriesBy(IEnumerable<TextColumn> columns)
     {
-        List<int[]> series = [[.. Enumerable.Range(0, Times.Length).Where(row => !double.IsNaN(Times[row]))]];
+        List<int[]> series =
+        [
+            [.. Enumerable.Range(0, Times.Length).Where(row => !double.IsNaN(Times[row]))],
+        ];
         foreach (var column in columns)
         {
             series = [.. series.SelectMany(rows => rows.GroupBy(column.Code)).Select(static rows => rows.ToArray())];

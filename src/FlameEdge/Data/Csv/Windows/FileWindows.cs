@@ -25,8 +25,8 @@ internal sealed class FileWindows
     public FileWindows(CsvTable table, int[] rows, WindowSpec window, TextColumn? series, Func<int, int, bool> follows)
     {
         Table = table;
-_rows = rows;
-_samples = window.Samples;
+        _rows = rows;
+        _samples = window.Samples;
         _order = series is null ? null : [.. ChosenRows.All(rows.Length).OrderBy(place => series.Code(rows[place]))];
         var first = 0;
         for (var next = 1; next <= rows.Length; next++)
@@ -52,17 +52,20 @@ _samples = window.Samples;
     public long Bytes => sizeof(int) * ((long)_rows.Length + (_order?.Length ?? 0) + _starts.Capacity);
 
     /// <summary>A line with the number of rows that are in no window; null if there are none.</summary>
-    public DataText? Warning => LeftRows == 0
-        ? null
-        : (DataText)$"{Table.Name:shown}: {LeftRows} of {_rows.Length} rows give no window; one needs {_samples} rows without a break.";
+    public DataText? Warning =>
+        LeftRows == 0
+            ? null
+            : (DataText)$"{Table.Name:shown}: {LeftRows} of {_rows.Length} rows give no window; one needs {_samples} rows without a break.";
 
     private int LeftRows { get; set; }
 
     /// <summary>The error of files without a single window.</summary>
-    public static DatasetException None(string name, int samples, int longest, string remedy) => SourceFile.Fault(
-        name,
-        $"no window is left: one needs {samples} rows without a break, and the longest stretch has {longest}. "
-        + $"A new class, file or part starts a new window. {remedy:shown}");
+    public static DatasetException None(string name, int samples, int longest, string remedy) =>
+        SourceFile.Fault(
+            name,
+            $"no window is left: one needs {samples} rows without a break, and the longest stretch has {longest}. "
+                + $"A new class, file or part starts a new window. {remedy:shown}"
+        );
 
     /// <summary>Where a window starts. Two windows share rows if their starts are less than a window apart.</summary>
     public int StartOf(int window) => _starts[window];

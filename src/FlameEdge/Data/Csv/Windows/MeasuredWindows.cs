@@ -25,8 +25,10 @@ internal sealed class MeasuredWindows
         var texts = description.Label is { } label ? table.Texts(label) : null;
         _model = model;
         _columns = [.. model.Columns.Select(name => NumbersOf(table, name))];
-        _file = new(table, ChosenRows.All(table.Count), model.Window, series, (before, row) => labels is null
-            || (labels.Classes[before] == labels.Classes[row] && (labels.Classes[row] >= 0 || texts?.Code(before) == texts?.Code(row))));
+        _file = new(table, ChosenRows.All(table.Count), model.Window, series, (before, row) =>
+            labels is null
+            || (labels.Classes[before] == labels.Classes[row] && (labels.Classes[row] >= 0 || texts?.Code(before) == texts?.Code(row)))
+        );
         _order = [.. ChosenRows.All(_file.Count).OrderBy(_file.LastPlaceOf)];
         if (Count == 0 && table.Count > 0)
         {
@@ -47,7 +49,7 @@ internal sealed class MeasuredWindows
     public MeasuredRows Rows(int first, int count)
     {
         var places = _model.Places;
-var values = new float[_columns.Length * _model.Recipe.Count];
+        var values = new float[_columns.Length * _model.Recipe.Count];
         var numbers = new float[checked(count * places.Length)];
         for (var window = 0; window < count; window++)
         {

@@ -20,7 +20,12 @@ internal sealed record ModelWindow(WindowSpec Window, IReadOnlyList<string> Colu
         }
 
         var inputs = MeasuredColumns.Of(description).Numbers;
-        var window = new WindowSpec { Samples = described.Samples, Step = described.Step, Features = WindowNames.FeaturesOf(inputs) };
+        var window = new WindowSpec
+        {
+            Samples = described.Samples,
+            Step = described.Step,
+            Features = WindowNames.FeaturesOf(inputs),
+        };
         var recipe = new WindowRecipe(window.Features, described.RateHz is > 0 ? LimitsOf(inputs) : [], described.RateHz);
         var columns = WindowNames.FieldsOf(inputs);
         if (window.Problem is not null || (long)columns.Length * recipe.Count > DescriptionText.MaxItems)
@@ -34,12 +39,21 @@ internal sealed record ModelWindow(WindowSpec Window, IReadOnlyList<string> Colu
 
     /// <summary>The description of the samples, by which the file is read.</summary>
     public DataDescription SamplesOf(DataDescription description) =>
-        description with { Window = null, Features = [.. Columns.Select(static column => new DescribedFeature { Column = column })] };
+        description with
+        {
+            Window = null,
+            Features = [.. Columns.Select(static column => new DescribedFeature { Column = column })],
+        };
 
     private static double[] LimitsOf(IEnumerable<string> inputs) =>
-    [
-        .. inputs.SelectMany(static name => WindowNames.Split(name)?.Band?.Split('-') ?? [])
-            .Select(static text => double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var hz) ? hz : double.NaN)
-            .Where(double.IsFinite).Distinct().Order(),
-    ];
+        [
+            .. inputs
+                .SelectMany(static name => WindowNames.Split(name)?.Band?.Split('-') ?? [])
+                .Select(static text =>
+                    double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var hz) ? hz : double.NaN
+                )
+                .Where(double.IsFinite)
+                .Distinct()
+                .Order(),
+        ];
 }

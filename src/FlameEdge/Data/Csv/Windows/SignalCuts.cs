@@ -15,16 +15,19 @@ internal sealed record SignalCuts(string? Column, int Blocks = 1)
     public FileWindows Of(SourceSpec source, WindowSpec window, CsvRows rows, int file)
     {
         var table = rows.Tables[file];
-var first = rows.Selected.StartOf(file);
+        var first = rows.Selected.StartOf(file);
         var own = rows.Selected.RowsOf(file);
         var series = Column is null ? null : table.Texts(Column);
         var condition = source.Require.Count == 0 ? null : new RowCondition(source, table);
         HashSet<int> blocks =
-            [.. Enumerable.Range(0, Math.Min(Blocks, rows.Count)).Select(at => Partition.Span(rows.Count, Blocks, at).Start)];
+        [
+            .. Enumerable.Range(0, Math.Min(Blocks, rows.Count)).Select(at => Partition.Span(rows.Count, Blocks, at).Start),
+        ];
         return new(table, own, window, series, (before, place) =>
             rows.Labels[first + before] == rows.Labels[first + place]
             && !blocks.Contains(first + place)
-            && (condition is null || !HasDropped(condition, series, own[before], own[place])));
+            && (condition is null || !HasDropped(condition, series, own[before], own[place]))
+        );
     }
 
     private static bool HasDropped(RowCondition condition, TextColumn? series, int before, int row)

@@ -103,7 +103,8 @@ internal sealed class SourceWindows
             throw SourceFile.Fault(
                 Rows.Name,
                 $"{Columns.Count} columns with {_recipe.Count} values each are more than {DescriptionText.MaxItems} features; "
-                + $"name fewer columns, or fewer 'window.features'");
+                    + $"name fewer columns, or fewer 'window.features'"
+            );
         }
 
         var count = files.Sum(static file => (long)file.Count);
@@ -113,7 +114,7 @@ internal sealed class SourceWindows
         }
 
         var budget = ReadingBudget.Current;
-var bytes = count * ((sizeof(float) * Width) + WindowBytes);
+        var bytes = count * ((sizeof(float) * Width) + WindowBytes);
         budget.Hold(Rows.Name, "windows", bytes + files.Sum(static file => file.Bytes));
         budget.CollectBefore(bytes);
         return new float[count * Width];
@@ -122,9 +123,9 @@ var bytes = count * ((sizeof(float) * Width) + WindowBytes);
     private void Add(FileWindows file, int firstRow)
     {
         var columns = ValuesOf(file.Table, Columns);
-var labels = ValuesOf(file.Table, Labels);
+        var labels = ValuesOf(file.Table, Labels);
         var budget = ReadingBudget.Current;
-var empty = 0;
+        var empty = 0;
         for (var window = 0; window < file.Count; window++)
         {
             budget.ThrowIfStopped();

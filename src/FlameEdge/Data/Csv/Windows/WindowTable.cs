@@ -13,11 +13,12 @@ internal sealed class WindowTable : RowTable
     // Where each feature is among the values of a window; -1 for one that the files lack.
     private readonly int[] _places;
 
-    private WindowTable(SourceWindows windows, IReadOnlyList<DescribedFeature> features, int[] places) {
-_windows = windows;
-_features = features;
-_places = places;
-}
+    private WindowTable(SourceWindows windows, IReadOnlyList<DescribedFeature> features, int[] places)
+    {
+        _windows = windows;
+        _features = features;
+        _places = places;
+    }
 
     private CsvRows Samples => _windows.Rows;
 
@@ -90,9 +91,15 @@ _places = places;
         return report with
         {
             Columns = _features,
-            Window = new(Window.Samples) { Step = step, Columns = _windows.Columns, Features = Window.UsedFeatures },
+            Window = new(Window.Samples)
+            {
+                Step = step,
+                Columns = _windows.Columns,
+                Features = Window.UsedFeatures,
+            },
             Series = _windows.SeriesColumn is { } series ? [series] : null,
-            Measured = report.Measured?.Select((label, at) => label.Moments is null ? label : label with { Moments = MomentsOf(rows, at) })
+            Measured = report
+                .Measured?.Select((label, at) => label.Moments is null ? label : label with { Moments = MomentsOf(rows, at) })
                 .ToArray(),
             Warnings = [.. report.Warnings, .. _windows.Warnings.Select(static warning => warning.Whole)],
             WarningsForOthers = [.. report.WarningsForOthers, .. _windows.Warnings.Select(static warning => warning.ForOthers)],
@@ -106,7 +113,9 @@ _places = places;
         {
             var others = description.Window is { } window ? $"windows of {window.Samples}" : "no windows";
             throw SourceFile.Fault(
-                Name, $"it has windows of {Window.Samples} samples, the job has {others:shown}; write the same 'window' for all datasets");
+                Name,
+                $"it has windows of {Window.Samples} samples, the job has {others:shown}; write the same 'window' for all datasets"
+            );
         }
 
         var places = ColumnPlaces.Of(NamesOf(description.Features), NamesOf(OwnFeatures(_windows)));
@@ -119,7 +128,12 @@ _places = places;
     private static string[] NamesOf(IEnumerable<DescribedFeature> features) => [.. features.Select(static feature => feature.Column)];
 
     private static WindowTable Make(
-        SourceWindows windows, RowTable labelled, IReadOnlyList<DescribedFeature> features, int[] places, double scale) =>
+        SourceWindows windows,
+        RowTable labelled,
+        IReadOnlyList<DescribedFeature> features,
+        int[] places,
+        double scale
+    ) =>
         new(windows, features, places)
         {
             Name = labelled.Name,
@@ -139,7 +153,7 @@ _places = places;
     private ExactMoments MomentsOf(int[] rows, int label)
     {
         var counter = new MomentsCounter();
-var labels = _windows.Means.Count / Count;
+        var labels = _windows.Means.Count / Count;
         foreach (var row in rows)
         {
             counter.Add(_windows.Means[(row * labels) + label]);

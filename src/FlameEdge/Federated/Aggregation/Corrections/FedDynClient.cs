@@ -37,7 +37,11 @@ public sealed class FedDynClient : ClientCorrection
         {
             if (run.Kind == ParameterKind.Trainable)
             {
-                ParameterMath.AddScaled(change.Slice(run.Offset, run.Length), -(float)Proximal, _gradient.Span.Slice(run.Offset, run.Length));
+                ParameterMath.AddScaled(
+                    change.Slice(run.Offset, run.Length),
+                    -(float)Proximal,
+                    _gradient.Span.Slice(run.Offset, run.Length)
+                );
             }
         }
 

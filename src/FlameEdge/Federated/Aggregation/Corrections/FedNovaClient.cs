@@ -45,7 +45,7 @@ public sealed class FedNovaClient : ClientCorrection
     {
         // Step k multiplies the weight of earlier gradients by the decay and gives new ones 1 + ρ + … + ρ^(k−1).
         var work = 0.0;
-var weight = 0.0;
+        var weight = 0.0;
         for (var k = 0; k < steps; k++)
         {
             weight = (_momentum * weight) + 1;

@@ -22,7 +22,7 @@ public sealed class Ditto
         ArgumentOutOfRangeException.ThrowIfNegative(lambda);
         layout.RequireLength(start);
         _layout = layout;
-Lambda = lambda;
+        Lambda = lambda;
         _personal = start.ToArray();
         State = [new StateVector("personal", _personal)];
     }

@@ -20,7 +20,10 @@ public sealed class LocalHeads
         layout.RequireLength(start);
         if (names.FirstOrDefault(name => !layout.Entries.Any(entry => Means(name, entry))) is { } unknown)
         {
-            throw new ArgumentException($"the model has no tensor '{unknown}'; it has {string.Join(", ", layout.Entries.Select(entry => entry.Name))}", nameof(names));
+            throw new ArgumentException(
+                $"the model has no tensor '{unknown}'; it has {string.Join(", ", layout.Entries.Select(entry => entry.Name))}",
+                nameof(names)
+            );
         }
 
         _layout = layout;
@@ -60,5 +63,6 @@ public sealed class LocalHeads
     }
 
     private static bool Means(string name, ParameterEntry entry) =>
-        entry.Name == name || (entry.Name.Length > name.Length && entry.Name[name.Length] == '.' && entry.Name.StartsWith(name, StringComparison.Ordinal));
+        entry.Name == name
+        || (entry.Name.Length > name.Length && entry.Name[name.Length] == '.' && entry.Name.StartsWith(name, StringComparison.Ordinal));
 }

@@ -28,7 +28,10 @@ internal sealed class PersonalPart(LocalModel local, PersonalTraining training) 
             (local.Rows, held) = RowSplit.Of(local.Rows, spec.HoldOut, Seeds.Derive(context.Job.Seed, $"{context.Worker.Id}#held-out", 0));
         }
 
-        return new(local, new PersonalTraining(spec, context, local.Trainer.Layout, local.Rows, held is { Count: > 0 } ? held : null, local.Open));
+        return new(
+            local,
+            new PersonalTraining(spec, context, local.Trainer.Layout, local.Rows, held is { Count: > 0 } ? held : null, local.Open)
+        );
     }
 
     /// <inheritdoc/>
@@ -47,7 +50,14 @@ internal sealed class PersonalPart(LocalModel local, PersonalTraining training) 
     public override async Task EndAsync(CancellationToken cancellationToken)
     {
         var context = local.Context;
-        if (await context.Compute.RunAsync(context.Training.Threads, () => training.Finish(local.Trainer, cancellationToken), cancellationToken) is { } model)
+        if (
+            await context.Compute.RunAsync(
+                context.Training.Threads,
+                () => training.Finish(local.Trainer, cancellationToken),
+                cancellationToken
+            ) is
+            { } model
+        )
         {
             context.Observer.PersonalModelEnded(context.Worker.Id, model with { Description = context.Description, Round = _lastRound });
             CrashPoint.Reach("personal-ended");

@@ -15,7 +15,12 @@ namespace FlameEdge.Federated.Aggregation.Personal;
 internal sealed class PersonalTraining : IDisposable
 {
     // Of the vector beside the model.
-    private const int Begun = 0, SharedAccuracy = 1, SharedLoss = 2, OwnAccuracy = 3, OwnLoss = 4, Numbers = 5;
+    private const int Begun = 0,
+        SharedAccuracy = 1,
+        SharedLoss = 2,
+        OwnAccuracy = 3,
+        OwnLoss = 4,
+        Numbers = 5;
 
     // Of each measured value: mae, rmse and r2 of the shared model, then of the own one.
     private const int NumberFigures = 3;
@@ -38,14 +43,21 @@ internal sealed class PersonalTraining : IDisposable
     /// <param name="heldOut">Those that score the models; null for none.</param>
     /// <param name="open">Opens another trainer for them.</param>
     /// <exception cref="TopologyException">The model has no such tensor, or the engine cannot.</exception>
-    public PersonalTraining(PersonalSpec spec, RoleContext context, ParameterLayout layout, Dataset data, Dataset? heldOut, Func<TrainingSpec, ITrainer> open)
+    public PersonalTraining(
+        PersonalSpec spec,
+        RoleContext context,
+        ParameterLayout layout,
+        Dataset data,
+        Dataset? heldOut,
+        Func<TrainingSpec, ITrainer> open
+    )
     {
         _spec = spec;
-_context = context;
-_layout = layout;
-_data = data;
-_heldOut = heldOut;
-_scratch = new float[layout.Length];
+        _context = context;
+        _layout = layout;
+        _data = data;
+        _heldOut = heldOut;
+        _scratch = new float[layout.Length];
         _story = new float[Numbers + (2 * NumberFigures * (data.Measured?.Labels.Count ?? 0))];
         switch (spec.Kind)
         {
@@ -69,7 +81,9 @@ _scratch = new float[layout.Length];
         State = [new StateVector("personal", _own), new StateVector("personal-story", _story)];
         if (_ditto is not null && _apart is not IGradientCorrection)
         {
-            throw new TopologyException($"personal: ditto adds to gradients, which the engine '{context.Engine.Name}' cannot; set training.runtime to onnx or torch");
+            throw new TopologyException(
+                $"personal: ditto adds to gradients, which the engine '{context.Engine.Name}' cannot; set training.runtime to onnx or torch"
+            );
         }
     }
 
@@ -143,7 +157,8 @@ _scratch = new float[layout.Length];
         last.Load(_own.Span);
         return new(_spec.Kind, new ParameterSet(_layout, _own.ToArray()), Told(SharedAccuracy), Told(OwnAccuracy), last as IModelExporter);
 
-        EvaluationResult? Told(int at) => _heldOut is null ? null : new(_heldOut.Count, _story[at], _story[at + 1]) { Numbers = _data.HasNumbers ? NumbersAt(at) : null };
+        EvaluationResult? Told(int at) =>
+            _heldOut is null ? null : new(_heldOut.Count, _story[at], _story[at + 1]) { Numbers = _data.HasNumbers ? NumbersAt(at) : null };
     }
 
     /// <inheritdoc/>
@@ -176,7 +191,15 @@ _scratch = new float[layout.Length];
     {
         return [.. _data.Measured!.Labels.Select((label, index) => Of(label, PlaceOf(at, index)))]; // It has numbers.
 
-        NumberScore Of(NumberLabel label, int place) => new(label.Column, label.Unit, _heldOut!.Count, _story[place], _story[place + 1], float.IsNaN(_story[place + 2]) ? null : _story[place + 2]); // Nothing is told without held-out rows.
+        NumberScore Of(NumberLabel label, int place) =>
+            new(
+                label.Column,
+                label.Unit,
+                _heldOut!.Count,
+                _story[place],
+                _story[place + 1],
+                float.IsNaN(_story[place + 2]) ? null : _story[place + 2]
+            ); // Nothing is told without held-out rows.
     }
 
     private int PlaceOf(int at, int label) => Numbers + (NumberFigures * ((2 * label) + (at == OwnAccuracy ? 1 : 0)));

@@ -28,7 +28,7 @@ public sealed class Bulyan : IRobustRule
     {
         var distances = new PairDistances(rows, rows.Length, MinimumCount);
         var left = Enumerable.Range(0, rows.Count).ToList();
-var picks = new List<int>();
+        var picks = new List<int>();
         while (picks.Count < rows.Count - (2 * _attackers))
         {
             var scores = distances.Scores(left, Math.Clamp(left.Count - _attackers - 2, Math.Min(1, left.Count - 1), left.Count - 1));
@@ -63,7 +63,7 @@ var picks = new List<int>();
     {
         var median = (sorted[(count - 1) / 2][column] + sorted[count / 2][column]) / 2;
         var from = 0;
-var to = count;
+        var to = count;
         while (to - from > kept)
         {
             if (median - sorted[from][column] > sorted[to - 1][column] - median)

@@ -28,9 +28,9 @@ public sealed class GeometricMedian : IRobustRule
         }
 
         _weights = weights;
-_smoothing = smoothing;
-_steps = steps;
-_tolerance = tolerance;
+        _smoothing = smoothing;
+        _steps = steps;
+        _tolerance = tolerance;
     }
 
     /// <inheritdoc/>
@@ -47,7 +47,7 @@ _tolerance = tolerance;
         var tile = new UpdateTile(rows, result.Length, MinimumCount);
         double[] weights = [.. Enumerable.Range(0, rows.Count).Select(row => (double)(_weights?[row] ?? 1))];
         var point = new double[rows.Length];
-var moved = double.PositiveInfinity;
+        var moved = double.PositiveInfinity;
         Mean(tile, weights, point);
         for (var step = 0; step < _steps && moved > _tolerance; step++)
         {
@@ -76,7 +76,7 @@ var moved = double.PositiveInfinity;
     private static double Mean(UpdateTile tile, double[] weights, double[] point)
     {
         var total = weights.Sum();
-var moved = 0.0;
+        var moved = 0.0;
         double[] shares = [.. weights.Select(weight => weight / total)];
         while (tile.MoveNext())
         {

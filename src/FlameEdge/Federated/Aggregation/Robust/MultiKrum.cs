@@ -17,7 +17,7 @@ public sealed class MultiKrum : IRobustRule
         ArgumentOutOfRangeException.ThrowIfNegative(attackers);
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(kept);
         _attackers = attackers;
-_kept = kept;
+        _kept = kept;
     }
 
     /// <inheritdoc/>

@@ -22,7 +22,7 @@ public sealed class NormClipping : IRobustRule
         }
 
         _limit = limit;
-_weights = weights;
+        _weights = weights;
     }
 
     /// <inheritdoc/>

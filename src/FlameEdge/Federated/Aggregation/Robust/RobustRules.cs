@@ -28,8 +28,9 @@ internal static class RobustRules
             return null;
         }
 
-        return spec.Own is { } own ? new OwnRobustRule(own) : s_kinds.TryGetValue(spec.Kind, out var create)
-            ? create(spec with { Attackers = Math.Max(0, spec.Attackers - refused), Trim = Math.Max(0, spec.Trim - refused) })
+        return spec.Own is { } own ? new OwnRobustRule(own)
+            : s_kinds.TryGetValue(spec.Kind, out var create)
+                ? create(spec with { Attackers = Math.Max(0, spec.Attackers - refused), Trim = Math.Max(0, spec.Trim - refused) })
             : throw new TopologyException($"there is no robust rule '{spec.Kind}'; docs/algorithms.md lists them");
     }
 }

@@ -15,13 +15,16 @@ internal sealed class UpdateTile
     {
         if (rows.Count < minimumCount)
         {
-            throw new ArgumentException($"{rows.Count} updates; this rule needs {minimumCount} or more: lower the assumed number of attackers or raise the quorum", nameof(rows));
+            throw new ArgumentException(
+                $"{rows.Count} updates; this rule needs {minimumCount} or more: lower the assumed number of attackers or raise the quorum",
+                nameof(rows)
+            );
         }
 
         ArgumentOutOfRangeException.ThrowIfNotEqual(resultLength, rows.Length, nameof(resultLength));
         var width = Math.Min(Width, rows.Length);
         _rows = rows;
-_raw = new float[width];
+        _raw = new float[width];
         _values = [.. Enumerable.Range(0, rows.Count).Select(_ => new double[width])];
     }
 
@@ -40,7 +43,7 @@ _raw = new float[width];
         if (Length <= 0)
         {
             Offset = 0;
-Length = 0;
+            Length = 0;
             return false;
         }
 
@@ -68,8 +71,8 @@ Length = 0;
         for (var p = top; p > 0; p >>= 1)
         {
             var q = top;
-var r = 0;
-var d = p;
+            var r = 0;
+            var d = p;
             while (true)
             {
                 for (var i = 0; i < count - d; i++)
@@ -88,8 +91,8 @@ var d = p;
                 }
 
                 d = q - p;
-q = q >> 1;
-r = p;
+                q = q >> 1;
+                r = p;
             }
         }
     }

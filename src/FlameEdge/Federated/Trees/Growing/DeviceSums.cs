@@ -110,7 +110,7 @@ internal sealed class DeviceSums
     {
         var values = _rowValues.Span;
         var width = _width;
-var outputs = _shape.Outputs;
+        var outputs = _shape.Outputs;
         for (var row = 0; row < count; row++)
         {
             values[(row * width) + outputs] = 1;
@@ -154,8 +154,14 @@ var outputs = _shape.Outputs;
     {
         var stride = (nuint)_width;
         var first = ((1 << level) - 1) * TreeShape.CellsOfNode;
-        fixed (double* sums = _cellSums.Span[(first * _width)..], values = _rowValues.Span)
-        fixed (byte* nodes = _nodes, cells = _cells)
+        fixed (
+            double* sums = _cellSums.Span[(first * _width)..],
+                values = _rowValues.Span
+        )
+        fixed (
+            byte* nodes = _nodes,
+                cells = _cells
+        )
         {
             for (nuint row = 0; row < (nuint)count; row++)
             {

@@ -60,8 +60,8 @@ internal readonly ref struct PooledSums(TreeShape shape, ReadOnlySpan<float> mea
         }
 
         var left = 0.0;
-var right = 0.0;
-var both = 0.0;
+        var right = 0.0;
+        var both = 0.0;
         for (var output = 0; output < shape.Outputs; output++)
         {
             var slope = Sides(_places.CellSlopes(output) + first, leftCells);

@@ -28,9 +28,10 @@ internal sealed class RowSlopes(int outputs, TrainingSpec training)
     public Span<double> Curvatures(int output) => _curvatures.AsSpan(output * RowBlock.MostRows, RowBlock.MostRows);
 
     /// <summary>Computes them from the block's outputs, and returns the sum of its rows' losses.</summary>
-    public double Compute(RowBlock block, Dataset data) => data.HasNumbers
-        ? OfNumbers(block, data.Targets.Span.Slice(block.First * outputs, block.Count * outputs))
-        : OfClasses(block, data.Labels.Span.Slice(block.First, block.Count));
+    public double Compute(RowBlock block, Dataset data) =>
+        data.HasNumbers
+            ? OfNumbers(block, data.Targets.Span.Slice(block.First * outputs, block.Count * outputs))
+            : OfClasses(block, data.Labels.Span.Slice(block.First, block.Count));
 
     private static Span<Vector<double>> Vectors(Span<double> column) => MemoryMarshal.Cast<double, Vector<double>>(column);
 
@@ -79,7 +80,7 @@ internal sealed class RowSlopes(int outputs, TrainingSpec training)
         }
 
         var loss = 0.0;
-var product = 1.0;
+        var product = 1.0;
         for (var row = 0; row < labels.Length; row++)
         {
             _slopes[(labels[row] * RowBlock.MostRows) + row] += 1;

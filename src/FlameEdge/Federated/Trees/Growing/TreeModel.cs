@@ -45,7 +45,7 @@ internal readonly ref struct TreeModel(TreeShape shape, ReadOnlySpan<float> valu
     public bool Continues(TreeModel earlier)
     {
         var splits = ..SplitAt(earlier.Finished, 0);
-var leaves = LeavesAt(0)..LeavesAt(earlier.Finished);
+        var leaves = LeavesAt(0)..LeavesAt(earlier.Finished);
         return Finished >= earlier.Finished
             && _values[splits].SequenceEqual(earlier._values[splits])
             && _values[leaves].SequenceEqual(earlier._values[leaves]);

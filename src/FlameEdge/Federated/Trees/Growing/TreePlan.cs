@@ -76,9 +76,9 @@ internal static class TreePlan
         for (var feature = 0; feature < chances.Length && rest >= 0; feature++)
         {
             if (chances[feature] > 0)
-{
-taken = feature;
-}
+            {
+                taken = feature;
+            }
 
             rest -= chances[feature];
         }

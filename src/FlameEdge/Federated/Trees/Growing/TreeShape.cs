@@ -37,37 +37,38 @@ internal sealed record TreeShape(int Trees, int Depth, int Features, int Outputs
     public int Rounds => Trees + Depth;
 
     /// <summary>The model's tensors. <see cref="TreeModel"/> reads them.</summary>
-    public ParameterLayout Model => ParameterLayout.Of(
-    [
-        ("splits", [Trees, Nodes, 2], ParameterKind.Trainable),
-        ("leaves", [Trees, Leaves, Outputs], ParameterKind.Trainable),
-        ("plan", [Depth, Planned, 2], ParameterKind.Buffer),
-        ("grown", [1], ParameterKind.Buffer),
-    ]);
+    public ParameterLayout Model =>
+        ParameterLayout.Of([
+            ("splits", [Trees, Nodes, 2], ParameterKind.Trainable),
+            ("leaves", [Trees, Leaves, Outputs], ParameterKind.Trainable),
+            ("plan", [Depth, Planned, 2], ParameterKind.Buffer),
+            ("grown", [1], ParameterKind.Buffer),
+        ]);
 
     /// <summary>An update's tensors. <see cref="SumPlaces"/> has their offsets.</summary>
     /// <remarks>Values of like size are neighbours, because <c>int8</c> has one scale for a block of them.</remarks>
-    public ParameterLayout Sums => ParameterLayout.Of(
-    [
-        ($"leaf slopes of {Trees} trees on {Features} features", [Outputs, Leaves], ParameterKind.Buffer),
-        ("cell slopes", [Outputs, Nodes, Planned, TreeBins.Cells], ParameterKind.Buffer),
-        ("cell rows", [Nodes, Planned, TreeBins.Cells], ParameterKind.Buffer),
-        ("cell curvatures", [Nodes, Planned, TreeBins.Cells], ParameterKind.Buffer),
-        ("leaf curvatures", [Outputs, Leaves], ParameterKind.Buffer),
-    ]);
+    public ParameterLayout Sums =>
+        ParameterLayout.Of([
+            ($"leaf slopes of {Trees} trees on {Features} features", [Outputs, Leaves], ParameterKind.Buffer),
+            ("cell slopes", [Outputs, Nodes, Planned, TreeBins.Cells], ParameterKind.Buffer),
+            ("cell rows", [Nodes, Planned, TreeBins.Cells], ParameterKind.Buffer),
+            ("cell curvatures", [Nodes, Planned, TreeBins.Cells], ParameterKind.Buffer),
+            ("leaf curvatures", [Outputs, Leaves], ParameterKind.Buffer),
+        ]);
 
     /// <summary>The shape of a job's trees for its data.</summary>
     /// <exception cref="ModelMismatchException">Trees of these sizes cannot work.</exception>
     public static TreeShape Of(ModelSpec spec, IReadOnlyList<int> sampleShape, int outputs)
     {
         var trees = spec.Trees ?? TreeSettings.UsualTrees;
-var depth = spec.Depth ?? TreeSettings.UsualDepth;
+        var depth = spec.Depth ?? TreeSettings.UsualDepth;
         if (trees is < 1 or > TreeSettings.MostTrees || depth is < TreeSettings.LeastDepth or > TreeSettings.MostDepth)
         {
             throw new ModelMismatchException(
                 $"the model has {trees} trees of depth {depth}. "
-                + $"Set model.trees from 1 to {TreeSettings.MostTrees}, "
-                + $"and model.depth from {TreeSettings.LeastDepth} to {TreeSettings.MostDepth}");
+                    + $"Set model.trees from 1 to {TreeSettings.MostTrees}, "
+                    + $"and model.depth from {TreeSettings.LeastDepth} to {TreeSettings.MostDepth}"
+            );
         }
 
         var features = sampleShape.Aggregate(1.0, (product, size) => product * Math.Max(size, 0));
@@ -75,7 +76,8 @@ var depth = spec.Depth ?? TreeSettings.UsualDepth;
         {
             throw new ModelMismatchException(
                 $"trees need 1 to {MostFeatures} features and at least one class or label, "
-                + $"but the data have {features:0} features and {outputs} classes or labels. Check the dataset's features and label");
+                    + $"but the data have {features:0} features and {outputs} classes or labels. Check the dataset's features and label"
+            );
         }
 
         var shape = new TreeShape(trees, depth, (int)features, outputs);
@@ -83,7 +85,8 @@ var depth = spec.Depth ?? TreeSettings.UsualDepth;
             ? shape
             : throw new ModelMismatchException(
                 $"{trees} trees of depth {depth} can learn at most {shape.MostOutputs()} classes or labels, but the data have {outputs}. "
-                + "If the label is a measured value, set predict: number. Otherwise lower model.depth or model.trees, or use kind: mlp");
+                    + "If the label is a measured value, set predict: number. Otherwise lower model.depth or model.trees, or use kind: mlp"
+            );
     }
 
     private int MostOutputs()

@@ -41,23 +41,22 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
             var number = values[value];
             var before = double.IsNaN(_means[value]) ? number : _means[value];
             if (moment.IsCalm && !double.IsNaN(_means[value]))
-{
-_calm[value] = before;
-}
+            {
+                _calm[value] = before;
+            }
 
             var isBack = EndsFault(number, records[value], before, _calm[value], moment.IsLearned ? part : 0);
             if (isBack)
-{
-before = _calm[value];
-}
-
+            {
+                before = _calm[value];
+            }
 
             // The window in which a fault ends may still hold a part of it.
             var after = isBack ? before : before + (part * (number - before));
             if (!float.IsNaN(number))
-{
-_means[value] = after;
-}
+            {
+                _means[value] = after;
+            }
 
             records[value] = number;
             jumps[value] = (float)(number - before);

@@ -34,9 +34,9 @@ internal sealed class DailyBand(BandSignal signal, int count, DetectorSettings s
         {
             var score = ScoreOf(signals, value);
             if (score > highest)
-{
-highest = score;
-}
+            {
+                highest = score;
+            }
         }
 
         return highest < 0 ? double.NaN : Math.Min(highest, MostScore);
@@ -45,8 +45,10 @@ highest = score;
     /// <summary>Finds the bands anew.</summary>
     public void Fit(IReadOnlyList<DayExtremes> days, Resolutions resolutions)
     {
-        var known = Enumerable.Range(_start, count)
-            .Select(at => days.Where(day => float.IsFinite(day.Highs[at] - day.Lows[at])).ToList()).ToList();
+        var known = Enumerable
+            .Range(_start, count)
+            .Select(at => days.Where(day => float.IsFinite(day.Highs[at] - day.Lows[at])).ToList())
+            .ToList();
         var allDays = known.Count == 0 ? 0 : known.Max(static own => own.Count);
         for (var value = 0; value < count; value++)
         {

@@ -110,10 +110,10 @@ internal sealed class DailyBands
     {
         var band = _bands[(int)signal];
         return from value in Enumerable.Range(0, _count)
-               let score = band.ScoreOf(_signals.Last, value)
-               where score > 1
-               orderby score descending
-               select FindingOf(signal, check, value);
+            let score = band.ScoreOf(_signals.Last, value)
+            where score > 1
+            orderby score descending
+            select FindingOf(signal, check, value);
     }
 
     /// <inheritdoc cref="DailyChecks.Walk"/>

@@ -60,28 +60,31 @@ internal sealed class DailyChecks
     }
 
     /// <summary>Whether a check can raise an alarm.</summary>
-    public bool IsReady(Check check) => check switch
-    {
-        Check.Stuck => _stuck.IsReady,
-        Check.Relation => _relation?.IsReady == true,
-        _ => _bands.IsReady(SignalOf(check)),
-    };
+    public bool IsReady(Check check) =>
+        check switch
+        {
+            Check.Stuck => _stuck.IsReady,
+            Check.Relation => _relation?.IsReady == true,
+            _ => _bands.IsReady(SignalOf(check)),
+        };
 
     /// <summary>A check's score after the last window, as a part of its limit; NaN if that is not known.</summary>
-    public double OfLimit(Check check) => check switch
-    {
-        Check.Stuck => _stuck.OfLimit,
-        Check.Relation => _relation?.IsReady == true ? _relation.OfLimit : double.NaN,
-        _ => _bands.OfLimit(SignalOf(check)),
-    };
+    public double OfLimit(Check check) =>
+        check switch
+        {
+            Check.Stuck => _stuck.OfLimit,
+            Check.Relation => _relation?.IsReady == true ? _relation.OfLimit : double.NaN,
+            _ => _bands.OfLimit(SignalOf(check)),
+        };
 
     /// <summary>The values of the last window that a check finds unusual, the furthest first.</summary>
-    public IEnumerable<Finding> Findings(Check check) => check switch
-    {
-        Check.Stuck => _stuck.Findings(),
-        Check.Relation => _relation?.Findings() ?? [],
-        _ => _bands.Findings(SignalOf(check), check),
-    };
+    public IEnumerable<Finding> Findings(Check check) =>
+        check switch
+        {
+            Check.Stuck => _stuck.Findings(),
+            Check.Relation => _relation?.Findings() ?? [],
+            _ => _bands.Findings(SignalOf(check), check),
+        };
 
     /// <summary>Judges a window. The first one of a day lets the checks learn the day before.</summary>
     /// <param name="window">Its values.</param>
@@ -144,13 +147,14 @@ internal sealed class DailyChecks
         }
     }
 
-    private static BandSignal SignalOf(Check check) => check switch
-    {
-        Check.Record => BandSignal.Record,
-        Check.Jump => BandSignal.Jump,
-        Check.Clock => BandSignal.Clock,
-        _ => throw new ArgumentOutOfRangeException(nameof(check)),
-    };
+    private static BandSignal SignalOf(Check check) =>
+        check switch
+        {
+            Check.Record => BandSignal.Record,
+            Check.Jump => BandSignal.Jump,
+            Check.Clock => BandSignal.Clock,
+            _ => throw new ArgumentOutOfRangeException(nameof(check)),
+        };
 
     private void Advance(long quarter)
     {

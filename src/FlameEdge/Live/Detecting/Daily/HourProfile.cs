@@ -45,7 +45,8 @@ internal sealed class HourProfile(int count, TimeSpan day)
     {
         for (var value = 0; value < count; value++)
         {
-            double sum = 0, windows = 0;
+            double sum = 0,
+                windows = 0;
             for (var at = value; at < _sums.Length; at += count)
             {
                 sum += _sums[at];

@@ -8,4 +8,10 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="IsLearned">False for a window of a known fault.</param>
 /// <param name="IsCalm">False from the first sign of an alarm until an hour after it.</param>
 internal readonly record struct Moment(
-    TimeSpan Age, DateTimeOffset Utc, TimeSpan Step, TimeSpan Passed, bool IsLearned = true, bool IsCalm = true);
+    TimeSpan Age,
+    DateTimeOffset Utc,
+    TimeSpan Step,
+    TimeSpan Passed,
+    bool IsLearned = true,
+    bool IsCalm = true
+);

@@ -125,9 +125,9 @@ internal sealed class Relation
     {
         _model.Misses(_whole, _misses);
         return from value in Enumerable.Range(0, _names.Length)
-               where _sums[value].Highest > 0 && 2 * _sums[value].Highest >= Score - 1
-               orderby Math.Abs(_sums[value].Distance(_misses[value])) descending
-               select FindingOf(value);
+            where _sums[value].Highest > 0 && 2 * _sums[value].Highest >= Score - 1
+            orderby Math.Abs(_sums[value].Distance(_misses[value])) descending
+            select FindingOf(value);
     }
 
     /// <summary>The same as <see cref="DailyChecks.Walk"/>. It comes last: a reader stops if the inputs have changed.</summary>
@@ -173,9 +173,9 @@ internal sealed class Relation
         for (var value = 0; value < _sums.Length; value++)
         {
             if (areMissesNew)
-{
-_sums[value] = MissSum.Of(_model.Moments.Count, _model.MissVariance(value));
-}
+            {
+                _sums[value] = MissSum.Of(_model.Moments.Count, _model.MissVariance(value));
+            }
 
             _sums[value].EndDay(_model.Moments.Deviation(value), least[value]);
         }

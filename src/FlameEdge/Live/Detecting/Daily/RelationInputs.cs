@@ -35,13 +35,12 @@ internal sealed class RelationInputs(int own, int count)
     public (bool HasLost, bool HasGained) EndDay(bool isFitted)
     {
         var hasLost = false;
-var hasGained = false;
+        var hasGained = false;
         for (var input = 0; _windows > 0 && input < count; input++)
         {
             _missedDays[input] = _seen[input] == 0 ? _missedDays[input] + 1 : 0;
-            var isUsed = IsUsed(input) && isFitted
-                ? _missedDays[input] < (input < own ? 1 : DaysWithoutPeers)
-                : 2 * _seen[input] >= _windows;
+            var isUsed =
+                IsUsed(input) && isFitted ? _missedDays[input] < (input < own ? 1 : DaysWithoutPeers) : 2 * _seen[input] >= _windows;
             hasLost |= IsUsed(input) && !isUsed;
             hasGained |= !IsUsed(input) && isUsed;
             _isLeftOut[input] = isUsed ? default : (byte)1;

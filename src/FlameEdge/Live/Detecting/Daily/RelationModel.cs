@@ -71,8 +71,9 @@ internal sealed class RelationModel(int own, int inputs)
             _scales[input] = double.IsNaN(least[input]) ? 1 : _moments.Deviation(input) + least[input];
         }
 
-        var inverse = Cholesky.Inverse(inputs, (i, j) =>
-            i == j ? 1 + Ridge : double.IsNaN(least[i] + least[j]) ? 0 : _moments.Covariance(i, j) / (_scales[i] * _scales[j]));
+        var inverse = Cholesky.Inverse(inputs, (i, j) => i == j ? 1 + Ridge
+            : double.IsNaN(least[i] + least[j]) ? 0
+            : _moments.Covariance(i, j) / (_scales[i] * _scales[j]));
         for (var at = 0; at < _weights.Length; at++)
         {
             var value = at / inputs;

@@ -16,9 +16,7 @@ internal sealed class StateWalk
     private int _storedValues;
 
     /// <summary>Makes a writer.</summary>
-    public StateWalk()
-    {
-    }
+    public StateWalk() { }
 
     /// <summary>Makes a reader.</summary>
     public StateWalk(ReadOnlyMemory<byte> state)
@@ -107,9 +105,9 @@ internal sealed class StateWalk
             {
                 ref var number = ref numbers[(row * _places.Length) + value];
                 if (!(_places[value] < 0))
-{
-number = stored[_places[value]];
-}
+                {
+                    number = stored[_places[value]];
+                }
             }
         }
     }

@@ -45,9 +45,9 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
             _last[value] = means[value];
             _runs[value] = isSame ? _runs[value] + moment.Passed.TotalSeconds : 0;
             if (!isSame)
-{
-_accepted[value] = default;
-}
+            {
+                _accepted[value] = default;
+            }
 
             if (_accepted[value] == 1)
             {
@@ -55,9 +55,9 @@ _accepted[value] = default;
             }
 
             if (moment.IsLearned)
-{
-_today[value] = float.MaxNumber(_today[value], (float)_runs[value]);
-}
+            {
+                _today[value] = float.MaxNumber(_today[value], (float)_runs[value]);
+            }
 
             highest = double.MaxNumber(highest, _runs[value] / _limits[value]);
         }
@@ -71,9 +71,9 @@ _today[value] = float.MaxNumber(_today[value], (float)_runs[value]);
         for (var value = 0; value < names.Length; value++)
         {
             if (_today[value] > _limits[value])
-{
-_today[value] = 0;
-}
+            {
+                _today[value] = 0;
+            }
         }
 
         if (!Array.TrueForAll(_today, float.IsNaN))
@@ -86,9 +86,9 @@ _today[value] = 0;
         for (var value = 0; value < names.Length; value++)
         {
             if (!(_runs[value] > _limits[value]))
-{
-_limits[value] = LimitOf(value);
-}
+            {
+                _limits[value] = LimitOf(value);
+            }
         }
 
         NoteLimits();

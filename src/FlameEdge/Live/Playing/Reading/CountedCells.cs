@@ -6,10 +6,12 @@ internal sealed class CountedCells(string file)
     private readonly Dictionary<(string Column, string Effect), (long Count, int Line, string First)> _kinds = [];
 
     /// <summary>A line for each kind.</summary>
-    public IEnumerable<string> Notes => _kinds.Select(kind =>
-        $"{file}:{kind.Value.Line}: "
+    public IEnumerable<string> Notes =>
+        _kinds.Select(kind =>
+            $"{file}:{kind.Value.Line}: "
             + $"column '{kind.Key.Column}' {(kind.Value.First.Length == 0 ? "is empty" : $"holds \"{kind.Value.First}\"")}; "
-        + $"{kind.Key.Effect}: {kind.Value.Count}.");
+            + $"{kind.Key.Effect}: {kind.Value.Count}."
+        );
 
     /// <summary>Counts cells.</summary>
     /// <param name="column">Their column.</param>

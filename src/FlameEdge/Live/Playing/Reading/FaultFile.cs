@@ -9,7 +9,10 @@ namespace FlameEdge.Live.Playing.Reading;
 /// <summary>Reads a CSV file of known faults, with the columns <c>device</c>, <c>from</c>, <c>to</c> and <c>what</c>.</summary>
 internal static class FaultFile
 {
-    private const string Device = "device", From = "from", To = "to", What = "what";
+    private const string Device = "device",
+        From = "from",
+        To = "to",
+        What = "what";
 
     /// <summary>The faults. Without a device, a fault is one of each device. A day without a time lasts until its end.</summary>
     /// <param name="path">The file.</param>
@@ -31,7 +34,7 @@ internal static class FaultFile
         }
 
         var starts = TimesOf(table, From, zone, notes);
-var ends = TimesOf(table, To, zone, notes);
+        var ends = TimesOf(table, To, zone, notes);
         var faults = new List<KnownFault>();
         for (var row = 0; row < table.Count; row++)
         {
@@ -49,14 +52,19 @@ var ends = TimesOf(table, To, zone, notes);
     }
 
     private static bool IsDay(string text, DateTimeOffset time) =>
-        time.TimeOfDay == TimeSpan.Zero && !text.Contains(':', StringComparison.Ordinal)
+        time.TimeOfDay == TimeSpan.Zero
+        && !text.Contains(':', StringComparison.Ordinal)
         && (text.Length <= "yyyyMMdd".Length || !text.All(char.IsAsciiDigit));
 
     private static string TextOf(CsvTable table, string name, int row) =>
         table.Texts(name) is { } column ? column.Distinct[column.Code(row)] : string.Empty;
 
     private static (DateTimeOffset Shown, DateTimeOffset Utc)[] TimesOf(
-        CsvTable table, string column, TimeZoneInfo? zone, ICollection<string> notes)
+        CsvTable table,
+        string column,
+        TimeZoneInfo? zone,
+        ICollection<string> notes
+    )
     {
         var times = new RecordedTimes(table, [column]);
         if (times.Guess is { } guess)
@@ -66,9 +74,17 @@ var ends = TimesOf(table, To, zone, notes);
 
         return
         [
-            .. times.Of(table).Select((time, row) => time is { } shown
-                ? (shown, times.IsLocal && zone is not null ? new LocalTimes(zone).ToUtc(shown) : shown)
-                : throw SourceFile.Fault(table.Place(row), $"column '{column:shown}' holds no time; write one like 2025-01-31 14:05")),
+            .. times
+                .Of(table)
+                .Select(
+                    (time, row) =>
+                        time is { } shown
+                            ? (shown, times.IsLocal && zone is not null ? new LocalTimes(zone).ToUtc(shown) : shown)
+                            : throw SourceFile.Fault(
+                                table.Place(row),
+                                $"column '{column:shown}' holds no time; write one like 2025-01-31 14:05"
+                            )
+                ),
         ];
     }
 }

@@ -7,7 +7,19 @@ internal static class LabelledFaults
 {
     private static readonly HashSet<string> s_soundWords = new(StringComparer.OrdinalIgnoreCase)
     {
-        string.Empty, "0", "0.0", "0,0", "-", "no", "false", "none", "ok", "good", "normal", "healthy", "usual",
+        string.Empty,
+        "0",
+        "0.0",
+        "0,0",
+        "-",
+        "no",
+        "false",
+        "none",
+        "ok",
+        "good",
+        "normal",
+        "healthy",
+        "usual",
     };
 
     /// <summary>The faults.</summary>
@@ -24,8 +36,10 @@ internal static class LabelledFaults
         }
 
         var named = counts.Keys.Order().ToLookup(label => isSound[label], label => $"\"{rows.Labels[label]}\"");
-        notes.Add($"These labels count as sound: {RecordingRemarks.ListOf(named[true])}. "
-            + $"These count as faults: {RecordingRemarks.ListOf(named[false])}.");
+        notes.Add(
+            $"These labels count as sound: {RecordingRemarks.ListOf(named[true])}. "
+                + $"These count as faults: {RecordingRemarks.ListOf(named[false])}."
+        );
         var faults = new List<KnownFault>();
         var open = new (int Label, int Fault)?[rows.Devices.Count];
         foreach (var row in rows.Read())

@@ -21,9 +21,9 @@ internal sealed partial class LocalTimes(TimeZoneInfo zone)
             // When summer time ends, an hour comes twice: it is the first one until the times step back.
             var first = shown - zone.GetAmbiguousTimeOffsets(wall).Max();
             if (!(first <= _last))
-{
-time = first;
-}
+            {
+                time = first;
+            }
         }
 
         _last = time;
@@ -33,6 +33,7 @@ time = first;
     [GeneratedRegex(
         @":[0-9]{2}([.,][0-9]+)?\s*([AP]M\s*)?([+-][0-9]{2}(:?[0-9]{2})?$|[(\[]?(?![AP]M$)[A-Z])|T[0-9]{4,6}(Z|[+-][0-9]{2,4})$",
         RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
-        matchTimeoutMilliseconds: 10_000)]
+        matchTimeoutMilliseconds: 10_000
+    )]
     private static partial Regex Zone();
 }

@@ -34,8 +34,10 @@ internal sealed class RecordedDevice(string name, int fields)
     public (TimeSpan Length, DateTimeOffset From) LongestGap { get; private set; }
 
     /// <summary>The median time from one row to the next. If most rows share their time with others, they also share that step.</summary>
-    public TimeSpan Pace => _steps.Count == 0 ? TimeSpan.Zero
-        : _steps.Order().ElementAt(_steps.Count / 2) / (SameTimes * 3 > Rows ? Math.Round((double)Rows / (Rows - SameTimes)) : 1);
+    public TimeSpan Pace =>
+        _steps.Count == 0
+            ? TimeSpan.Zero
+            : _steps.Order().ElementAt(_steps.Count / 2) / (SameTimes * 3 > Rows ? Math.Round((double)Rows / (Rows - SameTimes)) : 1);
 
     /// <summary>Takes its next row.</summary>
     public void Add(RecordedRow row)
@@ -63,9 +65,9 @@ internal sealed class RecordedDevice(string name, int fields)
     private void AddStep(TimeSpan step)
     {
         if (step > LongestGap.Length)
-{
-LongestGap = (step, Last);
-}
+        {
+            LongestGap = (step, Last);
+        }
 
         if (_stepCount++ % _keptEvery != 0)
         {

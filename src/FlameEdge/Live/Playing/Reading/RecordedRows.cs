@@ -12,23 +12,28 @@ internal sealed class RecordedRows : IDisposable
     private readonly int[] _used;
 
     private RecordedRows(
-        RecordingOptions options, RecordingFile[] files, string[] fields, SortedRows sorted, CancellationToken cancellation)
+        RecordingOptions options,
+        RecordingFile[] files,
+        string[] fields,
+        SortedRows sorted,
+        CancellationToken cancellation
+    )
     {
         Files = files;
-_sorted = sorted;
+        _sorted = sorted;
         var reader = new RecordingReader(options, fields);
         var read = 0L;
-var all = files.Sum(static file => file.Rows);
+        var all = files.Sum(static file => file.Rows);
         foreach (var file in files)
         {
             Notes.AddRange(file.Notes);
             Notes.AddRange(reader.Read(file, rows =>
-            {
-                cancellation.ThrowIfCancellationRequested();
-                sorted.Add(rows);
-                read += rows.Count;
-                options.Progress((double)read / all);
-            }));
+                {
+                    cancellation.ThrowIfCancellationRequested();
+                    sorted.Add(rows);
+                    read += rows.Count;
+                    options.Progress((double)read / all);
+                }));
         }
 
         Labels = reader.Labels.Names;
@@ -89,9 +94,11 @@ var all = files.Sum(static file => file.Rows);
         try
         {
             var rows = new RecordedRows(options, files, fields, sorted, cancellationToken);
-            return rows.Count > 0 && rows.Fields.Count > 0 ? rows : throw new DatasetException(
-                $"{options.Paths[0]}: no row has a time and a number to watch; check the columns. "
-                    + string.Join(' ', rows.Notes));
+            return rows.Count > 0 && rows.Fields.Count > 0
+                ? rows
+                : throw new DatasetException(
+                    $"{options.Paths[0]}: no row has a time and a number to watch; check the columns. " + string.Join(' ', rows.Notes)
+                );
         }
         catch
         {

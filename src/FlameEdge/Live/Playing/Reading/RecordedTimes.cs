@@ -13,10 +13,12 @@ internal sealed class RecordedTimes
     private const double SpreadsheetSeconds = 25_569.0 * TimeSpan.SecondsPerDay;
 
     // 1900 to 2200. Programs write dates outside these years in place of a missing one.
-    private const double FirstSecond = -2_208_988_800, LastSecond = 7_258_118_400;
+    private const double FirstSecond = -2_208_988_800,
+        LastSecond = 7_258_118_400;
 
     // A clock that was never set counts from 1970. Among times after 1980, those of that year are no times.
-    private const double UnsetSeconds = 365.0 * TimeSpan.SecondsPerDay, SetSeconds = 10 * UnsetSeconds;
+    private const double UnsetSeconds = 365.0 * TimeSpan.SecondsPerDay,
+        SetSeconds = 10 * UnsetSeconds;
 
     private static readonly string[] s_parts = ["year", "month", "day", "hour", "minute", "second"];
 
@@ -38,8 +40,11 @@ internal sealed class RecordedTimes
         var first = TextOf(sample, Math.Max(0, Array.FindIndex(_stamps.Seconds, double.IsFinite)));
         if (_isText && IsTimeOfDay(first))
         {
-            throw SourceFile.Fault(sample.Path, $"column '{Columns[0]:shown}' holds times without a date, such as {first}; "
-                + $"name the date's column too: --time DATE --time '{Columns[0]:shown}'");
+            throw SourceFile.Fault(
+                sample.Path,
+                $"column '{Columns[0]:shown}' holds times without a date, such as {first}; "
+                    + $"name the date's column too: --time DATE --time '{Columns[0]:shown}'"
+            );
         }
 
         var areStamps = _numbers is null || TimeNumbers.OfStamps(_numbers) is not null;
@@ -69,9 +74,10 @@ internal sealed class RecordedTimes
         Array.ConvertAll(SecondsOf(part), seconds => seconds - _offset < _earliest ? null : TimeOf(seconds - _offset));
 
     // A double holds a time of these years to a quarter of a microsecond.
-    private static DateTimeOffset? TimeOf(double seconds) => seconds is >= FirstSecond and <= LastSecond
-        ? DateTimeOffset.UnixEpoch.AddTicks((long)Math.Round(seconds * TimeSpan.MicrosecondsPerSecond) * TimeSpan.TicksPerMicrosecond)
-        : null;
+    private static DateTimeOffset? TimeOf(double seconds) =>
+        seconds is >= FirstSecond and <= LastSecond
+            ? DateTimeOffset.UnixEpoch.AddTicks((long)Math.Round(seconds * TimeSpan.MicrosecondsPerSecond) * TimeSpan.TicksPerMicrosecond)
+            : null;
 
     private static string[] Find(CsvTable sample)
     {
@@ -89,20 +95,30 @@ internal sealed class RecordedTimes
             return parts;
         }
 
-        var counted = sample.NumericColumns.OrderBy(static column => column.Index).FirstOrDefault(static column =>
-            (ColumnUse.HasTimeName(column) || column.Name is "t" or "seconds") && ColumnUse.WhyNot(column) == ColumnUse.RowNumber);
-        return (clock ?? counted?.Name) is { } name ? [name]
+        var counted = sample
+            .NumericColumns.OrderBy(static column => column.Index)
+            .FirstOrDefault(static column =>
+                (ColumnUse.HasTimeName(column) || column.Name is "t" or "seconds") && ColumnUse.WhyNot(column) == ColumnUse.RowNumber
+            );
+        return (clock ?? counted?.Name) is { } name
+            ? [name]
             : throw SourceFile.Fault(
-                sample.Path, "no column holds times; write times like 2025-01-31 14:05, or name the column with --time");
+                sample.Path,
+                "no column holds times; write times like 2025-01-31 14:05, or name the column with --time"
+            );
     }
 
     private static string FirstOf(CsvTable sample, string column) =>
         sample.Texts(column)?.Distinct.FirstOrDefault(static text => text.Length > 0) ?? string.Empty;
 
-    private static bool IsTimeOfDay(string text) => text.IndexOf(':', StringComparison.Ordinal) is 1 or 2 && text.AsSpan().Count('/') == 0
-        && text.Length <= "hh:mm:ss.fffffff".Length && !text.Contains('-', StringComparison.Ordinal);
+    private static bool IsTimeOfDay(string text) =>
+        text.IndexOf(':', StringComparison.Ordinal) is 1 or 2
+        && text.AsSpan().Count('/') == 0
+        && text.Length <= "hh:mm:ss.fffffff".Length
+        && !text.Contains('-', StringComparison.Ordinal);
 
-    private bool IsDigitsOfDate(string first) => _stamps.Seconds.Where(double.IsFinite).Select(TimeOf).FirstOrDefault() is { } time
+    private bool IsDigitsOfDate(string first) =>
+        _stamps.Seconds.Where(double.IsFinite).Select(TimeOf).FirstOrDefault() is { } time
         && first.StartsWith(time.ToString("yyyyMMdd", CultureInfo.InvariantCulture), StringComparison.Ordinal);
 
     private string TextOf(CsvTable table, int row) =>
@@ -115,7 +131,9 @@ internal sealed class RecordedTimes
         var differences = rows.Select(row => _stamps.SecondsOf(TextOf(sample, row), other) - _stamps.Seconds[row]);
         return differences.All(double.IsFinite) && differences.Any(static seconds => seconds != 0)
             ? string.Create(
-                CultureInfo.InvariantCulture, $"{first} is read as {TimeOf(_stamps.SecondsOf(first, _stamps.Order)):d MMMM yyyy}")
+                CultureInfo.InvariantCulture,
+                $"{first} is read as {TimeOf(_stamps.SecondsOf(first, _stamps.Order)):d MMMM yyyy}"
+            )
             : null;
     }
 

@@ -29,7 +29,7 @@ internal sealed class RecordingFile
     public RecordingFile(string path, RecordingOptions options, CancellationToken cancellationToken)
     {
         Path = path;
-_options = options;
+        _options = options;
         var first = CsvTable.FormOf(DataFolder.Everywhere, path, options.Csv);
         _rowsOfPart = Math.Max(FewestRows, CellsOfPart / Math.Max(FewestRows / 4, first.Names.Count));
         var none = new CsvColumns([], [], [], FindNumbers: false);
@@ -100,9 +100,12 @@ _options = options;
     }
 
     // A prime: devices that take turns in the file are all in the sample.
-    private static int StepOf(long rows, int most) => rows <= most ? 1
-        : Enumerable.Range((int)(rows / most) + 1, int.MaxValue / 2)
-            .First(static step => step > 5 && Enumerable.Range(2, (int)Math.Sqrt(step) - 1).All(factor => step % factor != 0));
+    private static int StepOf(long rows, int most) =>
+        rows <= most
+            ? 1
+            : Enumerable
+                .Range((int)(rows / most) + 1, int.MaxValue / 2)
+                .First(static step => step > 5 && Enumerable.Range(2, (int)Math.Sqrt(step) - 1).All(factor => step % factor != 0));
 
     private static bool HasWord(string column, string[] words) =>
         Array.Exists(words, word => column.Split(' ', '_', '-', '.').Contains(word, StringComparer.OrdinalIgnoreCase));
@@ -110,28 +113,41 @@ _options = options;
     private static bool AreWhole(NumberColumn column) => Array.TrueForAll(column.Values.ToArray(), double.IsInteger);
 
     private static string? Required(CsvTable sample, string? column) =>
-        column is null ? null : sample.Has(column) ? sample.NameLike(column) : throw CsvFaults.NoColumn(sample, column);
+        column is null ? null
+        : sample.Has(column) ? sample.NameLike(column)
+        : throw CsvFaults.NoColumn(sample, column);
 
     private static string NumbersOf(CsvTable sample, string name)
     {
         var column = sample.Numbers(name) ?? throw CsvFaults.NoColumn(sample, name);
         if (column.Odd.Count > 0 && !column.IsNumeric)
         {
-            throw SourceFile.Fault($"{sample.Path}:{column.Odd.Line}", $"column '{name:shown}' holds \"{column.Odd.First}\", "
-                + $"and many other cells that are no numbers; leave the field out, or name such texts with --missing");
+            throw SourceFile.Fault(
+                $"{sample.Path}:{column.Odd.Line}",
+                $"column '{name:shown}' holds \"{column.Odd.First}\", "
+                    + $"and many other cells that are no numbers; leave the field out, or name such texts with --missing"
+            );
         }
 
-        return column.IsSettled ? name : throw SourceFile.Fault($"{sample.Path}:{column.Ambiguous.Line}",
-            $"column '{name:shown}' holds \"{column.Ambiguous.First}\", which can be read in two ways; add --decimal , or --decimal .");
+        return column.IsSettled
+            ? name
+            : throw SourceFile.Fault(
+                $"{sample.Path}:{column.Ambiguous.Line}",
+                $"column '{name:shown}' holds \"{column.Ambiguous.First}\", which can be read in two ways; add --decimal , or --decimal ."
+            );
     }
 
     private string[] FindFields(CsvTable sample)
     {
-        var columns = sample.Columns.Where(name => name.Length > 0 && name != Device && name != Label && !Times.Columns.Contains(name))
-            .Select(sample.Numbers).OfType<NumberColumn>()
+        var columns = sample
+            .Columns.Where(name => name.Length > 0 && name != Device && name != Label && !Times.Columns.Contains(name))
+            .Select(sample.Numbers)
+            .OfType<NumberColumn>()
             .ToLookup(static column => ColumnUse.WhyNot(column) is { } why && why != ColumnUse.Empty ? why : null);
-        var left = columns.Where(static group => group.Key is not null)
-            .SelectMany(static group => group.Select(column => $"'{FaultText.Short(column.Name)}' ({group.Key})")).ToList();
+        var left = columns
+            .Where(static group => group.Key is not null)
+            .SelectMany(static group => group.Select(column => $"'{FaultText.Short(column.Name)}' ({group.Key})"))
+            .ToList();
         if (left.Count > 0)
         {
             Notes.Add($"{Name}: these columns are left out: {string.Join(", ", left)}.");
@@ -140,8 +156,12 @@ _options = options;
         return [.. columns[null].Select(column => NumbersOf(sample, column.Name))];
     }
 
-    private string? GuessDevice(CsvTable sample) => sample.Columns
-        .Where(name => name != Label && !Times.Columns.Contains(name) && sample.Texts(name)?.Distinct.Count is > 1 and <= MostDevices)
-        .Where(name => sample.Numbers(name) is not { IsNumeric: true } numbers || (HasWord(name, s_deviceWords) && AreWhole(numbers)))
-        .OrderByDescending(static name => HasWord(name, s_deviceWords)).FirstOrDefault();
+    private string? GuessDevice(CsvTable sample) =>
+        sample
+            .Columns.Where(name =>
+                name != Label && !Times.Columns.Contains(name) && sample.Texts(name)?.Distinct.Count is > 1 and <= MostDevices
+            )
+            .Where(name => sample.Numbers(name) is not { IsNumeric: true } numbers || (HasWord(name, s_deviceWords) && AreWhole(numbers)))
+            .OrderByDescending(static name => HasWord(name, s_deviceWords))
+            .FirstOrDefault();
 }

@@ -23,7 +23,7 @@ internal sealed class RecordingReader
     public RecordingReader(RecordingOptions options, IReadOnlyList<string> fields)
     {
         _options = options;
-_fields = fields;
+        _fields = fields;
         Labels.PlaceOf(string.Empty);
     }
 
@@ -51,8 +51,10 @@ _fields = fields;
             farNote ??= FarNote(part, columns);
             take([.. RowsOf(file, part, columns, cells, stepsBack)]);
         });
-        var order = stepsBack.Count == 0 ? null
-            : $"{file.Name}:{stepsBack.Line}: time steps back; the rows are put in order. Such steps: {stepsBack.Count}.";
+        var order =
+            stepsBack.Count == 0
+                ? null
+                : $"{file.Name}:{stepsBack.Line}: time steps back; the rows are put in order. Such steps: {stepsBack.Count}.";
         return cells.Notes.Append(order).Append(farNote).OfType<string>();
     }
 
@@ -69,13 +71,19 @@ _fields = fields;
     }
 
     // Only numbers such as -9999: a fault can be far from all other values too.
-    private string? FarNote(CsvTable part, NumberValues?[] columns) => columns.Index()
-        .Select(column => (Field: _fields[column.Index], Far: column.Item is { } values ? FarValue.Of(values) : null))
-        .Where(static column => Math.Abs(column.Far?.Value ?? 0) is 999 or 999.9 or 9999 or 99_999 or 999_999 or 32_767 or 32_768 or 65_535)
-        .Select(column => FormattableString.Invariant(
-            $"{part.Name}:{part.LineOf(column.Far!.Row)}: column '{column.Field}' holds {column.Far.Value}, far from its other values. ")
-            + FormattableString.Invariant($"If it marks a missing value, add --missing={column.Far.Value}."))
-        .FirstOrDefault();
+    private string? FarNote(CsvTable part, NumberValues?[] columns) =>
+        columns
+            .Index()
+            .Select(column => (Field: _fields[column.Index], Far: column.Item is { } values ? FarValue.Of(values) : null))
+            .Where(static column =>
+                Math.Abs(column.Far?.Value ?? 0) is 999 or 999.9 or 9999 or 99_999 or 999_999 or 32_767 or 32_768 or 65_535
+            )
+            .Select(column =>
+                FormattableString.Invariant(
+                    $"{part.Name}:{part.LineOf(column.Far!.Row)}: column '{column.Field}' holds {column.Far.Value}, far from its other values. "
+                ) + FormattableString.Invariant($"If it marks a missing value, add --missing={column.Far.Value}.")
+            )
+            .FirstOrDefault();
 
     private IEnumerable<RecordedRow> RowsOf(RecordingFile file, CsvTable part, NumberValues?[] columns, CountedCells cells, OddCells back)
     {
@@ -94,12 +102,15 @@ _fields = fields;
             }
             else
             {
-                var device = Devices.PlaceOf(name) ?? throw SourceFile.Fault(part.Place(row),
-                    $"a replay has at most {DeviceLimit.Default} devices; check --device, or play fewer devices at a time");
+                var device = Devices.PlaceOf(name)
+                    ?? throw SourceFile.Fault(
+                        part.Place(row),
+                        $"a replay has at most {DeviceLimit.Default} devices; check --device, or play fewer devices at a time"
+                    );
                 if (file.Times.IsLocal)
-{
-time = ToUtc(device, time);
-}
+                {
+                    time = ToUtc(device, time);
+                }
 
                 if (time < _last[device])
                 {
@@ -117,9 +128,14 @@ time = ToUtc(device, time);
     private static string TextOf(CsvTable part, string name, int row) =>
         part.Texts(name) is { } column ? column.Distinct[column.Code(row)] : string.Empty;
 
-    private int LabelOf(RecordingFile file, CsvTable part, int row) => file.Label is null ? 0
-        : Labels.PlaceOf(TextOf(part, file.Label, row)) ?? throw SourceFile.Fault(part.Place(row),
-            $"column '{file.Label:shown}' has more than {MostLabels} different texts; name a column that marks faults with --label");
+    private int LabelOf(RecordingFile file, CsvTable part, int row) =>
+        file.Label is null
+            ? 0
+            : Labels.PlaceOf(TextOf(part, file.Label, row))
+                ?? throw SourceFile.Fault(
+                    part.Place(row),
+                    $"column '{file.Label:shown}' has more than {MostLabels} different texts; name a column that marks faults with --label"
+                );
 
     private DateTimeOffset ToUtc(int device, DateTimeOffset time)
     {

@@ -14,12 +14,13 @@ internal static class RecordingRemarks
         rows.Notes.Concat(OfTimes(rows, options)).Concat(OfRepeats(rows, options)).Concat(OfValues(rows)).Concat(OfLengths(rows));
 
     /// <summary>Some names, and how many more there are.</summary>
-    public static string ListOf(IEnumerable<string> names) => names.ToList() switch
-    {
-        [] => "none",
-        { Count: > MostNames } all => $"{string.Join(", ", all.Take(MostNames))} and {all.Count - MostNames} more",
-        var all => string.Join(", ", all),
-    };
+    public static string ListOf(IEnumerable<string> names) =>
+        names.ToList() switch
+        {
+            [] => "none",
+            { Count: > MostNames } all => $"{string.Join(", ", all.Take(MostNames))} and {all.Count - MostNames} more",
+            var all => string.Join(", ", all),
+        };
 
     private static IEnumerable<string> OfTimes(RecordedRows rows, RecordingOptions options)
     {
@@ -68,8 +69,9 @@ internal static class RecordingRemarks
 
     private static IEnumerable<string> OfValues(RecordedRows rows)
     {
-        var counts =
-            rows.AllFields.Select((name, field) => (Name: name, Values: rows.Devices.Sum(device => device.Values[field]))).ToList();
+        var counts = rows
+            .AllFields.Select((name, field) => (Name: name, Values: rows.Devices.Sum(device => device.Values[field])))
+            .ToList();
         if (counts.FindAll(static field => field.Values == 0) is [_, ..] empty)
         {
             yield return $"These columns have no value: {ListOf(empty.Select(static field => $"'{field.Name}'"))}.";
@@ -95,8 +97,9 @@ internal static class RecordingRemarks
         {
             var (length, from) = device.LongestGap;
             yield return string.Create(
-                CultureInfo.InvariantCulture, $"{device.Name} has no row for {TimeWords.Of(length)} after {from:yyyy-MM-dd}. ")
-                + $"After {TimeWords.Of(DeviceTurns.ForgottenAfter)} of silence the monitor forgets a device, and learns it anew.";
+                CultureInfo.InvariantCulture,
+                $"{device.Name} has no row for {TimeWords.Of(length)} after {from:yyyy-MM-dd}. "
+            ) + $"After {TimeWords.Of(DeviceTurns.ForgottenAfter)} of silence the monitor forgets a device, and learns it anew.";
         }
     }
 

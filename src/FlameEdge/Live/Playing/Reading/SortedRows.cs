@@ -97,9 +97,11 @@ internal sealed class SortedRows : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _file.Dispose();
 
-    private static StateException Unwritable(Exception error) => new(
-        $"the rows cannot be sorted in {Path.GetTempPath()}: {error.Message.TrimEnd('.')}; name a folder with enough room in TMPDIR",
-            error);
+    private static StateException Unwritable(Exception error) =>
+        new(
+            $"the rows cannot be sorted in {Path.GetTempPath()}: {error.Message.TrimEnd('.')}; name a folder with enough room in TMPDIR",
+            error
+        );
 
     private static void Write(RecordedRow row, Span<byte> bytes)
     {
@@ -109,11 +111,13 @@ internal sealed class SortedRows : IDisposable
         MemoryMarshal.AsBytes(row.Values.AsSpan()).CopyTo(bytes[HeadBytes..]);
     }
 
-    private static RecordedRow RowOf(ReadOnlySpan<byte> bytes) => new(
-        new(MemoryMarshal.Read<long>(bytes), TimeSpan.Zero),
-        MemoryMarshal.Read<int>(bytes[sizeof(long)..]),
-        MemoryMarshal.Cast<byte, double>(bytes[HeadBytes..]).ToArray(),
-        MemoryMarshal.Read<int>(bytes[(sizeof(long) + sizeof(int))..]));
+    private static RecordedRow RowOf(ReadOnlySpan<byte> bytes) =>
+        new(
+            new(MemoryMarshal.Read<long>(bytes), TimeSpan.Zero),
+            MemoryMarshal.Read<int>(bytes[sizeof(long)..]),
+            MemoryMarshal.Cast<byte, double>(bytes[HeadBytes..]).ToArray(),
+            MemoryMarshal.Read<int>(bytes[(sizeof(long) + sizeof(int))..])
+        );
 
     private IEnumerable<RecordedRow> RunOf(long first, long end)
     {

@@ -27,8 +27,8 @@ internal sealed class AveragePrecision
     public double? Value()
     {
         var all = 0L;
-var faulty = 0L;
-var sum = 0.0;
+        var faulty = 0L;
+        var sum = 0.0;
         foreach (var (_, count) in _counts.OrderByDescending(static pair => pair.Key))
         {
             all += count.All;

@@ -76,7 +76,11 @@ internal sealed class DeviceScore
         // Posts move in a circle. The one behind a gap lies in a fault for as many moves as both have windows.
         long[] gaps = [.. _posts.Select((post, at) => (at + 1 < _posts.Count ? _posts[at + 1] : _posts[0] + _windows) - post)];
         return _faults.Select(tally => new ScoredFault(
-            tally.Fault, tally.Windows, tally.FoundAt, (double)gaps.Sum(gap => Math.Min(gap, tally.Windows)) / Math.Max(1, _windows)));
+            tally.Fault,
+            tally.Windows,
+            tally.FoundAt,
+            (double)gaps.Sum(gap => Math.Min(gap, tally.Windows)) / Math.Max(1, _windows)
+        ));
     }
 
     // True if the window is in a fault that should be found.

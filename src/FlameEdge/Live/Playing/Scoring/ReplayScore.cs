@@ -8,7 +8,7 @@ internal sealed class ReplayScore(IReadOnlyList<DeviceScore> devices)
 
     /// <summary>All faults, in the order of their starts.</summary>
     public IReadOnlyList<ScoredFault> Faults { get; } =
-        [.. devices.SelectMany(static device => device.Faults()).OrderBy(static fault => fault.Fault.From)];
+    [.. devices.SelectMany(static device => device.Faults()).OrderBy(static fault => fault.Fault.From)];
 
     /// <summary>The faults in which an alarm was posted.</summary>
     public int Found => Faults.Count(static fault => fault.FoundAt is not null);
@@ -30,9 +30,10 @@ internal sealed class ReplayScore(IReadOnlyList<DeviceScore> devices)
         devices.Sum(static device => device.SoundTime.TotalDays) is > 0 and var days ? FalseAlarms * DaysOfWeek / days : null;
 
     /// <summary>The share of the windows outside the faults that were in an alarm; null without such windows.</summary>
-    public double? SoundInAlarm => devices.Sum(static device => device.SoundWindows) is > 0 and var windows
-        ? (double)devices.Sum(static device => device.SoundWindowsInAlarm) / windows
-        : null;
+    public double? SoundInAlarm =>
+        devices.Sum(static device => device.SoundWindows) is > 0 and var windows
+            ? (double)devices.Sum(static device => device.SoundWindowsInAlarm) / windows
+            : null;
 
     /// <summary>The mean average precision of the devices with faults; null without one.</summary>
     public double? Precision => devices.Average(static device => device.Precision.Value());

@@ -42,21 +42,21 @@ internal sealed class SparkplugMessage
     private static bool IsOfBadQuality(ReadOnlySpan<byte> properties)
     {
         var keys = 0;
-var quality = -1;
-        for (var reader = new ProtobufReader(properties); reader.Next();)
+        var quality = -1;
+        for (var reader = new ProtobufReader(properties); reader.Next(); )
         {
             if (reader.Field == (1, Wire.Bytes))
             {
                 if (reader.Bytes.SequenceEqual("Quality"u8))
-{
-quality = keys;
-}
+                {
+                    quality = keys;
+                }
 
                 keys++;
             }
         }
 
-        for (var reader = new ProtobufReader(properties); quality >= 0 && reader.Next();)
+        for (var reader = new ProtobufReader(properties); quality >= 0 && reader.Next(); )
         {
             if (reader.Field == (2, Wire.Bytes) && quality-- == 0)
             {
@@ -69,7 +69,7 @@ quality = keys;
 
     private static ulong? CodeIn(ReadOnlySpan<byte> property)
     {
-        for (var reader = new ProtobufReader(property); reader.Next();)
+        for (var reader = new ProtobufReader(property); reader.Next(); )
         {
             if (reader.Field is (3 or 4, Wire.Varint))
             {
@@ -104,15 +104,15 @@ quality = keys;
                 break;
             case (10 or 11 or 14, Wire.Varint) or (12, Wire.Fixed32) or (13, Wire.Fixed64):
                 metric.Holder = (SparkplugMetric.Holders)reader.Field.Number;
-metric.Bits = reader.Bits;
+                metric.Bits = reader.Bits;
                 break;
             case (15, Wire.Bytes):
                 metric.Holder = SparkplugMetric.Holders.Text;
-metric.Text = Encoding.UTF8.GetString(reader.Bytes);
+                metric.Text = Encoding.UTF8.GetString(reader.Bytes);
                 break;
             case (16, Wire.Bytes):
                 metric.Holder = SparkplugMetric.Holders.Bytes;
-metric.Bytes = reader.Bytes.ToArray();
+                metric.Bytes = reader.Bytes.ToArray();
                 break;
             case (17 or 18 or 19, Wire.Bytes):
                 metric.Holder = SparkplugMetric.Holders.Other;
@@ -126,14 +126,14 @@ metric.Bytes = reader.Bytes.ToArray();
         while (reader.Next())
         {
             if (reader.Field == (1, Wire.Varint))
-{
-Time = reader.Bits;
-}
+            {
+                Time = reader.Bits;
+            }
 
             if (reader.Field == (3, Wire.Varint))
-{
-Sequence = reader.Bits;
-}
+            {
+                Sequence = reader.Bits;
+            }
 
             IsCompressed |= reader.Field == (4, Wire.Bytes) && reader.Bytes.SequenceEqual("SPBV1.0_COMPRESSED"u8);
             if (reader.Field == (2, Wire.Bytes) && !TryAddMetric(reader.Bytes, Metrics, DeepestTemplate))

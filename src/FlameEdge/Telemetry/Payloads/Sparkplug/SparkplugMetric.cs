@@ -63,63 +63,68 @@ internal sealed class SparkplugMetric
     public List<SparkplugMetric>? Members { get; set; }
 
     /// <summary>True for a whole number that may be negative or very large, as long as its type is not known.</summary>
-    public bool NeedsType => Holder switch
-    {
-        Holders.Int => Bits > int.MaxValue,
-        Holders.Long => Bits > long.MaxValue,
-        _ => false,
-    };
+    public bool NeedsType =>
+        Holder switch
+        {
+            Holders.Int => Bits > int.MaxValue,
+            Holders.Long => Bits > long.MaxValue,
+            _ => false,
+        };
 
     /// <summary>Its value, or the samples of an array. NaN stands for a missing one; null for what is no number.</summary>
     /// <param name="type">Its type, from the metric itself or from its birth.</param>
-    public double[]? ValuesOf(Types type) => Holder switch
-    {
-        _ when IsMissing => [double.NaN],
-        Holders.None => [double.NaN],
-        Holders.Int or Holders.Long => [WholeNumberOf(type)],
-        Holders.Float => One(ReadingValue.Fitting(BitConverter.UInt32BitsToSingle((uint)Bits))),
-        Holders.Double => One(ReadingValue.Fitting(BitConverter.UInt64BitsToDouble(Bits))),
-        Holders.Boolean => [Bits == 0 ? 0 : 1],
-        Holders.Text => One(ReadingValue.Of(Text ?? string.Empty)),
-        Holders.Bytes => SamplesOf(type),
-        _ => null,
-    };
+    public double[]? ValuesOf(Types type) =>
+        Holder switch
+        {
+            _ when IsMissing => [double.NaN],
+            Holders.None => [double.NaN],
+            Holders.Int or Holders.Long => [WholeNumberOf(type)],
+            Holders.Float => One(ReadingValue.Fitting(BitConverter.UInt32BitsToSingle((uint)Bits))),
+            Holders.Double => One(ReadingValue.Fitting(BitConverter.UInt64BitsToDouble(Bits))),
+            Holders.Boolean => [Bits == 0 ? 0 : 1],
+            Holders.Text => One(ReadingValue.Of(Text ?? string.Empty)),
+            Holders.Bytes => SamplesOf(type),
+            _ => null,
+        };
 
     private static double[]? One(double? value) => value is { } number ? [number] : null;
 
-    private static int WidthOf(Types type) => type switch
-    {
-        Types.Int8Array or Types.UInt8Array => 1,
-        Types.Int16Array or Types.UInt16Array => 2,
-        Types.Int32Array or Types.UInt32Array or Types.FloatArray => 4,
-        Types.Int64Array or Types.UInt64Array or Types.DoubleArray => 8,
-        _ => 0,
-    };
+    private static int WidthOf(Types type) =>
+        type switch
+        {
+            Types.Int8Array or Types.UInt8Array => 1,
+            Types.Int16Array or Types.UInt16Array => 2,
+            Types.Int32Array or Types.UInt32Array or Types.FloatArray => 4,
+            Types.Int64Array or Types.UInt64Array or Types.DoubleArray => 8,
+            _ => 0,
+        };
 
-    private static double SampleOf(Types type, ReadOnlySpan<byte> bytes) => type switch
-    {
-        Types.Int8Array => (sbyte)bytes[0],
-        Types.Int16Array => BinaryPrimitives.ReadInt16LittleEndian(bytes),
-        Types.Int32Array => BinaryPrimitives.ReadInt32LittleEndian(bytes),
-        Types.Int64Array => BinaryPrimitives.ReadInt64LittleEndian(bytes),
-        Types.UInt8Array => bytes[0],
-        Types.UInt16Array => BinaryPrimitives.ReadUInt16LittleEndian(bytes),
-        Types.UInt32Array => BinaryPrimitives.ReadUInt32LittleEndian(bytes),
-        Types.UInt64Array => BinaryPrimitives.ReadUInt64LittleEndian(bytes),
-        Types.FloatArray => (double)BinaryPrimitives.ReadSingleLittleEndian(bytes),
-        _ => BinaryPrimitives.ReadDoubleLittleEndian(bytes),
-    };
+    private static double SampleOf(Types type, ReadOnlySpan<byte> bytes) =>
+        type switch
+        {
+            Types.Int8Array => (sbyte)bytes[0],
+            Types.Int16Array => BinaryPrimitives.ReadInt16LittleEndian(bytes),
+            Types.Int32Array => BinaryPrimitives.ReadInt32LittleEndian(bytes),
+            Types.Int64Array => BinaryPrimitives.ReadInt64LittleEndian(bytes),
+            Types.UInt8Array => bytes[0],
+            Types.UInt16Array => BinaryPrimitives.ReadUInt16LittleEndian(bytes),
+            Types.UInt32Array => BinaryPrimitives.ReadUInt32LittleEndian(bytes),
+            Types.UInt64Array => BinaryPrimitives.ReadUInt64LittleEndian(bytes),
+            Types.FloatArray => (double)BinaryPrimitives.ReadSingleLittleEndian(bytes),
+            _ => BinaryPrimitives.ReadDoubleLittleEndian(bytes),
+        };
 
     // Negative numbers travel in unsigned fields. Senders fill the upper bits with ones or with zeros, so only the type's own bits count.
-    private double WholeNumberOf(Types type) => type switch
-    {
-        Types.Int8 => (sbyte)Bits,
-        Types.Int16 => (short)Bits,
-        Types.Int32 => (int)Bits,
-        Types.Unknown when Holder == Holders.Int => (int)Bits,
-        Types.Int64 or Types.Unknown => (long)Bits,
-        _ => Holder == Holders.Int ? (uint)Bits : (double)Bits,
-    };
+    private double WholeNumberOf(Types type) =>
+        type switch
+        {
+            Types.Int8 => (sbyte)Bits,
+            Types.Int16 => (short)Bits,
+            Types.Int32 => (int)Bits,
+            Types.Unknown when Holder == Holders.Int => (int)Bits,
+            Types.Int64 or Types.Unknown => (long)Bits,
+            _ => Holder == Holders.Int ? (uint)Bits : (double)Bits,
+        };
 
     private double[]? SamplesOf(Types type)
     {

@@ -56,7 +56,8 @@ internal sealed class SparkplugPayload : IPayloadFormat
         {
             faults.Add(string.Empty, static () =>
                 $"a message is not Sparkplug B, or has more than {SparkplugMessage.LargestBytes >> 20} MiB or "
-                + $"{SparkplugMessage.MostMetrics} metrics; check what the node sends");
+                + $"{SparkplugMessage.MostMetrics} metrics; check what the node sends"
+            );
         }
         else if (message.IsCompressed)
         {
@@ -131,7 +132,8 @@ internal sealed class SparkplugPayload : IPayloadFormat
             faults.Warn(
                 $"aliases of {topic.NodeName}",
                 $"the alias {alias} of {ReceivedText.QuoteWhole(topic.Name)} does not fit its last known birth, so the agent has missed "
-                + "a newer one. It forgets all aliases of this node. Send the node the command 'Node Control/Rebirth'");
+                    + "a newer one. It forgets all aliases of this node. Send the node the command 'Node Control/Rebirth'"
+            );
             foreach (var ended in Senders.OfNode(topic))
             {
                 ended.Forget();
@@ -143,7 +145,8 @@ internal sealed class SparkplugPayload : IPayloadFormat
             faults.Warn(
                 "missed messages",
                 $"the agent may have missed messages of {ReceivedText.QuoteWhole(topic.NodeName)}, and uses the aliases of the last birth "
-                + "that it has seen. If the node's metrics have changed since, send it the command 'Node Control/Rebirth'");
+                    + "that it has seen. If the node's metrics have changed since, send it the command 'Node Control/Rebirth'"
+            );
         }
 
         return ReadMetrics(sender, data, isBirth: false, faults);
@@ -179,9 +182,9 @@ internal sealed class SparkplugPayload : IPayloadFormat
         if (parts.Count == 0 && !isBirth && sender.IsBorn)
         {
             if (sender.HasWanted)
-{
-faults.Reason = DropReason.OtherMetrics;
-}
+            {
+                faults.Reason = DropReason.OtherMetrics;
+            }
 
             faults.WithoutSamples.Add((_maker.Devices.Of(sender.Topic.Data), default));
             return [];
@@ -199,7 +202,8 @@ faults.Reason = DropReason.OtherMetrics;
     private List<(Reading Part, SparkplugMetric Metric)> PartsOf(
         SparkplugSender sender,
         List<(string? Name, SparkplugMetric Metric)> metrics,
-        PayloadFaults faults)
+        PayloadFaults faults
+    )
     {
         var parts = new List<(Reading, SparkplugMetric)>();
         foreach (var (name, metric) in metrics)
@@ -219,11 +223,12 @@ faults.Reason = DropReason.OtherMetrics;
         return parts;
     }
 
-    private static string? NameOf(SparkplugMetric metric, double number) => metric.Holder switch
-    {
-        SparkplugMetric.Holders.Boolean => number == 0 ? "false" : "true",
-        _ => double.IsNaN(number) ? null : FormattableString.Invariant($"{number}"),
-    };
+    private static string? NameOf(SparkplugMetric metric, double number) =>
+        metric.Holder switch
+        {
+            SparkplugMetric.Holders.Boolean => number == 0 ? "false" : "true",
+            _ => double.IsNaN(number) ? null : FormattableString.Invariant($"{number}"),
+        };
 
     private Reading PartOf(int field, SparkplugMetric metric, SparkplugMetric.Types type, PayloadFaults faults)
     {
@@ -239,7 +244,8 @@ faults.Reason = DropReason.OtherMetrics;
             faults.Warn(
                 $"type of {_fields[field]}",
                 $"metric '{_fields[field]}' has no data type, and the agent has seen no birth message with it. "
-                + $"It is read as a negative number. If that is wrong, set 'filter' to {WholeFilter} and restart the node");
+                    + $"It is read as a negative number. If that is wrong, set 'filter' to {WholeFilter} and restart the node"
+            );
         }
 
         return part;

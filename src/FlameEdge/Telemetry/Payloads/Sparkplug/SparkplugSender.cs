@@ -35,9 +35,9 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
         foreach (var (name, metric) in Named(birth.Metrics))
         {
             if (metric.Alias is { } any)
-{
-_aliases = (Math.Min(_aliases.Least, any), Math.Max(_aliases.Most, any));
-}
+            {
+                _aliases = (Math.Min(_aliases.Least, any), Math.Max(_aliases.Most, any));
+            }
 
             Keep(name, new(metric.Alias, metric.Type, metric.Holder));
         }
@@ -126,9 +126,9 @@ _aliases = (Math.Min(_aliases.Least, any), Math.Max(_aliases.Most, any));
             foreach (var member in metric.Members is { } members ? Named(members, name is null ? null : $"{name}/") : [])
             {
                 if (member.Metric.Time == 0)
-{
-member.Metric.Time = metric.Time;
-}
+                {
+                    member.Metric.Time = metric.Time;
+                }
 
                 yield return member;
             }

@@ -54,7 +54,8 @@ internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label
         }
 
         var room = MostBytes;
-        var stored = _byAge.Reverse()
+        var stored = _byAge
+            .Reverse()
             .Select(sender => (sender.Topic.Data, Bytes: PacedDocument.BytesOf(own => Write(own, sender, isEnding))))
             .TakeWhile(sender => (room -= sender.Bytes.Length) >= 0)
             .OrderBy(static sender => sender.Data, StringComparer.Ordinal)
@@ -77,10 +78,9 @@ internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label
             sender.Session.Restore(reader);
             sender.Restore(reader);
             if (!isSameLabel)
-{
-sender.Label = null;
-}
-
+            {
+                sender.Label = null;
+            }
 
             // It may have the added field, so its aliases must count as unknown.
             if (added is not null && !sender.HasWanted)
@@ -91,8 +91,10 @@ sender.Label = null;
 
         if (added is not null && _byAge.Any(static sender => sender.HasAliases))
         {
-            report($"the alias of the added field '{added}' is unknown until the next birth; "
-                + "send each node the command 'Node Control/Rebirth'");
+            report(
+                $"the alias of the added field '{added}' is unknown until the next birth; "
+                    + "send each node the command 'Node Control/Rebirth'"
+            );
         }
     }
 

@@ -17,9 +17,9 @@ internal sealed class SparkplugSession
     public void Begin(SparkplugMessage birth)
     {
         _number = NumberOf(birth);
-_sequence = birth.Sequence;
+        _sequence = birth.Sequence;
         HasMissed = false;
-_isRestored = false;
+        _isRestored = false;
     }
 
     /// <summary>Takes any other message of the node or its devices; null for one that cannot be read.</summary>
@@ -50,7 +50,7 @@ _isRestored = false;
     {
         _sequence = reader.ReadOptional();
         HasMissed = _sequence is null;
-_isRestored = true;
+        _isRestored = true;
     }
 
     private static ulong? NumberOf(SparkplugMessage message) => message.Metrics.Find(static metric => metric.Name == "bdSeq")?.Bits;

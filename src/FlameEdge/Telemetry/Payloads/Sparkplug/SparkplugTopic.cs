@@ -23,10 +23,13 @@ internal sealed record SparkplugTopic(string Group, string Kind, string Node, st
     public string Data => Device is null ? $"{Start}{Group}/NDATA/{Node}" : $"{Start}{Group}/DDATA/{Node}/{Device}";
 
     /// <summary>Reads a topic; null for another one.</summary>
-    public static SparkplugTopic? Of(string topic) => !topic.StartsWith(Start, StringComparison.Ordinal) ? null : topic.Split('/', 5) switch
-    {
-        [_, var group, ['N', ..] and var kind, var node] => new(group, kind, node, null),
-        [_, var group, ['D', ..] and var kind, var node, var device] => new(group, kind, node, device),
-        _ => null,
-    };
+    public static SparkplugTopic? Of(string topic) =>
+        !topic.StartsWith(Start, StringComparison.Ordinal)
+            ? null
+            : topic.Split('/', 5) switch
+            {
+                [_, var group, ['N', ..] and var kind, var node] => new(group, kind, node, null),
+                [_, var group, ['D', ..] and var kind, var node, var device] => new(group, kind, node, device),
+                _ => null,
+            };
 }

@@ -70,7 +70,13 @@ public sealed class PagedRecordTests
     {
         object[] values =
         [
-            "x", 7, 7.0, true, ScriptedFleet.Start, WorkPhase.Done, new Dictionary<string, string>(StringComparer.Ordinal) { ["a"] = "b" },
+            "x",
+            7,
+            7.0,
+            true,
+            ScriptedFleet.Start,
+            WorkPhase.Done,
+            new Dictionary<string, string>(StringComparer.Ordinal) { ["a"] = "b" },
         ];
         var worker = new WorkerRecord { Id = "trainer_0" };
         Assert.True(WorkerRecord.AreStoredAlike(worker, worker.Copy()));
@@ -87,11 +93,13 @@ public sealed class PagedRecordTests
     [InlineData("", "")]
     [InlineData(
         """ "isByDevice":true,"joined":[],"usedNames":[],"replaced":{},"hasLearned":true,"models":[],"leftModels":[], """,
-        """ "tries":0,"wasShort":false,"beganAt":"2026-01-01T00:00:00+00:00","beganAfterRound":2,"isLeaving":false, """)]
+        """ "tries":0,"wasShort":false,"beganAt":"2026-01-01T00:00:00+00:00","beganAfterRound":2,"isLeaving":false, """
+    )]
     public void A_record_that_holds_all_its_workers_opens_whole_and_stays_whole_in_pages(string ofJob, string ofWorker)
     {
         var numbers = Enumerable.Range(0, Agents).ToList();
-        var workers = numbers.Select(number => Worker($"trainer_{number}", $""" "dataset":"d-{number}", """, number))
+        var workers = numbers
+            .Select(number => Worker($"trainer_{number}", $""" "dataset":"d-{number}", """, number))
             .Prepend(Worker("aggregator_0", "", 0));
         var text = ScriptedFleet.Job(datasets: $"[{string.Join(',', numbers.Select(number => $$"""{"name":"d-{{number}}"}"""))}]");
         var released = $$"""
@@ -111,13 +119,15 @@ public sealed class PagedRecordTests
         Assert.Equal(3, record.Pages!.Workers.Count);
         Assert.Equal(
             numbers.Select(number => ($"trainer_{number}", $"d-{number}", $"gw-{number}", 1 + (number % 3))),
-            record.Workers.Skip(1).Select(worker => (worker.Id, worker.Dataset!, worker.Agent!, worker.Attempt)));
+            record.Workers.Skip(1).Select(worker => (worker.Id, worker.Dataset!, worker.Agent!, worker.Attempt))
+        );
         Assert.Equal(Whole(first.Lives["demo"].Record), Whole(record));
 
-        string Worker(string id, string dataset, int number) => $$"""
-            {"id":"{{id}}",{{dataset}}"groups":{"param":"default"},"agent":"gw-{{number}}","attempt":{{1 + (number % 3)}},
-            "isLeaseSure":false,"failures":0,{{ofWorker}}"refused":{},"phase":"running"}
-            """;
+        string Worker(string id, string dataset, int number) =>
+            $$"""
+                {"id":"{{id}}",{{dataset}}"groups":{"param":"default"},"agent":"gw-{{number}}","attempt":{{1 + (number % 3)}},
+                "isLeaseSure":false,"failures":0,{{ofWorker}}"refused":{},"phase":"running"}
+                """;
     }
 
     [Theory]
@@ -142,7 +152,7 @@ public sealed class PagedRecordTests
 
         // The first commit is its epoch. The second follows the pages with the reports.
         bench.State.StopAt = bench.State.Commits + 2;
-bench.State.IsAfter = isAfterCommit;
+        bench.State.IsAfter = isAfterCommit;
         bench.Start();
         await Assert.ThrowsAsync<StateException>(() => bench.Running);
         await bench.StopAsync();
@@ -152,12 +162,12 @@ bench.State.IsAfter = isAfterCommit;
         Assert.Equal(before, Places());
 
         List<(string Agent, string Worker, int Attempt)> Places() =>
-        [
-            .. from agent in agents
-               from job in bench.TaskOf(agent)?.Jobs ?? []
-               from worker in job.Workers
-               select (agent, worker.Key, worker.Value),
-        ];
+            [
+                .. from agent in agents
+                from job in bench.TaskOf(agent)?.Jobs ?? []
+                from worker in job.Workers
+                select (agent, worker.Key, worker.Value),
+            ];
     }
 
     private static JobRecord RecordOf(ScriptedFleet fleet) => fleet.Core.Lives["demo"].Record;

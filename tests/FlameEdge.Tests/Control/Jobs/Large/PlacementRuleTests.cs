@@ -21,9 +21,22 @@ public sealed class PlacementRuleTests
 
         Assert.InRange(choices.Count(choice => choice.Agent is not null), Fleets * Choices / 5, Fleets * Choices * 4 / 5);
         Assert.All(
-            ["no agent is online", "is offline", "on no agent", "memory: needs", "memory: the model", "storage:", "workers:", "task:",
-                "needs start", "needs kinds", "robust rule", "refusal"],
-            word => Assert.Contains(choices, choice => choice.Why?.Contains(word, StringComparison.Ordinal) == true));
+            [
+                "no agent is online",
+                "is offline",
+                "on no agent",
+                "memory: needs",
+                "memory: the model",
+                "storage:",
+                "workers:",
+                "task:",
+                "needs start",
+                "needs kinds",
+                "robust rule",
+                "refusal",
+            ],
+            word => Assert.Contains(choices, choice => choice.Why?.Contains(word, StringComparison.Ordinal) == true)
+        );
     }
 
     private static List<PlacementChoice> Compare(int seed)
@@ -71,19 +84,22 @@ public sealed class PlacementRuleTests
         {
             var birth = ScriptedFleet.Birth(name, [.. Some(random, Datasets, 4, "d")]);
             var agent = fleet.Of(name, TimeSpan.Zero)!;
-            fleet.Describe(agent, birth with
-            {
-                Hardware = birth.Hardware with
+            fleet.Describe(
+                agent,
+                birth with
                 {
-                    MemoryBytes = random.Next(1, 40) * 10_000_000L,
-                    FreeStorageBytes = random.Next(1, 40) * 10_000_000L,
-                },
-                Limits = new() { Workers = random.Next(3) == 0 ? random.Next(4) : null },
-                Programs = [.. birth.Programs.Where(_ => random.Next(8) > 0)],
-                Supports = [.. birth.Supports.Append("kinds").Where(_ => random.Next(5) > 0)],
-                Kinds = random.Next(3) > 0 ? ["robust/my-rule"] : null,
-                Unlabelled = [.. Some(random, Datasets, 6, "d")],
-            });
+                    Hardware = birth.Hardware with
+                    {
+                        MemoryBytes = random.Next(1, 40) * 10_000_000L,
+                        FreeStorageBytes = random.Next(1, 40) * 10_000_000L,
+                    },
+                    Limits = new() { Workers = random.Next(3) == 0 ? random.Next(4) : null },
+                    Programs = [.. birth.Programs.Where(_ => random.Next(8) > 0)],
+                    Supports = [.. birth.Supports.Append("kinds").Where(_ => random.Next(5) > 0)],
+                    Kinds = random.Next(3) > 0 ? ["robust/my-rule"] : null,
+                    Unlabelled = [.. Some(random, Datasets, 6, "d")],
+                }
+            );
             agent.LostSince = random.Next(5) == 0 ? TimeSpan.Zero : null;
             agent.IsDraining = random.Next(8) == 0;
         }
@@ -113,13 +129,14 @@ public sealed class PlacementRuleTests
         };
     }
 
-    private static DatasetSpec Varied(DatasetSpec dataset, Random random) => dataset with
-    {
-        Agent = random.Next(3) == 0 ? new AgentId($"gw-{random.Next(MostAgents)}") : null,
-        NameOnDevice = random.Next(5) == 0 ? "rows" : null,
-        Source = random.Next(2) == 0 ? new() { Format = "csv" } : null,
-        IsLive = random.Next(3) == 0,
-    };
+    private static DatasetSpec Varied(DatasetSpec dataset, Random random) =>
+        dataset with
+        {
+            Agent = random.Next(3) == 0 ? new AgentId($"gw-{random.Next(MostAgents)}") : null,
+            NameOnDevice = random.Next(5) == 0 ? "rows" : null,
+            Source = random.Next(2) == 0 ? new() { Format = "csv" } : null,
+            IsLive = random.Next(3) == 0,
+        };
 
     private static WorkerRecord WorkerOf(int number, Random random)
     {

@@ -19,7 +19,8 @@ internal sealed class PlainPlacement(IReadOnlyList<AgentBirth> online, int large
             var dataset = job.Datasets[id];
             var named = homes.FindAll(agent => agent.Agent == dataset.Agent?.Value);
             var holders = homes.FindAll(agent =>
-                agent.Datasets.Any(known => known.Name == id.Value) || (dataset.IsLive && agent.Unlabelled?.Contains(id.Value) == true));
+                agent.Datasets.Any(known => known.Name == id.Value) || (dataset.IsLive && agent.Unlabelled?.Contains(id.Value) == true)
+            );
             var isOnlyThere = dataset.NameOnDevice is not null || named.Exists(agent => !worker.Refused.ContainsKey(agent.Agent));
             var withData = isOnlyThere ? named : [.. holders, .. named.Except(holders)];
             if (withData.Count > 0)
@@ -41,7 +42,7 @@ internal sealed class PlainPlacement(IReadOnlyList<AgentBirth> online, int large
         return homes.Count == 0 ? new(null, "no agent is online")
             : fitting.OrderBy(agent => On(agent).Count).ThenBy(agent => agent.Agent, StringComparer.Ordinal).FirstOrDefault() is { } best
                 ? new(best.Agent, null)
-                : new(null, Placement.Grouped(lacks));
+            : new(null, Placement.Grouped(lacks));
     }
 
     private static RoleSpec RoleOf(JobSpec job, WorkerRecord worker) => job.Graph.Roles.Single(role => role.Name == worker.Role);
@@ -75,8 +76,9 @@ internal sealed class PlainPlacement(IReadOnlyList<AgentBirth> online, int large
             job.Robust?.Own is not null ? "kinds" : null,
         ];
         var has = agent.Supports.Count > 0 ? string.Join(" and ", agent.Supports) : "nothing";
-        found.AddRange(supports.OfType<string>().Except(agent.Supports, StringComparer.Ordinal)
-            .Select(one => $"supports: needs {one}, has {has}"));
+        found.AddRange(
+            supports.OfType<string>().Except(agent.Supports, StringComparer.Ordinal).Select(one => $"supports: needs {one}, has {has}")
+        );
 
         here.Add((job, worker));
         var jobs = here.DistinctBy(entry => entry.Job.Name).Count();

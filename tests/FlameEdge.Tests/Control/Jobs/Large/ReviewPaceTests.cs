@@ -94,8 +94,22 @@ public sealed class ReviewPaceTests
 
     private static byte[] StateOf(int number, WorkPhase phase, int round)
     {
-        var report = new WorkReport { Job = "demo", Generation = "g", Worker = "trainer_0", Attempt = 1, Phase = phase, Round = round };
-        var state = new AgentState { Agent = LargeFleet.Name(number), Incarnation = 1, State = AgentCondition.Busy, Work = [report] };
+        var report = new WorkReport
+        {
+            Job = "demo",
+            Generation = "g",
+            Worker = "trainer_0",
+            Attempt = 1,
+            Phase = phase,
+            Round = round,
+        };
+        var state = new AgentState
+        {
+            Agent = LargeFleet.Name(number),
+            Incarnation = 1,
+            State = AgentCondition.Busy,
+            Work = [report],
+        };
         return FleetJson.Write(state, FleetJson.Default.AgentState);
     }
 

@@ -31,10 +31,21 @@ internal sealed class ControllerPair : IAsyncDisposable
     /// <summary>Starts a controller with the state that it had, and waits for a line of the log.</summary>
     public async Task<Controller> StartAsync(string name, bool isStandby, string until)
     {
-        var options = new ControllerOptions { Name = name, IsStandby = isStandby, Session = $"s{_sessions++}" };
+        var options = new ControllerOptions
+        {
+            Name = name,
+            IsStandby = isStandby,
+            Session = $"s{_sessions++}",
+        };
         States.TryAdd(name, new());
-        var controller =
-            new Controller(Board, new MemoryChannelBackend(_hub), States[name], options, Clock, Log.CreateLogger<Controller>());
+        var controller = new Controller(
+            Board,
+            new MemoryChannelBackend(_hub),
+            States[name],
+            options,
+            Clock,
+            Log.CreateLogger<Controller>()
+        );
         var stopping = new CancellationTokenSource();
         var before = Log.Lines.Count();
         _runs[name] = (stopping, controller.RunAsync(stopping.Token));

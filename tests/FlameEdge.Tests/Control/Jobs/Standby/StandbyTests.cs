@@ -95,18 +95,28 @@ public sealed class StandbyTests
     public void Silence_counts_only_while_the_own_echo_returns()
     {
         var seen = new SeenControllers(new() { Name = "b", IsStandby = true });
-        seen.Take(new() { Controller = "a", Epoch = 1, Session = "s" }, TimeSpan.Zero);
+        seen.Take(
+            new()
+            {
+                Controller = "a",
+                Epoch = 1,
+                Session = "s",
+            },
+            TimeSpan.Zero
+        );
         int[] echoes = [0, 2, 4, 30, 32, 34, 36, 38, 40];
 
-        var silent = Enumerable.Range(0, 50).Where(second =>
-        {
-            if (echoes.Contains(second))
+        var silent = Enumerable
+            .Range(0, 50)
+            .Where(second =>
             {
-                seen.Hear("b", TimeSpan.FromSeconds(second));
-            }
+                if (echoes.Contains(second))
+                {
+                    seen.Hear("b", TimeSpan.FromSeconds(second));
+                }
 
-            return seen.IsActiveSilent(TimeSpan.FromSeconds(second));
-        });
+                return seen.IsActiveSilent(TimeSpan.FromSeconds(second));
+            });
 
         Assert.Equal([40, 41, 42, 43, 44], silent);
     }

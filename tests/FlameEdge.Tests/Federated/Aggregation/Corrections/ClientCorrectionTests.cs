@@ -5,7 +5,10 @@ namespace FlameEdge.Tests.Federated.Aggregation.Corrections;
 
 public class ClientCorrectionTests
 {
-    private static readonly ParameterLayout s_layout = ParameterLayout.Of([("weight", [2], ParameterKind.Trainable), ("running", [2], ParameterKind.Buffer)]);
+    private static readonly ParameterLayout s_layout = ParameterLayout.Of([
+        ("weight", [2], ParameterKind.Trainable),
+        ("running", [2], ParameterKind.Buffer),
+    ]);
 
     public static TheoryData<string> Names => ["feddyn", "scaffold", "fednova", "fedprox"];
 
@@ -15,10 +18,19 @@ public class ClientCorrectionTests
     {
         var client = Make(name);
         var change = new float[4];
-var second = client.SendsSecond ? new float[4] : [];
+        var second = client.SendsSecond ? new float[4] : [];
         client.Begin(new float[4], new float[4]);
 
-        client.Complete(new LocalWork { Received = [1, 1, 1, 1], Trained = [3, 3, 3, 3], Steps = 4 }, change, second);
+        client.Complete(
+            new LocalWork
+            {
+                Received = [1, 1, 1, 1],
+                Trained = [3, 3, 3, 3],
+                Steps = 4,
+            },
+            change,
+            second
+        );
 
         Assert.Equal([2f, 2f], change[2..]);
         Assert.All(client.State, state => Assert.Equal([0f, 0f], state.Values[2..].ToArray()));
@@ -46,11 +58,12 @@ var second = client.SendsSecond ? new float[4] : [];
     public void Scaffold_refuses_a_control_variate_of_another_model() =>
         Assert.Throws<ArgumentException>(() => new ScaffoldClient(s_layout, 0.1).Begin(new float[3], new float[4]));
 
-    private static ClientCorrection Make(string name) => name switch
-    {
-        "feddyn" => new FedDynClient(s_layout, 0.5),
-        "scaffold" => new ScaffoldClient(s_layout, 0.1),
-        "fednova" => new FedNovaClient(s_layout, 0.1),
-        _ => new FedProxClient(s_layout, 0.5),
-    };
+    private static ClientCorrection Make(string name) =>
+        name switch
+        {
+            "feddyn" => new FedDynClient(s_layout, 0.5),
+            "scaffold" => new ScaffoldClient(s_layout, 0.1),
+            "fednova" => new FedNovaClient(s_layout, 0.1),
+            _ => new FedProxClient(s_layout, 0.5),
+        };
 }

@@ -13,10 +13,22 @@ public class CorrectedGoldenTests
     public void Clients_and_server_follow_the_trace_on_quadratics(string name, int index)
     {
         var file = File(name);
-var trace = Case(name, index);
+        var trace = Case(name, index);
         var start = file.Floats("x0");
-        Gradient[] gradients = [.. file.GetProperty("a").EnumerateArray().Zip(file.GetProperty("b").EnumerateArray(), (a, b) => Quadratic(a.Doubles(), b.Doubles()))];
-        var run = new CorrectedRun(trace.GetProperty("algorithm").GetString()!, trace.GetProperty("parameters"), Vector(start.Length), start, gradients, file.Wholes("sample_counts"));
+        Gradient[] gradients =
+        [
+            .. file.GetProperty("a")
+                .EnumerateArray()
+                .Zip(file.GetProperty("b").EnumerateArray(), (a, b) => Quadratic(a.Doubles(), b.Doubles())),
+        ];
+        var run = new CorrectedRun(
+            trace.GetProperty("algorithm").GetString()!,
+            trace.GetProperty("parameters"),
+            Vector(start.Length),
+            start,
+            gradients,
+            file.Wholes("sample_counts")
+        );
         foreach (var expected in trace.GetProperty("rounds").EnumerateArray())
         {
             var received = run.Model.ToArray();
@@ -52,7 +64,13 @@ var trace = Case(name, index);
         }
     }
 
-    private static void AssertSent(JsonElement expected, JsonElement trace, List<(float[] Model, float[] Change, float[] Second, double Work)> results, CorrectedRun run, float[] received)
+    private static void AssertSent(
+        JsonElement expected,
+        JsonElement trace,
+        List<(float[] Model, float[] Change, float[] Second, double Work)> results,
+        CorrectedRun run,
+        float[] received
+    )
     {
         for (var i = 0; i < results.Count; i++)
         {
@@ -67,7 +85,10 @@ var trace = Case(name, index);
                 var learningRate = trace.GetProperty("parameters").Number("lr");
 
                 // d = (x − y) / (lr ‖a‖₁); the update is −lr d. The subtraction costs what x has more digits than the change.
-                double[] normalised = [.. expected.GetProperty("normalised_gradients_d")[i].Doubles().Select(value => -learningRate * value)];
+                double[] normalised =
+                [
+                    .. expected.GetProperty("normalised_gradients_d")[i].Doubles().Select(value => -learningRate * value),
+                ];
                 AssertClose(normalised, results[i].Change, 2e-5 * Math.Max(1, received.Max(Math.Abs)));
             }
         }
@@ -78,11 +99,12 @@ var trace = Case(name, index);
         }
     }
 
-    private static Gradient Quadratic(double[] a, double[] b) => (parameters, gradient) =>
-    {
-        for (var i = 0; i < gradient.Length; i++)
+    private static Gradient Quadratic(double[] a, double[] b) =>
+        (parameters, gradient) =>
         {
-            gradient[i] = a[i] * (parameters[i] - b[i]);
-        }
-    };
+            for (var i = 0; i < gradient.Length; i++)
+            {
+                gradient[i] = a[i] * (parameters[i] - b[i]);
+            }
+        };
 }

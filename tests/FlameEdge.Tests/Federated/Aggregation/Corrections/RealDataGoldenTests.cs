@@ -23,11 +23,18 @@ public class RealDataGoldenTests
     public void An_algorithm_follows_its_curve(string name, int index)
     {
         var file = File(name);
-var trace = Case(name, index, "runs");
+        var trace = Case(name, index, "runs");
         var (clients, test) = Fleet(file.GetProperty("data").GetString()!);
         Assert.Equal(file.Wholes("client_train_rows"), clients.Select(client => client.Count));
         var layout = test.Layout;
-        var run = new CorrectedRun(trace.GetProperty("algorithm").GetString()!, trace.GetProperty("parameters"), layout, new float[layout.Length], [.. clients.Select<SoftmaxClient, Gradient>(client => client.Gradient)], [.. clients.Select(client => client.Count)]);
+        var run = new CorrectedRun(
+            trace.GetProperty("algorithm").GetString()!,
+            trace.GetProperty("parameters"),
+            layout,
+            new float[layout.Length],
+            [.. clients.Select<SoftmaxClient, Gradient>(client => client.Gradient)],
+            [.. clients.Select(client => client.Count)]
+        );
         var everyone = Enumerable.Range(0, clients.Count).ToArray();
         foreach (var (expected, round) in trace.GetProperty("curve").EnumerateArray().Select((row, i) => (row, i)))
         {
@@ -53,7 +60,7 @@ var trace = Case(name, index, "runs");
         var layout = test.Layout;
         var model = new float[layout.Length];
         var held = clients.Select(_ => model.ToArray()).ToList();
-var versions = new long[clients.Count];
+        var versions = new long[clients.Count];
         var buffer = new FedBuff(layout, new FedAvg(layout), file.Whole("goal_K"));
         foreach (var arrival in file.GetProperty("events").EnumerateArray().Select(row => row.Wholes()))
         {
@@ -69,7 +76,7 @@ var versions = new long[clients.Count];
             }
 
             held[client] = model.ToArray();
-versions[client] = buffer.Version;
+            versions[client] = buffer.Version;
         }
 
         Assert.Equal(file.GetProperty("curve").GetArrayLength(), buffer.Version);
@@ -83,10 +90,10 @@ versions[client] = buffer.Version;
         var (clients, test) = Fleet(file.GetProperty("data").GetString()!);
         var tests = Users.Select(user => new SoftmaxClient(Loader.Load(Dataset(Wisdm("test"), Of(user), Pooled)))).ToList();
         var layout = test.Layout;
-var steps = file.Whole("local_steps");
-var learningRate = file.Number("lr");
+        var steps = file.Whole("local_steps");
+        var learningRate = file.Number("lr");
         var model = new float[layout.Length];
-var correction = new float[layout.Length];
+        var correction = new float[layout.Length];
         var dittos = clients.Select(_ => new Ditto(layout, file.Number("lambda"), model)).ToList();
         foreach (var expected in file.GetProperty("curve").EnumerateArray())
         {
@@ -99,27 +106,48 @@ var correction = new float[layout.Length];
             }
 
             mean.Mean.CopyTo(model);
-            AssertMeans(expected[1].GetDouble(), expected[2].GetDouble(), [.. tests.Zip(dittos, (own, ditto) => own.Score(ditto.Personal))]);
+            AssertMeans(
+                expected[1].GetDouble(),
+                expected[2].GetDouble(),
+                [.. tests.Zip(dittos, (own, ditto) => own.Score(ditto.Personal))]
+            );
             AssertMeans(expected[3].GetDouble(), expected[4].GetDouble(), [.. tests.Select(own => own.Score(model))]);
         }
 
         var tuned = file.GetProperty("fine_tuned");
-        AssertMeans(tuned.Number("mean_own_test_accuracy"), tuned.Number("mean_own_test_loss"), [.. clients.Zip(tests, (client, own) =>
-            own.Score(LocalSteps.Run(client.Gradient, model, 0, default, file.Whole("fine_tune_steps"), learningRate)))]);
+        AssertMeans(
+            tuned.Number("mean_own_test_accuracy"),
+            tuned.Number("mean_own_test_loss"),
+            [
+                .. clients.Zip(tests, (client, own) =>
+                    own.Score(LocalSteps.Run(client.Gradient, model, 0, default, file.Whole("fine_tune_steps"), learningRate))
+                ),
+            ]
+        );
     }
 
     private static StandardizeSpec Pooled => new() { Kind = "pooled", Pool = [Wisdm("train")] };
 
-    private static PartSpec Of(int user) => new() { Kind = "column", Column = "user", Value = $"{user}" };
+    private static PartSpec Of(int user) =>
+        new()
+        {
+            Kind = "column",
+            Column = "user",
+            Value = $"{user}",
+        };
 
     private static (List<SoftmaxClient> Clients, SoftmaxClient Test) Fleet(string data)
     {
         var (clients, test) = data switch
         {
-            "digits-noniid-2shards" or "digits-noniid-2shards-partial-participation" =>
-                (Parts(Loader, Digits(new RowsSpec { Count = 1437 }), "shards", 5), Loader.Load(Dataset(Digits(new RowsSpec { First = 1437 })))),
-            "wisdm-har-30-users" =>
-                (Users.Select(user => Loader.Load(Dataset(Wisdm("train"), Of(user), Pooled))).ToList(), Loader.Load(Dataset(Wisdm("test"), standardize: Pooled))),
+            "digits-noniid-2shards" or "digits-noniid-2shards-partial-participation" => (
+                Parts(Loader, Digits(new RowsSpec { Count = 1437 }), "shards", 5),
+                Loader.Load(Dataset(Digits(new RowsSpec { First = 1437 })))
+            ),
+            "wisdm-har-30-users" => (
+                Users.Select(user => Loader.Load(Dataset(Wisdm("train"), Of(user), Pooled))).ToList(),
+                Loader.Load(Dataset(Wisdm("test"), standardize: Pooled))
+            ),
             _ => throw new ArgumentException($"the traces name data '{data}' that this test does not know", nameof(data)),
         };
         return ([.. clients.Select(client => new SoftmaxClient(client))], new SoftmaxClient(test));

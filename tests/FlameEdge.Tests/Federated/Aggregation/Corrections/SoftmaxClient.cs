@@ -17,14 +17,18 @@ internal sealed class SoftmaxClient
     public SoftmaxClient(Dataset data)
     {
         _data = data;
-_classes = data.ClassCount;
+        _classes = data.ClassCount;
         _columns = [.. Enumerable.Range(0, data.FeatureCount).Select(Column), [.. Enumerable.Repeat(1.0, data.Count)]];
         _scores = [.. Enumerable.Range(0, _classes).Select(_ => new double[data.Count])];
     }
 
     public int Count => _data.Count;
 
-    public ParameterLayout Layout => ParameterLayout.Of([("weight", [_data.FeatureCount, _classes], ParameterKind.Trainable), ("bias", [_classes], ParameterKind.Trainable)]);
+    public ParameterLayout Layout =>
+        ParameterLayout.Of([
+            ("weight", [_data.FeatureCount, _classes], ParameterKind.Trainable),
+            ("bias", [_classes], ParameterKind.Trainable),
+        ]);
 
     public void Gradient(ReadOnlySpan<float> parameters, Span<double> gradient)
     {
@@ -48,17 +52,17 @@ _classes = data.ClassCount;
     {
         Probabilities(parameters);
         var right = 0;
-var loss = 0.0;
+        var loss = 0.0;
         for (var row = 0; row < Count; row++)
         {
             var best = 0;
-var label = _data.Labels.Span[row];
+            var label = _data.Labels.Span[row];
             for (var c = 1; c < _classes; c++)
             {
                 if (_scores[c][row] > _scores[best][row])
-{
-best = c;
-}
+                {
+                    best = c;
+                }
             }
 
             right += best == label ? 1 : 0;
@@ -71,7 +75,7 @@ best = c;
     private void Probabilities(ReadOnlySpan<float> parameters)
     {
         var largest = new double[Count];
-var sum = new double[Count];
+        var sum = new double[Count];
         Array.Fill(largest, double.NegativeInfinity);
         for (var c = 0; c < _classes; c++)
         {
@@ -97,5 +101,6 @@ var sum = new double[Count];
         }
     }
 
-    private double[] Column(int feature) => [.. Enumerable.Range(0, Count).Select(row => (double)_data.Features.Span[(row * _data.FeatureCount) + feature])];
+    private double[] Column(int feature) =>
+        [.. Enumerable.Range(0, Count).Select(row => (double)_data.Features.Span[(row * _data.FeatureCount) + feature])];
 }

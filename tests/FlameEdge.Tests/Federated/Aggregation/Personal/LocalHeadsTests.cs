@@ -5,8 +5,12 @@ namespace FlameEdge.Tests.Federated.Aggregation.Personal;
 
 public class LocalHeadsTests
 {
-    private static readonly ParameterLayout s_layout = ParameterLayout.Of(
-        [("body.weight", [3], ParameterKind.Trainable), ("head.weight", [2], ParameterKind.Trainable), ("head.bias", [1], ParameterKind.Trainable), ("header", [1], ParameterKind.Trainable)]);
+    private static readonly ParameterLayout s_layout = ParameterLayout.Of([
+        ("body.weight", [3], ParameterKind.Trainable),
+        ("head.weight", [2], ParameterKind.Trainable),
+        ("head.bias", [1], ParameterKind.Trainable),
+        ("header", [1], ParameterKind.Trainable),
+    ]);
 
     [Fact]
     public void The_head_stays_and_the_body_travels()
@@ -28,7 +32,11 @@ public class LocalHeadsTests
 
     [Fact]
     public void A_name_of_no_tensor_is_refused_with_the_names_there_are() =>
-        Assert.Contains("body.weight", Assert.Throws<ArgumentException>(() => new LocalHeads(s_layout, ["tail"], new float[7])).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "body.weight",
+            Assert.Throws<ArgumentException>(() => new LocalHeads(s_layout, ["tail"], new float[7])).Message,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void A_model_that_is_all_head_is_refused() =>

@@ -17,7 +17,8 @@ public class RobustGoldenTests
         AssertRule(item.Doubles("mean"), new TrimmedMean(0), item);
         AssertRule(item.Doubles("coordinate_median"), new CoordinateMedian(), item);
         Assert.All(item.GetProperty("trimmed_mean").EnumerateArray(), trimmed =>
-            AssertRule(trimmed.Doubles("result"), new TrimmedMean(trimmed.Whole("trim_from_each_side")), item));
+            AssertRule(trimmed.Doubles("result"), new TrimmedMean(trimmed.Whole("trim_from_each_side")), item)
+        );
     }
 
     [Theory]
@@ -26,8 +27,8 @@ public class RobustGoldenTests
     {
         var item = Case(name, index);
         var rows = Rows(item);
-var attackers = item.Whole("f");
-var krum = item.GetProperty("krum");
+        var attackers = item.Whole("f");
+        var krum = item.GetProperty("krum");
         Assert.Equal(krum.Wholes("order_by_score"), new MultiKrum(attackers, rows.Count).Select(rows));
         AssertRule(krum.Doubles("result"), new MultiKrum(attackers), item);
         AssertClose(krum.Doubles("scores"), [.. Scores(rows, attackers)], 1e-5);
@@ -46,7 +47,10 @@ var krum = item.GetProperty("krum");
         var item = Case(name, index);
         if (!item.TryGetProperty("bulyan", out var expected))
         {
-            Assert.True(item.Whole("f") == 1 || item.Whole("n") < (4 * item.Whole("f")) + 3, "the case leaves Bulyan out without its known reason");
+            Assert.True(
+                item.Whole("f") == 1 || item.Whole("n") < (4 * item.Whole("f")) + 3,
+                "the case leaves Bulyan out without its known reason"
+            );
             return;
         }
 
@@ -67,7 +71,9 @@ var krum = item.GetProperty("krum");
         foreach (var clipping in item.GetProperty("norm_clipping").EnumerateArray())
         {
             var limit = clipping.Number("clip");
-            Assert.All(clipping.Doubles("norms").Zip(clipping.Doubles("factors")), pair => Assert.Equal(pair.Second, NormClipping.Factor(pair.First, limit), 1e-12));
+            Assert.All(clipping.Doubles("norms").Zip(clipping.Doubles("factors")), pair =>
+                Assert.Equal(pair.Second, NormClipping.Factor(pair.First, limit), 1e-12)
+            );
             AssertRule(clipping.Doubles("mean"), new NormClipping(limit), item);
             AssertRule(clipping.Doubles("weighted_mean"), new NormClipping(limit, Counts(item)), item);
             Assert.All(item.Rows("updates").Zip(clipping.Doubles("norms")), pair =>
@@ -95,7 +101,12 @@ var krum = item.GetProperty("krum");
             }
 
             // The stopping rule decides the last digits; the minimiser is given to 1e-4 for float32.
-            AssertRule(median.Doubles("result"), new GeometricMedian(weights, steps.Number("nu"), steps: 5000, tolerance: 1e-9), item, 1e-4);
+            AssertRule(
+                median.Doubles("result"),
+                new GeometricMedian(weights, steps.Number("nu"), steps: 5000, tolerance: 1e-9),
+                item,
+                1e-4
+            );
         }
     }
 
@@ -107,7 +118,11 @@ var krum = item.GetProperty("krum");
     }
 
     private static float[] Scores(MemoryRows rows, int attackers) =>
-        [.. new PairDistances(rows, rows.Length, 1).Scores([.. Enumerable.Range(0, rows.Count)], rows.Count - attackers - 2).Select(score => (float)score)];
+        [
+            .. new PairDistances(rows, rows.Length, 1)
+                .Scores([.. Enumerable.Range(0, rows.Count)], rows.Count - attackers - 2)
+                .Select(score => (float)score),
+        ];
 
     private static long[] Counts(JsonElement item) => [.. item.Wholes("sample_counts").Select(count => (long)count)];
 

@@ -85,15 +85,16 @@ public class RobustRuleTests
         }
     }
 
-    private static IRobustRule Make(string name, int attackers) => name switch
-    {
-        "median" => new CoordinateMedian(),
-        "trimmed" => new TrimmedMean(attackers),
-        "krum" => new MultiKrum(attackers, 3),
-        "bulyan" => new Bulyan(attackers),
-        "clipping" => new NormClipping(100),
-        _ => new GeometricMedian(),
-    };
+    private static IRobustRule Make(string name, int attackers) =>
+        name switch
+        {
+            "median" => new CoordinateMedian(),
+            "trimmed" => new TrimmedMean(attackers),
+            "krum" => new MultiKrum(attackers, 3),
+            "bulyan" => new Bulyan(attackers),
+            "clipping" => new NormClipping(100),
+            _ => new GeometricMedian(),
+        };
 
     private static List<double[]> Columns(UpdateTile tile, int count)
     {
@@ -131,7 +132,9 @@ public class RobustRuleTests
             for (var i = 0; i < values.Length; i++)
             {
                 var place = offset + i;
-                values[i] = row >= count - Hostile ? 1e6f + row : place == length - 1 && row == count - 1 && !float.IsFinite(Broken) ? Broken
+                values[i] =
+                    row >= count - Hostile ? 1e6f + row
+                    : place == length - 1 && row == count - 1 && !float.IsFinite(Broken) ? Broken
                     : (float)(1 + new PortableRandom(seed, (ulong)row, (ulong)place).Uniform(-0.1, 0.1));
             }
         }

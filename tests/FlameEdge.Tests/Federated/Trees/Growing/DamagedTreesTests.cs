@@ -10,7 +10,8 @@ public sealed class DamagedTreesTests
     private static readonly Gen<float> s_finite = Gen.OneOf(
         AnyOf(0f, -0f, 1f, -1f, float.MaxValue, float.MinValue, float.Epsilon, -float.Epsilon),
         Gen.Int[-2, 130].Select(whole => (float)whole),
-        Gen.Single[-2, 2]);
+        Gen.Single[-2, 2]
+    );
 
     [Theory]
     [InlineData("splits", 0, 4, "a split's feature is 4")]
@@ -28,7 +29,7 @@ public sealed class DamagedTreesTests
     {
         using var run = new GrowingRun(3, 2, 1, MadeRows.Classes(100, 4, 2, 1));
         var damaged = run.Grow(3).Model.ToArray();
-var kept = new float[run.Model.Length];
+        var kept = new float[run.Model.Length];
         damaged[run.Shape.Model.Entries.Single(entry => entry.Name == tensor).Offset + place] = value;
 
         Assert.Contains(message, Assert.Throws<PayloadException>(() => run.Trainer.Load(damaged)).Message, StringComparison.Ordinal);
@@ -45,25 +46,28 @@ var kept = new float[run.Model.Length];
         using var run = new GrowingRun(6, 3, 1, rows);
         var update = new float[run.Grow(6).Shape.Sums.Length];
         var token = TestContext.Current.CancellationToken;
-var accepted = 0;
+        var accepted = 0;
         var values = Gen.OneOf(s_finite, AnyOf(float.NaN, float.PositiveInfinity, 1e6f, -1e6f));
 
-        Gen.Select(Gen.Int[0, run.Model.Length - 1], values).Array[1, 3].Sample(
-            changes =>
-            {
-                var model = run.Model.ToArray();
-                Array.ForEach(changes, change => model[change.Item1] = change.Item2);
-                if (Record.Exception(() => run.Trainer.Load(model)) is { } error)
+        Gen.Select(Gen.Int[0, run.Model.Length - 1], values)
+            .Array[1, 3]
+            .Sample(
+                changes =>
                 {
-                    return error is PayloadException;
-                }
+                    var model = run.Model.ToArray();
+                    Array.ForEach(changes, change => model[change.Item1] = change.Item2);
+                    if (Record.Exception(() => run.Trainer.Load(model)) is { } error)
+                    {
+                        return error is PayloadException;
+                    }
 
-                accepted++;
-                return double.IsFinite(run.Trainer.Sum(rows, update, token).Loss + run.Trainer.Evaluate(rows, token).Loss)
-                    && update.All(float.IsFinite);
-            },
-            iter: 1000,
-            threads: 1);
+                    accepted++;
+                    return double.IsFinite(run.Trainer.Sum(rows, update, token).Loss + run.Trainer.Evaluate(rows, token).Loss)
+                        && update.All(float.IsFinite);
+                },
+                iter: 1000,
+                threads: 1
+            );
 
         Assert.InRange(accepted, 1, 999);
     }
@@ -73,20 +77,22 @@ var accepted = 0;
     {
         var shape = new TreeShape(2, 2, 70, 2);
 
-        Gen.Select(s_finite.Array[shape.Sums.Length], AnyOf(1, 100, 9e18), AnyOf(0.2, 1e300)).Sample(
-            (mean, rows, rate) =>
-            {
-                var grower = new TreeGrower(shape, rate, 1);
-var model = new float[shape.Model.Length];
-                for (var round = 0; round < shape.Rounds; round++)
+        Gen.Select(s_finite.Array[shape.Sums.Length], AnyOf(1, 100, 9e18), AnyOf(0.2, 1e300))
+            .Sample(
+                (mean, rows, rate) =>
                 {
-                    grower.Step(new RoundChange(mean) { Rows = rows }, model);
-                    TreeTrainer.Check(shape, model);
-                }
+                    var grower = new TreeGrower(shape, rate, 1);
+                    var model = new float[shape.Model.Length];
+                    for (var round = 0; round < shape.Rounds; round++)
+                    {
+                        grower.Step(new RoundChange(mean) { Rows = rows }, model);
+                        TreeTrainer.Check(shape, model);
+                    }
 
-                return grower.Gains.ToArray().All(gain => gain >= 0) && float.IsFinite(grower.Gains.ToArray().Sum());
-            },
-            iter: 200);
+                    return grower.Gains.ToArray().All(gain => gain >= 0) && float.IsFinite(grower.Gains.ToArray().Sum());
+                },
+                iter: 200
+            );
     }
 
     [Theory]
@@ -98,7 +104,7 @@ var model = new float[shape.Model.Length];
     {
         var shape = new TreeShape(2, 2, 3, 2);
         var mean = new float[shape.Sums.Length + extraValues];
-var model = new float[shape.Model.Length];
+        var model = new float[shape.Model.Length];
         mean[0] = first;
 
         Assert.Throws<ArgumentException>(() => new TreeGrower(shape, 0.2, 1).Step(new RoundChange(mean) { Rows = rows }, model));

@@ -37,13 +37,14 @@ internal sealed class GrowingRun : IDisposable
 
     public UpdateCodec Codec { get; init; } = UpdateCodec.Plain;
 
-    public static TrainingSpec TrainingFor(Dataset rows) => new()
-    {
-        PredictsNumbers = rows.HasNumbers,
-        Loss = rows.HasNumbers ? LossKind.Huber : LossKind.CrossEntropy,
-        LearningRate = 0.2,
-        HuberDelta = 0.1,
-    };
+    public static TrainingSpec TrainingFor(Dataset rows) =>
+        new()
+        {
+            PredictsNumbers = rows.HasNumbers,
+            Loss = rows.HasNumbers ? LossKind.Huber : LossKind.CrossEntropy,
+            LearningRate = 0.2,
+            HuberDelta = 0.1,
+        };
 
     public GrowingRun Grow(int? rounds = null)
     {

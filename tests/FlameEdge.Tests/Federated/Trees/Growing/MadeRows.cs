@@ -19,9 +19,10 @@ internal static class MadeRows
     public static Dataset Numbers(int rows, int features, int labels, ulong seed)
     {
         var values = Normal(rows * features, seed);
-        var measured = from row in Enumerable.Range(0, rows)
-                       from label in Enumerable.Range(1, labels)
-                       select Math.Abs(values[row * features]) + Math.Sin(label * values[(row * features) + 1]);
+        var measured =
+            from row in Enumerable.Range(0, rows)
+            from label in Enumerable.Range(1, labels)
+            select Math.Abs(values[row * features]) + Math.Sin(label * values[(row * features) + 1]);
         return WithNumbers(values, features, [.. measured], labels);
     }
 

@@ -20,7 +20,7 @@ public sealed class TreeGrowerTests
         Assert.InRange(model.Split(0, 0).Bin, TreeBins.Of(-3), TreeBins.Of(3) - 1);
         Assert.Equal((TreeBins.NoSplit, TreeBins.NoSplit), (model.Split(0, 1).Bin, model.Split(0, 2).Bin));
         var left = 0.2 * 2.5 / 2.25;
-var right = 0.2 * 3.5 / 2.75;
+        var right = 0.2 * 3.5 / 2.75;
         Assert.Equal([left, -left, 0, 0, -right, right, 0, 0], model.Leaves(0).ToArray().Select(leaf => (double)leaf), IsNear);
         Assert.Equal((2 * 2.5 * 2.5 / 2.25) + (2 * 3.5 * 3.5 / 2.75) - (2 * 1.0 / 4), run.Grower.Gains[0], 1e-4);
 
@@ -43,7 +43,9 @@ var right = 0.2 * 3.5 / 2.75;
     public void Devices_that_each_see_one_class_learn_all_classes(string format)
     {
         var all = MadeRows.Classes(3000, 12, 3, 1);
-        var devices = Enumerable.Range(0, 3).Select(label => Enumerable.Range(0, 3000).Where(row => all.Labels.Span[row] == label))
+        var devices = Enumerable
+            .Range(0, 3)
+            .Select(label => Enumerable.Range(0, 3000).Where(row => all.Labels.Span[row] == label))
             .Select(rows => all.Of([.. rows]));
         ValueFormat[] formats = [new Float32Values(), new BFloat16Values(), new Int8Values()];
         using var run = new GrowingRun(40, 4, 1, [.. devices]) { Codec = new(formats.Single(known => known.Name == format)) };
@@ -67,7 +69,7 @@ var right = 0.2 * 3.5 / 2.75;
     {
         using var run = new GrowingRun(3, 2, 1, MadeRows.Classes(100, 4, 2, 1));
         var model = run.Grow(5).Model.ToArray();
-var gains = run.Grower.Gains.ToArray();
+        var gains = run.Grower.Gains.ToArray();
 
         Assert.Equal(5, model[^1]);
         Assert.Equal(model, run.Grow(2).Model);
@@ -96,7 +98,14 @@ var gains = run.Grower.Gains.ToArray();
     {
         var rows = outputs == 1 ? MadeRows.Numbers(900, 90, 1, 1) : MadeRows.Classes(900, 90, outputs, 1);
         using var run = new GrowingRun(trees, depth, 1, rows);
-        var share = TreeSettings.ChangedShare(new() { Kind = "trees", Trees = trees, Depth = depth });
+        var share = TreeSettings.ChangedShare(
+            new()
+            {
+                Kind = "trees",
+                Trees = trees,
+                Depth = depth,
+            }
+        );
         var codec = new UpdateCodec(new Float32Values(), share, isDelta: true);
         var held = run.Model.ToArray();
         for (var round = 0; round < run.Shape.Rounds; round++)
@@ -117,7 +126,7 @@ var gains = run.Grower.Gains.ToArray();
     {
         var shape = new TreeShape(1, 8, features, 1);
         var values = new float[shape.Model.Length];
-var gains = new float[features];
+        var gains = new float[features];
         gains[0] = 1e30f;
 
         TreePlan.Draw(shape, 1, gains, values);

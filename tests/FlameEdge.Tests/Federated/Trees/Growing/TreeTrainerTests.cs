@@ -28,7 +28,9 @@ public sealed class TreeTrainerTests
     {
         // The table of bins has one entry for 2¹⁸ neighbouring values. These are both ends of each quarter of them.
         var limits = TreeBins.Limits.ToArray();
-        var values = Enumerable.Range(0, 1 << 16).SelectMany(high => new[] { high << 16, (high << 16) | 0xFFFF })
+        var values = Enumerable
+            .Range(0, 1 << 16)
+            .SelectMany(high => new[] { high << 16, (high << 16) | 0xFFFF })
             .Select(BitConverter.Int32BitsToSingle);
 
         Assert.DoesNotContain(values, value => TreeBins.Of(value) != limits.Count(limit => limit < (float.IsNaN(value) ? 0 : value)));
@@ -73,7 +75,7 @@ public sealed class TreeTrainerTests
         using var second = new GrowingRun(12, 3, 2, rows);
         var models = Enumerable.Range(0, 15).SelectMany(_ => new[] { first.Grow(1).Model.ToArray(), [.. second.Grow(1).Model] }).ToArray();
         var cached = new float[first.Shape.Sums.Length];
-var fresh = new float[first.Shape.Sums.Length];
+        var fresh = new float[first.Shape.Sums.Length];
 
         // Even places are the first run: a repeated round, the next, missed ones, an older one. Then the other run, later and as late.
         foreach (var place in new[] { 8, 8, 10, 20, 12, 15, 14, 0, 29, 28 })

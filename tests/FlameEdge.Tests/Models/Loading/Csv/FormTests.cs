@@ -11,47 +11,63 @@ public class FormTests : TemporaryFiles
 
     private static readonly float[] s_features = [21.5f, 0.25f, 58.75f, -3.5f, 1021, 0.125f, 60, 4];
 
-    public static TheoryData<string, string> Forms => new()
-    {
-        { "as it is", Plain },
-        { "semicolons", Plain.Replace(',', ';') },
-        { "semicolons and decimal commas", Plain.Replace(',', ';').Replace('.', ',') },
-        { "tabs and decimal commas", Plain.Replace(',', '\t').Replace('.', ',') },
-        { "bars", Plain.Replace(',', '|') },
-        { "the separator in a line of its own", "sep=;\n" + Plain.Replace(',', ';') },
-        { "blanks after separators", Plain.Replace(",", ", ") },
-        { "all in quotes", string.Concat(Plain.TrimEnd('\n').Split('\n').Select(line => $"\"{line.Replace(",", "\",\"")}\"\r\n")) },
-        { "carriage returns alone", Plain.Replace('\n', '\r') },
-        { "empty lines", Plain.Replace("\n", "\n\n") + " \n" },
-        { "rows of separators only", Plain + ",,\n, ,\n" },
-        { "two columns without a name", Plain.Replace("\n", ",,\n") },
-        { "a separator after each row, but not in the header", "temperature,vibration,state\n" + Plain[(Plain.IndexOf('\n') + 1)..].Replace("\n", ",\n") },
-        { "a title above", "Press 1 in hall 3\n\n" + Plain },
-        { "a title above, filled up with separators", "Press 1 in hall 3,,\n" + Plain },
-        { "comments above", "# exported by a logger\n# second line, with a comma\n" + Plain },
-        { "a title above a header with units", "Press 1,,\n" + Plain.Insert(Plain.IndexOf('\n') + 1, "°C,mm/s,\n") },
-        { "a title, an empty row, a header and units", "Press report,,\n,,\n" + Plain.Insert(Plain.IndexOf('\n') + 1, "°C,mm/s,\n") },
-        { "lines about the export, with numbers", "Press report,,\nHall,3,\nLine,7,\n,,\n" + Plain },
-        { "several titles above units", "Plant,,\nHall,,\nLine,,\nPress,,\n" + Plain.Insert(Plain.IndexOf('\n') + 1, "°C,mm/s,\n") },
-        { "files joined with their headers", Plain.Replace("1021,", "temperature,vibration,state\n1021,") },
-        { "files joined with headers and units", Plain.Insert(Plain.IndexOf('\n') + 1, "°C,mm/s,\n").Replace("1021,", "\"temperature\",vibration,state\n°C,mm/s,\n1021,") },
-        { "numbers as a formula's text", Plain.Replace("21.5,", "=\"21.5\",").Replace("60,", "=\"60\",") },
-        { "numbers as Excel's texts", Plain.Replace("21.5,", "'21.5,") },
-        { "wide digits", Plain.Replace("21.5,", "\uFF12\uFF11\uFF0E\uFF15,") },
-        { "a row of dashes for units", Plain.Insert(Plain.IndexOf('\n') + 1, "-,-,-\n") },
-        { "names in capitals", Plain.Replace("temperature,vibration,state", "TEMPERATURE,VIBRATION,STATE") },
-        { "a minus in brackets", Plain.Replace("-3.5", "(3.5)") },
-        { "a minus behind the number", Plain.Replace("-3.5", "3.5-") },
-        { "a header after a hash", "# " + Plain },
-        { "units below", Plain.Insert(Plain.IndexOf('\n') + 1, "°C,mm/s,-\n") },
-        { "units in the cells", Plain.Replace("21.5,", "21.5 °C,").Replace("58.75,", "58.75 °C,").Replace("1021,", "1021 °C,").Replace("60,", "60°C,") },
-        { "a typographic minus", Plain.Replace('-', '\u2212') },
-        { "thousands in groups", Plain.Replace("1021,", "\"1,021.0\",") },
-        { "thousands in groups, decimal commas", Plain.Replace(',', ';').Replace('.', ',').Replace("1021;", "1.021,0;") },
-        { "exponents", Plain.Replace("1021", "1.021e3") },
-        { "R's row names", "\"temperature\",\"vibration\",\"state\"\n\"1\",21.5,0.25,\"ok\"\n\"2\",58.75,-3.5,\"worn\"\n\"3\",1021,0.125,\"ok\"\n\"4\",60,4,\"worn\"\n" },
-        { "R's blanks as separators", "\"temperature\" \"vibration\" \"state\"\n\"1\" 21.5 0.25 \"ok\"\n\"2\" 58.75 -3.5 \"worn\"\n\"3\" 1021 0.125 \"ok\"\n\"4\" 60 4 \"worn\"\n" },
-    };
+    public static TheoryData<string, string> Forms =>
+        new()
+        {
+            { "as it is", Plain },
+            { "semicolons", Plain.Replace(',', ';') },
+            { "semicolons and decimal commas", Plain.Replace(',', ';').Replace('.', ',') },
+            { "tabs and decimal commas", Plain.Replace(',', '\t').Replace('.', ',') },
+            { "bars", Plain.Replace(',', '|') },
+            { "the separator in a line of its own", "sep=;\n" + Plain.Replace(',', ';') },
+            { "blanks after separators", Plain.Replace(",", ", ") },
+            { "all in quotes", string.Concat(Plain.TrimEnd('\n').Split('\n').Select(line => $"\"{line.Replace(",", "\",\"")}\"\r\n")) },
+            { "carriage returns alone", Plain.Replace('\n', '\r') },
+            { "empty lines", Plain.Replace("\n", "\n\n") + " \n" },
+            { "rows of separators only", Plain + ",,\n, ,\n" },
+            { "two columns without a name", Plain.Replace("\n", ",,\n") },
+            {
+                "a separator after each row, but not in the header",
+                "temperature,vibration,state\n" + Plain[(Plain.IndexOf('\n') + 1)..].Replace("\n", ",\n")
+            },
+            { "a title above", "Press 1 in hall 3\n\n" + Plain },
+            { "a title above, filled up with separators", "Press 1 in hall 3,,\n" + Plain },
+            { "comments above", "# exported by a logger\n# second line, with a comma\n" + Plain },
+            { "a title above a header with units", "Press 1,,\n" + Plain.Insert(Plain.IndexOf('\n') + 1, "°C,mm/s,\n") },
+            { "a title, an empty row, a header and units", "Press report,,\n,,\n" + Plain.Insert(Plain.IndexOf('\n') + 1, "°C,mm/s,\n") },
+            { "lines about the export, with numbers", "Press report,,\nHall,3,\nLine,7,\n,,\n" + Plain },
+            { "several titles above units", "Plant,,\nHall,,\nLine,,\nPress,,\n" + Plain.Insert(Plain.IndexOf('\n') + 1, "°C,mm/s,\n") },
+            { "files joined with their headers", Plain.Replace("1021,", "temperature,vibration,state\n1021,") },
+            {
+                "files joined with headers and units",
+                Plain.Insert(Plain.IndexOf('\n') + 1, "°C,mm/s,\n").Replace("1021,", "\"temperature\",vibration,state\n°C,mm/s,\n1021,")
+            },
+            { "numbers as a formula's text", Plain.Replace("21.5,", "=\"21.5\",").Replace("60,", "=\"60\",") },
+            { "numbers as Excel's texts", Plain.Replace("21.5,", "'21.5,") },
+            { "wide digits", Plain.Replace("21.5,", "\uFF12\uFF11\uFF0E\uFF15,") },
+            { "a row of dashes for units", Plain.Insert(Plain.IndexOf('\n') + 1, "-,-,-\n") },
+            { "names in capitals", Plain.Replace("temperature,vibration,state", "TEMPERATURE,VIBRATION,STATE") },
+            { "a minus in brackets", Plain.Replace("-3.5", "(3.5)") },
+            { "a minus behind the number", Plain.Replace("-3.5", "3.5-") },
+            { "a header after a hash", "# " + Plain },
+            { "units below", Plain.Insert(Plain.IndexOf('\n') + 1, "°C,mm/s,-\n") },
+            {
+                "units in the cells",
+                Plain.Replace("21.5,", "21.5 °C,").Replace("58.75,", "58.75 °C,").Replace("1021,", "1021 °C,").Replace("60,", "60°C,")
+            },
+            { "a typographic minus", Plain.Replace('-', '\u2212') },
+            { "thousands in groups", Plain.Replace("1021,", "\"1,021.0\",") },
+            { "thousands in groups, decimal commas", Plain.Replace(',', ';').Replace('.', ',').Replace("1021;", "1.021,0;") },
+            { "exponents", Plain.Replace("1021", "1.021e3") },
+            {
+                "R's row names",
+                "\"temperature\",\"vibration\",\"state\"\n\"1\",21.5,0.25,\"ok\"\n\"2\",58.75,-3.5,\"worn\"\n\"3\",1021,0.125,\"ok\"\n\"4\",60,4,\"worn\"\n"
+            },
+            {
+                "R's blanks as separators",
+                "\"temperature\" \"vibration\" \"state\"\n\"1\" 21.5 0.25 \"ok\"\n\"2\" 58.75 -3.5 \"worn\"\n\"3\" 1021 0.125 \"ok\"\n\"4\" 60 4 \"worn\"\n"
+            },
+        };
 
     [Theory]
     [MemberData(nameof(Forms))]
@@ -73,12 +89,22 @@ public class FormTests : TemporaryFiles
     [Fact]
     public void Windows_1252_is_read_with_the_line_where_it_begins()
     {
-        var source = Source([.. Encoding.ASCII.GetBytes("a,state\n1,steht\n2,l"), 0xE4, .. Encoding.ASCII.GetBytes("uft "), 0x80, (byte)'\n']);
+        var source = Source([
+            .. Encoding.ASCII.GetBytes("a,state\n1,steht\n2,l"),
+            0xE4,
+            .. Encoding.ASCII.GetBytes("uft "),
+            0x80,
+            (byte)'\n',
+        ]);
 
         var report = new DatasetLoader().Survey(ReferenceSpecs.Dataset(source));
 
         Assert.Equal(["läuft €", "steht"], report.Classes.Select(found => found.Name));
-        Assert.Contains("data.csv:3: the text is not UTF-8 and is read as Windows-1252", Assert.Single(report.Warnings), StringComparison.Ordinal);
+        Assert.Contains(
+            "data.csv:3: the text is not UTF-8 and is read as Windows-1252",
+            Assert.Single(report.Warnings),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -87,20 +113,38 @@ public class FormTests : TemporaryFiles
     [InlineData("<!DOCTYPE html>", "a web page")]
     [InlineData("a\0,\0b\0", "UTF-16 without a byte-order mark")]
     public void A_file_of_another_kind_is_named(string start, string name) =>
-        Assert.Contains($"this is {(name.StartsWith("UTF", StringComparison.Ordinal) ? "a binary file, or " : "")}{name}", Refused(Source(Encoding.Latin1.GetBytes(start))), StringComparison.Ordinal);
+        Assert.Contains(
+            $"this is {(name.StartsWith("UTF", StringComparison.Ordinal) ? "a binary file, or " : "")}{name}",
+            Refused(Source(Encoding.Latin1.GetBytes(start))),
+            StringComparison.Ordinal
+        );
 
     [Theory]
-    [InlineData("time,x,y,state\n2026,21,5,0,25,ok\n2027,21,6,0,26,worn\n", "data.csv:2: the line has 6 fields, the header above it has 4; where numbers have decimal commas, separate the fields with semicolons")]
-    [InlineData("2026,21.5,ok\n2027,21.6,worn\n", "numbers stand where the column names should ('2026'); write the column names above the rows")]
-    [InlineData("x:state\n1:ok\n2:worn\n", "each line is one field, such as 'x:state'; remove quotes around whole lines, or name the separator")]
-    [InlineData("x,y,state\n1,2,ok\n# sensor replaced\n1,3,worn\n", "data.csv:3: the line has 1 fields, the header has 3; complete the line or remove it")]
+    [InlineData(
+        "time,x,y,state\n2026,21,5,0,25,ok\n2027,21,6,0,26,worn\n",
+        "data.csv:2: the line has 6 fields, the header above it has 4; where numbers have decimal commas, separate the fields with semicolons"
+    )]
+    [InlineData(
+        "2026,21.5,ok\n2027,21.6,worn\n",
+        "numbers stand where the column names should ('2026'); write the column names above the rows"
+    )]
+    [InlineData(
+        "x:state\n1:ok\n2:worn\n",
+        "each line is one field, such as 'x:state'; remove quotes around whole lines, or name the separator"
+    )]
+    [InlineData(
+        "x,y,state\n1,2,ok\n# sensor replaced\n1,3,worn\n",
+        "data.csv:3: the line has 1 fields, the header has 3; complete the line or remove it"
+    )]
     public void What_cannot_be_read_is_refused_with_its_remedy(string text, string message) =>
         Assert.Contains(message, Refused(Source(Encoding.UTF8.GetBytes(text))), StringComparison.Ordinal);
 
     [Fact]
     public void A_name_that_a_spreadsheet_broke_into_lines_is_one_line()
     {
-        var report = new DatasetLoader().Survey(ReferenceSpecs.Dataset(Source("\"temperature\r\n(°C)\",state\n21,ok\n22,worn\n"u8.ToArray())));
+        var report = new DatasetLoader().Survey(
+            ReferenceSpecs.Dataset(Source("\"temperature\r\n(°C)\",state\n21,ok\n22,worn\n"u8.ToArray()))
+        );
 
         Assert.Equal("temperature (°C)", Assert.Single(report.Columns).Column);
     }
@@ -119,11 +163,27 @@ public class FormTests : TemporaryFiles
     {
         var source = Source(Encoding.UTF8.GetBytes("1;956;ok\n2;1,956;worn\n"));
 
-        var data = Load(source with { Label = "column3", Csv = new CsvSpec { Separator = ';', DecimalMark = ',', Header = 0 } });
+        var data = Load(
+            source with
+            {
+                Label = "column3",
+                Csv = new CsvSpec
+                {
+                    Separator = ';',
+                    DecimalMark = ',',
+                    Header = 0,
+                },
+            }
+        );
         Assert.Equal([1, 956, 2, 1.956f], data.Features.ToArray());
 
         var deep = Source(Encoding.UTF8.GetBytes("a,b,state\nc,d,state\n1,2,ok\n"));
-        Assert.Equal(["c", "d"], new DatasetLoader().Survey(ReferenceSpecs.Dataset(deep with { Csv = new CsvSpec { Header = 2 } })).Columns.Select(column => column.Column));
+        Assert.Equal(
+            ["c", "d"],
+            new DatasetLoader()
+                .Survey(ReferenceSpecs.Dataset(deep with { Csv = new CsvSpec { Header = 2 } }))
+                .Columns.Select(column => column.Column)
+        );
     }
 
     private static void Check(SourceSpec source)
@@ -133,5 +193,11 @@ public class FormTests : TemporaryFiles
         Assert.Equal([0, 1, 0, 1], data.Labels.ToArray());
     }
 
-    private SourceSpec Source(byte[] bytes) => new() { Format = "csv", Paths = [Write("data.csv", bytes)], Label = "state" };
+    private SourceSpec Source(byte[] bytes) =>
+        new()
+        {
+            Format = "csv",
+            Paths = [Write("data.csv", bytes)],
+            Label = "state",
+        };
 }

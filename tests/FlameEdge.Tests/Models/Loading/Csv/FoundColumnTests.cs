@@ -9,14 +9,26 @@ public class FoundColumnTests : TemporaryFiles
     [Fact]
     public void Clocks_and_row_numbers_are_not_learned_from_but_parts_of_time_are()
     {
-        var rows = string.Concat(Enumerable.Range(0, 20).Select(row =>
-            $"{row},{1_760_000_000 + (row * row)},2025-01-05 08:{row:00},{20250100 + 1 + row},{row * 0.02:0.00},{500 + row + (row > 9 ? 3 : 0)},{row},2025,{row * 7 % 13},{row % 2}\n"));
+        var rows = string.Concat(
+            Enumerable
+                .Range(0, 20)
+                .Select(row =>
+                    $"{row},{1_760_000_000 + (row * row)},2025-01-05 08:{row:00},{20250100 + 1 + row},{row * 0.02:0.00},{500 + row + (row > 9 ? 3 : 0)},{row},2025,{row * 7 % 13},{row % 2}\n"
+                )
+        );
         var report = Survey(Csv($",ts,when,day_number,clock,entry_id,hour,year,x,label\n{rows}"));
 
         Assert.Equal(["hour", "year", "x"], report.Columns.Select(column => column.Column));
         Assert.Equal(
-            [new("ts", "time stamp"), new("when", "time stamp"), new("day_number", "time stamp"), new("clock", "row number"), new("entry_id", "row number")],
-            report.LeftOut);
+            [
+                new("ts", "time stamp"),
+                new("when", "time stamp"),
+                new("day_number", "time stamp"),
+                new("clock", "row number"),
+                new("entry_id", "row number"),
+            ],
+            report.LeftOut
+        );
     }
 
     [Theory]
@@ -30,7 +42,11 @@ public class FoundColumnTests : TemporaryFiles
         var report = Survey(Csv($"level,x,label\n{rows}"));
 
         Assert.Equal([new("level", "partly text")], report.LeftOut);
-        Assert.Contains($"column 'level' is not learned from: 12 of 12 cells are no numbers, the first is \"{even}\"", Assert.Single(report.Warnings), StringComparison.Ordinal);
+        Assert.Contains(
+            $"column 'level' is not learned from: 12 of 12 cells are no numbers, the first is \"{even}\"",
+            Assert.Single(report.Warnings),
+            StringComparison.Ordinal
+        );
     }
 
     [Theory]
@@ -58,7 +74,11 @@ public class FoundColumnTests : TemporaryFiles
     {
         var watts = string.Concat(Enumerable.Range(0, 30).Select(row => $"{row * 7 % 13},{100 + (row * 97)}\n"));
 
-        Assert.Contains("holds 30 different whole numbers up to 2913, which seems to be a measured value. Add 'predict: number'", Refused(Csv($"x,label\n{watts}")), StringComparison.Ordinal);
+        Assert.Contains(
+            "holds 30 different whole numbers up to 2913, which seems to be a measured value. Add 'predict: number'",
+            Refused(Csv($"x,label\n{watts}")),
+            StringComparison.Ordinal
+        );
         Assert.Equal(3000, Load(Csv($"x,label\n{watts}") with { Classes = 3000 }).ClassCount);
     }
 
@@ -67,24 +87,53 @@ public class FoundColumnTests : TemporaryFiles
     {
         var source = Csv("year,x,label\n2024.0,1,0\n2025.0,2,0\n2025.0,4,1\n");
 
-        Assert.Equal([2, 4], Load(source with { Rows = new RowsSpec { Where = new Dictionary<string, string> { ["year"] = "2025" } } }).Features.ToArray());
-        Assert.Equal([1], Load(source, new PartSpec { Kind = "column", Column = "year", Value = "2024" }).Features.ToArray());
+        Assert.Equal(
+            [2, 4],
+            Load(source with { Rows = new RowsSpec { Where = new Dictionary<string, string> { ["year"] = "2025" } } }).Features.ToArray()
+        );
+        Assert.Equal(
+            [1],
+            Load(
+                source,
+                new PartSpec
+                {
+                    Kind = "column",
+                    Column = "year",
+                    Value = "2024",
+                }
+            )
+                .Features.ToArray()
+        );
     }
 
     [Fact]
     public void A_category_becomes_a_zero_or_one_for_each_text_and_is_not_standardized()
     {
-        var source = Csv("product,x,label\nsteel,1,0\nbrass,3,0\n,5,1\n") with { Features = [new FeatureSpec { Column = "product", Kind = "category" }, new FeatureSpec { Column = "x" }], Scale = 2 };
+        var source = Csv("product,x,label\nsteel,1,0\nbrass,3,0\n,5,1\n") with
+        {
+            Features = [new FeatureSpec { Column = "product", Kind = "category" }, new FeatureSpec { Column = "x" }],
+            Scale = 2,
+        };
 
         Assert.Equal([0, 1, 2, 1, 0, 6, 0, 0, 10], Load(source).Features.ToArray());
-        Assert.Equal([0, 1, 1, 0, 0, 0], Load(source, standardize: new StandardizeSpec { Kind = "local" }).Features.ToArray().Where((_, place) => place % 3 < 2));
+        Assert.Equal(
+            [0, 1, 1, 0, 0, 0],
+            Load(source, standardize: new StandardizeSpec { Kind = "local" }).Features.ToArray().Where((_, place) => place % 3 < 2)
+        );
     }
 
     [Fact]
     public void Indices_count_among_the_rows_of_each_device()
     {
         string[] paths = [Write("a.csv", "x,label\n1,0\n2,0\n3,0\n"), Write("b.csv", "x,label\n11,0\n12,0\n13,0\n")];
-        var merged = new SourceSpec { Format = "csv", Paths = paths, Label = "label", Rows = new RowsSpec { First = 2 }, FilesPerDevice = 1 };
+        var merged = new SourceSpec
+        {
+            Format = "csv",
+            Paths = paths,
+            Label = "label",
+            Rows = new RowsSpec { First = 2 },
+            FilesPerDevice = 1,
+        };
 
         Assert.Equal([3, 13], Load(merged).Features.ToArray());
         Assert.Equal([3, 11, 12, 13], new DatasetLoader().LoadReleased(ReferenceSpecs.Dataset(merged)).Features.ToArray());
@@ -92,5 +141,11 @@ public class FoundColumnTests : TemporaryFiles
 
     private static DataReport Survey(SourceSpec source) => new DatasetLoader().Survey(ReferenceSpecs.Dataset(source));
 
-    private SourceSpec Csv(string text) => new() { Format = "csv", Paths = [Write("data.csv", text)], Label = "label" };
+    private SourceSpec Csv(string text) =>
+        new()
+        {
+            Format = "csv",
+            Paths = [Write("data.csv", text)],
+            Label = "label",
+        };
 }

@@ -44,33 +44,55 @@ public class NumberTests
     public void Kept_numbers_have_the_bits_that_a_parser_gives()
     {
         var texts = Gen.OneOf(
-            Gen.Select(Gen.Int[-99_999, 99_999_999], Gen.Int[0, 12]).Select((digits, decimals) => (digits / (decimal)Math.Pow(10, decimals)).ToString(CultureInfo.InvariantCulture)),
+            Gen.Select(Gen.Int[-99_999, 99_999_999], Gen.Int[0, 12])
+                .Select((digits, decimals) => (digits / (decimal)Math.Pow(10, decimals)).ToString(CultureInfo.InvariantCulture)),
             Gen.Double[-1e9, 1e9].Select(value => value.ToString("R", CultureInfo.InvariantCulture)),
-            Gen.OneOf("", "-0", "-0.0", "0.000", "5.", ".5", "007", "-0.5", "123456789012345678", "1e-300", "2147483647", "-2147483648", "0.0000000001"));
-        texts.Array[0, 300].Sample(
-            cells =>
-            {
-                var values = new NumberValues();
-                foreach (var cell in cells)
+            Gen.OneOf(
+                "",
+                "-0",
+                "-0.0",
+                "0.000",
+                "5.",
+                ".5",
+                "007",
+                "-0.5",
+                "123456789012345678",
+                "1e-300",
+                "2147483647",
+                "-2147483648",
+                "0.0000000001"
+            )
+        );
+        texts
+            .Array[0, 300]
+            .Sample(
+                cells =>
                 {
-                    if (NumberText.TryReadPlain(cell, '.', out var digits, out var decimals))
+                    var values = new NumberValues();
+                    foreach (var cell in cells)
                     {
-                        values.Add(digits, decimals);
+                        if (NumberText.TryReadPlain(cell, '.', out var digits, out var decimals))
+                        {
+                            values.Add(digits, decimals);
+                        }
+                        else
+                        {
+                            values.Add(NumberText.TryRead(cell, '.', out var value, out _) ? value : double.NaN);
+                        }
                     }
-                    else
-                    {
-                        values.Add(NumberText.TryRead(cell, '.', out var value, out _) ? value : double.NaN);
-                    }
-                }
 
-                var read = new double[cells.Length * 2];
-                values.Read([.. Enumerable.Range(0, cells.Length)], read, stride: 2);
-                Assert.Equal(
-                    cells.Select(cell => cell.Length == 0 ? double.NaN : double.Parse(cell, CultureInfo.InvariantCulture)).Select(BitConverter.DoubleToInt64Bits),
-                    read.Where((_, place) => place % 2 == 0).Select(BitConverter.DoubleToInt64Bits));
-            },
-            seed: "0000KfQ2_M34",
-            iter: 500);
+                    var read = new double[cells.Length * 2];
+                    values.Read([.. Enumerable.Range(0, cells.Length)], read, stride: 2);
+                    Assert.Equal(
+                        cells
+                            .Select(cell => cell.Length == 0 ? double.NaN : double.Parse(cell, CultureInfo.InvariantCulture))
+                            .Select(BitConverter.DoubleToInt64Bits),
+                        read.Where((_, place) => place % 2 == 0).Select(BitConverter.DoubleToInt64Bits)
+                    );
+                },
+                seed: "0000KfQ2_M34",
+                iter: 500
+            );
     }
 
     [Fact]

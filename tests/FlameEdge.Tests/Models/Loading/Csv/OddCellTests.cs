@@ -36,7 +36,10 @@ public class OddCellTests : TemporaryFiles
         var report = Survey(Csv("x,y,label\n1,1,0\noff,2,0\n3,4,0\noff,3,1\n"));
 
         Assert.Equal("partly text", report.LeftOut["x"]);
-        Assert.Equal("data.csv:3: column 'x' is not learned from: 2 of 4 cells are no numbers, the first is \"off\".", Assert.Single(report.Warnings));
+        Assert.Equal(
+            "data.csv:3: column 'x' is not learned from: 2 of 4 cells are no numbers, the first is \"off\".",
+            Assert.Single(report.Warnings)
+        );
     }
 
     [Fact]
@@ -44,7 +47,11 @@ public class OddCellTests : TemporaryFiles
     {
         var source = Csv(Rows(20, row => row == 3 ? "-9999" : $"{row * 7 % 13}.5"));
 
-        Assert.Contains("data.csv:5: column 'x' holds -9999, far from all its other values (0.5 to 12.5)", Assert.Single(Survey(source).Warnings), StringComparison.Ordinal);
+        Assert.Contains(
+            "data.csv:5: column 'x' holds -9999, far from all its other values (0.5 to 12.5)",
+            Assert.Single(Survey(source).Warnings),
+            StringComparison.Ordinal
+        );
         Assert.Equal(0, Load(source with { Csv = new CsvSpec { Missing = ["-9999.0"] } }, standardize: s_local).Features.Span[3]);
     }
 
@@ -54,7 +61,11 @@ public class OddCellTests : TemporaryFiles
         Assert.Equal([1956, 1000.5f], Load(Csv("x,label\n\"1,956\",0\n\"1,000.5\",0\n")).Features.ToArray());
         Assert.Equal([1.956f, 2.5f], Load(Csv("x,label\n\"1,956\",0\n\"2,5\",0\n")).Features.ToArray());
         Assert.Equal([1956, 2.5f], Load(Csv("x,y,label\n\"1,956\",2.5,0\n")).Features.ToArray());
-        Assert.Contains("data.csv:2: column 'x' holds \"1,956\", which can be read in two ways; write csv: { decimal: ',' }", Refused(Csv("x,label\n\"1,956\",0\n")), StringComparison.Ordinal);
+        Assert.Contains(
+            "data.csv:2: column 'x' holds \"1,956\", which can be read in two ways; write csv: { decimal: ',' }",
+            Refused(Csv("x,label\n\"1,956\",0\n")),
+            StringComparison.Ordinal
+        );
         Assert.Equal([1.956f], Load(Csv("x,label\n\"1,956\",0\n") with { Csv = new CsvSpec { DecimalMark = ',' } }).Features.ToArray());
     }
 
@@ -79,9 +90,16 @@ public class OddCellTests : TemporaryFiles
         Assert.Equal([0, 1], Load(Csv(text) with { Require = ["label"] }).Labels.ToArray());
     }
 
-    private static string Rows(int count, Func<int, string> cell) => "x,label\n" + string.Concat(Enumerable.Range(0, count).Select(row => $"{cell(row)},{row % 2}\n"));
+    private static string Rows(int count, Func<int, string> cell) =>
+        "x,label\n" + string.Concat(Enumerable.Range(0, count).Select(row => $"{cell(row)},{row % 2}\n"));
 
     private static DataReport Survey(SourceSpec source) => new DatasetLoader().Survey(ReferenceSpecs.Dataset(source));
 
-    private SourceSpec Csv(string text) => new() { Format = "csv", Paths = [Write("data.csv", text)], Label = "label" };
+    private SourceSpec Csv(string text) =>
+        new()
+        {
+            Format = "csv",
+            Paths = [Write("data.csv", text)],
+            Label = "label",
+        };
 }

@@ -24,16 +24,21 @@ public sealed class FileWindowTests : SignalFiles
     [Fact]
     public void Windows_overlap_by_their_step_and_are_cut_from_the_chosen_rows()
     {
-        var source = Source(Counting(new('a', 16)), samples: 4, step: 2) with { Rows = new() { First = 1, Every = 2 } };
+        var source = Source(Counting(new('a', 16)), samples: 4, step: 2) with
+        {
+            Rows = new() { First = 1, Every = 2 },
+        };
 
         Assert.Equal([(1, 7), (5, 11), (9, 15)], Spans(Load(source)));
     }
 
     [Fact]
-    public void Without_any_window_the_error_names_the_longest_stretch() => Assert.Contains(
-        "no window is left: one needs 4 rows without a break, and the longest stretch has 3",
-        Refused(Source(Counting("aabbbaa"), samples: 4)),
-        StringComparison.Ordinal);
+    public void Without_any_window_the_error_names_the_longest_stretch() =>
+        Assert.Contains(
+            "no window is left: one needs 4 rows without a break, and the longest stretch has 3",
+            Refused(Source(Counting("aabbbaa"), samples: 4)),
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void A_row_without_a_label_is_refused_and_ends_the_window_if_it_is_dropped()
@@ -69,9 +74,47 @@ public sealed class FileWindowTests : SignalFiles
     {
         var source = Source(Counting(new('a', 14)), samples: 3);
 
-        Assert.Equal([(7, 9), (10, 12)], Spans(Load(source, new() { Kind = "blocks", Parts = 2, Index = 1 })));
-        Assert.Equal([(3, 5), (9, 11)], Spans(Load(source, new() { Kind = "modulo", Parts = 2, Index = 1 })));
-        Assert.Contains("part 4 has no window", Refused(source, new() { Kind = "blocks", Parts = 5, Index = 4 }), StringComparison.Ordinal);
+        Assert.Equal(
+            [(7, 9), (10, 12)],
+            Spans(
+                Load(
+                    source,
+                    new()
+                    {
+                        Kind = "blocks",
+                        Parts = 2,
+                        Index = 1,
+                    }
+                )
+            )
+        );
+        Assert.Equal(
+            [(3, 5), (9, 11)],
+            Spans(
+                Load(
+                    source,
+                    new()
+                    {
+                        Kind = "modulo",
+                        Parts = 2,
+                        Index = 1,
+                    }
+                )
+            )
+        );
+        Assert.Contains(
+            "part 4 has no window",
+            Refused(
+                source,
+                new()
+                {
+                    Kind = "blocks",
+                    Parts = 5,
+                    Index = 4,
+                }
+            ),
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -88,8 +131,24 @@ public sealed class FileWindowTests : SignalFiles
     public void No_part_learns_a_row_that_another_part_holds_out()
     {
         var source = Source(Counting(new('a', 200)), samples: 8, step: 2);
-        var parts = Enumerable.Range(0, 3)
-            .Select(index => Dataset(source, new() { Kind = "iid", Parts = 3, Index = index, Seed = 4 }) with { HoldOut = 0.2 }).ToList();
+        var parts = Enumerable
+            .Range(0, 3)
+            .Select(index =>
+                Dataset(
+                    source,
+                    new()
+                    {
+                        Kind = "iid",
+                        Parts = 3,
+                        Index = index,
+                        Seed = 4,
+                    }
+                ) with
+                {
+                    HoldOut = 0.2,
+                }
+            )
+            .ToList();
 
         var firstHeld = parts.SelectMany(part => Spans(Loader.Load(part with { IsScored = true }))).Min(static span => span.First);
 
@@ -102,7 +161,10 @@ public sealed class FileWindowTests : SignalFiles
         var dataset = Dataset(Source(Counting(new('a', 12)), samples: 8, step: 1)) with { HoldOut = 0.2 };
 
         Assert.Contains(
-            "raise 'window.step'", Assert.Throws<DatasetException>(() => Loader.Load(dataset)).Message, StringComparison.Ordinal);
+            "raise 'window.step'",
+            Assert.Throws<DatasetException>(() => Loader.Load(dataset)).Message,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -124,8 +186,11 @@ public sealed class FileWindowTests : SignalFiles
     [Fact]
     public void The_scale_multiplies_the_features_as_a_predictor_does()
     {
-        var source = Source(["1,a", "3,a"], samples: 2)
-            with { Scale = 10, Window = new() { Samples = 2, Features = ["mean", "kurtosis"] } };
+        var source = Source(["1,a", "3,a"], samples: 2) with
+        {
+            Scale = 10,
+            Window = new() { Samples = 2, Features = ["mean", "kurtosis"] },
+        };
 
         Assert.Equal([20f, 10], Load(source).Features.ToArray());
     }
@@ -133,10 +198,14 @@ public sealed class FileWindowTests : SignalFiles
     [Fact]
     public void Windows_that_do_not_fit_the_memory_are_refused_before_they_are_computed()
     {
-        var source = Source(Counting(new('a', 100_000)), samples: 32) with { Window = new() { Samples = 32, Step = 1 } };
+        var source = Source(Counting(new('a', 100_000)), samples: 32) with
+        {
+            Window = new() { Samples = 32, Step = 1 },
+        };
 
-        var error = Assert.Throws<DatasetException>(
-            () => ReadingBudget.Within(10_000_000, () => Loader.Survey(Dataset(source)), TestContext.Current.CancellationToken));
+        var error = Assert.Throws<DatasetException>(() =>
+            ReadingBudget.Within(10_000_000, () => Loader.Survey(Dataset(source)), TestContext.Current.CancellationToken)
+        );
 
         Assert.Contains("limits.memoryBytes of 10 MB", error.Message, StringComparison.Ordinal);
     }
@@ -147,7 +216,13 @@ public sealed class FileWindowTests : SignalFiles
         var header = string.Join(',', Enumerable.Range(0, 1681).Select(static column => $"c{column}"));
         var source = Source([string.Concat(Enumerable.Repeat("1,", 1681)) + "a"], samples: 32, header: $"{header},state");
 
-        var message = Refused(source with { Features = [], Window = new() { Samples = 32 } });
+        var message = Refused(
+            source with
+            {
+                Features = [],
+                Window = new() { Samples = 32 },
+            }
+        );
 
         Assert.Contains("1681 columns with 39 values each are more than 65536 features", message, StringComparison.Ordinal);
     }

@@ -43,7 +43,10 @@ public sealed class PredictedWindowTests : SignalFiles
     public void A_raw_column_may_have_the_name_of_a_feature()
     {
         var source = Source(["1,5,a", "3,7,a"], samples: 2, header: "x,x max,state") with { Features = [] };
-        source = source with { Window = new() { Samples = 2, Features = ["max"] } };
+        source = source with
+        {
+            Window = new() { Samples = 2, Features = ["max"] },
+        };
 
         Assert.Equal([3f, 7], MeasuredFile.Read(source.Paths[0], ModelOf(Dataset(source))).Rows(0, 1).Numbers);
     }
@@ -55,10 +58,12 @@ public sealed class PredictedWindowTests : SignalFiles
     [Theory]
     [InlineData("x,state", "the longest stretch has 2")]
     [InlineData("y,state", "there is no 'x'")]
-    public void A_file_without_a_window_is_refused(string header, string reason) => Assert.Contains(
-        reason,
-        Assert.Throws<DatasetException>(() => MeasuredFile.Read(FileOf(Counting("aab"), header), Model)).Message,
-        StringComparison.Ordinal);
+    public void A_file_without_a_window_is_refused(string header, string reason) =>
+        Assert.Contains(
+            reason,
+            Assert.Throws<DatasetException>(() => MeasuredFile.Read(FileOf(Counting("aab"), header), Model)).Message,
+            StringComparison.Ordinal
+        );
 
     [Fact]
     public void The_parts_of_a_column_are_cut_apart_and_keep_the_order_of_the_file()
@@ -66,7 +71,20 @@ public sealed class PredictedWindowTests : SignalFiles
         var rows = Enumerable.Range(0, 8).Select(static row => $"{row},a,{"pq"[row % 2]}");
         var source = Source(rows, samples: 2, header: "x,state,machine");
 
-        var file = MeasuredFile.Read(source.Paths[0], ModelOf(Dataset(source, new() { Kind = "column", Column = "machine", Value = "p" })));
+        var file = MeasuredFile.Read(
+            source.Paths[0],
+            ModelOf(
+                Dataset(
+                    source,
+                    new()
+                    {
+                        Kind = "column",
+                        Column = "machine",
+                        Value = "p",
+                    }
+                )
+            )
+        );
 
         Assert.Equal([0f, 2, 1, 3, 4, 6, 5, 7], file.Rows(0, file.Count).Numbers);
         Assert.Equal(["2", "3", "6", "7"], file.Cells().Select(static cells => cells[0]));
@@ -83,7 +101,13 @@ public sealed class PredictedWindowTests : SignalFiles
     [Fact]
     public void A_model_of_telemetry_cuts_a_file_with_its_bands()
     {
-        var settings = new TelemetrySettings { Fields = ["motor x"], Features = ["rms", "envelope"], RateHz = 64, Bands = [0.5, 8, 32] };
+        var settings = new TelemetrySettings
+        {
+            Fields = ["motor x"],
+            Features = ["rms", "envelope"],
+            RateHz = 64,
+            Bands = [0.5, 8, 32],
+        };
         double[] samples = [.. Enumerable.Range(0, 32).Select(static at => (double)(at * at % 11))];
         var model = new DataDescription
         {

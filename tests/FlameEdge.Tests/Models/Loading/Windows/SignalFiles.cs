@@ -19,19 +19,30 @@ public abstract class SignalFiles : TemporaryFiles
         [.. data.Features.ToArray().Chunk(2).Select(static pair => ((int)pair[0], (int)pair[1]))];
 
     protected static DatasetSpec Dataset(SourceSpec source, PartSpec? part = null) =>
-        new() { Id = new("gears"), Source = source, Part = part };
+        new()
+        {
+            Id = new("gears"),
+            Source = source,
+            Part = part,
+        };
 
     protected string FileOf(IEnumerable<string> rows, string header = "x,state") =>
         Write($"gears-{_files++}.csv", $"{header}\n{string.Join('\n', rows)}\n");
 
-    protected SourceSpec Source(IEnumerable<string> rows, int samples, int? step = null, string header = "x,state") => new()
-    {
-        Format = "csv",
-        Paths = [FileOf(rows, header)],
-        Label = "state",
-        Features = [new() { Column = "x" }],
-        Window = new() { Samples = samples, Step = step, Features = ["min", "max"] },
-    };
+    protected SourceSpec Source(IEnumerable<string> rows, int samples, int? step = null, string header = "x,state") =>
+        new()
+        {
+            Format = "csv",
+            Paths = [FileOf(rows, header)],
+            Label = "state",
+            Features = [new() { Column = "x" }],
+            Window = new()
+            {
+                Samples = samples,
+                Step = step,
+                Features = ["min", "max"],
+            },
+        };
 
     protected string Warnings(DatasetSpec dataset) => string.Join('\n', Loader.Survey(dataset).Warnings);
 

@@ -15,7 +15,11 @@ public sealed class WindowDescriptionTests : SignalFiles
     public void By_default_each_column_of_numbers_has_all_features_that_the_length_allows(int samples, int features, string last)
     {
         var rows = Enumerable.Range(0, 40).Select(static row => $"{row},{1_700_000_000 + row},Ann,{row * row % 7},a");
-        var source = Source(rows, samples, header: "n,time,operator,x,state") with { Features = [], Window = new() { Samples = samples } };
+        var source = Source(rows, samples, header: "n,time,operator,x,state") with
+        {
+            Features = [],
+            Window = new() { Samples = samples },
+        };
 
         var model = ModelOf(Dataset(source));
 
@@ -28,15 +32,20 @@ public sealed class WindowDescriptionTests : SignalFiles
     public void Columns_are_matched_by_name_and_one_that_is_missing_gives_one_warning()
     {
         DatasetSpec[] devices =
-            [Device("x,y,state", "1,5,a", "2,6,a"), Device("Y,x,state", "7,3,a", "8,4,a"), Device("x,state", "1,a", "9,a")];
+        [
+            Device("x,y,state", "1,5,a", "2,6,a"),
+            Device("Y,x,state", "7,3,a", "8,4,a"),
+            Device("x,state", "1,a", "9,a"),
+        ];
 
         var merged = Merge(devices);
 
         Assert.Equal(["x min", "x max", "Y min", "Y max"], merged.Description.Features.Select(static feature => feature.Column));
         Assert.Equal([3f, 4, 7, 8], Loader.Load(devices[1], merged.Description).Rows.Features.ToArray());
         Assert.Equal([1f, 2, 5, 6], Loader.Load(devices[0], merged.Description).Rows.Features.ToArray());
-        Assert.Single(
-            merged.Warnings, static warning => warning.StartsWith("gears-2.csv has no numbers in a column 'Y'", StringComparison.Ordinal));
+        Assert.Single(merged.Warnings, static warning =>
+            warning.StartsWith("gears-2.csv has no numbers in a column 'Y'", StringComparison.Ordinal)
+        );
         var local = devices[2] with { Standardize = new() { Kind = "local" } };
         Assert.Equal(4, Loader.Load(local, merged.Description).Rows.Features.Length);
     }
@@ -64,10 +73,13 @@ public sealed class WindowDescriptionTests : SignalFiles
         var plain = usual with { Source = usual.Source! with { Window = null } };
         var shorter = usual with { Source = usual.Source! with { Window = new() { Samples = 1 } } };
 
-        Assert.All(new[] { (plain, usual), (shorter, usual), (usual, plain) }, pair => Assert.EndsWith(
-            "write the same 'window' for all datasets",
-            Assert.Throws<DatasetException>(() => Loader.Load(pair.Item1, ModelOf(pair.Item2))).Message,
-            StringComparison.Ordinal));
+        Assert.All(new[] { (plain, usual), (shorter, usual), (usual, plain) }, pair =>
+            Assert.EndsWith(
+                "write the same 'window' for all datasets",
+                Assert.Throws<DatasetException>(() => Loader.Load(pair.Item1, ModelOf(pair.Item2))).Message,
+                StringComparison.Ordinal
+            )
+        );
     }
 
     [Fact]
@@ -98,7 +110,16 @@ public sealed class WindowDescriptionTests : SignalFiles
     [InlineData(8, "median")]
     public void A_damaged_window_is_refused(int step, string feature)
     {
-        var description = new DataDescription { Classes = ["a"], Window = new(8) { Step = step, Columns = ["x"], Features = [feature] } };
+        var description = new DataDescription
+        {
+            Classes = ["a"],
+            Window = new(8)
+            {
+                Step = step,
+                Columns = ["x"],
+                Features = [feature],
+            },
+        };
 
         Assert.Throws<PayloadException>(() => DescriptionText.ReadDescription(DescriptionText.Write(description)));
     }
