@@ -54,7 +54,7 @@ public partial class FeatureFolderTests
         var broken = Uses.Where(use =>
             s_features.Contains(use.Used)
             && !s_features.Contains(use.Folder)
-            && use.File != nameof(s_features)
+            && use.File != "Features"
             && !s_exceptions.ContainsKey((use.File, use.Used))
         );
 
