@@ -185,7 +185,7 @@ report_origin() {
   echo "\`./test long $row_name${1:+ $1}\` on $(date -u +%F), commit $commit"
 }
 
-# write_report NAME [KEY=VALUE…]: fills in tests/long/reports/NAME.md and writes docs/reports/NAME.md.
+# write_report NAME [KEY=VALUE…]: fills in tests/long/reports/NAME.md and writes artifacts/reports/NAME.md.
 # {{KEY}} stands for its value. {{origin}}, {{cores}} and {{processor}} always exist; arguments=… appears in the origin.
 # A line {{< FILE}} stands for a file in $work, or in the repository if the name has a slash.
 write_report() {
@@ -209,7 +209,8 @@ write_report() {
       printf '%s\n' "$line"
     fi
   done <"$root/tests/long/reports/$1.md" >"$work/report.md"
-  cp "$work/report.md" "$root/docs/reports/$1.md"
+  mkdir -p "$root/artifacts/reports"
+  cp "$work/report.md" "$root/artifacts/reports/$1.md"
 }
 
 # Prints the report that was written last.

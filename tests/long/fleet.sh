@@ -5,7 +5,7 @@
 
 # ./test long agent-figures [--runs N] [--program PATH]
 # Takes the medians of N runs (9 by default). PATH is a native agent; without it one is published.
-# Writes docs/reports/agent-figures.md. Fails if a target is missed.
+# Writes artifacts/reports/agent-figures.md. Fails if a target is missed.
 agent_figures() {
   local runs=9 program='' run
   read_options '--runs --program' '' "$@"
@@ -102,7 +102,7 @@ all_megabytes() {
 # ./test long fleet-figures [--runs N] [--program PATH] [--agents N] [--rounds N]
 # Takes the medians of N runs of the idle agent (9 by default). PATH is a native agent; without it one is published.
 # By default 500 agents in four processes run 5 rounds.
-# Writes docs/reports/fleet-figures.md. Fails if a target is missed or the job does not complete.
+# Writes artifacts/reports/fleet-figures.md. Fails if a target is missed or the job does not complete.
 fleet_figures() {
   local runs=9 program='' agents=500 rounds=5 processes=4 load workers controller crowds=()
   read_options '--runs --program --agents --rounds' '' "$@"

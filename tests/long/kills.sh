@@ -11,7 +11,7 @@ run_kills() {
 
 # ./test long kill-cycles [--cycles N] [--minutes M] [--seed S] [--no-matrix]
 # Kills at every labelled point twice, then N times at random (200 by default). No new run starts after M minutes.
-# Writes docs/reports/kill-cycles.md. Fails unless every run has the bits of an undisturbed one.
+# Writes artifacts/reports/kill-cycles.md. Fails unless every run has the bits of an undisturbed one.
 kill_cycles() {
   local cycles=200 minutes=1440 seed=1 no_matrix=''
   read_options '--cycles --minutes --seed' --no-matrix "$@"
@@ -27,7 +27,7 @@ kill_cycles() {
 
 # ./test long mode-kills [--mode NAME] [--quick]
 # Kills trainer and aggregator at labelled points and at random; in a hybrid job, a group's leader and another member.
-# Writes docs/reports/mode-kills.md. --mode runs only the modes whose name contains NAME.
+# Writes artifacts/reports/mode-kills.md. --mode runs only the modes whose name contains NAME.
 # --quick has one run for each mode, with all labelled points and no random kills. It writes no report.
 mode_kills() {
   local mode='' quick=''
@@ -43,7 +43,7 @@ mode_kills() {
 
 # ./test long fleet-kills [--kills N] [--seed S]
 # Kills agents, the controller, the broker, an agent with the broker, and an aggregator's agent for good: each N times (10 by default).
-# Writes docs/reports/fleet-kills.md. Fails unless every job ends with the undisturbed bits and nothing ran twice at once.
+# Writes artifacts/reports/fleet-kills.md. Fails unless every job ends with the undisturbed bits and nothing ran twice at once.
 fleet_kills() {
   local kills=10 seed=1
   read_options '--kills --seed' '' "$@"
@@ -59,7 +59,7 @@ fleet_kills() {
 # ./test long cluster-faults [--times N] [--rabbitmq FOLDER] [--base BASE]
 # Kills and silences each node of NATS N times (10 by default; a minute each), and kills them in a secured fleet.
 # FOLDER has rabbitmq-server of version 4, erl and epmd, and adds RabbitMQ behind haproxy. BASE is a built checkout of 59fe7813,
-# and adds a fleet with its agent. Writes docs/reports/clusters.md. Fails if a job has other bits, or a pause exceeds 15 s.
+# and adds a fleet with its agent. Writes artifacts/reports/clusters.md. Fails if a job has other bits, or a pause exceeds 15 s.
 cluster_faults() {
   local times=10 rabbitmq='' base='' traits=(-trait long=cluster-nats -trait long=cluster-secured)
   read_options '--times --rabbitmq --base' '' "$@"
@@ -79,7 +79,7 @@ cluster_faults() {
 
 # ./test long takeovers [--times N] [--base BASE]
 # Kills the active controller and the aggregator's agent N times (100 by default; half a minute each), and deletes their folders.
-# BASE is a built checkout of 59fe7813, whose agent then runs on two of the five devices. Without it, writes docs/reports/takeovers.md.
+# BASE is a built checkout of 59fe7813, whose agent then runs on two of the five devices. Without it, writes artifacts/reports/takeovers.md.
 # Fails if a job has other bits, a worker ran twice at once, or a pause exceeds 15 s.
 takeovers() {
   local times=100 base=''
@@ -98,7 +98,7 @@ takeovers() {
 
 # ./test long canoe-kills
 # Kills target, helper, directory and broker at every labelled point and at random, each ten times or more.
-# Writes docs/reports/canoe-kills.md. Needs the reference data. NO_BUILD=1 skips the build.
+# Writes artifacts/reports/canoe-kills.md. Needs the reference data. NO_BUILD=1 skips the build.
 canoe_kills() {
   [ $# = 0 ] || usage
   require mosquitto
@@ -112,7 +112,7 @@ canoe_kills() {
 
 # ./test long fleet-storm [--minutes N]
 # The broker restarts every 30 s, the line of one device drops every 20 s, and the agent of another is killed every minute.
-# Runs for N minutes (60 by default, at least 12), and writes docs/reports/fleet-storm.md. Needs socat.
+# Runs for N minutes (60 by default, at least 12), and writes artifacts/reports/fleet-storm.md. Needs socat.
 # Fails unless the model has the bits of an undisturbed run. The programs that are not killed may grow by 5 % after five minutes.
 fleet_storm() {
   local minutes=60 restarts=0 drops=0 kills=0 code=0 rounds bits='those of an undisturbed run'

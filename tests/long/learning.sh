@@ -12,10 +12,11 @@ measure() {
 }
 
 # ./test long algorithm-figures [optimizers|modes|robust|selectors|samplers|privacy|mnist|wisdm-har …]
-# Runs jobs over the broker, and writes docs/reports/algorithms.md and its pictures. Takes half an hour on two cores.
+# Runs jobs over the broker, and writes artifacts/reports/algorithms.md and its pictures. Takes half an hour on two cores.
 # With names of families and datasets, it prints only their tables.
 algorithm_figures() {
-  measure algorithms "$shared/data" docs/reports "$@"
+  mkdir -p artifacts/reports
+  measure algorithms "$shared/data" artifacts/reports "$@"
   if [ $# = 0 ] && [ "$code" = 0 ]; then
     write_report algorithms
   fi
@@ -23,7 +24,7 @@ algorithm_figures() {
 }
 
 # ./test long attack-figures
-# Runs jobs over the broker, and writes docs/reports/attacks.md.
+# Runs jobs over the broker, and writes artifacts/reports/attacks.md.
 attack_figures() {
   build tests/FlameEdge.Scenarios
   FLAMEEDGE_ATTACK_REPORT=$work/table run_explicit Scenarios -trait figures=attacks || exit 1
@@ -32,15 +33,16 @@ attack_figures() {
 }
 
 # ./test long codec-curves
-# Learns MNIST and air quality, and writes docs/reports/codecs.md and its pictures.
+# Learns MNIST and air quality, and writes artifacts/reports/codecs.md and its pictures.
 codec_curves() {
-  measure codecs "$shared/data" docs/reports
+  mkdir -p artifacts/reports
+  measure codecs "$shared/data" artifacts/reports
   write_report codecs
   return "$code"
 }
 
 # ./test long engine-figures [REPEATS] [SECONDS OF PROCESSOR TIME PER RUN] [STEPS OF THE GROWTH RUN]
-# Each engine has one thread, and their processes take turns. Writes docs/reports/engines.md.
+# Each engine has one thread, and their processes take turns. Writes artifacts/reports/engines.md.
 engine_figures() {
   measure engines "$@"
   write_report engines arguments="$*"
@@ -48,7 +50,7 @@ engine_figures() {
 }
 
 # ./test long kernel-figures [TURNS]
-# Measures STREAM's triad in the same run, and writes docs/reports/kernels.md.
+# Measures STREAM's triad in the same run, and writes artifacts/reports/kernels.md.
 kernel_figures() {
   local turns=${1:-25}
   measure kernels "$turns"
@@ -57,7 +59,7 @@ kernel_figures() {
 }
 
 # ./test long number-figures
-# Compares with models of all data, of single stations, and simple answers. Writes docs/reports/numbers.md. Takes ten minutes.
+# Compares with models of all data, of single stations, and simple answers. Writes artifacts/reports/numbers.md. Takes ten minutes.
 number_figures() {
   local data
   data=$(realpath "$shared") || exit 1
@@ -67,7 +69,7 @@ number_figures() {
 }
 
 # ./test long tree-figures
-# The long form of PlantTests. Writes docs/reports/trees.md. Takes five minutes.
+# The long form of PlantTests. Writes artifacts/reports/trees.md. Takes five minutes.
 tree_figures() {
   build tests/FlameEdge.Scenarios
   load_before=$(load_average)
@@ -79,7 +81,7 @@ tree_figures() {
 }
 
 # ./test long runtime-curves
-# The long form of RuntimeTests. Writes docs/reports/runtimes.md.
+# The long form of RuntimeTests. Writes artifacts/reports/runtimes.md.
 runtime_curves() {
   build FlameEdge.sln
   FLAMEEDGE_LONG=1 run_tests Scenarios -showLiveOutput -class FlameEdge.Scenarios.Learning.RuntimeTests | tee "$work/log"
@@ -92,7 +94,7 @@ runtime_curves() {
 }
 
 # ./test long uneven-figures [REPEATS]
-# Writes docs/reports/uneven.md. Takes ten minutes.
+# Writes artifacts/reports/uneven.md. Takes ten minutes.
 uneven_figures() {
   local repeats=${1:-3}
   measure uneven "$shared/data" "$repeats"
@@ -101,7 +103,7 @@ uneven_figures() {
 }
 
 # ./test long canoe-bands [DATASET…]
-# Runs every stored stream of golden/canoe with every method, and writes docs/reports/canoe-bands.md.
+# Runs every stored stream of golden/canoe with every method, and writes artifacts/reports/canoe-bands.md.
 # All datasets take half an hour on two free cores, most of it for MNIST.
 canoe_bands() {
   measure canoe "$shared/golden/canoe" "$shared/data" "$@"
@@ -110,7 +112,7 @@ canoe_bands() {
 }
 
 # ./test long canoe-mixed [DATASET]
-# Runs W1 of a stored dataset, digits by default, and writes docs/reports/canoe-mixed.md.
+# Runs W1 of a stored dataset, digits by default, and writes artifacts/reports/canoe-mixed.md.
 canoe_mixed() {
   local dataset=${1:-digits}
   measure canoe-mixed "$shared/golden/canoe" "$shared/data" "$dataset"
@@ -119,7 +121,7 @@ canoe_mixed() {
 }
 
 # ./test long canoe-regression [DATASET]
-# Runs W1 of beijing-air-bands by default, with PM2.5 itself in place of its bands. Writes docs/reports/canoe-regression.md.
+# Runs W1 of beijing-air-bands by default, with PM2.5 itself in place of its bands. Writes artifacts/reports/canoe-regression.md.
 canoe_regression() {
   local dataset=${1:-beijing-air-bands}
   measure canoe-regression "$shared/golden/canoe" "$shared/data" "$dataset"
@@ -140,7 +142,7 @@ canoe_machines() {
 }
 
 # ./test long canoe-figures [--more] [DATASET…]
-# Runs every workload with every method on ten fresh streams, and writes docs/reports/canoe.md with its parts and pictures.
+# Runs every workload with every method on ten fresh streams, and writes artifacts/reports/canoe.md with its parts and pictures.
 # --more runs forty streams (of mnist thirty) with Canoe alone, also with helpers of another architecture. These get their own parts.
 # SEEDS=N sets the number of streams. NO_BUILD=1 skips the build, and TOOL names another flame-edge.dll.
 # MNIST takes a quarter of an hour on a free core, and all others together the same. --more takes three times as long.
@@ -170,19 +172,19 @@ write_canoe_part() {
     [ "$dataset" != mnist ] || seeds=30
     methods=(--methods canoe canoe_other_architecture)
   fi
-  mkdir -p "$out" docs/reports/canoe
+  mkdir -p "$out" artifacts/reports/canoe
   nice -n 10 dotnet "${TOOL:-$tool_dll}" canoe bench all --data "$shared/data" --dataset "$dataset" --seeds "${SEEDS:-$seeds}" \
     "${methods[@]}" --broker-seeds "$broker_seeds" --out "$out"
 
   # Only the pictures that show most are kept. The tables have the rest.
   if [ -z "$suffix" ]; then
     kept_pictures='-W1-\|-W2-accuracy'
-    cp "$out/canoe/$dataset"-W1-*.png "$out/canoe/$dataset-W2-accuracy.png" docs/reports/canoe/
+    cp "$out/canoe/$dataset"-W1-*.png "$out/canoe/$dataset-W2-accuracy.png" artifacts/reports/canoe/
   fi
   {
     printf '# Canoe bench: %s\n\nWritten by %s.\n\n' "$dataset" "$(report_origin "${suffix:+--more }$dataset")"
     sed -e 1,2d -e "/^!\[/{/$kept_pictures/!d;s/(canoe\//(/}" "$out/canoe.md"
-  } >"docs/reports/canoe/$dataset$suffix.md"
+  } >"artifacts/reports/canoe/$dataset$suffix.md"
   rm -rf "$out"
 }
 
@@ -192,7 +194,7 @@ collect_canoe_parts() {
   touch "$work/claims" "$work/claims-more" "$work/links"
   for dataset in digits sensors mnist wisdm-har beijing-air-bands beijing-air; do
     for suffix in '' -more; do
-      part=docs/reports/canoe/$dataset$suffix.md
+      part=artifacts/reports/canoe/$dataset$suffix.md
       [ -f "$part" ] || continue
       awk -v start="| $dataset " '/^## / { inside = /^## Against/ } inside && index($0, start) == 1' "$part" >>"$work/claims$suffix"
       written=$(sed -n 's/^Written by .* on \(.*\)\.$/\1/p' "$part")
@@ -203,7 +205,7 @@ collect_canoe_parts() {
 
 # ./test long live-learning [--data FILE]
 # FILE has a row on each line, oldest first: numbers, and the class as the last column. It has no header and may be a .gz file.
-# The default is the file in data/insects of the reference data. Writes docs/reports/live-learning.md.
+# The default is the file in data/insects of the reference data. Writes artifacts/reports/live-learning.md.
 # Needs two cores. Takes ten minutes with 24 000 rows of 33 features. Each of its two parts ends after an hour at the latest.
 live_learning() {
   local data='' defaults=("$shared"/data/insects/*.csv*)

@@ -4,7 +4,7 @@
 . tests/long/common.sh
 
 # ./test long detector-figures [--data FOLDER] [SET…]
-# Plays recordings with known faults as `flame-edge watch --file` does, and writes docs/reports/detector.md. Takes three minutes.
+# Plays recordings with known faults as `flame-edge watch --file` does, and writes artifacts/reports/detector.md. Takes three minutes.
 # With names of sets, such as made-step or nab, it prints only their figures.
 # FOLDER has skab/ and nab/ as they are published, and machines/ as the report describes it. The default is data in the reference data.
 detector_figures() {
@@ -23,7 +23,7 @@ detector_figures() {
 
 # ./test long live-figures [--program PATH]
 # PATH is a native agent; without it one is published. Only root can limit the agent's memory; the report says if it was limited.
-# Writes docs/reports/live.md. Takes up to half an hour on two cores, and needs a quiet machine for the first half.
+# Writes artifacts/reports/live.md. Takes up to half an hour on two cores, and needs a quiet machine for the first half.
 live_figures() {
   local program='' agent answers load memory limited='' spoiled exchanges
   read_options --program '' "$@"

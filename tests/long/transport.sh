@@ -15,7 +15,7 @@ round_floor() {
 # Counts N rounds of each case (5 by default). --huge adds 40 MB × 50, 400 MB × 2 and 1 GB × 2. PART is rounds, codecs, crowds or kill.
 # PATH is a published tests/FlameEdge.RoundWorker; without it one is published. State and the floor's files are in /dev/shm.
 # As root it measures in its own network namespace, so that no other program's bytes are counted. Needs the clients of mosquitto.
-# Writes docs/reports/rounds.md. Fails if a case was not played. A missed target only appears in the report.
+# Writes artifacts/reports/rounds.md. Fails if a case was not played. A missed target only appears in the report.
 round_figures() {
   local rounds=5 huge='' only='' program='' failed=0 isolated=() before after
   read_options '--rounds --only --program' --huge "$@"
@@ -33,7 +33,7 @@ round_figures() {
   round_targets >"$work/targets"
   round_sections >"$work/sections"
   write_report rounds rounds="$rounds" before="$before" after="$after" broker="$(broker_version)"
-  sed -n '/^## Targets/,/^## Float32/p' docs/reports/rounds.md
+  sed -n '/^## Targets/,/^## Float32/p' artifacts/reports/rounds.md
   return "$failed"
 }
 
@@ -113,7 +113,7 @@ section() {
 # ./test long line-figures [--bytes N] [--seeds "N …"] [--agents N] [--outages "SECONDS …"]
 # The defaults are a model of 1,000,000 bytes, the seeds 1 2 3, 500 agents, and outages of 1 and 30 s. Takes about ten minutes.
 # Needs python3, and root for network namespaces. All traffic stays on this machine.
-# Writes docs/reports/lines.md. Fails if a target is missed.
+# Writes artifacts/reports/lines.md. Fails if a target is missed.
 line_figures() {
   local bytes=1000000 seeds='1 2 3' agents=500 outages='1 30' load
   read_options '--bytes --seeds --agents --outages' '' "$@"
@@ -218,7 +218,7 @@ line_target() {
 
 # ./test long fuzz [SECONDS [TARGET…]]
 # Fuzzes the parsers of each target for SECONDS in all, on one core; the default is 600. Then it runs the kept inputs again.
-# The targets are packets, codecs, canoe, state, notices, settings, data and onnx. Only a run of all writes docs/reports/fuzz.md.
+# The targets are packets, codecs, canoe, state, notices, settings, data and onnx. Only a run of all writes artifacts/reports/fuzz.md.
 # The inputs stay in FUZZ_FOLDER, by default artifacts/fuzz. With 0 seconds, it only runs those again: use this after a mend.
 # Fails if an input gives a finding. The folder "open" of its parser then has the input and the exception.
 fuzz() {
