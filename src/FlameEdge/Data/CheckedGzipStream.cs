@@ -2,10 +2,12 @@ using System.IO.Compression;
 
 namespace FlameEdge.Data;
 
-/// <summary>Unpacks a gzip file of one or several members, as <c>cat a.gz b.gz</c> and log rotation make them, and recognises one that was cut off.</summary>
+/// <summary>
+/// Unpacks a gzip file of one or several members, as <c>cat a.gz b.gz</c> and log rotation make them, and recognises one that was cut off.
+/// </summary>
 /// <remarks>
-/// The runtime's stream checks each member, but takes the end of a truncated file for the end of the data; a dataset would be short and nobody would know.
-/// So a member of our own follows the file: it is unpacked only where everything before it was whole.
+/// The runtime's stream checks each member, but treats the end of a truncated file as the end of the data. A dataset would silently lose
+/// rows. So this class appends a marker member, which is unpacked only if all members before it are complete.
 /// </remarks>
 internal sealed class CheckedGzipStream : ForwardStream
 {
@@ -34,7 +36,7 @@ internal sealed class CheckedGzipStream : ForwardStream
     /// <inheritdoc/>
     public override int Read(Span<byte> buffer)
     {
-        // What may be the mark is held back.
+        // Holds back the last bytes, which may be the marker.
         while (_end - _start <= s_mark.Length)
         {
             _buffer.AsSpan(_start, _end - _start).CopyTo(_buffer);

@@ -13,7 +13,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
     /// <summary>Number of windows that are left out, because they overlap one that is held out.</summary>
     public int Overlapping { get; init; }
 
-    /// <summary>Cuts the dataset's part, then what is held out of it.</summary>
+    /// <summary>Selects the dataset's part, then splits off its held-out rows.</summary>
     /// <exception cref="Diagnostics.DatasetException">The source cannot be cut so.</exception>
     public static ChosenRows Of(DatasetSpec dataset, RowTable table)
     {
@@ -27,7 +27,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         var (learned, held) = HoldOut.Cut(table, rows, dataset.HoldOut);
         if ((dataset.Source is null || dataset.Source.Ahead is not null) && held.Length > 0)
         {
-            // A label from beyond the cut would teach what the model is judged by.
+            // A label measured after the cut would leak the held-out data into training.
             var first = held.GroupBy(table.FileOf).ToDictionary(static file => file.Key, static file => file.Min());
             learned = [.. learned.Where(row => !first.TryGetValue(table.FileOf(row), out var cut) || table.IsLabelledBefore(row, cut))];
         }
@@ -79,7 +79,7 @@ internal sealed record ChosenRows(RowTable Table, int[] Rows, int[] Learned, int
         return YesNoFeatures.Fit(report, dataset, Table);
     }
 
-    // Parts that are dealt out have each other's neighbours.
+    // If rows are distributed across parts, a part's windows can overlap the held-out windows of another part.
     private static IEnumerable<int> HeldOfAllParts(DatasetSpec dataset, RowTable table, int[] own) =>
         dataset.Part is { Kind: not ("blocks" or "column") } part
             ? Enumerable

@@ -2,10 +2,10 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data;
 
-/// <summary>Mean and deviation as a description carries them: with each column, or with the image.</summary>
+/// <summary>Reads and writes the mean and deviation in a data description, per column or for a whole image.</summary>
 internal static class DescribedFigures
 {
-    /// <summary>The figures of a description; null where it has none.</summary>
+    /// <summary>The figures of a description; null if it has none.</summary>
     public static FeatureStatistics? Of(DataDescription description)
     {
         if (description.Shape is not null)

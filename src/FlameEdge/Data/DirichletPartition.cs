@@ -15,7 +15,7 @@ internal static class DirichletPartition
         var byClass = labels.Select((label, row) => (label, row)).ToLookup(pair => pair.label, pair => pair.row);
         for (var label = 0; label < classCount; label++)
         {
-            // Shuffled, so that a part gets no stretch of time of a class.
+            // Shuffled, so that a part does not get one continuous period of a class.
             int[] rows = [.. byClass[label]];
             random.Shuffle(rows);
             Deal(rows, Proportions(random, part.Alpha, part.Parts), parts);

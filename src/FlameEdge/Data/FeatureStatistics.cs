@@ -2,7 +2,9 @@ using System.Numerics.Tensors;
 
 namespace FlameEdge.Data;
 
-/// <summary>Mean and population deviation of every feature; missing values do not count, a deviation of 0 is 1.</summary>
+/// <summary>
+/// The mean and population deviation of every feature. Missing values are skipped, and a deviation of 0 is replaced with 1.
+/// </summary>
 /// <param name="Mean">[features]</param>
 /// <param name="Deviation">[features]</param>
 internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
@@ -37,7 +39,7 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
     /// <summary>A deviation that can be divided by.</summary>
     public static double Positive(double deviation) => deviation == 0 ? 1 : deviation;
 
-    /// <summary>True for the figures of the same rows, worked out in another way.</summary>
+    /// <summary>True if the figures are equal except for rounding errors.</summary>
     public bool IsNear(FeatureStatistics other)
     {
         return AreNear(Deviation, other.Deviation) && AreNear(Mean, other.Mean);
@@ -67,7 +69,7 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
         }
     }
 
-    // The zeros and ones of a category stay what they are.
+    // The zeros and ones of a category are not standardized.
     private FeatureStatistics Except(IReadOnlyList<bool> isMeasured)
     {
         for (var feature = 0; feature < isMeasured.Count; feature++)

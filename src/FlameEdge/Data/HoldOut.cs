@@ -1,6 +1,6 @@
 namespace FlameEdge.Data;
 
-/// <summary>Parts a dataset's rows into those that are learned from and those that models are scored on.</summary>
+/// <summary>Splits a dataset's rows into training rows and held-out rows.</summary>
 internal static class HoldOut
 {
     // A class with fewer rows in a file has none to spare.
@@ -9,8 +9,11 @@ internal static class HoldOut
     // 29 % of 100 rows are 29, although 0.29 * 100 is a little less.
     private const double Rounding = 1e-9;
 
-    /// <summary>Of each class in each file the last rows are held out: neighbours in time are alike, so rows from the midst of the learned ones would make a score too good.</summary>
-    /// <remarks>Rows that are appended to a file later leave this true: whatever is held out then was held out before, or is new.</remarks>
+    /// <summary>
+    /// Holds out the last rows of each class in each file. Rows close in time are alike, so rows from the middle would give too good a
+    /// score.
+    /// </summary>
+    /// <remarks>If rows are appended to a file later, every held-out row is either new or was held out before.</remarks>
     /// <param name="table">The rows' source.</param>
     /// <param name="rows">The dataset's rows, in any order, which both parts keep.</param>
     /// <param name="share">Of each class, rounded down; at least one row of five.</param>

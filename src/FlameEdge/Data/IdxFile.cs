@@ -10,7 +10,7 @@ namespace FlameEdge.Data;
 /// <seealso href="http://yann.lecun.com/exdb/mnist/">LeCun, Cortes, Burges: the MNIST database, file formats</seealso>
 internal sealed record IdxFile(IReadOnlyList<int> Dimensions, byte[] Bytes)
 {
-    /// <summary>Most data bytes of one file.</summary>
+    /// <summary>The maximum number of data bytes of one file.</summary>
     private const long MaxBytes = 1L << 30;
 
     private const byte UnsignedByte = 0x08;

@@ -6,7 +6,7 @@ namespace FlameEdge.Data;
 /// <summary>How many classes numbered labels have.</summary>
 internal static class LabelCount
 {
-    /// <summary>More classes than this are a column that is no label.</summary>
+    /// <summary>The class limit. A column with more values is not a label.</summary>
     public const int Max = 1 << 16;
 
     /// <summary>The class count of integer labels whose largest is <paramref name="largest"/>.</summary>

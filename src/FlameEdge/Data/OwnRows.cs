@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data;
 
-/// <summary>Rows of a dataset format of a program's own. What is wrong with them is reported with the format's name.</summary>
+/// <summary>Reads the rows of a custom dataset format. Errors name the format.</summary>
 internal static class OwnRows
 {
     /// <exception cref="DatasetException">A file is missing or may not be read, or the program's code fails.</exception>

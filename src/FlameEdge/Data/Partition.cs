@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Data;
 
 /// <summary>Cuts the rows of a source into parts; every row is in exactly one of them.</summary>
-/// <remarks>A part is computed from the whole cut, so that devices that each load their own part agree without talking.</remarks>
+/// <remarks>A part is computed from the whole partition, so agents that each load their own part agree without communication.</remarks>
 internal static class Partition
 {
     private static readonly string[] s_kinds = ["iid", "blocks", "modulo", "shards", "dirichlet", "column"];

@@ -5,8 +5,8 @@ namespace FlameEdge.Data;
 
 /// <summary>The memory that reading data may take, and the token that stops it.</summary>
 /// <remarks>
-/// It flows with the calls, as <c>Activity.Current</c> does, so it also holds for files that a role opens itself.
-/// Readers count what they keep. What other workers use is the business of the agent's memory gate.
+/// It flows with the calls, like <c>Activity.Current</c>, so it also covers files that a role opens itself. Readers count the memory that
+/// they keep. The agent's memory gate limits what other workers use.
 /// </remarks>
 internal sealed class ReadingBudget
 {
@@ -74,7 +74,9 @@ internal sealed class ReadingBudget
         }
     }
 
-    /// <summary>Frees waste before a large allocation. The runtime does not know the agent's limit, and would free it too late.</summary>
+    /// <summary>
+    /// Collects garbage before a large allocation. The runtime does not know the agent's limit, and would collect too late.
+    /// </summary>
     public void CollectBefore(long bytes)
     {
         if (LimitBytes is not null && bytes > RoomBytes / LargeShare)
@@ -83,7 +85,7 @@ internal sealed class ReadingBudget
         }
     }
 
-    /// <summary>Ends a reading that is stopped.</summary>
+    /// <summary>Throws if the reading was cancelled.</summary>
     public void ThrowIfStopped() => _cancellationToken.ThrowIfCancellationRequested();
 
     /// <summary>The error of a file whose data do not fit.</summary>

@@ -8,7 +8,7 @@ namespace FlameEdge.Data;
 /// <remarks>Immutable; safe for many readers.</remarks>
 internal abstract class RowTable
 {
-    /// <summary>Most rows that are read at once.</summary>
+    /// <summary>The maximum number of rows that are read at once.</summary>
     public const int BlockRows = 256;
 
     // 64 KiB of doubles stay in a processor's cache.
@@ -27,16 +27,18 @@ internal abstract class RowTable
     /// <summary>Number of classes of the whole source, so that all its parts agree.</summary>
     public required int ClassCount { get; init; }
 
-    /// <summary>Names of the classes; empty where they are numbers.</summary>
+    /// <summary>Names of the classes; empty if they are numbers.</summary>
     public IReadOnlyList<string> ClassNames { get; init; } = [];
 
     /// <summary>[rows]: the class of each; -1 for one that the job does not know.</summary>
     public required int[] Labels { get; init; }
 
-    /// <summary>The values that the labels are bands of; null where labels are classes.</summary>
+    /// <summary>The values that the labels are bands of; null if labels are classes.</summary>
     public MeasuredLabels? Measured { get; init; }
 
-    /// <summary>[features]: false for the zeros and ones of a category, which are neither scaled nor standardized; empty where all are measured.</summary>
+    /// <summary>
+    /// [features]: false for the zeros and ones of a category, which are neither scaled nor standardized; empty if all are measured.
+    /// </summary>
     public IReadOnlyList<bool> IsMeasured { get; init; } = [];
 
     /// <summary>The factor by which features are read larger than the source has them.</summary>
@@ -57,7 +59,7 @@ internal abstract class RowTable
     /// <summary>True if some row has no value in a column of numbers.</summary>
     public virtual bool HasGaps(string column) => false;
 
-    /// <summary>Reads one row's features, scaled, NaN where missing: [featureCount].</summary>
+    /// <summary>Reads one row's features, scaled, NaN if missing: [featureCount].</summary>
     public abstract void Read(int row, Span<double> features);
 
     /// <summary>Reads the features of at most <see cref="BlockRows"/> rows: [rows, featureCount].</summary>
@@ -78,10 +80,12 @@ internal abstract class RowTable
     /// <summary>Which of the source's files a row is from, counted from 0.</summary>
     public virtual int FileOf(int row) => 0;
 
-    /// <summary>False where a row's label was measured at another row or after it: whoever learns from the one knows the other.</summary>
+    /// <summary>
+    /// False if the label of a row was measured at or after the other row, so that learning from the first reveals the other.
+    /// </summary>
     public virtual bool IsLabelledBefore(int row, int other) => true;
 
-    /// <summary>The rows whose column holds this text; null where the source has no columns.</summary>
+    /// <summary>The rows whose column holds this text; null if the source has no columns.</summary>
     public virtual int[]? RowsWith(string column, string value) => null;
 
     /// <summary>The rows of one of several stretches of equal length.</summary>
@@ -91,10 +95,10 @@ internal abstract class RowTable
         return [.. Enumerable.Range(start, length)];
     }
 
-    /// <summary>Those of the learned rows that share no sample with a held one.</summary>
+    /// <summary>The training rows that share no sample with a held-out row.</summary>
     public virtual int[] Apart(int[] learned, Func<IEnumerable<int>> held) => learned;
 
-    /// <summary>What some of the rows hold.</summary>
+    /// <summary>Describes the given rows.</summary>
     public virtual DataReport Report(int[] rows)
     {
         var counts = new long[ClassCount];

@@ -1,7 +1,9 @@
 namespace FlameEdge.Data;
 
-/// <summary>Values that several callers want at once and nobody wants to compute twice; the least recently used leave first.</summary>
-/// <remarks>Thread-safe: of callers with the same key one computes and the others wait. A failure is not kept: a repaired file loads.</remarks>
+/// <summary>A cache that computes each value once, even for concurrent callers. It evicts the least recently used values first.</summary>
+/// <remarks>
+/// Thread-safe. One caller computes a key's value and the others wait. A failure is not cached, so a repaired file can load.
+/// </remarks>
 internal sealed class SharedCache(long budgetBytes)
 {
     // In an agent the cache takes at most a quarter of the memory.

@@ -4,14 +4,16 @@ using FlameEdge.Files;
 
 namespace FlameEdge.Data;
 
-/// <summary>One file of a source: opens it, unpacks <c>.gz</c>, and says in one sentence what is wrong with it.</summary>
+/// <summary>Opens a file of a source, unpacks <c>.gz</c>, and reports each failure in one sentence.</summary>
 internal static class SourceFile
 {
     /// <summary>Deflate cannot shrink further than this; so a gzip file of n bytes holds at most n times as many.</summary>
     private const long MaxDeflateRatio = 1032;
 
-    /// <summary>What a cached parse of the file depends on: a file that changes is read again.</summary>
-    /// <remarks>A folder that refuses files is asked each time, and what it has let in is kept apart from what others have read.</remarks>
+    /// <summary>A cache key for the file, which changes when the file changes.</summary>
+    /// <remarks>
+    /// A restricted folder checks access every time. Its files get their own keys, so they are cached apart from unrestricted reads.
+    /// </remarks>
     public static string Stamp(DataFolder folder, string path) => Guarded(path, () =>
         {
             if (!folder.IsEverywhere)
@@ -51,18 +53,18 @@ internal static class SourceFile
             }
         });
 
-    /// <summary>The error of a file: what, and what to do.</summary>
+    /// <summary>Creates the exception for a faulty file.</summary>
     /// <param name="place">The file's path, and the line.</param>
     /// <param name="message">What is wrong, and what to do.</param>
     /// <param name="inner">The cause.</param>
     public static DatasetException Fault(string place, DataText message, Exception? inner = null) =>
         DatasetException.Of($"{place:shown}: {message}", inner);
 
-    /// <summary>The same with a text that quotes nothing.</summary>
+    /// <summary>Creates the exception from a constant text, which quotes no data.</summary>
     public static DatasetException Fault(string place, [ConstantExpected] string message, Exception? inner = null) =>
         Fault(place, DataText.Of(message), inner);
 
-    /// <summary>Does something with a file and says in one sentence what is wrong with it.</summary>
+    /// <summary>Runs an action on a file, and turns its failures into one-sentence errors.</summary>
     /// <exception cref="DatasetException">The file is missing, unreadable or a broken gzip.</exception>
     public static T Guarded<T>(string path, Func<T> action)
     {

@@ -42,7 +42,7 @@ internal static class TableMoments
         return Array.ConvertAll(counters, counter => counter.ToMoments());
     }
 
-    /// <summary>The table's report with these sums; categories have none, for they are not standardized.</summary>
+    /// <summary>Adds the sums to the table's report. Categories get none, because they are not standardized.</summary>
     /// <param name="report">What <see cref="RowTable.Report"/> gave for the same rows.</param>
     /// <param name="table">As it was opened: its features are the report's columns.</param>
     /// <param name="rows">Which of its rows.</param>

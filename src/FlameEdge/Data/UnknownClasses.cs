@@ -6,13 +6,13 @@ namespace FlameEdge.Data;
 /// <summary>Leaves out rows of classes that a job does not know.</summary>
 internal static class UnknownClasses
 {
-    /// <summary>The other rows.</summary>
+    /// <summary>Returns the rows whose class the job knows.</summary>
     /// <param name="dataset">For messages.</param>
     /// <param name="own">The rows with the classes of their source.</param>
     /// <param name="described">The same with those of the job.</param>
     /// <param name="rows">Which of them count.</param>
     /// <param name="description">The job's classes.</param>
-    /// <param name="report">Takes a line for each class; null where no row may be lost.</param>
+    /// <param name="report">Takes a line for each class; null if no row may be lost.</param>
     /// <exception cref="Diagnostics.DatasetException">No row may be lost, or none is left.</exception>
     public static int[] LeaveOut(
         DatasetSpec dataset,

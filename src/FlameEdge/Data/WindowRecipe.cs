@@ -12,7 +12,7 @@ namespace FlameEdge.Data;
 /// <param name="RateHz">Samples a second. Bands are refused without it.</param>
 internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyList<double> Bands, double? RateHz = null)
 {
-    // Energies of nothing at all have no logarithm.
+    // The smallest energy, because 0 has no logarithm.
     private const double Least = 1e-12;
 
     // At a rate of twice the bands, each band is 1 Hz wide.
@@ -23,10 +23,10 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
     public int Count { get; } =
         Features.Sum(static feature => WindowSpec.Spectra.Contains(feature) ? WindowSpec.SpectrumBands : 1) + Math.Max(0, Bands.Count - 1);
 
-    /// <summary>The mean of the values that are there; NaN for none.</summary>
+    /// <summary>The mean of the samples that are not missing; NaN if all are.</summary>
     public static double MeanOf(double[] samples) => Present(samples) is { Length: > 0 } present ? present.Average() : double.NaN;
 
-    /// <summary>A value as a row holds it. Fourth powers of large numbers leave a float.</summary>
+    /// <summary>Clamps a value to a finite float. Fourth powers of large numbers would overflow.</summary>
     public static float Finite(double value) => double.IsNaN(value) ? 0 : (float)Math.Clamp(value, -float.MaxValue, float.MaxValue);
 
     /// <summary>Writes the features of the samples that are there; NaN for all if there is none.</summary>
@@ -74,7 +74,7 @@ internal sealed record WindowRecipe(IReadOnlyList<string> Features, IReadOnlyLis
         return Array.Exists(distances, double.IsNaN) ? Filled(distances, MeanOf(distances)) : distances;
     }
 
-    // The newest samples that make a power of two; without their mean, which would leak into the lowest band.
+    // Uses the newest samples whose count is a power of two. Their mean is removed, because it would leak into the lowest band.
     private static IEnumerable<double> Energies(double[] samples, IReadOnlyList<double> limits, double rateHz)
     {
         var length = 1 << BitOperations.Log2((uint)samples.Length);

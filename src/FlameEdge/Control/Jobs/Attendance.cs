@@ -2,7 +2,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Whether enough workers are there for a job's next round.</summary>
+/// <summary>Checks whether enough workers are online for a job's next round.</summary>
 internal sealed class Attendance
 {
     private const string WaysOut =
@@ -22,7 +22,7 @@ internal sealed class Attendance
             .ToLookup(entry => entry.Key, entry => entry.Worker);
     }
 
-    /// <summary>What a round lacks, for people; null where it can go on.</summary>
+    /// <summary>A message that names what the next round lacks; null if the round can start.</summary>
     public static string? Shortage(JobRecord record, JobReading reading)
     {
         if (reading.Job is not { } job || record.Workers.TrueForAll(worker => worker.MissingWhy is null))
@@ -34,7 +34,7 @@ internal sealed class Attendance
         return record.Workers.Where(reading.IsTop).Select(attendance.ShortageAt).FirstOrDefault(found => found is not null);
     }
 
-    // Of the whole tree below it: a middle aggregator without its group is not there for a round.
+    // Checks the whole tree below the top aggregator. A middle aggregator counts as missing if its group is too small.
     private string? ShortageAt(WorkerRecord top)
     {
         if (Lower(top).FirstOrDefault() is not { } below)
@@ -69,7 +69,7 @@ internal sealed class Attendance
         return _counts.TryGetValue(key, out var known) ? known : _counts[key] = CountAnew(below);
     }
 
-    // Members of a ring come up with one voice.
+    // A ring sends one update, so its members count as one.
     private (int Here, int All) CountAnew(Below below)
     {
         var all = _members[(below.Channel.Name.Value, below.Group, below.Role)].ToList();

@@ -4,10 +4,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Which datasets on board a job's patterns stand for, each known by its device and its name there.</summary>
+/// <summary>Finds the datasets on board that match a job's patterns. A dataset is identified by its agent and its name there.</summary>
 internal static class BoardMembers
 {
-    /// <summary>Those that stay and those that have come.</summary>
+    /// <summary>Finds the datasets that stay in the job and the new ones.</summary>
     /// <param name="record">The job.</param>
     /// <param name="patterns">The names it takes.</param>
     /// <param name="fleet">The devices.</param>
@@ -61,7 +61,7 @@ internal static class BoardMembers
         return (joined, leftOut);
     }
 
-    /// <summary>A line on agents that are left out; null for none.</summary>
+    /// <summary>A warning about the agents that are left out; null if there are none.</summary>
     public static string? Warning(List<string> leftOut) =>
         leftOut switch
         {
@@ -81,7 +81,7 @@ internal static class BoardMembers
         return isDraining == dataset.LeavesAfter is not null ? dataset : dataset with { LeavesAfter = isDraining ? record.Round : null };
     }
 
-    // An agent that is only away comes back. It leaves when it is drained, or has the data no longer.
+    // The dataset of an offline agent stays in the job. It leaves when the agent is drained or no longer has the data.
     private static bool HasLeft(JoinedDataset dataset, JobRecord record, FleetView fleet, bool isLive)
     {
         if (fleet.Find(dataset.Agent!) is not { } agent) // not null: it has joined with its device

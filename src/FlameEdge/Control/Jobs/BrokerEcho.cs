@@ -14,13 +14,13 @@ internal sealed class BrokerEcho(ControllerParts parts)
 
     private string Number => _number.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>The echo by which a standby and the active controller know that the other is there.</summary>
+    /// <summary>The heartbeat that a standby and the active controller send to each other.</summary>
     public static byte[] Beat(ControllerOptions options) => Encoding.ASCII.GetBytes($$"""{"echo":0,"session":"{{options.Session}}"}""");
 
     /// <summary>True for an echo of any controller.</summary>
     public static bool Is(ReadOnlySpan<byte> json) => json.IndexOf("\"echo\":"u8) >= 0;
 
-    /// <summary>Sends one, unless a recent one is on its way.</summary>
+    /// <summary>Sends an echo, unless a recent one has not returned yet.</summary>
     public void Send()
     {
         var now = parts.Inbox.Now.Own;
@@ -50,6 +50,6 @@ internal sealed class BrokerEcho(ControllerParts parts)
         }
     }
 
-    /// <summary>An echo from before a reconnect proves nothing.</summary>
+    /// <summary>Discards the pending echo, because an echo from before a reconnect proves nothing.</summary>
     public void Forget() => _sentAt = null;
 }

@@ -30,26 +30,26 @@ public sealed class Controller(
     private readonly ControllerCore _core = new(options);
     private readonly TaskCompletionSource _loaded = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Its epoch; 0 until it has claimed one.</summary>
+    /// <summary>The controller's epoch; 0 until it has claimed one.</summary>
     public long Epoch => _core.Epoch;
 
-    /// <summary>Notices of others that had no effect.</summary>
+    /// <summary>The number of received messages that the controller has ignored.</summary>
     public long Dropped => _core.Intake.Ignored.Total;
 
-    /// <summary>The rights of senders, read at every notice. By default a sender is what its messages claim.</summary>
+    /// <summary>The rights of senders, read at every message. By default a sender is what its messages claim.</summary>
     public Func<SenderRules> Senders
     {
         get => _core.Rules;
         init => _core.Rules = value;
     }
 
-    /// <summary>Deletes what a retired device has left at the broker; by default its notices of the fleet.</summary>
+    /// <summary>Deletes the retained messages of a retired agent. By default, only those of the fleet topics are deleted.</summary>
     public Func<AgentId, CancellationToken, Task>? TakeDownAsync { get; init; }
 
-    /// <summary>Makes the files with which devices classify live data of what jobs have learned; without it there are none.</summary>
+    /// <summary>Builds the model files that agents use on live data from the result of a job. If null, no such files are built.</summary>
     public MakeModel? MakeModel { get; init; }
 
-    /// <summary>Where agents report which models they use on live data. Without it, the trial of a new model ends after a week.</summary>
+    /// <summary>The agents' reports on which models they use on live data. If null, the trial of a new model ends after a week.</summary>
     public ILiveBoard? Live { get; init; }
 
     /// <summary>Runs until cancelled.</summary>

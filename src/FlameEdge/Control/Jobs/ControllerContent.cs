@@ -27,7 +27,7 @@ internal sealed class ControllerContent : IAsyncDisposable
         _blobs = parts.State.BlobsOf(ContentEndpoint.Controller);
         _maker = parts.MakeModel is { } make ? new(_blobs, make) : null;
 
-        // A channel's pump must not wait. The next checkpoint makes up for a dropped note.
+        // A channel's receive loop must not wait. If this note is dropped, the next checkpoint replaces it.
         _channels = new(backend, _blobs, parts.Options, parts.Time, (job, agent, note) =>
             parts.Inbox.PostOrDrop(_ => Offer(job, agent, note))
         );
@@ -119,7 +119,7 @@ internal sealed class ControllerContent : IAsyncDisposable
         await _parts.Inbox.PostAsync(now => _parts.Core.Requests.Fetched(submission, fault, now), cancellationToken);
     }
 
-    // Returns the reason of a failure. A full disk is one too: the operator or the job must not wait for ever.
+    // Returns the reason of a failure. A full disk is one too: the operator or the job must not wait forever.
     private async Task<string?> FetchAsync(string job, string agent, IEnumerable<string> hashes, CancellationToken cancellationToken)
     {
         try

@@ -7,7 +7,7 @@ using FlameEdge.State;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>What a controller knows and decides, without its network, disk and clock. One loop owns it.</summary>
+/// <summary>The controller's state and decisions, without network, disk or clock. Only the controller's loop may use it.</summary>
 internal sealed class ControllerCore
 {
     /// <summary>The collection of the stored jobs.</summary>
@@ -58,12 +58,12 @@ internal sealed class ControllerCore
     /// <summary>The epoch that tools find at <see cref="StandbyTopics.Active"/>; 0 for none.</summary>
     public long NamedEpoch { get; set; }
 
-    /// <summary>Reads notices for it.</summary>
+    /// <summary>Reads the messages that the controller receives.</summary>
     public NoticeIntake Intake { get; }
 
     public IReadOnlyDictionary<string, JobLife> Lives => _jobs;
 
-    /// <summary>What completed jobs leave for live data.</summary>
+    /// <summary>The models of completed jobs, for use on live data.</summary>
     public LearnedModels Models { get; }
 
     /// <summary>Devices that were retired.</summary>
@@ -78,7 +78,7 @@ internal sealed class ControllerCore
     /// <summary>The last signed configuration, if there was one.</summary>
     public AcceptedSignature? ConfigSignature { get; set; }
 
-    /// <summary>The status of its webhook. Another list makes it post its birth again.</summary>
+    /// <summary>The status of the controller's webhook. Setting a new list makes the controller publish its birth message again.</summary>
     public IReadOnlyList<WebhookReport>? Webhooks { get; set; }
 
     /// <summary>The epochs that it has claimed and seen.</summary>
@@ -87,13 +87,15 @@ internal sealed class ControllerCore
     /// <summary>The epoch that it writes with; 0 before it has claimed one.</summary>
     public long Epoch => Claims.Epoch;
 
-    /// <summary>The rights of senders. They are read at every notice, because the owner may change them.</summary>
+    /// <summary>The rights of senders. They are read at every message, because the owner may change them.</summary>
     public Func<SenderRules> Rules { get; set; } = static () => SenderRules.Open;
 
     /// <summary>The current rights of senders.</summary>
     public SenderRules Senders => Rules();
 
-    /// <summary>The most bytes of a task before it is signed. If no signature is required, a longer one goes without.</summary>
+    /// <summary>
+    /// The size limit of a task before it is signed, in bytes. If no signature is required, a longer task is sent unsigned.
+    /// </summary>
     public int LargestTask => BulletinTopic.MaximumWrittenBytes - (Senders.RequireSigned ? NoticeSignature.MostBytes : 0);
 
     /// <summary>The pace of reviews for the present size of the fleet.</summary>
@@ -115,7 +117,7 @@ internal sealed class ControllerCore
         return TakeOwnChange() is { } change ? [change] : [];
     }
 
-    /// <summary>Brings the stored jobs up to what earlier controllers have posted. Call it before the first review.</summary>
+    /// <summary>Brings the stored jobs up to what earlier controllers have published. Call it before the first review.</summary>
     public void CatchUpWithFleet(Moment now)
     {
         foreach (var (job, life) in _jobs)
@@ -127,10 +129,10 @@ internal sealed class ControllerCore
     /// <summary>True if this agent may get work.</summary>
     public bool MayWork(string name) => name != _options.Name && Senders.MayWork(name) && !Retired.Contains(name);
 
-    /// <summary>An agent reports on the model that it uses for a telemetry dataset.</summary>
+    /// <summary>Handles an agent's report on the model that it uses for a telemetry dataset.</summary>
     public void HearOfModel(string agent, ReadOnlySpan<byte> json) => _trials.Hear(agent, json, _jobs);
 
-    /// <summary>All that follows from what has happened. Each effect is returned once, so the caller must carry it out.</summary>
+    /// <summary>Decides what to do after the latest changes. Each effect is returned once, so the caller must carry it out.</summary>
     public Effects Review(Moment now)
     {
         Reviews++;

@@ -7,7 +7,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Hands steps from any thread to the controller's loop, which runs them one at a time.</summary>
 internal sealed class ControllerInbox(TimeProvider time)
 {
-    // Notices wait here while one review is written to disk. A full queue slows down its writers.
+    // Messages wait here while one review is written to disk. A full queue slows down its writers.
     private const int Capacity = 8192;
     private static readonly TimeSpan s_longestWait = TimeSpan.FromHours(1);
     private readonly Channel<Step> _steps = Channel.CreateBounded<Step>(Capacity);
@@ -23,7 +23,7 @@ internal sealed class ControllerInbox(TimeProvider time)
     public ValueTask PostAsync(Action<Moment> step, CancellationToken cancellationToken) =>
         _steps.Writer.WriteAsync(new(step, IsNews: true), cancellationToken);
 
-    /// <summary>The same for a step that needs no review, unless it calls <see cref="AskForReview"/>.</summary>
+    /// <summary>Adds a step that causes no review, unless it calls <see cref="AskForReview"/>.</summary>
     public ValueTask PostQuietAsync(Action<Moment> step, CancellationToken cancellationToken) =>
         _steps.Writer.WriteAsync(new(step, IsNews: false), cancellationToken);
 
@@ -42,7 +42,7 @@ internal sealed class ControllerInbox(TimeProvider time)
     /// <summary>Ends the loop's wait. With a full queue it does not wait anyway.</summary>
     public void Wake() => _steps.Writer.TryWrite(new(static _ => { }, IsNews: true));
 
-    /// <summary>Ends the loop with the failure of work that it cannot do without.</summary>
+    /// <summary>Ends the loop with the exception of an essential background task.</summary>
     public void Fail(Exception error)
     {
         Interlocked.CompareExchange(ref _failure, ExceptionDispatchInfo.Capture(error), null);

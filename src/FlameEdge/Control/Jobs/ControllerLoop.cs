@@ -11,10 +11,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>The controller's one loop: it takes what has arrived, reviews the fleet, and carries out what follows.</summary>
+/// <summary>The controller's main loop. It handles received messages, reviews the fleet and carries out the effects.</summary>
 internal sealed class ControllerLoop : IAsyncDisposable
 {
-    // The retained messages of a large fleet take seconds to arrive. A review before their end would send tasks that it takes back.
+    // The retained messages of a large fleet take seconds to arrive. An earlier review would send tasks that it must withdraw later.
     private const int BusyTurnNews = 100;
     private const int MostSettlingTurns = 30;
     private readonly ControllerParts _parts;
@@ -75,7 +75,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
         await Deadline.TryAsync(_parts.Options.Settling, _parts.Time, ListenAsync, cancellationToken);
     }
 
-    // It follows the fleet all the time, so leases count from when it saw a loss.
+    // A standby watches the fleet all the time, so a lease counts from when the standby saw the agent go offline.
     private async Task StandByAsync(CancellationToken cancellationToken)
     {
         _listener.Start();
@@ -96,7 +96,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
         _parts.Loaded.TrySetResult();
     }
 
-    // It claims the next epoch, and gives other controllers the time to object.
+    // Claims the next epoch, then waits so that other controllers can object.
     private async Task SettleAsync(CancellationToken cancellationToken)
     {
         await ClaimAsync(cancellationToken);
@@ -200,7 +200,7 @@ internal sealed class ControllerLoop : IAsyncDisposable
         await _content.FollowAsync(effects, _standbys.Copies.Kept, cancellationToken);
     }
 
-    // An agent follows a higher epoch. Either another controller has taken over, which its notices show, or this one has lost its state.
+    // An agent follows a higher epoch. Either another controller has taken over, which its messages show, or this one has lost its state.
     private async Task CheckEpochAsync(BulletinTopic source, CancellationToken cancellationToken)
     {
         if (await _retained.ReadClaimAsync(source, cancellationToken))

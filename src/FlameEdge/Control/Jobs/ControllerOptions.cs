@@ -1,24 +1,24 @@
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>How a controller behaves.</summary>
+/// <summary>The settings of a controller.</summary>
 public sealed class ControllerOptions
 {
-    /// <summary>Where these stand in a configuration.</summary>
+    /// <summary>The configuration section of these options.</summary>
     public const string SectionName = "FlameEdge:Controller";
 
     /// <summary>The default of <see cref="Name"/>.</summary>
     internal const string UsualName = "controller";
 
-    /// <summary>Its name: one topic level, also its MQTT user.</summary>
+    /// <summary>The controller's name. It is one topic level, and also the MQTT user name.</summary>
     public string Name { get; set; } = UsualName;
 
     /// <summary>True to copy the state of the active controller, and to take over when that one is silent for 10 s.</summary>
     public bool IsStandby { get; set; }
 
-    /// <summary>Folder where it keeps its jobs.</summary>
+    /// <summary>Folder in which the controller stores its jobs.</summary>
     public string State { get; set; } = "controller-state";
 
-    /// <summary>The fleet's policy file, which lists its controllers and operators; null where every sender counts.</summary>
+    /// <summary>The fleet's policy file, which lists its controllers and operators. If null, every sender is accepted.</summary>
     public string? Policy { get; set; }
 
     /// <summary>
@@ -27,16 +27,20 @@ public sealed class ControllerOptions
     /// </summary>
     public string? NotifyFile { get; set; }
 
-    /// <summary>Names this run of it; of two runs that claim the same epoch the one with the greater name stays.</summary>
+    /// <summary>
+    /// Identifies this run of the controller. If two runs claim the same epoch, the one whose name sorts last stays in charge.
+    /// </summary>
     public string Session { get; set; } = Guid.NewGuid().ToString("N")[..12];
 
-    /// <summary>The program and its version, for people.</summary>
+    /// <summary>The program's name and version, for display.</summary>
     public string? Version { get; set; }
 
-    /// <summary>How long it reads what stands at the broker before it claims an epoch, and how long others may object to the claim.</summary>
+    /// <summary>
+    /// How long the controller reads retained messages before it claims an epoch, and how long others may object to the claim.
+    /// </summary>
     public TimeSpan Settling { get; set; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long an agent may take to be seen after the controller has connected, before it counts as lost.</summary>
+    /// <summary>How long the controller waits for an agent after it has connected, before the agent counts as lost.</summary>
     public TimeSpan ReturnGrace { get; set; } = TimeSpan.FromSeconds(4);
 
     /// <summary>How long workers may take to end by themselves once their job is completed.</summary>
@@ -48,9 +52,9 @@ public sealed class ControllerOptions
     /// <summary>First pause before a failed worker is started again; doubled up to a minute.</summary>
     public TimeSpan RetryAfter { get; set; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a file or a checkpoint may take to be fetched.</summary>
+    /// <summary>Timeout for fetching a file or a checkpoint.</summary>
     public TimeSpan FetchTimeout { get; set; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>Most agents with metrics of their own, such as their memory. Totals count all agents.</summary>
+    /// <summary>The maximum number of agents with metrics of their own, such as their memory. Totals count all agents.</summary>
     public int MeasuredAgents { get; set; } = 1000;
 }

@@ -33,7 +33,7 @@ internal sealed record ControllerParts(
     /// <inheritdoc cref="Controller.Live"/>
     public ILiveBoard? Live { get; init; }
 
-    /// <summary>What the controller posts of itself.</summary>
+    /// <summary>Creates the controller's birth message.</summary>
     public ControllerBirth Birth() =>
         new()
         {

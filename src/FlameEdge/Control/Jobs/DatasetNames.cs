@@ -3,19 +3,26 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Names for datasets of equal devices: the first keeps its own, each further one gets that of its device added.</summary>
+/// <summary>
+/// Gives unique names to datasets that have the same name on several agents. The first keeps its name; the others get their agent's name
+/// appended.
+/// </summary>
 internal sealed class DatasetNames(IEnumerable<string> taken)
 {
-    /// <summary>What agents list under <see cref="AgentBirth.Supports"/> that find their data under another name than the job's.</summary>
+    /// <summary>
+    /// An agent lists this under <see cref="AgentBirth.Supports"/> if the job's name for a dataset may differ from the agent's.
+    /// </summary>
     public const string Support = "dataset-ids";
 
     // Most reviews need no new name.
     private HashSet<string> Taken => field ??= taken.ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>A name for a dataset; null where its agent is of the first release, finds data by the job's name alone, and that is taken.</summary>
+    /// <summary>
+    /// A unique name for a dataset; null if its name is taken and its agent is of the first release, which needs that exact name.
+    /// </summary>
     public string? For(string dataset, AgentBirth agent) => For(dataset, agent.Agent, agent.Supports.Contains(Support));
 
-    /// <summary>A name for a dataset; null where it must keep its own, and that is taken.</summary>
+    /// <summary>A unique name for a dataset; null if its name is taken and cannot be changed.</summary>
     public string? For(string dataset, string agent, bool canChange)
     {
         if (Taken.Add(dataset))

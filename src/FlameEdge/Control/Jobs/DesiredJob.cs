@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>What an operator wants of a job.</summary>
+/// <summary>An operator's request for a job.</summary>
 public sealed record DesiredJob
 {
     /// <summary><c>running</c>, <c>paused</c>, <c>stopped</c> or <c>deleted</c>. <c>previous</c> returns to the former model on live data. <c>read</c> asks the controller to answer on the job's channel <c>spec</c>.</summary>

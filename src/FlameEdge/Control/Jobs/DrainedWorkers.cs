@@ -3,7 +3,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Moves the workers of drained devices that others can run. Each begins elsewhere once its agent has confirmed a task without it, so that it never runs twice.</summary>
+/// <summary>
+/// Moves the workers of drained devices that others can run. Each begins elsewhere once its agent has confirmed a task without it, so that
+/// it never runs twice.
+/// </summary>
 /// <param name="record">The job as it is remembered.</param>
 /// <param name="places">Begins new placements.</param>
 /// <param name="happened">Receives what happens.</param>
@@ -15,7 +18,7 @@ internal sealed class DrainedWorkers(JobRecord record, WorkerPlaces places, List
             var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null } && worker.Phase != WorkPhase.Done)
         )
         {
-            var from = worker.Agent!; // not null: just asked
+            var from = worker.Agent!; // not null: checked above
             if (fleet.Find(from) is not { IsUp: true } agent || !agent.IsDraining || places.Reading.IsBound(worker))
             {
                 worker.IsLeaving = false;

@@ -4,7 +4,7 @@ using FlameEdge.State;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>What follows from a review: first content and records become durable, then notices are posted, in this order.</summary>
+/// <summary>The results of a review. The controller first stores content and records, then publishes the messages in order.</summary>
 internal sealed class Effects
 {
     /// <summary>Content to keep, by SHA-256.</summary>
@@ -15,13 +15,13 @@ internal sealed class Effects
 
     public List<StateChange> Changes { get; } = [];
 
-    /// <summary>Notices; no text takes a retained one down.</summary>
+    /// <summary>Messages to publish. A message without JSON deletes the retained one.</summary>
     public List<(BulletinTopic Topic, byte[]? Json)> Notices { get; } = [];
 
-    /// <summary>Agents whose notices are to be taken down, since they were retired.</summary>
+    /// <summary>Retired agents whose retained messages must be deleted.</summary>
     public List<string> Retired { get; } = [];
 
-    /// <summary>What people should know.</summary>
+    /// <summary>Warnings for the log.</summary>
     public List<string> Warnings { get; } = [];
 
     /// <summary>Files to fetch from an operator.</summary>
@@ -30,19 +30,19 @@ internal sealed class Effects
     /// <summary>Models to make.</summary>
     public List<ModelOrder> Models { get; } = [];
 
-    /// <summary>True where a loss is about to be acted on: the broker must first repeat something that is posted now.</summary>
+    /// <summary>True if the controller needs an echo from the broker before it acts on a lost agent.</summary>
     public bool WantsEcho { get; set; }
 
-    /// <summary>True while agents try a model: what they report on it decides.</summary>
+    /// <summary>True while agents try a model. Their reports decide the trial.</summary>
     public bool HasTrial { get; set; }
 
-    /// <summary>When to look again although nothing has happened; null for no such time.</summary>
+    /// <summary>The time until the next review if nothing happens; null if none is needed.</summary>
     public TimeSpan? DueIn { get; private set; }
 
-    /// <summary>True where content may have become unused.</summary>
+    /// <summary>True if content may have become unused.</summary>
     public bool HasWaste { get; set; }
 
-    /// <summary>Asks for another look.</summary>
+    /// <summary>Requests another review after the given time.</summary>
     public void Due(TimeSpan after)
     {
         var bounded = after < TimeSpan.FromMilliseconds(10) ? TimeSpan.FromMilliseconds(10) : after;
@@ -50,11 +50,13 @@ internal sealed class Effects
     }
 }
 
-/// <summary>A job to run that is not durable yet.</summary>
+/// <summary>A submitted job that is not stored yet.</summary>
 /// <param name="Job">The job.</param>
-/// <param name="Operator">Who wants it, and serves its files.</param>
-/// <param name="Wish">What was said.</param>
+/// <param name="Operator">The operator that submitted the job and serves its files.</param>
+/// <param name="Wish">The request.</param>
 internal sealed record Submission(string Job, string Operator, DesiredJob Wish);
 
-/// <summary>Now: on the controller's own clock, which counts losses, and in the world, for what must outlive the process.</summary>
+/// <summary>
+/// The current time on two clocks: a monotonic one that measures losses, and the wall clock for times that outlive the process.
+/// </summary>
 internal readonly record struct Moment(TimeSpan Own, DateTimeOffset World);

@@ -6,7 +6,7 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>The epoch of a controller: which one it claims, and whether another controller has a higher one.</summary>
 internal sealed class EpochClaims
 {
-    // Epochs count the starts of controllers. An agent that says a much higher one is wrong or lies, and must not use them up.
+    // Epochs count the starts of controllers. An agent that reports a much higher one is faulty or hostile, and must not use them up.
     private const long LargestStep = 1_000_000;
 
     // Each claim sends every task again, so an agent must not be able to ask for one after the other.
@@ -21,13 +21,15 @@ internal sealed class EpochClaims
     /// <summary>The highest epoch read or remembered.</summary>
     public long Highest { get; private set; }
 
-    /// <summary>The highest epoch in a controller's own notice, which no agent can raise.</summary>
+    /// <summary>The highest epoch in a controller's own message, which no agent can raise.</summary>
     public long Proven { get; private set; }
 
-    /// <summary>Why it must stop: another controller is in charge; null while none is.</summary>
+    /// <summary>Why this controller must stop; null unless another controller is in charge.</summary>
     public string? Superseded { get; private set; }
 
-    /// <summary>Takes up what was stored. Version 6f28c15 took any number from a notice, so one that cannot be counts as 0.</summary>
+    /// <summary>
+    /// Restores the stored epoch. Version 6f28c15 accepted any number from a message, so a value out of range counts as 0.
+    /// </summary>
     public void Load(long stored)
     {
         _remembered = stored is >= 0 and <= NoticeValues.Largest ? stored : 0;
@@ -38,7 +40,7 @@ internal sealed class EpochClaims
     public void Claim() =>
         Epoch = Highest = _remembered = Math.Min(Math.Min(Highest, _remembered + LargestStep), NoticeValues.Largest - 1) + 1;
 
-    /// <summary>A controller claims an epoch, or has given work with it.</summary>
+    /// <summary>Records an epoch that a controller has claimed or used in a task.</summary>
     public void See(long epoch, string by)
     {
         Highest = Math.Max(Highest, epoch);
@@ -49,11 +51,14 @@ internal sealed class EpochClaims
         }
     }
 
-    /// <summary>Another run claims the same epoch and has the greater name.</summary>
+    /// <summary>Gives way to another run that claims the same epoch and whose name sorts later.</summary>
     public void Yield(string to) =>
         Superseded ??= $"{to} took epoch {Epoch} at the same time, and its name comes later in the alphabet; this controller stops";
 
-    /// <summary>Another sender names an epoch. That ends nobody: a higher one is looked up at <paramref name="source"/>, where only controllers write.</summary>
+    /// <summary>
+    /// Records an epoch from another sender. This does not stop the controller. A higher epoch is checked at <paramref name="source"/>,
+    /// which only controllers can write.
+    /// </summary>
     public void Hear(long epoch, BulletinTopic source)
     {
         Highest = Math.Max(Highest, epoch);
@@ -63,7 +68,7 @@ internal sealed class EpochClaims
         }
     }
 
-    /// <summary>Where a higher epoch is to be looked up; null for nothing to do now.</summary>
+    /// <summary>The topic at which to check a higher epoch; null if no check is due.</summary>
     public BulletinTopic? TakeRumour(TimeSpan now)
     {
         if (_rumour is not { } source || now - _checkedAt < s_pause)

@@ -5,17 +5,21 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Whether an agent can run a role's workers: asked by the controller before it places one and by the agent before it starts one.</summary>
+/// <summary>
+/// Checks whether an agent can run a role's workers. The controller checks before it places a worker, the agent before it starts one.
+/// </summary>
 public static class Fitness
 {
-    /// <summary>Every figure that is short, a sentence each, such as <c>memory: needs 512 MB, has 256 MB</c>; empty where the role fits.</summary>
+    /// <summary>
+    /// One sentence for each need that the agent does not meet, such as <c>memory: needs 512 MB, has 256 MB</c>. Empty if the role fits.
+    /// </summary>
     public static IReadOnlyList<string> Shortfalls(JobSpec job, RoleSpec role, AgentBirth agent) =>
         Shortfalls(new RoleNeeds(job, role), agent, MemoryOf(agent));
 
     /// <summary>Memory that the agent has for all its workers, in bytes.</summary>
     internal static long MemoryOf(AgentBirth agent) => agent.Limits.MemoryBytes ?? agent.Hardware.MemoryBytes;
 
-    /// <summary>The same, where only so many bytes of memory are left for the job's models.</summary>
+    /// <summary>The unmet needs, given the bytes of memory that are left for the job's models.</summary>
     internal static List<string> Shortfalls(RoleNeeds wanted, AgentBirth agent, long forModels)
     {
         var role = wanted.Role;
@@ -54,7 +58,9 @@ public static class Fitness
         return [.. found.OfType<string>()];
     }
 
-    /// <summary>Why an agent cannot hold a model file; null where it can. Whoever opens the file has all of it in memory once, at least.</summary>
+    /// <summary>
+    /// Why an agent cannot hold a model file; null if it can. Opening the file loads at least one whole copy into memory.
+    /// </summary>
     internal static string? ShortfallOfFile(long bytes, AgentBirth agent) => OfModel(bytes, MemoryOf(agent));
 
     private static string? OfModel(long least, long available) =>

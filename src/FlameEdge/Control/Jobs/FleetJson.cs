@@ -6,7 +6,10 @@ using FlameEdge.Control.Jobs;
 
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>JSON of everything agents, controllers and operators tell each other, generated ahead of time. Unknown fields are ignored, and what has a field twice is refused: readers would take different ones.</summary>
+/// <summary>
+/// Source-generated JSON for the messages between agents, controllers and operators. Unknown fields are ignored. A message with a repeated
+/// field is rejected, because readers could take different values.
+/// </summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
@@ -34,14 +37,17 @@ namespace FlameEdge.Control.Fleet;
 [JsonSerializable(typeof(System.Text.Json.Nodes.JsonObject))]
 public sealed partial class FleetJson : JsonSerializerContext
 {
-    // Deeper texts are attacks on the reader, not notices.
+    // No valid message is nested deeper. The limit protects the reader from attacks.
     private static readonly JsonReaderOptions s_bounds = new() { MaxDepth = 32 };
 
-    /// <summary>The value in <paramref name="json"/>, as another program has sent it; null where it is none, or holds what cannot be: null in a list or map, numbers below 0 or beyond 2^53.</summary>
+    /// <summary>
+    /// Reads <paramref name="json"/> from another program. Returns null if it is invalid, has null in a list or map, or has a number below
+    /// 0 or above 2^53.
+    /// </summary>
     public static T? Read<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
         where T : class => ReadStored(json, type) is { } value && NoticeValues.CanBe(value, type) ? value : null;
 
-    /// <summary>The value in <paramref name="json"/>, as this program has stored it; null where it is none.</summary>
+    /// <summary>Reads <paramref name="json"/> that this program has stored. Returns null if it is invalid.</summary>
     internal static T? ReadStored<T>(ReadOnlySpan<byte> json, JsonTypeInfo<T> type)
         where T : class
     {

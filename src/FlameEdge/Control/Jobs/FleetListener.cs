@@ -10,10 +10,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Subscribes to the fleet's topics, and passes each notice to the part of the controller that needs it.</summary>
+/// <summary>Subscribes to the fleet's topics, and passes each message to the part of the controller that needs it.</summary>
 internal sealed class FleetListener
 {
-    // Agents that are read by name at the same time. Each read is a subscription, and every notice is compared with all of them.
+    // Limits how many agents are read by name at once. Each read is a subscription, and every message is compared with all of them.
     private const int MostReads = 128;
     private readonly ControllerParts _parts;
     private readonly ControllerWork _work;
@@ -101,7 +101,7 @@ internal sealed class FleetListener
         }
     }
 
-    // After each reconnect it subscribes again. The broker then repeats who is connected, and all other agents are in doubt.
+    // Subscribes again after each reconnect. The broker then resends which agents are connected; the state of the others is unknown.
     private async Task WatchAliveAsync(CancellationToken cancellationToken)
     {
         var hasEnded = false;

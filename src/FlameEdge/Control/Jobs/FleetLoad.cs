@@ -3,12 +3,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>How much each agent has to do: counted over all jobs, and kept up while one review places workers.</summary>
+/// <summary>The load of each agent over all jobs. It is updated while a review places workers.</summary>
 /// <param name="fleet">The agents.</param>
-/// <param name="largestTask">The most bytes of an agent's task.</param>
+/// <param name="largestTask">The size limit in bytes of an agent's task.</param>
 internal sealed class FleetLoad(FleetView fleet, int largestTask)
 {
-    // A worker's name twice, with its attempt and as leased, in a task, and a job's other fields with some room for checkpoints.
+    // Estimated sizes in a task. A worker's name appears twice, with its attempt and its lease. A job's size includes room for checkpoints.
     private const int WorkerBytes = 24;
     private const int JobBytes = 420;
     private const int TaskBytes = 160;

@@ -6,12 +6,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Where a job's workers would go, before anything is touched.</summary>
+/// <summary>A preview of where a job's workers would run. Making it changes nothing.</summary>
 /// <param name="Workers">Every worker with its agent, or why it has none.</param>
-/// <param name="RoundBytes">Bytes over the broker in a round in which everybody is counted, without repeats; null where the size of the model is only known with its data.</param>
+/// <param name="RoundBytes">
+/// Bytes through the broker in a round in which all workers are counted, without resends. Null if the model's size depends on the data.
+/// </param>
 public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? RoundBytes)
 {
-    // A head of terms or of an update with its packet header.
+    // The header of a round's settings or of an update, with its packet header.
     private const int HeadBytes = 400;
 
     /// <summary>Places the job's workers on an idle fleet.</summary>
@@ -53,7 +55,8 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
             .Job.Graph.Channels.Where(channel => (channel.Backend ?? plan.Job.Backend) == "mqtt")
             .Sum(channel => RingOf(plan, channel.Pair.First) == channel ? RingBytes(channel) : TreeBytes(channel));
 
-        // Down the model goes once to a group of a channel, and from the broker to each of its members; an update goes up from each and to one. A ring has one voice.
+        // The model is published once per group and delivered to each member. Each update is published once and delivered once. A ring
+        // counts as one member.
         long TreeBytes(ChannelSpec channel)
         {
             var links = plan
@@ -64,7 +67,8 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
             return (BytesIn(channel.DownCodec) * (links + channel.Groups.Count)) + (BytesIn(channel.UpCodec) * 2L * links);
         }
 
-        // Of n members each sends 2 (n - 1) parts of a sum, each an n-th of the model; below an aggregator all but one are handed the model besides. What is sent is delivered.
+        // Each of n members sends 2 (n - 1) parts of a sum, each 1/n of the model. Below an aggregator, all members but one also receive
+        // the model. Each message counts twice: sent and delivered.
         long RingBytes(ChannelSpec channel)
         {
             var handed = plan.Job.Graph.Channels.Any(other => other.Has(channel.Pair.First, FunctionTags.Fetch))
@@ -76,7 +80,7 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
                 .Sum(group => (group.Count() - 1L) * ((4L * sizeof(float) * length) + (4L * group.Count() * HeadBytes) + handed));
         }
 
-        // A format that only other programs have counts as if nothing were made smaller.
+        // A codec that this program does not have counts as uncompressed.
         long BytesIn(CodecSpec codec) =>
             Codecs.Of(codec.Own is { Create: null } ? codec with { Own = null } : codec).LargestBytesOf(length) + HeadBytes;
     }
@@ -87,6 +91,6 @@ public sealed record FleetPlan(IReadOnlyList<PlannedWorker> Workers, long? Round
 
 /// <summary>A worker and the agent it would run on.</summary>
 /// <param name="Worker">The worker.</param>
-/// <param name="Agent">Its agent; null where none can take it.</param>
-/// <param name="Why">Why none can.</param>
+/// <param name="Agent">Its agent; null if no agent can run it.</param>
+/// <param name="Why">Why no agent can run it.</param>
 public sealed record PlannedWorker(WorkerPlan Worker, string? Agent, string? Why);

@@ -8,19 +8,19 @@ namespace FlameEdge.Control.Jobs;
 /// <summary>Settings of <c>rounds</c> for devices that come and go, where a job does not name its own.</summary>
 internal static class FleetRounds
 {
-    // More than half: one broken device does not stop nine, and two halves of a split network cannot both go on.
+    // More than half, so that one broken agent does not stop the rest, and two halves of a split network cannot both continue.
     private const string Quorum = "51%";
 
-    // It bounds the wait for slow devices that are there.
+    // Limits the wait for agents that are online but slow.
     private const string Deadline = "10m";
 
-    // A week: a device that is away is no fault.
+    // A week, because it is normal for an agent to be offline.
     private const string Patience = "168h";
 
-    /// <summary>The job's text with them.</summary>
+    /// <summary>Adds these defaults to the job's text.</summary>
     public static JsonElement AddTo(JsonElement text, JobSpec job)
     {
-        // Sites that borrow from each other bound their requests by these.
+        // Canoe sites use these settings as limits for their requests, so they get no defaults here.
         if (
             job.Graph.Channels.Any(channel => channel.FunctionTags.Values.Any(tags => tags.Contains(FunctionTags.Exchange)))
             || JsonObject.Create(text) is not { } changed
@@ -44,6 +44,6 @@ internal static class FleetRounds
         return JsonSerializer.SerializeToElement(changed, FleetJson.Default.JsonObject);
     }
 
-    // Here a lower quorum would end rounds that wait for nobody's fault, or weaken the protection.
+    // In these jobs a lower quorum would end healthy rounds early, or weaken the protection.
     private static bool NeedsAll(JobSpec job) => job.Rounds.Eager || job.Sampler is not null || job.SecureAggregation is not null;
 }

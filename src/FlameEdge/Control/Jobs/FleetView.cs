@@ -5,11 +5,17 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>The fleet as a controller sees it. Losses count from when this side saw them, on this side's clock: no common one is needed.</summary>
-/// <param name="grace">How long an agent may take to be seen (again) after the controller itself has connected, before it counts as lost.</param>
+/// <summary>
+/// The fleet as a controller sees it. Losses are timed on the controller's clock from when it saw them, so no common clock is needed.
+/// </summary>
+/// <param name="grace">
+/// How long an agent may take to be seen (again) after the controller itself has connected, before it counts as lost.
+/// </param>
 internal sealed class FleetView(TimeSpan grace)
 {
-    /// <summary>How much longer than the lease a loss must last: the agent's clock may run slower by so much, and what it stops needs a moment.</summary>
+    /// <summary>
+    /// How much longer than the lease a loss must last. The agent's clock may be slower, and its workers need a moment to stop.
+    /// </summary>
     public static readonly TimeSpan Margin = TimeSpan.FromSeconds(2);
 
     // More agents than a controller is made for; a name beyond them is dropped.
@@ -26,13 +32,13 @@ internal sealed class FleetView(TimeSpan grace)
     public IReadOnlyCollection<SeenAgent> Agents =>
         _sorted ??= [.. _agents.Values.OrderBy(static agent => agent.Name, StringComparer.Ordinal)];
 
-    /// <summary>Up to when losses are known to have lasted: the broker has since repeated something that was posted then.</summary>
+    /// <summary>The send time of the latest echo that the broker returned. Losses are confirmed up to this time.</summary>
     public TimeSpan ConfirmedUntil { get; private set; } = TimeSpan.MinValue;
 
-    /// <summary>The agent of this name; null where nothing is known of it.</summary>
+    /// <summary>The agent of this name; null if it is unknown.</summary>
     public SeenAgent? Find(string name) => _agents.GetValueOrDefault(name);
 
-    /// <summary>The agent of this name, made known where it was not; null where the name is none or there are too many.</summary>
+    /// <summary>Finds or adds the agent of this name; null if the name is invalid or there are too many agents.</summary>
     public SeenAgent? Of(string name, TimeSpan now)
     {
         if (_agents.TryGetValue(name, out var known))
@@ -65,7 +71,7 @@ internal sealed class FleetView(TimeSpan grace)
         return _holders[dataset];
     }
 
-    /// <summary>A life sign.</summary>
+    /// <summary>Handles a message that reports an agent as online or offline.</summary>
     public void Alive(string name, AliveNote note, TimeSpan now)
     {
         if (Of(name, now) is not { } agent || (agent.Alive is { } known && !note.IsNewsAfter(known)))
@@ -82,7 +88,7 @@ internal sealed class FleetView(TimeSpan grace)
         }
         else if (agent is { Birth: null, State: null, Foreign.Count: 0 })
         {
-            // A tool or another controller that has left, or an agent whose other notices come later.
+            // A tool or another controller that has left, or an agent whose other messages come later.
             Remove(name);
         }
         else if (agent.LostSince is null || agent.LostSince > now)
@@ -91,7 +97,10 @@ internal sealed class FleetView(TimeSpan grace)
         }
     }
 
-    /// <summary>Metrics of an agent. They show that it may still write, which its life sign does not: a broker keeps that after it has taken the agent's rights.</summary>
+    /// <summary>
+    /// Records that an agent sent metrics, which proves that it may still write. Its online message proves less: a broker retains it after
+    /// revoking the agent's rights.
+    /// </summary>
     public void Heard(string name, TimeSpan now)
     {
         if (Find(name) is not { } agent)
@@ -108,7 +117,9 @@ internal sealed class FleetView(TimeSpan grace)
         }
     }
 
-    /// <summary>An agent that seems lost sends metrics, and its life sign cannot be read yet. Its loss begins anew.</summary>
+    /// <summary>
+    /// Restarts the loss timer of an agent that seems lost but sends metrics, while its online message cannot be read yet.
+    /// </summary>
     public void Doubt(string name, TimeSpan now)
     {
         if (Find(name) is { IsUp: false } agent)
@@ -117,8 +128,8 @@ internal sealed class FleetView(TimeSpan grace)
         }
     }
 
-    /// <summary>Counts an agent as lost whose metrics have stopped, once the broker has confirmed that nothing is on the way.</summary>
-    /// <returns>True where it has become lost by this.</returns>
+    /// <summary>Marks an agent as lost if its metrics have stopped and the broker has confirmed that none are in transit.</summary>
+    /// <returns>True if this call marked the agent as lost.</returns>
     public bool JudgeSilence(SeenAgent agent, TimeSpan now, Effects effects)
     {
         if (!agent.IsUp || agent.Birth is null || agent.HeardAt is not { } heard)
@@ -145,7 +156,7 @@ internal sealed class FleetView(TimeSpan grace)
         return agent.IsSilent;
     }
 
-    /// <summary>An event of an agent; it may say that it refuses its task.</summary>
+    /// <summary>Records the reason if an agent's event reports that it refuses its task.</summary>
     public void Refused(string name, AgentEvent? said)
     {
         const int longest = 300;
@@ -155,7 +166,7 @@ internal sealed class FleetView(TimeSpan grace)
         }
     }
 
-    /// <summary>A device was retired.</summary>
+    /// <summary>Removes an agent, for example a retired one.</summary>
     public void Remove(string name)
     {
         _agents.Remove(name);
@@ -163,7 +174,10 @@ internal sealed class FleetView(TimeSpan grace)
         _holders = null;
     }
 
-    /// <summary>This side has a new connection. Nobody was watched meanwhile: every loss begins anew, and who is not seen again in time is lost.</summary>
+    /// <summary>
+    /// Restarts all loss timers after the controller has reconnected, because it saw no agents meanwhile. An agent that does not report in
+    /// time is lost.
+    /// </summary>
     public void Reconnected(TimeSpan now)
     {
         _firstSeen = now;
@@ -175,13 +189,15 @@ internal sealed class FleetView(TimeSpan grace)
         }
     }
 
-    /// <summary>The broker has repeated what was posted at <paramref name="postedAt"/>; whatever it knew then has been read.</summary>
+    /// <summary>
+    /// Records that the broker returned the echo sent at <paramref name="postedAt"/>. All earlier messages have then been read.
+    /// </summary>
     public void Echoed(TimeSpan postedAt) => ConfirmedUntil = Later(ConfirmedUntil, postedAt);
 
     /// <summary>When a loss will have lasted longer than <paramref name="lease"/>; null while the agent is there.</summary>
     public static TimeSpan? OverAt(SeenAgent agent, TimeSpan lease) => agent.LostSince + lease + Margin;
 
-    /// <summary>True where the loss has lasted longer than the lease and the broker has confirmed it since.</summary>
+    /// <summary>True if the loss has lasted longer than the lease and the broker has confirmed it since.</summary>
     public bool IsOver(SeenAgent agent, TimeSpan lease) => OverAt(agent, lease) is { } at && at <= ConfirmedUntil;
 
     private static TimeSpan Later(TimeSpan one, TimeSpan other) => one > other ? one : other;

@@ -2,7 +2,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Counts the notices that had no effect, by sender and reason, and reports each pair at most once a minute.</summary>
+/// <summary>Counts the messages that had no effect, by sender and reason, and reports each pair at most once a minute.</summary>
 internal sealed class IgnoredNotices
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(1);
@@ -11,10 +11,10 @@ internal sealed class IgnoredNotices
     private const int MostPairs = 1000;
     private readonly Dictionary<(string Sender, string Why), Entry> _entries = [];
 
-    /// <summary>All of them.</summary>
+    /// <summary>The number of ignored messages.</summary>
     public long Total { get; private set; }
 
-    /// <summary>Counts one.</summary>
+    /// <summary>Counts an ignored message.</summary>
     public void Add(string sender, string why)
     {
         Total++;
@@ -25,7 +25,7 @@ internal sealed class IgnoredNotices
         entry.Count++;
     }
 
-    /// <summary>What is to be reported now, with the number of such notices so far.</summary>
+    /// <summary>What is to be reported now, with the number of such messages so far.</summary>
     public IEnumerable<(string Sender, string Why, long Count)> TakeDue(TimeSpan now)
     {
         foreach (

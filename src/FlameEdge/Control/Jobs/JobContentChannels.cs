@@ -9,12 +9,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>The controller's ends of its jobs' <c>spec</c> channels: it serves what it keeps and fetches what it is told of.</summary>
+/// <summary>
+/// The controller's ends of the jobs' <c>spec</c> channels. It serves stored content and fetches the content that agents announce.
+/// </summary>
 /// <param name="backend">Carries the channels.</param>
-/// <param name="blobs">What is kept.</param>
-/// <param name="options">Names and bounds.</param>
-/// <param name="time">The clock of bounds.</param>
-/// <param name="noted">Hears of checkpoints: the job, the agent, the note.</param>
+/// <param name="blobs">The stored content.</param>
+/// <param name="options">Names and timeouts.</param>
+/// <param name="time">The clock for timeouts.</param>
+/// <param name="noted">Called with the job, the agent and the note when an agent announces a checkpoint.</param>
 internal sealed class JobContentChannels(
     IChannelBackend backend,
     IBlobStore blobs,
@@ -36,7 +38,7 @@ internal sealed class JobContentChannels(
     /// <summary>Serves these slices of a job in place of the former ones.</summary>
     public void Serve(string job, JobSlices? latest) => _slices[job] = latest;
 
-    /// <summary>Opens, places anew and closes, so that exactly these agents are met for exactly these jobs.</summary>
+    /// <summary>Opens, updates and closes channels, so that they connect exactly these agents for exactly these jobs.</summary>
     public async Task OpenAsync(IReadOnlyDictionary<string, HashSet<string>> wanted, long epoch, CancellationToken cancellationToken)
     {
         foreach (var job in _exchanges.Keys.Where(job => !wanted.ContainsKey(job)).ToList())
@@ -107,7 +109,7 @@ internal sealed class JobContentChannels(
 
     private async Task<ContentExchange> JoinAsync(string job, HashSet<string> agents, long epoch, CancellationToken cancellationToken)
     {
-        // Epochs only grow, so the channel's members tell this controller from the one before.
+        // Epochs only grow, so the channel's members can distinguish this controller from the previous one.
         var endpoint = ContentEndpoint.OfController(
             new JobId(job),
             new AgentId(options.Name),

@@ -37,7 +37,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         now.World - record.OverSince >= options.StopGrace
         || !fleet.Agents.Any(agent => agent.IsUp && agent.Works(record.Job, record.Generation));
 
-    /// <summary>Ends the job if it is stopped, late, without hope, or done.</summary>
+    /// <summary>Ends the job if it was stopped, has passed its deadline, cannot succeed, or is done.</summary>
     public void Judge(Moment now, Effects effects)
     {
         var terms = Reading.Terms;
@@ -82,7 +82,8 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         return record.Submitted + span <= now.World;
     }
 
-    // The aggregator knows most about its model. If it is of an earlier release or its report is lost, the scores must do.
+    // Prefers the aggregator's own doubts about its model. Uses the scores if the aggregator is of an earlier release or its report is
+    // lost.
     private IReadOnlyList<string> Doubts() =>
         Report is { State: "completed", Reason: { Length: > 0 } reason } ? [reason]
         : Reading.Job is { } job && !ModelDoubts.IsJudged(job) ? []

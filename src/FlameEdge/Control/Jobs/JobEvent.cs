@@ -15,16 +15,16 @@ public sealed record JobEvent
     /// <summary>The worker.</summary>
     public string? Worker { get; init; }
 
-    /// <summary>The agent that had it.</summary>
+    /// <summary>The agent that had the worker.</summary>
     public string? From { get; init; }
 
-    /// <summary>The agent that has it.</summary>
+    /// <summary>The agent that has the worker now.</summary>
     public string? To { get; init; }
 
     /// <summary>Number of this placement of the worker.</summary>
     public int? Attempt { get; init; }
 
-    /// <summary>Why, for people.</summary>
+    /// <summary>The reason, as readable text.</summary>
     public string? Why { get; init; }
 
     /// <summary>The request, as the operator named it.</summary>

@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>A job's way from its submission to its end. It only decides; the controller stores and publishes.</summary>
+/// <summary>The life cycle of a job, from submission to end. This class only decides; the controller stores and publishes.</summary>
 internal sealed class JobLife
 {
     private readonly List<JobEvent> _happened = [];
@@ -59,7 +59,7 @@ internal sealed class JobLife
         return taken;
     }
 
-    /// <summary>Counts what it has placed.</summary>
+    /// <summary>Adds the job's placed workers to the fleet's load.</summary>
     public void AddTo(FleetLoad load)
     {
         foreach (var worker in Record.Workers.Where(worker => !IsOver && worker.Agent is not null))
@@ -119,7 +119,7 @@ internal sealed class JobLife
         Record.Workers.Exists(worker => worker.Id == offered.Worker && worker.Agent == agent)
         && Record.Checkpoints.TrueForAll(known => known.Hash != offered.Hash && (known.Run != offered.Run || known.Round < offered.Round));
 
-    /// <summary>An agent has restarted, or its data has changed. It may get the workers that it refused or failed before.</summary>
+    /// <summary>Notes that an agent has restarted or has new data. It may then get the workers that it refused or failed before.</summary>
     public void Forget(string agent) => _restarted.Add(agent);
 
     /// <summary>Acts on <see cref="Forget"/>, in one pass for all agents. A review begins with it.</summary>
@@ -194,7 +194,7 @@ internal sealed class JobLife
     {
         foreach (var worker in Record.Workers.Where(worker => worker.Agent is not null && worker.RetryAt is null))
         {
-            var agent = worker.Agent!; // not null: just asked
+            var agent = worker.Agent!; // not null: checked above
             if (fleet.Find(agent)?.ReportOf(Record.Job, Record.Generation, worker) is not { } report)
             {
                 if (fleet.Find(agent)?.Refusal is { } refusal)

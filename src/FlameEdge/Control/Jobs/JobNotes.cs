@@ -4,10 +4,10 @@ using FlameEdge.Control.Jobs.Repeating;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>A job's retained notices.</summary>
+/// <summary>A job's retained messages.</summary>
 internal static class JobNotes
 {
-    // A retained notice holds 4 KiB, and letters of other scripts take up to three bytes each.
+    // A retained message holds 4 KiB, and letters of other scripts take up to three bytes each.
     private const int LongestReason = 700;
     private static readonly Dictionary<WorkPhase, string> s_phaseNames = Enum.GetValues<WorkPhase>()
         .ToDictionary(static phase => phase, static phase => phase.ToString().ToLowerInvariant());
@@ -60,7 +60,8 @@ internal static class JobNotes
             ),
             Document = record.Document,
             Revision = record.Revision,
-            Checkpoint = record.Checkpoints is [var newest, ..] ? newest.Hash : record.Runs?.Start?.Checkpoint, // People can fetch a model at any time.
+            // People can fetch a model at any time.
+            Checkpoint = record.Checkpoints is [var newest, ..] ? newest.Hash : record.Runs?.Start?.Checkpoint,
             CheckpointRound = record.Checkpoints is [var last, ..] ? last.Round : null,
         };
     }

@@ -5,7 +5,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>A job's text as it stands for the fleet of this moment: patterns filled with the datasets that agents have on board.</summary>
+/// <summary>A job as read for the current fleet. Its patterns are replaced with the datasets that agents have on board.</summary>
 internal sealed class JobReading
 {
     private readonly HashSet<RoleName> _tops = [];
@@ -35,13 +35,13 @@ internal sealed class JobReading
     /// <summary>The job file as JSON, its patterns filled.</summary>
     public JsonElement Filled { get; }
 
-    /// <summary>The job as it can be run; null while its patterns stand for nothing.</summary>
+    /// <summary>The job that can be run; null while its patterns match nothing.</summary>
     public JobSpec? Job { get; }
 
-    /// <summary>Why it cannot be run; null where it can.</summary>
+    /// <summary>Why the job cannot be run; null if it can.</summary>
     public string? Fault { get; }
 
-    /// <summary>On which terms it is run; known while its patterns still stand for nothing too.</summary>
+    /// <summary>The job's fleet settings. They are known even while its patterns match nothing.</summary>
     public FleetSpec Terms { get; }
 
     /// <summary>True for a worker whose data are on one device alone.</summary>

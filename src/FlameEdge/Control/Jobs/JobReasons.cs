@@ -1,12 +1,12 @@
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Why a job is as it is, in sentences for people.</summary>
+/// <summary>Writes the readable reason for a job's state.</summary>
 internal static class JobReasons
 {
     private const int Longest = 600;
     private const int MostWorkers = 4;
 
-    /// <summary>A reason, followed by the workers that have no place and what each agent said that refused them.</summary>
+    /// <summary>A reason, followed by the unplaced workers and why each agent refused them.</summary>
     public static string WithUnplaced(string reason, JobRecord record) => With(reason, Unplaced(record));
 
     /// <summary>A reason, followed by all workers that took no part at the end and why.</summary>

@@ -8,7 +8,7 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>All a controller must remember of a job. It is durable before anybody is told of what it says.</summary>
+/// <summary>The stored state of a job. The controller stores each change before it publishes it.</summary>
 internal sealed class JobRecord
 {
     public required string Job { get; set; }
@@ -32,25 +32,27 @@ internal sealed class JobRecord
 
     public DateTimeOffset? OverSince { get; set; }
 
-    /// <summary>The phase last told.</summary>
+    /// <summary>The last published phase.</summary>
     public JobPhase Phase { get; set; }
 
     public string? Reason { get; set; }
 
-    /// <summary>True where its document has the fleet's own <see cref="FleetRounds"/>, and datasets are known by device and name. False for one that a controller of the first release accepted: its
-    /// document and the names in it stay as they are.</summary>
+    /// <summary>
+    /// True if the job's document has the defaults of <see cref="FleetRounds"/>, and datasets are identified by agent and name. False if a
+    /// controller of the first release accepted the job; its document and names then stay unchanged.
+    /// </summary>
     public bool IsByDevice { get; set; }
 
-    /// <summary>Datasets on board that its patterns stand for so far, where they are known by name alone.</summary>
+    /// <summary>The datasets on board that match the job's patterns, if they are identified by name alone.</summary>
     public List<DatasetOnBoard> OnBoard { get; set; } = [];
 
-    /// <summary>The same where they are known by device and name.</summary>
+    /// <summary>The datasets on board that match the job's patterns, if they are identified by agent and name.</summary>
     public List<JoinedDataset> Joined { get; set; } = [];
 
-    /// <summary>Names of datasets that have left: none is given twice.</summary>
+    /// <summary>Names of datasets that have left the job. They are not used again.</summary>
     public List<string> UsedNames { get; set; } = [];
 
-    /// <summary>Devices that others stand in for, with those others.</summary>
+    /// <summary>Maps each replaced agent to its replacement.</summary>
     public Dictionary<string, string> Replaced { get; set; } = new(StringComparer.Ordinal);
 
     /// <summary>SHA-256 of the newest document; null before the first.</summary>
@@ -72,16 +74,16 @@ internal sealed class JobRecord
     /// <summary>The last two checkpoints, the newest first.</summary>
     public List<CheckpointNote> Checkpoints { get; set; } = [];
 
-    /// <summary>SHA-256 of the models for live data that it has left, the newest first; a later submission keeps them.</summary>
+    /// <summary>SHA-256 of the job's models for live data, newest first. A later submission keeps them.</summary>
     public List<string> Models { get; set; } = [];
 
-    /// <summary>Earlier ones that agents name with their version; null for none.</summary>
+    /// <summary>Earlier models that agents have pinned by version; null for none.</summary>
     public List<string>? PinnedModels { get; set; }
 
-    /// <summary>What goes from run to run; null for a job that runs once and whose models count at once.</summary>
+    /// <summary>The state that is kept between runs; null if the job runs once and its models need no trial.</summary>
     public JobRuns? Runs { get; set; }
 
-    /// <summary>The checkpoint that the newest model was made of, or could not be.</summary>
+    /// <summary>The checkpoint from which the controller last tried to build a model.</summary>
     public string? ModelFrom { get; set; }
 
     /// <summary>Models that an operator has taken back.</summary>
@@ -131,16 +133,16 @@ internal enum DesiredState
 [JsonSerializable(typeof(StateList))]
 internal sealed partial class ControllerJson : JsonSerializerContext;
 
-/// <summary>What a controller remembers of itself.</summary>
+/// <summary>The controller's own stored state.</summary>
 internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draining)
 {
-    /// <summary>A random name that the state keeps through all its copies; null in that of an earlier version.</summary>
+    /// <summary>A random name that all copies of this state share; null if an earlier version wrote the state.</summary>
     public string? Origin { get; init; }
 
     /// <summary>Devices that were retired; null for none.</summary>
     public IReadOnlyList<string>? Forgotten { get; init; }
 
-    /// <summary>Devices that others stand in for, with those others; null for none.</summary>
+    /// <summary>Maps each replaced agent to its replacement; null for none.</summary>
     public IReadOnlyDictionary<string, string>? Replaced { get; init; }
 
     /// <summary>The highest number of the signed requests of each operator; null for none.</summary>
@@ -153,10 +155,10 @@ internal sealed record ControllerMemory(long Epoch, IReadOnlyList<string> Draini
     public Channels.AcceptedSignature? ConfigSignature { get; init; }
 }
 
-/// <summary>What the controller reads of the notices of a job's top aggregator.</summary>
+/// <summary>What the controller reads of the messages of a job's top aggregator.</summary>
 internal sealed record TopAggregatorReport(string? State, int? Round, double? Accuracy, string? Reason)
 {
-    /// <summary>How the round ended, in the words of <see cref="RoundOutcome"/>; null in a notice of the job's state.</summary>
+    /// <summary>How the round ended, in the words of <see cref="RoundOutcome"/>; null in a message of the job's state.</summary>
     public string? Outcome { get; init; }
 
     public int? EvaluationRows { get; init; }

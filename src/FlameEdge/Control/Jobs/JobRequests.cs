@@ -63,7 +63,7 @@ internal sealed class JobRequests(
         }
     }
 
-    /// <summary>The files of a submission are stored, or <paramref name="fault"/> is the reason why not.</summary>
+    /// <summary>Accepts a submission whose files are stored, or refuses it with <paramref name="fault"/>.</summary>
     public void Fetched(Submission submission, string? fault, Moment now)
     {
         if (_awaited.Remove(submission.Job, out var latest) && fault is null)

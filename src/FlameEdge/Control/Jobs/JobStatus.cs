@@ -4,7 +4,7 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>The state of a job on a fleet. The controller posts it at each change.</summary>
+/// <summary>The state of a job on a fleet. The controller publishes it at each change.</summary>
 public sealed record JobStatus
 {
     /// <summary>Name of the job.</summary>
@@ -13,10 +13,10 @@ public sealed record JobStatus
     /// <summary>The submission of the job: 12 hexadecimal digits.</summary>
     public required string Generation { get; init; }
 
-    /// <summary>Its phase.</summary>
+    /// <summary>The job's phase.</summary>
     public required JobPhase State { get; init; }
 
-    /// <summary>Why, for people. A completed job has the doubts about its model here.</summary>
+    /// <summary>The reason for the phase, as readable text. For a completed job, it lists the doubts about the model.</summary>
     public string? Reason { get; init; }
 
     /// <summary>The last completed round.</summary>
@@ -50,7 +50,7 @@ public sealed record JobStatus
         init => field = value ?? new Dictionary<string, int>(StringComparer.Ordinal);
     } = new Dictionary<string, int>(StringComparer.Ordinal);
 
-    /// <summary>Workers that do nothing at present, at most ten. Those that are missing for longest come first.</summary>
+    /// <summary>Up to ten workers that are not working at present. Those missing the longest come first.</summary>
     public IReadOnlyList<MissingWorker>? Missing { get; init; }
 
     /// <summary>Number of missing workers.</summary>
@@ -81,23 +81,26 @@ public sealed record JobStatus
     /// <summary>Name of the controller.</summary>
     public required string Controller { get; init; }
 
-    /// <summary>Its epoch.</summary>
+    /// <summary>The controller's epoch.</summary>
     public required long Epoch { get; init; }
 
-    /// <summary>The last request that it has answered, as the operator named it.</summary>
+    /// <summary>The last request that the controller has answered, as the operator named it.</summary>
     public string? Request { get; init; }
 
-    /// <summary>Why it refused that request.</summary>
+    /// <summary>Why the controller refused that request.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>Why that request would be lost with the controller: its standby has no copy of it.</summary>
+    /// <summary>A warning that the standby has no copy of that request, so it would be lost if the controller failed.</summary>
     public string? Warning { get; init; }
 }
 
 /// <summary>A worker that does nothing at present.</summary>
 /// <param name="Worker">Name of the worker.</param>
 /// <param name="Since">Time since when it is missing.</param>
-/// <param name="Why"><c>lost</c>: its device is away. <c>failed</c>: it ended with an error and is tried again. <c>waiting</c>: its device holds it back. <c>refused</c>, <c>unplaced</c>: no device takes it.</param>
+/// <param name="Why">
+/// <c>lost</c>: its device is away. <c>failed</c>: it ended with an error and is tried again. <c>waiting</c>: its device holds it back.
+/// <c>refused</c>, <c>unplaced</c>: no device takes it.
+/// </param>
 /// <param name="Agent">Its device.</param>
 public sealed record MissingWorker(
     string Worker,
@@ -110,7 +113,7 @@ public sealed record MissingWorker(
     public string? Reason { get; init; }
 }
 
-/// <summary>A model that agents try on live data before it counts.</summary>
+/// <summary>A model that some agents try on live data before it is adopted.</summary>
 /// <param name="Agents">Agents that try it, at most ten.</param>
 /// <param name="AgentCount">Number of agents that try it.</param>
 /// <param name="Taken">Number of those that use it by now.</param>
@@ -125,8 +128,11 @@ public sealed record JobTrial(IReadOnlyList<string> Agents, int AgentCount, int 
 }
 
 /// <summary>Phase of a job.</summary>
-/// <remarks><c>submitted → deploying → running → completed</c>; <c>waiting</c> while agents or data are missing; <c>paused</c> and <c>stopping → stopped</c> on demand;
-/// <c>failed</c> by its own stop rules or after its retries; <c>refused</c> where it cannot work as written or nobody can run it.</remarks>
+/// <remarks>
+/// The usual order is <c>submitted → deploying → running → completed</c>. A job is <c>waiting</c> while agents or data are missing.
+/// Operators cause <c>paused</c> and <c>stopping → stopped</c>. A job is <c>failed</c> by its own stop rules or after its retries. It is
+/// <c>refused</c> if it cannot work as written or no agent can run it.
+/// </remarks>
 [JsonConverter(typeof(JsonStringEnumConverter<JobPhase>))]
 public enum JobPhase
 {
@@ -158,11 +164,11 @@ public enum JobPhase
     [JsonStringEnumMemberName("stopped")]
     Stopped,
 
-    /// <summary>It is done.</summary>
+    /// <summary>The job has finished successfully.</summary>
     [JsonStringEnumMemberName("completed")]
     Completed,
 
-    /// <summary>It was given up. The reason names the cause.</summary>
+    /// <summary>The job has failed. The reason names the cause.</summary>
     [JsonStringEnumMemberName("failed")]
     Failed,
 

@@ -3,7 +3,11 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>A job's status as its retained notice holds it: where it is too long, the reasons of missing workers go first, then the matrix and the scores of the last run, the lists, and last the ends of texts.</summary>
+/// <summary>Writes a job's status so that it fits a retained message.</summary>
+/// <remarks>
+/// If it is too long, the reasons of missing workers are dropped first. Next go the matrix and the last run's scores, then the lists. Texts
+/// are shortened last.
+/// </remarks>
 internal static class JobStatusText
 {
     public static byte[] Write(JobStatus status)

@@ -6,10 +6,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>A job's workers by name. Expansion gives the first ones; from then on names never change, and what joins gets the next.</summary>
+/// <summary>
+/// Names a job's workers. The first names come from the topology. A name never changes, and a new worker gets the next free one.
+/// </summary>
 internal static class JobTable
 {
-    /// <summary>Fits the record's workers to the job: who is new is added, who is no longer in it is returned.</summary>
+    /// <summary>Adds the job's new workers to the record. Removes and returns those that are no longer in the job.</summary>
     public static IReadOnlyList<WorkerRecord> Fit(JobRecord record, JobSpec job)
     {
         var known = record
@@ -36,7 +38,7 @@ internal static class JobTable
         return left;
     }
 
-    /// <summary>The document for the workers that have a place; its bytes, and their name.</summary>
+    /// <summary>The job's document for the placed workers, and its SHA-256.</summary>
     public static (byte[] Content, string Hash) Document(JobRecord record, JsonElement filled, int revision)
     {
         var content = FleetJson.Write(
@@ -51,7 +53,7 @@ internal static class JobTable
                     .. record
                         .Workers.Where(worker => worker.Agent is not null)
                         .Select(worker => new PlacedWorker(worker.Id, worker.Agent!, worker.Dataset, worker.Groups, worker.Attempt)),
-                ], // not null: just asked
+                ], // not null: checked above
                 Files = record.Files,
                 Start = record.Runs?.Start?.Checkpoint,
                 OnBoard = OnBoard(record),

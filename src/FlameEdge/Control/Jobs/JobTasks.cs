@@ -54,7 +54,7 @@ internal sealed class JobTasks(JobRecord record, WorkerPlaces places, JobEnding 
             && task.Checkpoints?.GetValueOrDefault(worker.Id) == worker.Checkpoint
         );
 
-    // The part that the agent already has is returned as the same object, so its task is not written again to compare it.
+    // If the agent's part is unchanged, the same object is returned. This avoids serializing the task to compare it.
     private TaskJob TaskFor(SeenAgent? agent, List<WorkerRecord> workers, string document, DesiredWork desired, bool hasOlderAgent) =>
         agent?.Told?.Jobs.FirstOrDefault(work => work.Job == record.Job) is { } known
         && (known.Generation, known.Document, known.Desired) == (record.Generation, document, desired)

@@ -6,7 +6,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>A job's text as an operator submits it: read and checked, with what agents have on board put in the place of its patterns.</summary>
+/// <summary>Reads and checks a submitted job, and replaces its patterns with the datasets that agents have on board.</summary>
 internal static class JobText
 {
     /// <summary>Largest text accepted, in bytes.</summary>
@@ -16,7 +16,9 @@ internal static class JobText
 
     private static readonly KindCatalog s_allKinds = new KindCatalog().AmongOthers();
 
-    /// <summary>The job, or null where <paramref name="problems"/> holds the reasons. Programs are not looked for: agents have them.</summary>
+    /// <summary>
+    /// Reads the job; null if it has <paramref name="problems"/>. Programs are not checked here, because only agents have them.
+    /// </summary>
     public static JobSpec? Read(JsonElement text, SpecProblems problems)
     {
         var bytes = JsonSerializer.SerializeToUtf8Bytes(text, FleetJson.Default.JsonElement);
@@ -50,10 +52,10 @@ internal static class JobText
             .OfType<string>()
         ?? [];
 
-    /// <summary>The problems of a text, whoever is there: a pattern nobody has data for yet is tried with an example.</summary>
+    /// <summary>Checks a job even if its agents are not online yet. A pattern that matches no dataset is checked with an example.</summary>
     public static JobSpec? Check(JsonElement text, IReadOnlyList<DatasetOnBoard> onBoard, SpecProblems problems)
     {
-        // First as it was written, for what is wrong with the patterns themselves; what only their labels lack is no mistake.
+        // Invalid patterns are checked as written. Examples get every label that the job needs, because a missing label is no error here.
         var labels = Labels(text).ToDictionary(label => label, _ => "any", StringComparer.Ordinal);
         var patterns = Patterns(text);
         var examples = patterns
@@ -70,7 +72,9 @@ internal static class JobText
         );
     }
 
-    /// <summary>The same job with every <c>onBoard</c> entry replaced by the datasets it stands for, in the order given. An entry that stands for none is left out.</summary>
+    /// <summary>
+    /// Replaces each <c>onBoard</c> entry with the datasets that match it, in the given order. An entry without a match is left out.
+    /// </summary>
     public static JsonElement Fill(JsonElement text, IReadOnlyList<JoinedDataset> onBoard)
     {
         if (JsonObject.Create(text) is not { } job || job["datasets"] is not JsonArray datasets)
@@ -152,11 +156,14 @@ internal static class JobText
         }
     }
 
-    /// <summary>True where two texts differ in their <c>rounds</c>.</summary>
+    /// <summary>True if two texts differ in their <c>rounds</c>.</summary>
     public static bool HasOtherRounds(JsonElement running, JsonElement wanted) =>
         !JsonNode.DeepEquals(JsonObject.Create(running)?["rounds"], JsonObject.Create(wanted)?["rounds"]);
 
-    /// <summary>The top-level keys in which two texts differ, other than what may change while a job runs: its datasets, its rounds, its section <c>fleet</c>.</summary>
+    /// <summary>
+    /// The top-level keys in which two texts differ, other than what may change while a job runs: its datasets, its rounds, its section
+    /// <c>fleet</c>.
+    /// </summary>
     public static IReadOnlyList<string> Differences(JsonElement running, JsonElement wanted)
     {
         var one = Fixed(running);
@@ -170,7 +177,7 @@ internal static class JobText
         ];
     }
 
-    // Of a text that may be anything.
+    // The text is not checked yet, so it may have any shape.
     private static IEnumerable<JsonObject> PartsOf(JsonObject? job, string name) =>
         ((job?["topology"] as JsonObject)?[name] as JsonArray)?.OfType<JsonObject>() ?? [];
 
@@ -197,7 +204,7 @@ internal static class JobText
         return job;
     }
 
-    // Workers whose agents have not come yet are waited for.
+    // A quorum above the current number of workers is no error, because the job waits for more agents.
     private static JsonElement WithoutQuorum(JsonElement text)
     {
         if (
@@ -215,7 +222,7 @@ internal static class JobText
 
     private static JsonObject Entry(JoinedDataset dataset, JsonObject pattern)
     {
-        // What the job says of them stands above what the devices say.
+        // The job's labels override the agents' labels.
         var all = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (label, value) in dataset.Labels ?? new Dictionary<string, string>(StringComparer.Ordinal))
         {
@@ -244,7 +251,7 @@ internal static class JobText
         return entry;
     }
 
-    // All datasets of an entry share its scale, so one stands for all. Without any the job waits, and the scale is not read.
+    // All datasets of an entry share one scale, so the first represents them. If there is none, the job waits and the scale is not read.
     private static void PointToOne(JsonObject entry, Dictionary<string, string[]> made)
     {
         if (entry["standardize"] is JsonObject standardize && made.TryGetValue(standardize["like"]?.ToString() ?? "", out var names))

@@ -3,10 +3,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>The models that completed jobs leave for live data: who uses them, and which are still to be made.</summary>
+/// <summary>Tracks the models that completed jobs provide for live data: which agents use them, and which are not built yet.</summary>
 internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string, JobLife> jobs)
 {
-    // The one in use and the one before: what an operator can bring back.
+    // The current model and the previous one, which an operator can bring back.
     private const int Kept = 2;
     private const int MostLeft = 16;
     private const int MostPinned = 8;
@@ -15,7 +15,9 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
     /// <summary>The agents that use each job's models.</summary>
     public ILookup<string, string> Users() => Users(static _ => true);
 
-    /// <summary>The same without those that name a version: they try no newer one.</summary>
+    /// <summary>
+    /// The agents that use each job's newest model. Agents that pin a version are left out, because they try no newer one.
+    /// </summary>
     public ILookup<string, string> Followers() => Users(static name => name.Version is null);
 
     /// <summary>The files that a device uses, by the name that it gives them; null for none.</summary>
@@ -41,7 +43,7 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
         return found.Count > 0 ? found : null;
     }
 
-    /// <summary>Completed jobs whose result somebody uses, and no model was made of it.</summary>
+    /// <summary>The models to build, for completed jobs whose result an agent uses and that have no model file yet.</summary>
     public IEnumerable<ModelOrder> Due()
     {
         var users = Users();
@@ -51,12 +53,12 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
                 record is { Outcome: JobPhase.Completed, Document: not null, Checkpoints.Count: > 0 }
                 && record.ModelFrom != record.Checkpoints[0].Hash
                 && users.Contains(record.Job)
-            select new ModelOrder(record.Job, record.Document!, record.Checkpoints[0].Hash); // not null: just asked
+            select new ModelOrder(record.Job, record.Document!, record.Checkpoints[0].Hash); // not null: checked above
     }
 
-    /// <summary>A model was made, or cannot be.</summary>
+    /// <summary>Records the result of building a model.</summary>
     /// <param name="order">What it was made of.</param>
-    /// <param name="model">The file's SHA-256; null where none can be made.</param>
+    /// <param name="model">The file's SHA-256; null if none can be made.</param>
     public void Made(ModelOrder order, string? model)
     {
         if (jobs.GetValueOrDefault(order.Job)?.Record is not { } record)
@@ -71,7 +73,7 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
         }
     }
 
-    /// <summary>Offers a model to all who use the job's. The one before is kept, and so are those that agents name with their version.</summary>
+    /// <summary>Offers a model to all agents that use the job's model. The previous model and pinned versions are kept.</summary>
     public void Use(JobRecord record, string? model)
     {
         if (model is null)
@@ -97,8 +99,10 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
         }
     }
 
-    /// <summary>Goes back to the model before the present one, or ends the trial of a new one. The one that is left is not offered again.</summary>
-    /// <returns>False where there is none to go back to.</returns>
+    /// <summary>
+    /// Goes back to the model before the present one, or ends the trial of a new one. The one that is left is not offered again.
+    /// </summary>
+    /// <returns>False if there is none to go back to.</returns>
     public bool BringBack(string job)
     {
         if (jobs.GetValueOrDefault(job)?.Record is not { } record)
@@ -121,7 +125,7 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
             return true;
         }
 
-        // Nobody uses it on live data: then the next run starts from the one before.
+        // No agent uses the model on live data, so only the next run changes: it starts from the previous model.
         return record.Models.Count == 0 && record.Runs?.TakeBack() == true;
     }
 
@@ -141,15 +145,15 @@ internal sealed class LearnedModels(FleetView fleet, IReadOnlyDictionary<string,
         (agent.Birth?.Uses ?? []).Take(LearnedModelName.Most).Select(LearnedModelName.Read).OfType<LearnedModelName>();
 }
 
-/// <summary>A model to be made.</summary>
-/// <param name="Job">Whose.</param>
+/// <summary>A request to build a model file.</summary>
+/// <param name="Job">The job that learned the model.</param>
 /// <param name="Document">SHA-256 of the job's document.</param>
 /// <param name="Checkpoint">SHA-256 of the snapshot that holds what it learned.</param>
 internal sealed record ModelOrder(string Job, string Document, string Checkpoint);
 
-/// <summary>Makes the file that classifies rows, <c>predictor.onnx</c>, of what a job has learned.</summary>
+/// <summary>Builds <c>predictor.onnx</c>, the file that classifies rows, from the result of a job.</summary>
 /// <param name="document">The job.</param>
-/// <param name="snapshot">What it learned.</param>
+/// <param name="snapshot">The snapshot with the learned model.</param>
 /// <param name="fetch">Reads a file that the document names.</param>
 /// <exception cref="Diagnostics.ModelMismatchException">No such file can be made of it.</exception>
 public delegate Task<ReadOnlyMemory<byte>> MakeModel(

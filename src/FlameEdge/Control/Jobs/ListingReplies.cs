@@ -3,7 +3,7 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Answers the question for the names of all agents and jobs. Any number of questions get one answer.</summary>
+/// <summary>Answers requests for the names of all agents and jobs. Requests that arrive together get one answer.</summary>
 internal sealed class ListingReplies(ControllerParts parts)
 {
     // The names of a large fleet are many messages, and any client may ask for them.
@@ -11,7 +11,7 @@ internal sealed class ListingReplies(ControllerParts parts)
     private TimeSpan _repliedAt = -s_pause;
     private bool _isAsked;
 
-    /// <summary>Takes an event that may be the question.</summary>
+    /// <summary>Handles an event, which may be a request for the listing.</summary>
     public void Take(ReadOnlySpan<byte> json) => _isAsked |= FleetJson.Read(json, FleetJson.Default.FleetQuestion) is { Ask: "listing" };
 
     /// <summary>Replies if asked, or asks for another review after the pause.</summary>

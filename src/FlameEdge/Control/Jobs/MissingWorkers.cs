@@ -2,7 +2,7 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Which of a job's workers do no work at present, since when, and why.</summary>
+/// <summary>Finds the workers of a job that are not working, with the time and the reason.</summary>
 internal static class MissingWorkers
 {
     private const int MostListed = 10;
@@ -19,7 +19,7 @@ internal static class MissingWorkers
         }
     }
 
-    /// <summary>Those that are missing for longest, for people.</summary>
+    /// <summary>The workers that have been missing the longest, for the job's status.</summary>
     public static IReadOnlyList<MissingWorker>? Listed(JobRecord record) =>
         record
             .Workers.Where(worker => worker.MissingWhy is not null)
@@ -34,7 +34,7 @@ internal static class MissingWorkers
             ? found
             : null; // neither is null: it is missing
 
-    /// <summary>Who did no work at the job's end although it should have, and why, in words for people.</summary>
+    /// <summary>The workers that were missing when the job ended, each with a readable reason.</summary>
     public static IEnumerable<(string Worker, string Why)> AtEnd(JobRecord record) =>
         from worker in record.Workers
         where worker.Phase != WorkPhase.Done && worker.Agent is not null && worker.MissingWhy is not null

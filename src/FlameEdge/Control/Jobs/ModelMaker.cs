@@ -5,14 +5,14 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Makes a controller's models, one after the other: each may need as much memory as its job.</summary>
+/// <summary>Builds a controller's model files one at a time, because each may need as much memory as its job.</summary>
 /// <param name="blobs">Where content is kept.</param>
 /// <param name="make">Makes a file.</param>
 internal sealed class ModelMaker(IBlobStore blobs, MakeModel make)
 {
     private readonly AsyncLock _turn = new();
 
-    /// <summary>Makes and keeps one; its SHA-256, or why there is none.</summary>
+    /// <summary>Builds and stores a model file. Returns its SHA-256, or the reason for the failure.</summary>
     public async Task<(string? Model, string? Fault)> MakeAsync(ModelOrder order, CancellationToken cancellationToken)
     {
         using var turn = await _turn.EnterAsync(cancellationToken);

@@ -6,7 +6,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Reads what others post. Anybody may have written anything there: what cannot be read, or comes from a sender that may not say it, is counted and changes nothing.</summary>
+/// <summary>
+/// Reads the messages of other clients, which are untrusted. A message that is unreadable or from a sender without the right is counted and
+/// ignored.
+/// </summary>
 internal sealed class NoticeIntake(ControllerCore core, ControllerOptions options)
 {
     public const string Unreadable = "it cannot be read";
@@ -18,13 +21,13 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
     private readonly OperatorIntake _operators = new(core);
     private Bulletin? _heldConfig;
 
-    /// <summary>Notices that had no effect.</summary>
+    /// <summary>Messages that had no effect.</summary>
     public IgnoredNotices Ignored { get; } = new();
 
     /// <summary>Operators that have asked to meet the controller on a job's <c>spec</c> channel.</summary>
     public IReadOnlyList<string> ReadersOf(string job) => _operators.ReadersOf(job);
 
-    /// <summary>Takes a notice.</summary>
+    /// <summary>Takes a message.</summary>
     public void Take(Bulletin notice, Moment now)
     {
         if (notice.Topic.Agent is not { } agent || !SafeName.IsSafe(agent.Value) || notice.Json.Length > JobText.MaximumBytes)
@@ -65,7 +68,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
         }
     }
 
-    // These return why a notice has no effect, and null where it has.
+    // These methods return why a message is ignored, or null if it was accepted.
     private string? TakeOfFleet(string name, Bulletin notice, Moment now) =>
         notice.Topic.Kind switch
         {
@@ -104,7 +107,7 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
             return null;
         }
 
-        // A failed reading throws, which would be half of the work for an agent's birth.
+        // Looks for the key first, because a failed read throws. That would be half of the work for an agent's birth message.
         if (json.IndexOf("\"controller\""u8) >= 0 && FleetJson.Read(json, FleetJson.Default.ControllerBirth) is { } controller)
         {
             return TakeController(name, controller, notice.Signature, now);
@@ -210,7 +213,8 @@ internal sealed class NoticeIntake(ControllerCore core, ControllerOptions option
             return Unreadable;
         }
 
-        // Tools and controllers are alive too; only who has a birth, a state or work becomes an agent. A run that a person started by hand may use an agent's name.
+        // Tools and controllers also report that they are online. Only a client with a birth message, a state or work becomes an agent. A
+        // run that a person started by hand may use an agent's name.
         if (note.Run is null)
         {
             core.Fleet.Alive(name, note, now.Own);

@@ -3,15 +3,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Which datasets on board a job's patterns stand for.</summary>
+/// <summary>Finds the datasets on board that match a job's patterns, by name alone.</summary>
 internal static class OnBoard
 {
-    /// <summary>The datasets from now on; null where nothing has changed.</summary>
+    /// <summary>The new list of datasets; null if nothing has changed.</summary>
     public static List<DatasetOnBoard>? Changed(JobRecord record, IReadOnlyList<string> patterns, FleetView fleet)
     {
         var homes = record
             .Workers.Where(worker => worker is { Dataset: not null, Agent: not null })
-            .ToLookup(worker => worker.Dataset!, worker => worker.Agent!, StringComparer.Ordinal); // not null: just asked
+            .ToLookup(worker => worker.Dataset!, worker => worker.Agent!, StringComparer.Ordinal); // not null: checked above
         var now = record.OnBoard.Where(dataset => !HasLeft(dataset.Name, homes[dataset.Name].FirstOrDefault(), fleet)).ToList();
         var names = now.Select(dataset => dataset.Name).ToHashSet(StringComparer.Ordinal);
         foreach (var agent in fleet.Agents.Where(agent => agent.IsCandidate))
@@ -28,7 +28,7 @@ internal static class OnBoard
         return now.Count == record.OnBoard.Count && now.Zip(record.OnBoard).All(pair => pair.First.Name == pair.Second.Name) ? null : now;
     }
 
-    // An agent that is only away comes back: its data stays in the job until it is drained, or says that it has the data no longer.
+    // The data of an offline agent stays in the job until the agent is drained, or reports that it no longer has the data.
     private static bool HasLeft(string dataset, string? home, FleetView fleet)
     {
         if (home is null || fleet.Find(home) is not { } agent)

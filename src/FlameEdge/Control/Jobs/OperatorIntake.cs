@@ -5,7 +5,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Reads what operators want: of the controller, and of its jobs.</summary>
+/// <summary>Reads the operators' requests to the controller and to its jobs.</summary>
 internal sealed class OperatorIntake(ControllerCore core)
 {
     private const int MostReaders = 64;
@@ -17,7 +17,7 @@ internal sealed class OperatorIntake(ControllerCore core)
     public IReadOnlyList<string> ReadersOf(string job) => _readers.GetValueOrDefault(job) ?? [];
 
     /// <summary>Takes the configuration of the controller.</summary>
-    /// <returns>Why it has no effect; null where it has.</returns>
+    /// <returns>Why the message is ignored; null if it was accepted.</returns>
     public string? TakeConfig(Bulletin notice, Moment now)
     {
         notice = core.ConfigSignature?.Recognize(notice) ?? notice;
@@ -66,8 +66,8 @@ internal sealed class OperatorIntake(ControllerCore core)
         return null;
     }
 
-    /// <summary>Takes what an operator wants of a job.</summary>
-    /// <returns>Why it has no effect; null where it has.</returns>
+    /// <summary>Handles an operator's request for a job.</summary>
+    /// <returns>Why the message is ignored; null if it was accepted.</returns>
     public string? TakeRequest(string job, string from, Bulletin notice, Moment now)
     {
         if (!core.Senders.MayOperate(from))
@@ -107,7 +107,7 @@ internal sealed class OperatorIntake(ControllerCore core)
         return null;
     }
 
-    // The latest of them: whoever wants the results of a job stays for seconds.
+    // Keeps only the latest readers, because an operator that fetches a job's results stays for only seconds.
     private void Admit(string job, string reader)
     {
         var known = _readers.TryGetValue(job, out var list) ? list : _readers[job] = [];

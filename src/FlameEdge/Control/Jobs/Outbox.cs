@@ -4,11 +4,13 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Posts notices in the background, so that the controller never waits for the broker.</summary>
-/// <remarks>Of a retained notice only the newest waits. Tasks that follow each other go together, all other notices one by one.</remarks>
+/// <summary>Publishes messages in the background, so that the controller never waits for the broker.</summary>
+/// <remarks>
+/// For a retained topic, only the newest message is queued. Consecutive tasks are sent together, all other messages one by one.
+/// </remarks>
 internal sealed class Outbox(IBulletin bulletin)
 {
-    // Events that wait; the oldest tell least.
+    // The limit of queued events. The oldest are dropped, because they matter least.
     private const int MostEvents = 1024;
     private const int MostTasksInFlight = 64;
     private readonly Lock _gate = new();
@@ -17,14 +19,14 @@ internal sealed class Outbox(IBulletin bulletin)
     private readonly Wakeup _posted = new();
     private int _events;
 
-    /// <summary>Posts later; a null text takes a retained notice down.</summary>
+    /// <summary>Queues a message. Null deletes the retained message of the topic.</summary>
     public void Post(BulletinTopic topic, byte[]? json)
     {
         lock (_gate)
         {
             if (topic.IsRetained)
             {
-                // The newer one takes the place of the newest: what was posted between them must come first.
+                // The new message goes to the end of the queue, because the messages queued after the old one must be sent first.
                 if (_retained.Remove(topic, out var older))
                 {
                     _waiting.Remove(older);
@@ -48,7 +50,7 @@ internal sealed class Outbox(IBulletin bulletin)
         _posted.Send();
     }
 
-    /// <summary>Posts until cancelled.</summary>
+    /// <summary>Publishes until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -72,7 +74,7 @@ internal sealed class Outbox(IBulletin bulletin)
         }
         catch (ChannelException)
         {
-            // What is retained is repeated after the next connect; an event told too late tells nothing.
+            // Retained messages are sent again after the next connect. An event is dropped, because a late one is useless.
         }
     }
 

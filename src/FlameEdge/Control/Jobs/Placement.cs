@@ -4,22 +4,27 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Where a worker should run: where its data is, then who can run it, then who has least to do, then by name. The same fleet gives the same answer.</summary>
+/// <summary>
+/// Chooses an agent for a worker: by the location of its data, then by capability, then by lowest load, then by name. The same fleet always
+/// gives the same result.
+/// </summary>
 public static class Placement
 {
     /// <summary>The best agent for a worker, or why there is none.</summary>
     public static PlacementChoice Choose(JobSpec job, WorkerPlan worker, IReadOnlyList<PlacementOffer> offers) =>
         new Placer(job, offers).Choose(worker);
 
-    /// <summary>The dataset a worker cannot do without: its own, or for the top aggregator the one the model is scored on; null for none.</summary>
+    /// <summary>
+    /// The dataset that a worker needs: its own, or the evaluation dataset for the top aggregator. Null if it needs none.
+    /// </summary>
     public static DatasetId? DataOf(JobSpec job, WorkerPlan worker) => worker.Dataset ?? (IsTop(job, worker.Role) ? job.Evaluation : null);
 
-    /// <summary>True for the role that distributes the model, or sums it among equals, and fetches it from nobody.</summary>
+    /// <summary>True if the role distributes the model or sums it in a ring, and fetches it from no other role.</summary>
     public static bool IsTop(JobSpec job, RoleName role) =>
         job.Graph.Channels.Any(channel => channel.Has(role, FunctionTags.Distribute) || channel.Has(role, FunctionTags.RingAllReduce))
         && !job.Graph.Channels.Any(channel => channel.Has(role, FunctionTags.Fetch));
 
-    /// <summary>Sentences with the agents they are about: <c>memory: needs 512 MB, has 256 MB on gw1, gw2</c>.</summary>
+    /// <summary>Groups equal sentences and lists their agents: <c>memory: needs 512 MB, has 256 MB on gw1, gw2</c>.</summary>
     public static string Grouped(IEnumerable<(string Text, string Agent)> found) =>
         string.Join(
             "; ",
@@ -33,12 +38,12 @@ public static class Placement
 }
 
 /// <summary>An agent that may be given a worker.</summary>
-/// <param name="Birth">What it is.</param>
+/// <param name="Birth">The agent's description of itself.</param>
 /// <param name="Workers">Workers it has already.</param>
 /// <param name="MemoryTaken">Bytes of memory that these have asked for.</param>
 /// <param name="StorageTaken">Bytes of storage that these have asked for.</param>
-/// <param name="HasRoom">False where its task cannot name another worker.</param>
-/// <param name="Refusal">What it said when it refused this very worker; null where it has not.</param>
+/// <param name="HasRoom">False if its task cannot name another worker.</param>
+/// <param name="Refusal">The agent's reason for refusing this worker; null if it has not refused it.</param>
 public sealed record PlacementOffer(
     AgentBirth Birth,
     int Workers = 0,
@@ -48,7 +53,9 @@ public sealed record PlacementOffer(
     string? Refusal = null
 )
 {
-    /// <summary>Bytes of memory that the same job's workers here need at least: they run at the same time, where other jobs may wait for each other.</summary>
+    /// <summary>
+    /// The minimum memory of this job's workers on the agent, in bytes. They run at the same time, while different jobs may take turns.
+    /// </summary>
     internal long MemoryOfJob { get; init; }
 
     /// <summary>Bytes that its task has left for the job's next worker.</summary>

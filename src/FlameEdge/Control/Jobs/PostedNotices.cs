@@ -6,13 +6,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>What a controller has told and stored, so that nothing is said twice.</summary>
+/// <summary>Remembers what a controller has published and stored, so that only changes are sent and written.</summary>
 internal sealed class PostedNotices(string controller)
 {
     // More would push the events about the whole job out of the outbox.
     private const int MostWorkerEvents = 1000;
 
-    // Who asked something of a job that is not here has read the answer by then; an answer to a submission stays, for it says what became of the job.
+    // A refusal about an unknown job is retained this long, so that the operator can read it. A refused submission stays retained, because
+    // it is the job's final state.
     private static readonly TimeSpan s_answerStays = TimeSpan.FromSeconds(30);
 
     private readonly Dictionary<BulletinTopic, byte[]> _told = [];
@@ -36,7 +37,7 @@ internal sealed class PostedNotices(string controller)
         return true;
     }
 
-    /// <summary>A wish was granted.</summary>
+    /// <summary>Records that a request was accepted.</summary>
     public void Answered(string job)
     {
         _refusals.Remove(job);
@@ -44,12 +45,9 @@ internal sealed class PostedNotices(string controller)
         _cleared.Remove(job);
     }
 
-    /// <summary>A wish was refused.</summary>
-    /// <param name="job">The job.</param>
-    /// <param name="request">The wish.</param>
-    /// <param name="why">The reason.</param>
-    /// <param name="isKnown">Whether there is such a job.</param>
-    /// <param name="passingAt">Now on the controller's clock, where the answer need not stay; null where it does.</param>
+    /// <summary>Records that a request was refused.</summary>
+    /// <param name="isKnown">True if the job exists.</param>
+    /// <param name="passingAt">The controller's monotonic time if the answer may expire; null if it must stay.</param>
     public void Refused(string job, string? request, string why, bool isKnown, TimeSpan? passingAt)
     {
         const int longest = 2000;
@@ -73,12 +71,12 @@ internal sealed class PostedNotices(string controller)
         }
     }
 
-    /// <summary>True while the state of a job that is not here is a refusal.</summary>
+    /// <summary>True while the retained state of an unknown job is a refusal.</summary>
     public bool IsRefused(string job) => _refusedAlone.ContainsKey(job);
 
     public void Happened(string job, JobEvent what) => _happened.Add((job, what));
 
-    /// <summary>The job's notices are to be taken down.</summary>
+    /// <summary>Marks the job's retained messages for deletion.</summary>
     public void Clear(string job)
     {
         _refusals.Remove(job);
@@ -100,10 +98,10 @@ internal sealed class PostedNotices(string controller)
         }
     }
 
-    /// <summary>An agent was retired, and its task is taken down.</summary>
+    /// <summary>Forgets the task of a retired agent, whose retained task is deleted.</summary>
     public void Forget(string agent) => _tasks.Remove(agent);
 
-    /// <summary>Tasks that have changed. Who loses a worker hears it before who gets it.</summary>
+    /// <summary>Publishes the tasks that have changed. An agent that loses a worker gets its task before the agent that gains it.</summary>
     public void TellTasks(ControllerCore core, Moment now, Effects effects)
     {
         var changed = new List<(int Gained, BulletinTopic Topic, byte[] Json)>();
@@ -141,7 +139,7 @@ internal sealed class PostedNotices(string controller)
             var json = FleetJson.Write(task, FleetJson.Default.AgentTask);
             if (json.Length > core.LargestTask)
             {
-                // Work that is not ours has filled it meanwhile; what the agent has stays as it is.
+                // Work from another controller has made the task too long. The agent keeps its current task.
                 continue;
             }
 
@@ -156,7 +154,7 @@ internal sealed class PostedNotices(string controller)
         }
     }
 
-    /// <summary>What jobs are, how they stand and what has happened to them, where it has changed.</summary>
+    /// <summary>Publishes the jobs' events, and the summaries and states that have changed.</summary>
     public void TellJobs(IReadOnlyDictionary<string, JobLife> jobs, long epoch, Moment now, Effects effects)
     {
         Outdate(now, effects);

@@ -1,12 +1,12 @@
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Devices that an operator has retired: they get no work, and what they have left at the broker is taken down.</summary>
+/// <summary>The agents that an operator has retired. They get no work, and their retained messages are deleted.</summary>
 internal sealed class RetiredAgents
 {
-    // Their task stands empty for so long, so that a device that is still connected reads it and stops.
+    // The empty task is retained this long, so that an agent that is still connected reads it and stops.
     private static readonly TimeSpan s_notice = TimeSpan.FromSeconds(2);
 
-    // A device that still may write posts its notices again.
+    // The pause between deletions. An agent that still has write access publishes its retained messages again.
     private static readonly TimeSpan s_pause = TimeSpan.FromMinutes(1);
     private readonly SortedSet<string> _names = new(StringComparer.Ordinal);
     private readonly Dictionary<string, TimeSpan> _due = new(StringComparer.Ordinal);
@@ -17,24 +17,24 @@ internal sealed class RetiredAgents
 
     public bool Contains(string name) => _names.Contains(name);
 
-    /// <summary>Takes up what was stored.</summary>
+    /// <summary>Restores the stored names.</summary>
     public void Load(IEnumerable<string> stored) => _names.UnionWith(stored);
 
-    /// <summary>Retires a device; false where it was retired before.</summary>
+    /// <summary>Retires a device; false if it was retired before.</summary>
     public bool Add(string name, TimeSpan now)
     {
         _due[name] = now + s_notice;
         return _names.Add(name);
     }
 
-    /// <summary>Takes a device back.</summary>
+    /// <summary>Undoes the retirement of an agent.</summary>
     public void Remove(string name)
     {
         _names.Remove(name);
         _due.Remove(name);
     }
 
-    /// <summary>Something of a retired device stands at the broker.</summary>
+    /// <summary>Schedules a deletion, because the broker still has a retained message of a retired agent.</summary>
     public void Seen(string name, TimeSpan now)
     {
         if (!_due.ContainsKey(name) && !(_cleared.TryGetValue(name, out var last) && now - last < s_pause))
@@ -43,7 +43,7 @@ internal sealed class RetiredAgents
         }
     }
 
-    /// <summary>Those whose notices are to be taken down now.</summary>
+    /// <summary>The agents whose retained messages must be deleted now.</summary>
     public IReadOnlyList<string> TakeDue(TimeSpan now, Effects effects)
     {
         List<string> ready = [.. _due.Where(pair => pair.Value <= now).Select(pair => pair.Key)];

@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>How long the controller collects notices between two reviews. A review takes time for each agent and worker.</summary>
+/// <summary>How long the controller collects messages between two reviews. A review takes time for each agent and worker.</summary>
 /// <param name="Least">The shortest pause.</param>
 internal readonly record struct ReviewPace(TimeSpan Least)
 {
@@ -13,7 +13,9 @@ internal readonly record struct ReviewPace(TimeSpan Least)
     // 10,000 agents with a worker each get one review a second.
     private static readonly TimeSpan s_forEach = TimeSpan.FromMicroseconds(50);
 
-    /// <summary>The pause while no notice brings news. A review then finds what changes without one, such as the policy.</summary>
+    /// <summary>
+    /// The pause while no message requires a review. The review then finds changes that come without a message, such as a new policy.
+    /// </summary>
     public TimeSpan Quiet => Least * QuietPauses;
 
     /// <summary>The pace for so many agents and workers together.</summary>

@@ -4,7 +4,7 @@ using FlameEdge.Control.Jobs.Metrics;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>An agent as its notices show it to the controller.</summary>
+/// <summary>What the controller knows about an agent from its messages.</summary>
 internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 {
     private readonly Dictionary<(string Job, string Generation, string Worker, int Attempt), WorkReport> _reports = [];
@@ -19,16 +19,19 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 
     public AliveNote? Alive { get; set; }
 
-    /// <summary>When its loss was seen, on the controller's own clock; null while it is there. Before that time it is only in doubt.</summary>
+    /// <summary>
+    /// When the agent counts as lost, on the controller's monotonic clock; null while it is online. Before that time its state is
+    /// uncertain.
+    /// </summary>
     public TimeSpan? LostSince { get; set; } = lostSince;
 
     /// <summary>When its last metrics came, or when it was seen first, on the controller's own clock.</summary>
     public TimeSpan? HeardAt { get; set; }
 
-    /// <summary>True where it counts as lost because its metrics stopped, though the broker still shows it as connected.</summary>
+    /// <summary>True if it counts as lost because its metrics stopped, though the broker still shows it as connected.</summary>
     public bool IsSilent { get; set; }
 
-    /// <summary>Why it refuses the task it was last told; null where it does not.</summary>
+    /// <summary>Why the agent refuses its latest task; null if it does not.</summary>
     public string? Refusal { get; set; }
 
     /// <summary>Work in its task that another controller gave it.</summary>
@@ -37,21 +40,21 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
     /// <summary>True if the broker has shown a task for it, also one without work.</summary>
     public bool HasTask { get; set; }
 
-    /// <summary>The task it was last told by this controller; null for none.</summary>
+    /// <summary>The latest task that this controller sent to the agent; null for none.</summary>
     public AgentTask? Told { get; set; }
 
-    /// <summary>Its figures; null where it has posted none, or nobody listens to metrics.</summary>
+    /// <summary>The agent's metrics; null if it has published none, or there is no metrics listener.</summary>
     public AgentFigures? Figures { get; set; }
 
     public bool IsDraining { get; set; }
 
-    /// <summary>There, as far as the broker knows.</summary>
+    /// <summary>True if the agent is online, as far as the broker knows.</summary>
     public bool IsUp => LostSince is null;
 
-    /// <summary>There, known and open to new work.</summary>
+    /// <summary>True if the agent is online, has sent its birth message and may get new work.</summary>
     public bool IsCandidate => IsUp && Birth is not null && !IsDraining;
 
-    /// <summary>What it says of itself from now on.</summary>
+    /// <summary>Stores the state that the agent has reported.</summary>
     public void Hear(AgentState state)
     {
         State = state;
@@ -78,16 +81,16 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
             || !before.Work.Select(WithoutProgress).SequenceEqual(state.Work.Select(WithoutProgress))
         );
 
-    /// <summary>What it last said of a worker's placement; null for nothing.</summary>
+    /// <summary>The agent's latest report on a worker's attempt; null if there is none.</summary>
     public WorkReport? ReportOf(string job, string generation, WorkerRecord worker) =>
         _reports.GetValueOrDefault((job, generation, worker.Id, worker.Attempt)) ?? UnlistedReportOf(job, generation, worker);
 
-    /// <summary>True where it says that work of the job is under way here.</summary>
+    /// <summary>True if the agent reports running work for this job.</summary>
     public bool Works(string job, string generation) =>
         (IsUnderWay(_phaseOfRest) && Confirmed(job, generation) is not null)
         || State?.Work.Any(report => report.Job == job && report.Generation == generation && IsUnderWay(report.Phase)) == true;
 
-    /// <summary>True where it has confirmed a task without this worker, and the worker has ended its last step.</summary>
+    /// <summary>True if it has confirmed a task without this worker, and the worker has ended its last step.</summary>
     public bool HasGivenUp(string job, string generation, string worker) =>
         Told is { } task
         && State?.Epoch == task.Epoch
@@ -101,7 +104,7 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
 
     private static bool IsUnderWay(WorkPhase? phase) => phase is WorkPhase.Starting or WorkPhase.Running or WorkPhase.Waiting;
 
-    // A long state lists what fits and counts all: what is left out is in the one phase that has more than are listed.
+    // A long state lists only the workers that fit, but counts all. The rest are in the one phase whose count exceeds its listed workers.
     private static WorkPhase? RestOf(AgentState state)
     {
         if (state.WorkCount is null)
@@ -130,7 +133,9 @@ internal sealed class SeenAgent(string name, TimeSpan? lostSince)
             }
             : null;
 
-    /// <summary>What the task it has confirmed to act on says of a job; null where its state does not answer the very task it was last told: of an older one it has not seen every worker.</summary>
+    /// <summary>
+    /// The job's part of the latest task, if the agent has confirmed that task; otherwise null. An older task may lack some workers.
+    /// </summary>
     public TaskJob? Confirmed(string job, string generation) =>
         Told is { } task && State?.Epoch == task.Epoch && State.Revision == task.Revision
             ? task.Jobs.FirstOrDefault(work => work.Job == job && work.Generation == generation)

@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>The numbers of signed requests: each counts once, and none that is older than what was stored.</summary>
+/// <summary>The numbers of signed requests. Each number is accepted once, and only if it is higher than the stored one.</summary>
 internal sealed class SeenNumbers
 {
     // An operator sends some a second at most, and a broker repeats a message within seconds.
@@ -16,7 +16,7 @@ internal sealed class SeenNumbers
                 StringComparer.Ordinal
             );
 
-    /// <summary>Takes up what was stored.</summary>
+    /// <summary>Restores the stored numbers.</summary>
     public void Load(IReadOnlyDictionary<string, long> stored)
     {
         foreach (var (name, number) in stored)
@@ -25,7 +25,7 @@ internal sealed class SeenNumbers
         }
     }
 
-    /// <summary>Takes a number; false where it was taken before, or is too old to tell.</summary>
+    /// <summary>Accepts a number; false if it was used before, or is too old to check.</summary>
     public bool Take(string signer, long number)
     {
         if (!_signers.TryGetValue(signer, out var known))

@@ -7,15 +7,15 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Reads and takes down what stands at the broker under single names.</summary>
-/// <param name="bulletin">The broker's notices.</param>
-/// <param name="take">Gets each notice that was read.</param>
-/// <param name="logger">Gets what did not work.</param>
+/// <summary>Reads and deletes retained messages by their exact topics.</summary>
+/// <param name="bulletin">The broker's messages.</param>
+/// <param name="take">Gets each message that was read.</param>
+/// <param name="logger">Logs failures.</param>
 internal sealed partial class StandingNotices(IBulletin bulletin, Func<Bulletin, CancellationToken, ValueTask> take, ILogger logger)
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
 
-    /// <summary>Reads what an agent says of itself.</summary>
+    /// <summary>Reads the retained messages of an agent.</summary>
     public async Task ReadAsync(AgentId agent, CancellationToken cancellationToken)
     {
         try
@@ -34,8 +34,10 @@ internal sealed partial class StandingNotices(IBulletin bulletin, Func<Bulletin,
         }
     }
 
-    /// <summary>Reads which controller claims a higher epoch that an agent obeys: its task, then the birth of the controller named there.</summary>
-    /// <returns>False where they could not be read.</returns>
+    /// <summary>
+    /// Reads which controller claims a higher epoch that an agent obeys: its task, then the birth of the controller named there.
+    /// </summary>
+    /// <returns>False if they could not be read.</returns>
     public async Task<bool> ReadClaimAsync(BulletinTopic source, CancellationToken cancellationToken)
     {
         try
@@ -69,9 +71,9 @@ internal sealed partial class StandingNotices(IBulletin bulletin, Func<Bulletin,
         }
     }
 
-    /// <summary>Takes down what a retired device has left.</summary>
+    /// <summary>Deletes the retained messages of a retired agent.</summary>
     /// <param name="agent">The device.</param>
-    /// <param name="more">Takes down what is no notice; null for nothing.</param>
+    /// <param name="more">Deletes its other retained data; null if there is none.</param>
     /// <param name="cancellationToken">Ends it.</param>
     public async Task TakeDownAsync(AgentId agent, Func<AgentId, CancellationToken, Task>? more, CancellationToken cancellationToken)
     {

@@ -5,17 +5,17 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Whether a submission can be taken at all, before anything is stored or fetched.</summary>
+/// <summary>Checks a submission before anything is stored or fetched.</summary>
 internal static class SubmissionChecks
 {
     private const int MostFiles = 256;
     private const int ListedProblems = 10;
 
-    /// <summary>Why it is refused; null where it is not.</summary>
+    /// <summary>Why the submission is refused; null if it is accepted.</summary>
     /// <param name="submission">The submission.</param>
-    /// <param name="known">The job of this name that is there.</param>
+    /// <param name="known">The existing job of this name.</param>
     /// <param name="onBoard">Datasets that agents have.</param>
-    /// <param name="kinds">Kinds of their own that agents have.</param>
+    /// <param name="kinds">Custom kinds that agents have.</param>
     public static string? Fault(
         Submission submission,
         JobRecord? known,
@@ -66,7 +66,7 @@ internal static class SubmissionChecks
             : null;
     }
 
-    /// <summary>Family and name of what an agent's program adds, its engines too.</summary>
+    /// <summary>The family and name of each kind that an agent's program adds, including its engines.</summary>
     public static IEnumerable<string> KindsOf(AgentBirth? agent) =>
         agent is null ? [] : [.. agent.Kinds ?? [], .. agent.Runtimes.Keys.Select(static name => $"{BuiltInKinds.Runtime}/{name}")];
 
@@ -77,7 +77,7 @@ internal static class SubmissionChecks
             .Files.OrderBy(file => file.Key, StringComparer.Ordinal)
             .SequenceEqual((wish.Files ?? new Dictionary<string, string>()).OrderBy(file => file.Key, StringComparer.Ordinal));
 
-    // Built-in engines are waited for: an agent that has one may come later.
+    // A missing built-in engine is no error, because an agent that has it may connect later.
     private static (string Family, string Kind, string Title)? MissingKind(JobSpec job, IReadOnlyCollection<string> kinds) =>
         job
             .Graph.Roles.SelectMany(job.OwnKindsOf)

@@ -3,16 +3,16 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>Gives a job's workers their places: at first, and elsewhere when their agent is lost.</summary>
-/// <param name="record">The job as it is remembered.</param>
+/// <summary>Places a job's workers on agents, and moves them when their agent is lost.</summary>
+/// <param name="record">The stored job.</param>
 /// <param name="reading">The job as it can be run now.</param>
-/// <param name="happened">Receives what happens.</param>
+/// <param name="happened">Collects the job's events.</param>
 internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<JobEvent> happened)
 {
     /// <summary>The job as it can be run now.</summary>
     public JobReading Reading { get; set; } = reading;
 
-    /// <summary>True where the job's document no longer says where its workers are.</summary>
+    /// <summary>True if the job's document no longer matches the places of its workers.</summary>
     public bool HasChanged { get; set; } = true;
 
     /// <summary>Gives the workers of agents that were lost for longer than their lease to others.</summary>
@@ -22,7 +22,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             var worker in record.Workers.Where(worker => worker is { Agent: not null, RetryAt: null } && worker.Phase != WorkPhase.Done)
         )
         {
-            var from = worker.Agent!; // not null: just asked
+            var from = worker.Agent!; // not null: checked above
             if (fleet.Find(from) is not { IsUp: false } agent)
             {
                 continue;
@@ -32,7 +32,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             worker.Why = worker.Dataset is { } data ? $"waits for its data '{data}' on {from}, which is {lost}" : $"{from} is {lost}";
             if (worker is not { IsLeaseSure: true, LeaseSeconds: { } seconds })
             {
-                // Nobody has told its agent to stop without us, so it may well run.
+                // The agent has no confirmed lease that makes it stop the worker, so the worker may still be running.
                 worker.Why += worker.LeaseSeconds is null ? string.Empty : " and has not confirmed that it stopped the worker";
                 continue;
             }
@@ -73,8 +73,8 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         }
     }
 
-    /// <summary>Keeps count of which placements end by themselves when their agent is lost.</summary>
-    // Once leased, a placement stays so: an agent that was told to stop without us is never told otherwise while it may be away.
+    /// <summary>Tracks which placements are leased, so that they end by themselves when their agent is lost.</summary>
+    // A lease is never withdrawn, because the agent may be offline and miss the change.
     public void Lease(JobSpec job, FleetView fleet)
     {
         var seconds = job.Fleet.Lease.TotalSeconds;
@@ -82,12 +82,12 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
         {
             if (worker.LeaseSeconds is not null || IsMovable(worker, fleet))
             {
-                // Until it has confirmed a shorter one, the agent may go by the longer.
+                // The agent may use the longer lease until it has confirmed a shorter one.
                 worker.LeaseSeconds = Math.Max(worker.LeaseSeconds ?? 0, seconds);
             }
 
             if (
-                fleet.Find(worker.Agent!)?.Confirmed(record.Job, record.Generation) is { } confirmed // not null: just asked
+                fleet.Find(worker.Agent!)?.Confirmed(record.Job, record.Generation) is { } confirmed // not null: checked above
                 && confirmed.Workers.GetValueOrDefault(worker.Id, -1) == worker.Attempt
                 && confirmed.Leased.Contains(worker.Id)
             )
@@ -107,7 +107,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     {
         var placed = new List<WorkerRecord>();
 
-        // Who must be where its data is comes first: the others have a choice.
+        // Workers with data are placed first, because the others can run anywhere.
         foreach (var worker in record.Workers.Where(worker => worker.Agent is null).OrderBy(worker => worker.Dataset is null))
         {
             var choice = load.Choose(record.Job, job, worker);
@@ -120,7 +120,7 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
             }
         }
 
-        // Before its first document nothing of a job is kept anywhere: it starts when all of it can.
+        // A job starts only when all its workers have a place. Until then, no placement is kept.
         if (record.Document is null && record.Workers.Exists(worker => worker.Agent is null))
         {
             placed.ForEach(worker => Unload(load, worker));
@@ -170,8 +170,10 @@ internal sealed class WorkerPlaces(JobRecord record, JobReading reading, List<Jo
     }
 
     /// <summary>Counts a worker that has a place.</summary>
-    public void Load(FleetLoad load, WorkerRecord worker) => load.Add(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker)); // not null: it has a place
+    // not null: it has a place
+    public void Load(FleetLoad load, WorkerRecord worker) => load.Add(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker));
 
     /// <summary>No longer counts a worker at its place.</summary>
-    public void Unload(FleetLoad load, WorkerRecord worker) => load.Remove(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker)); // not null: it has a place
+    // not null: it has a place
+    public void Unload(FleetLoad load, WorkerRecord worker) => load.Remove(worker.Agent!, record.Job, worker.Id, Reading.NeedsOf(worker));
 }

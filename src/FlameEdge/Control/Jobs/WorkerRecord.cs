@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>A worker as the controller remembers it. Its name never changes, wherever it goes.</summary>
+/// <summary>The controller's stored state of a worker. The worker keeps its name when it moves.</summary>
 internal sealed class WorkerRecord
 {
     private RoleName? _role;
@@ -19,29 +19,35 @@ internal sealed class WorkerRecord
 
     public Dictionary<string, string> Groups { get; set; } = new(StringComparer.Ordinal);
 
-    /// <summary>Where it is; null where it has no place yet.</summary>
+    /// <summary>The worker's agent; null if it is not placed.</summary>
     public string? Agent { get; set; }
 
     /// <summary>Which placement this is; 0 before the first.</summary>
     public int Attempt { get; set; }
 
-    /// <summary>The longest lease, in seconds, under which its agent may hold this placement; null where it is not leased and stays where it is.</summary>
+    /// <summary>
+    /// The longest lease that the agent may hold for this placement, in seconds. Null if the worker is not leased and cannot be moved.
+    /// </summary>
     public double? LeaseSeconds { get; set; }
 
-    /// <summary>True where its agent stops this placement by itself when it is lost, so that the worker may be moved: it was leased from its beginning, or the agent has
-    /// confirmed a task that lists it as leased.</summary>
+    /// <summary>
+    /// True if the agent stops this worker by itself when it is lost, so the worker may be moved. This holds if the placement was leased
+    /// from the start, or the agent has confirmed the lease.
+    /// </summary>
     public bool IsLeaseSure { get; set; }
 
     /// <summary>How often it has failed.</summary>
     public int Failures { get; set; }
 
-    /// <summary>How often it has failed in a row, also while others were missing: the pause before its next attempt grows with it.</summary>
+    /// <summary>
+    /// How often it has failed in a row, also while others were missing: the pause before its next attempt grows with it.
+    /// </summary>
     public int Tries { get; set; }
 
-    /// <summary>Why it failed last; null where it did not say, or has recovered.</summary>
+    /// <summary>The reason for its last failure; null if it gave none, or has recovered.</summary>
     public string? Failure { get; set; }
 
-    /// <summary>True where others were missing during this attempt, so that its failure is not its own.</summary>
+    /// <summary>True if others were missing during this attempt, so that its failure is not its own.</summary>
     public bool WasShort { get; set; }
 
     /// <summary>When this attempt began; null before the first.</summary>
@@ -50,32 +56,32 @@ internal sealed class WorkerRecord
     /// <summary>The last committed round when this attempt began.</summary>
     public int BeganAfterRound { get; set; }
 
-    /// <summary>When it was seen that it has ended well; null where it has not.</summary>
+    /// <summary>When the controller saw that the worker had completed; null if it has not.</summary>
     public DateTimeOffset? DoneSince { get; set; }
 
-    /// <summary>Since when it does no work although it should; null where it does.</summary>
+    /// <summary>When the worker went missing; null if it is not missing.</summary>
     public DateTimeOffset? MissingSince { get; set; }
 
-    /// <summary>Why it is missing, in one word; null where it is not.</summary>
+    /// <summary>Why it is missing, in one word; null if it is not.</summary>
     [JsonIgnore]
     public string? MissingWhy { get; set; }
 
-    /// <summary>When it is tried again; null where it is not held back.</summary>
+    /// <summary>When it is tried again; null if it is not held back.</summary>
     public DateTimeOffset? RetryAt { get; set; }
 
-    /// <summary>True where its agent is to give it up, since the device is drained and another one can run it.</summary>
+    /// <summary>True if the worker must leave its agent, because that agent is drained and another one can run it.</summary>
     public bool IsLeaving { get; set; }
 
     /// <summary>SHA-256 of the checkpoint this placement starts from; null for none.</summary>
     public string? Checkpoint { get; set; }
 
-    /// <summary>Agents that have refused it, with what they said.</summary>
+    /// <summary>The agents that have refused the worker, with their reasons.</summary>
     public Dictionary<string, string> Refused { get; set; } = new(StringComparer.Ordinal);
 
-    /// <summary>What its agent last said of this placement.</summary>
+    /// <summary>The phase that the agent last reported for this placement.</summary>
     public WorkPhase? Phase { get; set; }
 
-    /// <summary>Why it is so, or why it has no place.</summary>
+    /// <summary>The reason for the phase, or why the worker has no place.</summary>
     public string? Why { get; set; }
 
     /// <summary>True if all stored members are equal. Groups never change.</summary>
@@ -103,7 +109,7 @@ internal sealed class WorkerRecord
         && one.Refused.Count == other.Refused.Count
         && (one.Refused.Count == 0 || one.Refused.SequenceEqual(other.Refused));
 
-    /// <summary>A copy that later changes leave alone.</summary>
+    /// <summary>A copy that later changes do not affect.</summary>
     public WorkerRecord Copy()
     {
         var copy = (WorkerRecord)MemberwiseClone();

@@ -2,26 +2,26 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Control.Jobs;
 
-/// <summary>When a worker that failed is started again, and which failures count against its job.</summary>
-/// <param name="record">The job as it is remembered.</param>
+/// <summary>Decides when a failed worker is restarted, and which failures count against its job.</summary>
+/// <param name="record">The stored job.</param>
 /// <param name="places">Begins new attempts.</param>
-/// <param name="happened">Receives what happens.</param>
+/// <param name="happened">Collects the job's events.</param>
 /// <param name="firstPause">The pause after the first failure; doubled after each further one.</param>
 internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<JobEvent> happened, TimeSpan firstPause)
 {
     private static readonly TimeSpan s_longestPause = TimeSpan.FromMinutes(1);
 
-    // A trainer that the job can do without: its data may be repaired without a word, and each attempt costs every device a new document.
+    // For a trainer that the job does not need. Its data may be repaired at any time, but each attempt sends every agent a new document.
     private static readonly TimeSpan s_longestPauseOfSpare = TimeSpan.FromHours(1);
 
-    // An aggregator hands over its last checkpoint after it has sent its workers home, which takes up to half a minute.
+    // An aggregator hands over its last checkpoint after it has dismissed its workers, which takes up to half a minute.
     private static readonly TimeSpan s_longestFarewell = TimeSpan.FromMinutes(1);
     private int _excuses;
     private int _excusesOfTrainers;
     private int _learners;
     private int _learnersLeft;
 
-    /// <summary>Notes who works while others are missing, and forgets the failures of those who have recovered.</summary>
+    /// <summary>Marks the workers that run while others are missing, and resets the failures of those that have recovered.</summary>
     public void Look(JobReading reading, Moment now)
     {
         (_excuses, _excusesOfTrainers) = (
@@ -48,7 +48,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
     }
 
     /// <summary>A worker's attempt has failed.</summary>
-    /// <returns>True where the job cannot go on.</returns>
+    /// <returns>True if the job cannot go on.</returns>
     public bool Fail(WorkerRecord worker, JobReading reading, Moment now)
     {
         worker.Tries++;
@@ -67,7 +67,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         return false;
     }
 
-    /// <summary>These agents run anew, or their data has changed: their workers are tried at once.</summary>
+    /// <summary>Retries the workers of these agents at once, because the agents have restarted or their data has changed.</summary>
     public void Forgive(IReadOnlySet<string> agents)
     {
         foreach (var worker in record.Workers.Where(worker => worker is { Agent: { } agent, RetryAt: not null } && agents.Contains(agent)))
@@ -78,7 +78,10 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         }
     }
 
-    /// <summary>Gives the aggregators a new attempt where they are: they read how many rounds there are only when they start, and go on after the last one that was completed.</summary>
+    /// <summary>
+    /// Restarts the aggregators on their current agents, because they read the number of rounds only at the start. They continue after the
+    /// last completed round.
+    /// </summary>
     public void RestartAggregators(JobReading reading, FleetView fleet, Moment now)
     {
         foreach (
@@ -92,7 +95,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         }
     }
 
-    /// <summary>Starts those again whose time has come, or for whom others have returned.</summary>
+    /// <summary>Restarts the workers whose pause is over, or whose missing peers have returned.</summary>
     public void Retry(JobReading reading, FleetView fleet, Moment now, Effects effects)
     {
         foreach (var worker in record.Workers.Where(worker => worker.RetryAt is not null))
@@ -110,7 +113,7 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         Recall(reading, fleet, now, effects);
     }
 
-    // An aggregator that fails may have sent its workers home. They are done only when it is.
+    // A failing aggregator may have dismissed its workers. They are restarted unless the aggregator itself is done.
     private void Recall(JobReading reading, FleetView fleet, Moment now, Effects effects)
     {
         if (
@@ -127,10 +130,10 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         {
             if (began <= (worker.BeganAt ?? DateTimeOffset.MinValue))
             {
-                continue; // The aggregator that sent it home is the present one.
+                continue; // The current aggregator dismissed this worker.
             }
 
-            // Where it went home after the new beginning, the present one may have ended well.
+            // If the worker ended after the aggregator's restart, that aggregator may have completed, so wait for it.
             var sure = worker.DoneSince < began ? began : (worker.DoneSince ?? now.World) + s_longestFarewell;
             if (sure <= now.World)
             {
@@ -159,7 +162,8 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         places.Begin(worker, worker.Agent, fleet, now);
     }
 
-    // How many others excuse a failure of this one. An aggregator cannot work without its trainers, but a trainer can without another that fails.
+    // Counts the missing workers that excuse this worker's failure. An aggregator needs its trainers, but a trainer does not need another
+    // trainer that fails.
     private int ExcusesOf(WorkerRecord worker, JobReading reading) =>
         reading.IsLearner(worker)
             ? _excusesOfTrainers - (IsExcuseOfTrainers(worker, reading) ? 1 : 0)
@@ -173,11 +177,12 @@ internal sealed class WorkerRetries(JobRecord record, WorkerPlaces places, List<
         {
             null => false,
             "refused" or "unplaced" => !reading.IsLearner(worker), // An aggregator does not know the trainers that have no place.
-            "failed" => worker.Failures > 0 && worker.Failures <= reading.Terms.Retries, // Two that fail must not excuse each other for ever.
+            // Two that fail must not excuse each other forever.
+            "failed" => worker.Failures > 0 && worker.Failures <= reading.Terms.Retries,
             _ => true,
         };
 
-    // A trainer without which the others are a quorum.
+    // True for a trainer if the other trainers are a quorum without it.
     private bool IsSpare(WorkerRecord worker, JobReading reading) =>
         reading.Job is { } job && reading.IsLearner(worker) && _learnersLeft >= job.Rounds.QuorumOf(_learners);
 }

@@ -3,20 +3,22 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Profiles;
 
-/// <summary>What a class of devices that run an agent is and may be asked for: <c>firmware-profiles/CLASS/profile.json</c>. Immutable.</summary>
-/// <remarks>Classes that run none, and only send, are described by a <see cref="SensorProfile"/>.</remarks>
+/// <summary>
+/// The hardware and limits of a class of devices that run an agent, from <c>firmware-profiles/CLASS/profile.json</c>. Immutable.
+/// </summary>
+/// <remarks>A <see cref="SensorProfile"/> describes devices that only send data and run no agent.</remarks>
 public sealed record FirmwareProfile
 {
     /// <summary>The <see cref="Kind"/> of every profile of this type.</summary>
     public const string AgentKind = "agent";
 
-    /// <summary><c>agent</c>, also where it is null.</summary>
+    /// <summary>Always <c>agent</c>. Null means the same.</summary>
     public string? Kind { get; init; }
 
     /// <summary>The class's name: <c>[a-z0-9-]{1,36}</c>, the same as its folder's.</summary>
     public required string Name { get; init; }
 
-    /// <summary>The hardware in words, with where its figures come from.</summary>
+    /// <summary>A description of the hardware, with the source of its figures.</summary>
     public required string Hardware { get; init; }
 
     /// <summary><c>x64</c> or <c>arm64</c>.</summary>
@@ -46,10 +48,10 @@ public sealed record FirmwareProfile
     /// <summary>The largest MQTT packet, in bytes.</summary>
     public required int LargestPacketBytes { get; init; }
 
-    /// <summary>Bytes of a transfer under way at once; at least one packet.</summary>
+    /// <summary>Bytes of a transfer that may be in flight at once; at least one packet.</summary>
     public required int WindowBytes { get; init; }
 
-    /// <summary>Silence after which the broker is asked whether it is there, in seconds.</summary>
+    /// <summary>The MQTT keep-alive interval: the idle time before the agent pings the broker, in seconds.</summary>
     public required int KeepAliveSeconds { get; init; }
 
     /// <summary>How long the broker keeps the session of a device that is away, in seconds.</summary>
@@ -58,7 +60,7 @@ public sealed record FirmwareProfile
     /// <summary>Bytes a day, both ways; null for no limit.</summary>
     public long? DailyBytes { get; init; }
 
-    /// <summary>True where bytes cost money.</summary>
+    /// <summary>True if network traffic costs money.</summary>
     public required bool IsMetered { get; init; }
 
     /// <summary><c>mains</c>, <c>battery</c> or <c>solar</c>.</summary>
@@ -73,7 +75,7 @@ public sealed record FirmwareProfile
     /// <summary>The processor's temperature above which training waits, in degrees Celsius.</summary>
     public required int TemperatureLimitCelsius { get; init; }
 
-    /// <summary>What an agent on such a device keeps to.</summary>
+    /// <summary>The limits for an agent on such a device.</summary>
     public AgentLimits ToLimits() =>
         new()
         {

@@ -3,7 +3,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Control.Profiles;
 
-/// <summary>What a firmware profile may say; docs/firmware-profile.schema.json says the same, which a test compares.</summary>
+/// <summary>Checks the values of a firmware profile. A test compares these rules with docs/firmware-profile.schema.json.</summary>
 internal static class FirmwareProfileChecks
 {
     private static readonly string[] s_architectures = ["x64", "arm64"];
@@ -11,7 +11,7 @@ internal static class FirmwareProfileChecks
     private static readonly string[] s_precisions = ["float32", "float16", "bfloat16", "int8"];
     private static readonly string[] s_powers = ["mains", "battery", "solar"];
 
-    /// <summary>Everything that is wrong, a sentence each.</summary>
+    /// <summary>One sentence for each problem.</summary>
     public static IEnumerable<string> Of(FirmwareProfile profile)
     {
         string?[] found =

@@ -44,7 +44,7 @@ internal static class ProfileFile
             );
     }
 
-    // Before all else, so that the wrong kind is not told as a dozen unknown keys.
+    // Checked first, so that a profile of the wrong kind is not reported as many unknown keys.
     private static void RequireKind(string path, string kind, byte[] text)
     {
         using var json = JsonDocument.Parse(text);
@@ -62,7 +62,7 @@ internal static class ProfileFile
     }
 }
 
-/// <summary>JSON of profiles, generated ahead of time. An unknown key is an error: it could be a limit that is not kept.</summary>
+/// <summary>Source-generated JSON for profiles. An unknown key is an error, because it could be a limit that would be ignored.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -5,7 +5,7 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Control.Profiles;
 
-/// <summary>A device that reports single values every few minutes, as plugs and room sensors do. It is at a refrigerator.</summary>
+/// <summary>Simulates a plug or a room sensor at a refrigerator. It reports single values every few minutes.</summary>
 internal sealed class ReportingSensor(
     SensorTopic telemetry,
     string device,
@@ -96,7 +96,7 @@ internal sealed class ReportingSensor(
             telemetry.IsRetained
         );
 
-    // As JSON.
+    // The field's value as JSON.
     private string TextOf(SensorField field) =>
         field.Shows switch
         {

@@ -6,13 +6,13 @@ using static FlameEdge.Control.Profiles.FirmwareProfileChecks;
 
 namespace FlameEdge.Control.Profiles;
 
-/// <summary>What a sensor's profile may say; docs/sensor-profile.schema.json says the same.</summary>
+/// <summary>Checks the values of a sensor profile. docs/sensor-profile.schema.json has the same rules.</summary>
 internal static class SensorProfileChecks
 {
     private static readonly string[] s_powers = ["mains", "battery", "solar"];
     private static readonly string[] s_formats = ["json", "csv", "value", "influx", "sparkplug"];
 
-    /// <summary>Everything that is wrong, a sentence each.</summary>
+    /// <summary>One sentence for each problem.</summary>
     public static IEnumerable<string> Of(SensorProfile profile)
     {
         var telemetry = profile.Telemetry;

@@ -4,14 +4,18 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Control.Profiles;
 
-/// <summary>Plays a sensor of a class: the messages its contract promises, the same for the same seed on every platform. One that sends samples sits on a rotating machine, one that reports single values at a refrigerator.</summary>
-/// <remarks>Every few seconds the machine changes its state, from barely begun to plain; with a label topic the new state is said first. Amplitudes in the field's unit are those of acceleration in m/s².</remarks>
+/// <summary>Simulates the messages of a sensor profile. The same seed gives the same messages on every platform.</summary>
+/// <remarks>
+/// A sensor that sends samples measures a rotating machine. One that reports single values measures a refrigerator. The machine changes its
+/// state every few seconds, with a severity from slight to clear. With a label topic, the new state is published first. Amplitudes are
+/// those of acceleration in m/s², whatever the field's unit.
+/// </remarks>
 public sealed class SensorSimulator
 {
-    /// <summary>What can be wrong with the machine.</summary>
+    /// <summary>The states of the simulated machine.</summary>
     public static readonly IReadOnlyList<string> KnownStates = ["healthy", "imbalance", "bearing", "looseness"];
 
-    /// <summary>What can be wrong with the refrigerator.</summary>
+    /// <summary>The states of the simulated refrigerator.</summary>
     public static readonly IReadOnlyList<string> RefrigeratorStates = ["healthy", ReportingSensor.DoorOpen];
 
     private readonly SensorProfile _profile;
@@ -27,10 +31,11 @@ public sealed class SensorSimulator
     private string _state;
     private double _severity = 1;
 
-    /// <param name="profile">The contract.</param>
+    /// <summary>Creates a simulator for one device.</summary>
+    /// <param name="profile">The sensor's topics and fields.</param>
     /// <param name="device">The device's name in the topics.</param>
-    /// <param name="seed">Another seed is another machine.</param>
-    /// <param name="states">The states it takes in turn, by chance; some of <see cref="StatesOf"/>.</param>
+    /// <param name="seed">Each seed gives a different machine.</param>
+    /// <param name="states">The states to choose from at random; a subset of <see cref="StatesOf"/>.</param>
     /// <param name="dwellSeconds">How long a state lasts, in the sensor's time.</param>
     public SensorSimulator(SensorProfile profile, string device, ulong seed, IReadOnlyList<string> states, double dwellSeconds)
     {
@@ -52,11 +57,13 @@ public sealed class SensorSimulator
     /// <summary>True if it reports when a value changes.</summary>
     internal bool ReportsChanges => _profile.Telemetry.Fields.Any(static one => one.Change is not null);
 
-    /// <summary>What a sensor of this class can show.</summary>
+    /// <summary>The states that a sensor of this profile can simulate.</summary>
     public static IReadOnlyList<string> StatesOf(SensorProfile profile) =>
         profile.Telemetry.IntervalSeconds is null ? KnownStates : RefrigeratorStates;
 
-    /// <summary>The next messages: those of telemetry, with the new state before them where the machine has changed and a topic says so.</summary>
+    /// <summary>
+    /// The next telemetry messages. If the state has changed and the profile has a label topic, the new label comes first.
+    /// </summary>
     public IEnumerable<SensorMessage> Next() => _reporting?.Next() ?? NextOfMachine();
 
     private IEnumerable<SensorMessage> NextOfMachine()
@@ -91,7 +98,7 @@ public sealed class SensorSimulator
 
     private string TopicOf(string pattern) => pattern.Replace(SensorTopic.DevicePlace, _device, StringComparison.Ordinal);
 
-    // A rotor's harmonics over noise; what is wrong adds to it, most on the first axis.
+    // A rotor's harmonics plus noise. A fault adds to them, most strongly on the first axis.
     private double Measure(double seconds, int field)
     {
         var turns = seconds * _speedHz;
@@ -153,5 +160,5 @@ public sealed class SensorSimulator
 /// <summary>A message of a sensor.</summary>
 /// <param name="Topic">Its topic.</param>
 /// <param name="Payload">Its text.</param>
-/// <param name="IsRetained">True for a state, which whoever comes later must know.</param>
+/// <param name="IsRetained">True for a state, which later subscribers must also receive.</param>
 public sealed record SensorMessage(string Topic, byte[] Payload, bool IsRetained);

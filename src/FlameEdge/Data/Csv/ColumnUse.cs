@@ -63,12 +63,12 @@ internal static class ColumnUse
         "sequence",
     ];
 
-    // Whole names: "at" also stands in "rate".
+    // These must match the whole name, because "rate" also contains "at".
     private static readonly string[] s_shortTimeNames = ["ts", "at", "when"];
 
     private static readonly string[] s_timeNames = ["time", "date", "epoch", "stamp", "zeit", "datum", "heure", "fecha", "hora"];
 
-    /// <summary>Why a column is not learned from; null where it can be.</summary>
+    /// <summary>Why a column is not learned from; null if it can be.</summary>
     public static string? WhyNot(NumberColumn column)
     {
         if (column.Numbers == 0)
@@ -95,7 +95,7 @@ internal static class ColumnUse
         s_shortTimeNames.Contains(column.Name, StringComparer.OrdinalIgnoreCase)
         || Array.Exists(s_timeNames, name => column.Name.Contains(name, StringComparison.OrdinalIgnoreCase));
 
-    // Such as 147.3k, <0.5, 21.5 ± 0.1, or one of several units: people take the column for numbers, and must hear that it is none.
+    // Finds cells such as 147.3k, <0.5, 21.5 ± 0.1, or mixed units. Such a column looks numeric, so users need a warning that it is not.
     private static bool HoldsNumber(string text) =>
         NumberText.TryRead(text.TrimStart('<', '>', '~', '\u2248', ' ').Split('\u00B1')[0].TrimEnd('k', 'M', ' '), '.', out _, out _);
 
@@ -160,7 +160,7 @@ internal static class ColumnUse
         return true;
     }
 
-    // Nearly every row adds the same to the one before, as a row number, a sequence number and a clock do.
+    // True if nearly every row increases by the same step, as row numbers, sequence numbers and clocks do.
     private static bool CountsRows(NumberColumn column)
     {
         if (column.Numbers < MinRowsToCount)

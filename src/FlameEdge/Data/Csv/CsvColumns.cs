@@ -18,10 +18,10 @@ internal sealed record CsvColumns(
     /// <summary>Columns that neither <see cref="FindNumbers"/> nor <c>*</c> includes.</summary>
     public IReadOnlyList<string> Ignored { get; init; } = [];
 
-    /// <summary>A text that differs wherever the parsed table would.</summary>
+    /// <summary>A cache key that differs whenever the parsed table would.</summary>
     public string Key => $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}|{HasFormerRules}|{Joined(Ignored)}";
 
-    /// <summary>Names in any order as one text: a length before each, so that no name can pretend to be two.</summary>
+    /// <summary>Joins names independently of their order. Each has a length prefix, so one name cannot look like two.</summary>
     public static string Joined(IReadOnlyList<string> names) =>
         string.Concat(names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).Select(name => $"{name.Length}:{name}"));
 }

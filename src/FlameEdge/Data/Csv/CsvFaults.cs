@@ -3,10 +3,10 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>What is wrong with a column that a job reads as numbers, and what a reader should know of it.</summary>
+/// <summary>Errors and warnings about a column that a job reads as numbers.</summary>
 internal static class CsvFaults
 {
-    /// <summary>The error of a name that no column has.</summary>
+    /// <summary>The error for a column name that the file does not have.</summary>
     public static DatasetException NoColumn(CsvTable table, string name) => NoColumn(table.Path, table.Columns, name);
 
     /// <summary>The same for a file of which only the column names are known.</summary>
@@ -52,7 +52,7 @@ internal static class CsvFaults
                 $"column '{column.Name:shown}' holds \"{column.Ambiguous.First}\", which can be read in two ways; write csv: {{ decimal: ',' }} or csv: {{ decimal: '.' }} in the dataset"
             );
 
-    /// <summary>What a reader should know of a column of numbers, a line each.</summary>
+    /// <summary>The warnings about a column of numbers, one line each.</summary>
     public static IEnumerable<DataText> Warnings(CsvTable table, NumberColumn column)
     {
         if (column.Odd.Count > 0)

@@ -4,10 +4,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The columns of a source that can be learned from: those that the job names, else all that hold numbers and are no time stamps or row numbers.</summary>
+/// <summary>
+/// The columns of a source that can be learned from: those that the job names, else all that hold numbers and are no time stamps or row
+/// numbers.
+/// </summary>
 /// <param name="Features">In the job's order, else in that of the first file.</param>
 /// <param name="LeftOut">The other columns, with the reason.</param>
-/// <param name="Warnings">What a reader should know, a line each.</param>
+/// <param name="Warnings">Warnings, one line each.</param>
 internal sealed record CsvFeatures(
     IReadOnlyList<DescribedFeature> Features,
     IReadOnlyDictionary<string, string> LeftOut,
@@ -82,7 +85,7 @@ internal sealed record CsvFeatures(
         bool IsLabel(DescribedFeature feature) => source.Numbers.Any(label => label.Column == feature.Column);
     }
 
-    /// <summary>True where the features are made of texts.</summary>
+    /// <summary>True if the features are made of texts.</summary>
     /// <exception cref="DatasetException">There is no such kind of feature.</exception>
     public static bool IsText(FeatureSpec feature)
     {
@@ -100,7 +103,7 @@ internal sealed record CsvFeatures(
             : IsText(feature.Kind);
     }
 
-    // What is known of the label when a row is measured.
+    // The label's lagged values, which are known when a row is measured.
     private static IEnumerable<DescribedFeature> Older(SourceSpec source) =>
         (source.PredictsNumbers ? source.Lags : []).SelectMany(lag =>
             source.Numbers.Select(label =>
@@ -187,7 +190,7 @@ internal sealed record CsvFeatures(
             }
         }
 
-        // A file may hold nothing but a clock and what it shows.
+        // A file may have only a time column and one steadily rising value.
         if (features.Count == 0)
         {
             features = [.. leftOut.Where(column => column.Value == ColumnUse.RowNumber).Select(column => column.Key)];

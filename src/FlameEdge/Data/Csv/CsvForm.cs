@@ -2,14 +2,14 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>How one file is written.</summary>
-/// <param name="Separator">What stands between its fields.</param>
+/// <summary>The layout of one csv file.</summary>
+/// <param name="Separator">The field separator.</param>
 /// <param name="Names">The names of its columns, without blanks around them; empty for a column without one.</param>
 /// <param name="FirstLine">The line on which its rows start.</param>
 /// <param name="Marks">The decimal mark of each column; null for one whose cells can be read in two ways.</param>
-/// <param name="Units">What stands behind most numbers of each column, such as <c>°C</c>; empty for nothing.</param>
+/// <param name="Units">The unit after most numbers of each column, such as <c>°C</c>; empty for none.</param>
 /// <param name="Heads">The header and the lines of units below it, as the file has them: joined files repeat them.</param>
-/// <param name="Notes">What was skipped, for people.</param>
+/// <param name="Notes">Readable notes on the lines that were skipped.</param>
 internal sealed record CsvForm(
     char Separator,
     IReadOnlyList<string> Names,
@@ -20,7 +20,7 @@ internal sealed record CsvForm(
     IReadOnlyList<DataText> Notes
 )
 {
-    /// <summary>True for what stands below the header and holds something.</summary>
+    /// <summary>True for a record below the header that is not blank.</summary>
     public bool IsFilled(CsvRecords records) => records.Line >= FirstLine && !(records.Raw(0).IsWhiteSpace() && records.IsBlank());
 
     /// <summary>True for a line that repeats the header or its units.</summary>
@@ -43,7 +43,7 @@ internal sealed record CsvForm(
         return false;
     }
 
-    // A look at one character: this is asked of every row.
+    // Compares only one character, because this runs for every row.
     private static bool MayStartWith(ReadOnlySpan<char> raw, string cell) =>
         raw.IsEmpty ? cell.Length == 0 : raw[0] is '"' or <= ' ' || (cell.Length > 0 && raw[0] == cell[0]);
 }

@@ -10,7 +10,7 @@ namespace FlameEdge.Data.Csv;
 /// <remarks>Decided over the whole source before any row is selected, so that all parts of it agree.</remarks>
 internal sealed class CsvLabels
 {
-    // A column of classes has few gaps between its numbers; of a measured value most numbers never occur.
+    // Class numbers have few gaps. In a measured value, most whole numbers of the range never occur.
     private const int MeasuredShare = 10,
         MeasuredLeast = 10,
         FewClasses = 20,
@@ -50,14 +50,16 @@ internal sealed class CsvLabels
     /// <summary>What the labels are.</summary>
     public LabelKind Kind { get; }
 
-    /// <summary>The classes 0…n-1; of numbers, those too that do not occur. Where measured values are learned, their columns.</summary>
+    /// <summary>
+    /// The names of the classes 0…n-1, including numbered classes without rows. For measured values, the names of the label columns.
+    /// </summary>
     public string[] Names { get; }
 
-    /// <summary>What a reader should know, a line each.</summary>
+    /// <summary>Warnings, one line each.</summary>
     public List<DataText> Warnings { get; } = [];
 
     /// <summary>Finds the classes.</summary>
-    /// <exception cref="Diagnostics.DatasetException">The column holds no classes; the message says what to do.</exception>
+    /// <exception cref="Diagnostics.DatasetException">The column holds no classes. The message gives the remedy.</exception>
     public static CsvLabels Of(SourceSpec source, string name, IReadOnlyList<CsvTable> tables)
     {
         var label = source.Label!; // Open refused a source without one.

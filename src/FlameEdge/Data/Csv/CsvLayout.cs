@@ -3,12 +3,12 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The first records of a file as one separator cuts them, and where the header stands among them.</summary>
+/// <summary>The first records of a file, split with one separator, and the position of the header among them.</summary>
 internal sealed class CsvLayout
 {
     private const int MaxRecords = 200;
 
-    // Rows below a header until numbers follow: units may stand between.
+    // Numbers must follow within this many rows below a header. Rows of units may come between.
     private const int RowsToNumbers = 4;
 
     private readonly List<(int Line, string[] Cells)> _records;
@@ -29,7 +29,7 @@ internal sealed class CsvLayout
         Header = FindHeader();
     }
 
-    /// <summary>What stands between the fields.</summary>
+    /// <summary>The field separator.</summary>
     public char Separator { get; }
 
     /// <summary>Fields that most records have.</summary>
@@ -49,10 +49,10 @@ internal sealed class CsvLayout
                 + (IsText(_records[Header].Cells) ? 1 : 0)
                 + (Header == 0 ? 0.5 : 0);
 
-    /// <summary>Cuts the start of a file.</summary>
+    /// <summary>Splits the start of a file into records.</summary>
     /// <param name="start">Its first characters.</param>
-    /// <param name="isWhole">False where the file goes on, so that its last record may be half a one.</param>
-    /// <param name="separator">What may stand between the fields.</param>
+    /// <param name="isWhole">False if the file continues, so its last record may be incomplete.</param>
+    /// <param name="separator">The separator to try.</param>
     public static CsvLayout Of(string start, bool isWhole, char separator)
     {
         List<(int Line, string[] Cells)> records = [];
@@ -84,12 +84,12 @@ internal sealed class CsvLayout
             ? inner.ToString().Replace("\"\"", "\"", StringComparison.Ordinal).Trim()
             : cell.ToString();
 
-    /// <summary>True for a number in one of both readings.</summary>
+    /// <summary>True for a number with either a decimal point or a decimal comma.</summary>
     public static bool IsNumber(string cell) => NumberText.TryRead(cell, '.', out _, out _) || NumberText.TryRead(cell, ',', out _, out _);
 
     private static bool IsText(string[] cells) => Array.Exists(cells, cell => cell.Length > 0) && !Array.Exists(cells, IsNumber);
 
-    // The first record that is as wide as the others; titles, comments and the names of R, which lack one, stand around it.
+    // Finds the first record that is as wide as the others. Titles and comments may come before it, and a header from R has one name less.
     private int FindHeader()
     {
         var at = Math.Max(0, _records.FindIndex(record => record.Cells.Length >= Width));
@@ -122,7 +122,7 @@ internal sealed class CsvLayout
         && !TimeStamps.IsTime(_records[at].Cells[0])
         && _records.Skip(at + 1).Take(RowsToNumbers).Any(record => !IsText(record.Cells));
 
-    // Titles and lines such as "Line,7,,,": they fill few cells, or numbers stand among them and cells are left free.
+    // Titles and lines such as "Line,7,,," fill few cells, or have both numbers and empty cells.
     private static bool IsAboveHeader(string[] cells) =>
         cells[0].StartsWith('#')
         || cells.Count(cell => cell.Length > 0) * 2 <= cells.Length

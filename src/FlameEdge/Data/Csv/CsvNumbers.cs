@@ -54,14 +54,14 @@ internal sealed class CsvNumbers
     /// <summary>The selected rows that have all values.</summary>
     public SelectedRows Rows { get; }
 
-    /// <summary>What a reader should know, a line each.</summary>
+    /// <summary>Warnings, one line each.</summary>
     public IReadOnlyList<DataText> Warnings { get; }
 
     /// <summary>Finds the values.</summary>
     /// <param name="source">Names the labels.</param>
     /// <param name="tables">Its files.</param>
     /// <param name="selected">The rows that the source selects.</param>
-    /// <param name="times">The files in time; empty where no other row matters.</param>
+    /// <param name="times">The time line of each file; empty if no other row matters.</param>
     /// <exception cref="DatasetException">A label is missing or holds no numbers, or no row has one.</exception>
     public static CsvNumbers Of(SourceSpec source, CsvTable[] tables, SelectedRows selected, TimeLine[] times) =>
         new(source, tables, selected, times);

@@ -4,8 +4,8 @@ using nietras.SeparatedValues;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The records of a text of separated values, one at a time: quotes, line ends and line numbers are Sep's work.</summary>
-/// <remarks>A quote that stands alone swallows lines until the next one, so records of several lines are looked at as a whole.</remarks>
+/// <summary>Reads the records of a csv text one at a time. The Sep library handles quotes, line ends and line numbers.</summary>
+/// <remarks>A stray quote swallows all lines up to the next quote, so all cells of a multi-line record are checked.</remarks>
 internal sealed class CsvRecords : IDisposable
 {
     /// <summary>Longest record, in characters.</summary>
@@ -23,7 +23,7 @@ internal sealed class CsvRecords : IDisposable
         _reader = Sep.New(separator).Reader(options => options with { HasHeader = false, DisableColCountCheck = true }).From(text);
     }
 
-    /// <summary>The line of each record, where the text was made of another one; null where its own lines count.</summary>
+    /// <summary>The source line of each record if this text was generated from another file; otherwise null.</summary>
     public IReadOnlyList<int>? Lines { private get; init; }
 
     /// <summary>The line on which the current record starts, counted from 1.</summary>
@@ -35,7 +35,9 @@ internal sealed class CsvRecords : IDisposable
     /// <summary>Number of characters of all records so far.</summary>
     public long Chars { get; private set; }
 
-    /// <summary>A cell without quotes and blanks around it; empty behind the end of the record. Valid until the next <see cref="Read"/>.</summary>
+    /// <summary>
+    /// A cell without quotes and blanks around it; empty behind the end of the record. Valid until the next <see cref="Read"/>.
+    /// </summary>
     public ReadOnlySpan<char> this[int column]
     {
         get
@@ -66,7 +68,7 @@ internal sealed class CsvRecords : IDisposable
         return true;
     }
 
-    /// <summary>The same without a look at quotes, for a text that may end in the middle of a record.</summary>
+    /// <summary>Moves to the next record without checking quotes, for a text that may end in the middle of a record.</summary>
     public bool ReadUnchecked()
     {
         Line = Lines is null ? _nextLine : Lines.ElementAtOrDefault(_record++);
@@ -83,7 +85,7 @@ internal sealed class CsvRecords : IDisposable
         return row.Span.Length <= MaxRecordChars ? true : throw TooLong();
     }
 
-    /// <summary>True where no cell holds anything.</summary>
+    /// <summary>True if no cell holds anything.</summary>
     public bool IsBlank()
     {
         for (var column = 0; column < Count; column++)

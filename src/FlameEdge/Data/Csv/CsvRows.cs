@@ -67,7 +67,7 @@ internal sealed class CsvRows : RowTable
     /// <param name="partColumn">The column that will cut the rows into parts, or null.</param>
     /// <param name="read">Reads one file, or takes it from where it has been read already.</param>
     /// <param name="order">Puts one file in order, or takes it from where that is done already; null to do it here.</param>
-    /// <exception cref="DatasetException">The files do not hold what the source says.</exception>
+    /// <exception cref="DatasetException">The files do not match the source's settings.</exception>
     public static CsvRows Open(
         SourceSpec source,
         string? partColumn,
@@ -375,7 +375,7 @@ internal sealed class CsvRows : RowTable
         }
     }
 
-    // Names only, never the values compared with: the training and the test rows of a file share one reading of it.
+    // Uses only column names, not the values of conditions, so that the training and test rows of a file share one reading.
     private static CsvColumns ColumnsOf(SourceSpec source, string? partColumn)
     {
         List<string> numbers = [.. source.Rows.From.Concat(source.Rows.Before).Select(bound => bound.Key)];
@@ -383,7 +383,7 @@ internal sealed class CsvRows : RowTable
         texts.AddRange(partColumn is null ? [] : [partColumn]);
         if (source.PredictsNumbers)
         {
-            // Times may be either.
+            // A time column may hold numbers or texts.
             numbers.AddRange([.. source.Numbers.Select(static label => label.Column), .. source.Time]);
             texts.AddRange(source.Time);
         }

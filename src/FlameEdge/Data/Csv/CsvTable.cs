@@ -6,10 +6,12 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The kept columns of one csv file. Immutable once read; shared by every dataset of a process that reads the same columns.</summary>
+/// <summary>
+/// The kept columns of one csv file. Immutable once read; shared by every dataset of a process that reads the same columns.
+/// </summary>
 internal sealed class CsvTable
 {
-    /// <summary>Most bytes of numbers and text indices one file may keep.</summary>
+    /// <summary>The maximum number of bytes of numbers and text indices one file may keep.</summary>
     private const long MaxBytes = 1L << 33;
 
     // Their classes and numbers alone fill MaxBytes. Arrays that double end at 2^30 items.
@@ -18,7 +20,7 @@ internal sealed class CsvTable
     // Memory is counted after so many characters. They add a few megabytes at most.
     private const int CheckedChars = 1 << 18;
 
-    // One reading is the rule; another one where cells far down settle what the first ones left open.
+    // One reading is usual. Another is needed if later cells show a decimal mark that the first cells left open.
     private const int MaxReadings = 3;
 
     private static long s_readings;
@@ -155,7 +157,7 @@ internal sealed class CsvTable
         return table;
     }
 
-    /// <summary>How a file is written, by a look at its start.</summary>
+    /// <summary>Detects the layout of a file from its start.</summary>
     /// <exception cref="Diagnostics.DatasetException">The file is missing, or has no header.</exception>
     public static CsvForm FormOf(DataFolder folder, string path, CsvSpec spec) =>
         SourceFile.Read(folder, path, (stream, _) => FormOf(stream, path, spec));
@@ -163,19 +165,19 @@ internal sealed class CsvTable
     /// <summary>The columns that are read as numbers and hold some, in no particular order.</summary>
     public IEnumerable<NumberColumn> NumericColumns => _numbers.Values.Where(column => column.IsNumeric);
 
-    /// <summary>A text that differs wherever files are read differently.</summary>
+    /// <summary>A cache key that differs whenever files are read differently.</summary>
     public static string KeyOf(CsvSpec spec) => $"{spec.Separator}|{spec.DecimalMark}|{spec.Header}|{CsvColumns.Joined(spec.Missing)}";
 
-    /// <summary>A column read as numbers; null where the file has none of this name.</summary>
+    /// <summary>A column read as numbers; null if the file has none of this name.</summary>
     public NumberColumn? Numbers(string column) => _numbers.GetValueOrDefault(column) ?? _numbers.GetValueOrDefault(NameLike(column));
 
-    /// <summary>A column of texts; null where the file has none of this name.</summary>
+    /// <summary>A column of texts; null if the file has none of this name.</summary>
     public TextColumn? Texts(string column) => _texts.GetValueOrDefault(column) ?? _texts.GetValueOrDefault(NameLike(column));
 
-    /// <summary>True where the file has a column of this name.</summary>
+    /// <summary>True if the file has a column of this name.</summary>
     public bool Has(string column) => _names.Has(column);
 
-    /// <summary>The column of this file that a job's column is: of the same name, else the only one that differs in its capitals.</summary>
+    /// <summary>The file's column for a job's column: the one with the same name, else the only one that differs in case.</summary>
     public string NameLike(string name) => _names.Like(name);
 
     /// <summary>The table with some of its rows, in another order. Each row keeps its line.</summary>
@@ -193,10 +195,10 @@ internal sealed class CsvTable
     /// <summary>The line on which a row starts.</summary>
     public int LineOf(int row) => _lines[row];
 
-    /// <summary>True where a row lacks a required field.</summary>
+    /// <summary>True if a row lacks a required field.</summary>
     public bool IsIncomplete(int row) => _required.AreLacking(row);
 
-    /// <summary>Where a row stands, for messages: <c>file:line</c>.</summary>
+    /// <summary>The position of a row for messages: <c>file:line</c>.</summary>
     public string Place(int row) => $"{Path}:{_lines[row]}";
 
     // Two columns of one file stay two, even if their names look the same.
@@ -337,7 +339,7 @@ internal sealed class CsvTable
         }
     }
 
-    // Programs leave out or add separators at a line's end; a field more or less than that is where a file was cut or joined.
+    // Programs omit or add separators at the end of a line. Any other difference in width shows that the file was cut or joined.
     private void RequireWidth(CsvRecords records)
     {
         var isSame = true;

@@ -5,8 +5,13 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The characters of a text file: UTF-8, UTF-16 with a byte-order mark, or Windows-1252 from the first byte on that is no UTF-8.</summary>
-/// <remarks>All three agree on ASCII, so a file that has held nothing else can change its reading in any line, and the line can be named.</remarks>
+/// <summary>
+/// Decodes a text file as UTF-8, or as UTF-16 with a byte-order mark. It switches to Windows-1252 at the first byte that is not valid
+/// UTF-8.
+/// </summary>
+/// <remarks>
+/// The encodings agree on ASCII. So a file that was pure ASCII so far can switch in any line, and the warning can name that line.
+/// </remarks>
 internal sealed class CsvText : TextReader
 {
     private static readonly string s_windows =
@@ -48,7 +53,7 @@ internal sealed class CsvText : TextReader
         }
     }
 
-    /// <summary>What a reader should know of the encoding; null where there is nothing to say.</summary>
+    /// <summary>A warning about the encoding; null if there is none.</summary>
     public DataText? Warning { get; private set; }
 
     /// <inheritdoc/>
@@ -82,7 +87,7 @@ internal sealed class CsvText : TextReader
         return 0;
     }
 
-    // A character may have two halves, which are decoded together.
+    // A character may be a surrogate pair, whose halves are decoded together.
     private int ReadOne(Span<char> buffer)
     {
         Span<char> two = [_second ?? default, default];

@@ -1,6 +1,6 @@
 namespace FlameEdge.Data.Csv;
 
-/// <summary>What the cells of a column say of its decimal mark.</summary>
+/// <summary>Counts the cells of a column that indicate its decimal mark.</summary>
 internal struct DecimalMarks
 {
     /// <summary>Cells that are numbers with a decimal comma only, such as <c>21,5</c>.</summary>
@@ -15,7 +15,7 @@ internal struct DecimalMarks
     /// <summary>Cells such as <c>1.956</c>.</summary>
     public long EitherPoint { get; set; }
 
-    /// <summary>Counts a cell that is a number in one of both readings.</summary>
+    /// <summary>Counts a cell that is a number with either decimal mark.</summary>
     public void Add(ReadOnlySpan<char> number)
     {
         var comma = number.LastIndexOf(',');
@@ -55,7 +55,7 @@ internal struct DecimalMarks
         }
     }
 
-    /// <summary>The mark that the cells leave; null where they can be read in two ways.</summary>
+    /// <summary>The decimal mark that the cells indicate; null if they are ambiguous.</summary>
     /// <param name="file">The mark that other columns of the file have, or null.</param>
     public readonly char? Settle(char? file) =>
         Commas > Points ? ','

@@ -1,19 +1,19 @@
 namespace FlameEdge.Data.Csv;
 
-/// <summary>A value that lies far from all others of its column, as -9999 does where it stands for a missing one.</summary>
+/// <summary>A value that is far from all others in its column, such as -9999 used for a missing value.</summary>
 /// <param name="Value">The value.</param>
 /// <param name="Row">The first row that has it.</param>
 /// <param name="Least">The least of the others.</param>
 /// <param name="Most">The largest of the others.</param>
 internal sealed record FarValue(double Value, int Row, double Least, double Most)
 {
-    // So many times the range of all other values.
+    // The minimum distance, as a multiple of the range of all other values.
     private const double Distance = 10;
 
-    // Among fewer values one that stands apart says nothing.
+    // With fewer values, an outlier means nothing.
     private const int LeastRows = 20;
 
-    /// <summary>The far value of a column; null where there is none.</summary>
+    /// <summary>The far value of a column; null if there is none.</summary>
     public static FarValue? Of(NumberValues values)
     {
         if (values.Count < LeastRows)

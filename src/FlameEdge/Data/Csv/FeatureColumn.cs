@@ -30,7 +30,7 @@ internal abstract class FeatureColumn(int width)
     /// <summary>Number of features.</summary>
     public int Width => width;
 
-    /// <summary>Reads the features of some rows, those of the n-th to <c>into[n * stride]</c> and behind it; NaN where missing.</summary>
+    /// <summary>Reads the features of some rows, those of the n-th to <c>into[n * stride]</c> and behind it; NaN if missing.</summary>
     public abstract void Read(ReadOnlySpan<int> rows, Span<double> into, int stride);
 
     /// <summary>What messages call the features of a column.</summary>
@@ -42,7 +42,7 @@ internal abstract class FeatureColumn(int width)
     /// <summary>The features of a table; all missing where it lacks the column.</summary>
     /// <param name="feature">What is made of which column.</param>
     /// <param name="table">The file.</param>
-    /// <param name="times">The file in time; null where no older values are asked for.</param>
+    /// <param name="times">The file in time; null if no older values are asked for.</param>
     /// <exception cref="Diagnostics.DatasetException">The column is not what the feature is made of.</exception>
     public static FeatureColumn Of(DescribedFeature feature, CsvTable table, TimeLine? times) =>
         feature.Kind switch
@@ -71,7 +71,7 @@ internal abstract class FeatureColumn(int width)
             _ => [$"{column} (sine)", $"{column} (cosine)"],
         };
 
-    // A column that holds something else in this file has no numbers here, as one that is not there.
+    // A column that is not numeric in this file is treated like a missing column.
     private static NumberValues? NumbersOf(DescribedFeature feature, CsvTable table) =>
         table.Numbers(feature.Column) is { IsNumeric: true } column ? CsvFaults.RequireOneReading(table, column).Values : null;
 

@@ -6,12 +6,12 @@ namespace FlameEdge.Data.Csv;
 
 /// <summary>The classes that a file's own label column gives its rows, among those of a job.</summary>
 /// <param name="Classes">[rows]: the job's class; -1 where the cell is empty or names another.</param>
-/// <param name="Unknown">What the job does not know, a line each.</param>
+/// <param name="Unknown">One warning line for each class that the job does not know.</param>
 internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
 {
     private const int NamesShown = 12;
 
-    /// <summary>The classes; null where the file lacks the column.</summary>
+    /// <summary>The classes; null if the file lacks the column.</summary>
     public static FileLabels? Of(CsvTable table, string label, DataDescription description)
     {
         if (description.Bands is { } bands)
@@ -50,7 +50,7 @@ internal sealed record FileLabels(int[] Classes, IReadOnlyList<string> Unknown)
             : ~found;
     }
 
-    // Numbered classes are called 0, 1, 2; a file may say 1.0.
+    // Numbered classes are named 0, 1, 2, but a file may write 1.0.
     private static string Whole(string text) =>
         double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number)
             ? number.ToString(CultureInfo.InvariantCulture)

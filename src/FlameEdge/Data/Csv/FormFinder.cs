@@ -17,15 +17,16 @@ internal static class FormFinder
     /// <summary>The form of a file.</summary>
     /// <param name="path">For messages.</param>
     /// <param name="start">Its first characters.</param>
-    /// <param name="isWhole">True where these are all.</param>
-    /// <param name="spec">What the dataset says; it wins.</param>
+    /// <param name="isWhole">True if these are all.</param>
+    /// <param name="spec">The dataset's settings, which override what is detected.</param>
     /// <exception cref="Diagnostics.DatasetException">There is no header, or it has a name twice.</exception>
     public static CsvForm Find(string path, string start, bool isWhole, CsvSpec spec)
     {
         var stated = Stated(start);
         var layout = (spec.Separator ?? stated) is { } separator
             ? CsvLayout.Of(start, isWhole, separator)
-            : s_separators.Select(candidate => CsvLayout.Of(start, isWhole, candidate)).MaxBy(layout => layout.Fit)!; // MaxBy takes the first of equals: the comma.
+            // MaxBy takes the first of equals: the comma.
+            : s_separators.Select(candidate => CsvLayout.Of(start, isWhole, candidate)).MaxBy(layout => layout.Fit)!;
         if (
             layout.Width < 2
             && spec.Separator is null
@@ -137,7 +138,7 @@ internal static class FormFinder
         }
     }
 
-    // Where the rows below have numbers, this one has texts, and not only marks of missing values.
+    // True if the row has texts, not only missing-value marks, in the columns that are numeric below it.
     private static bool IsUnits(CsvLayout layout, int row)
     {
         var cells = layout.Records[row].Cells;
@@ -163,7 +164,7 @@ internal static class FormFinder
         return filled.Count > 0 && filled.Count(row => CsvLayout.IsNumber(row[column])) * 10 >= filled.Count * 9;
     }
 
-    // A unit that only few cells have is no unit but a slip.
+    // A unit that only a few cells have is a typing mistake.
     private static string UnitOf(CsvLayout layout, int column, int row)
     {
         List<string> units = [];

@@ -8,7 +8,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>Rows of a JSON file, a list of objects or one object after the other, as the csv file that they stand for: so both are read by the same rules.</summary>
+/// <summary>
+/// Converts a JSON file to csv records, so that both formats are read by the same rules. The file is a list or a sequence of objects.
+/// </summary>
 internal sealed class JsonRows
 {
     // Rows are held as texts, which take several times the file's size.
@@ -29,7 +31,7 @@ internal sealed class JsonRows
     /// <summary>The keys of all rows in the order of their first use, and how <see cref="Open"/> writes numbers.</summary>
     public CsvForm Form => new(',', _names, 0, [.. _names.Select(_ => (char?)'.')], [.. _names.Select(_ => string.Empty)], [], []);
 
-    /// <summary>The cells of each row, one for each name; empty where a row lacks the key.</summary>
+    /// <summary>The cells of each row, one for each name; empty if a row lacks the key.</summary>
     public IEnumerable<IReadOnlyList<string>> Cells =>
         _rows.Select(row => row.Length == _names.Count ? row : [.. row, .. Enumerable.Repeat(string.Empty, _names.Count - row.Length)]);
 
@@ -41,7 +43,9 @@ internal sealed class JsonRows
     }
 
     /// <summary>Reads a file.</summary>
-    /// <exception cref="DatasetException">It is missing, too large or malformed, or holds something else than rows of numbers and texts.</exception>
+    /// <exception cref="DatasetException">
+    /// It is missing, too large or malformed, or holds something else than rows of numbers and texts.
+    /// </exception>
     public static JsonRows Read(string path)
     {
         var rows = SourceFile.Read(DataFolder.Everywhere, path, (stream, _) => Parsed(JsonFile.ToUtf8(BytesOf(stream, path)), path));

@@ -10,10 +10,12 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Models.Loading.Csv;
 
-/// <summary>A csv or JSON file as a learned model takes it: the job's columns are found by name, nothing is scaled or standardized.</summary>
+/// <summary>
+/// A csv or JSON file as input for a learned model. The job's columns are found by name. Nothing is scaled or standardized.
+/// </summary>
 /// <remarks>
-/// Immutable; safe for many readers. The file must stay as it is while <see cref="Cells"/> are read.
-/// For a model of windows, a file of raw samples is cut. Each row is then a window, with the cells and the class of its last sample.
+/// Immutable; safe for many readers. The file must stay as it is while <see cref="Cells"/> are read. For a model of windows, a file of raw
+/// samples is cut. Each row is then a window, with the cells and the class of its last sample.
 /// </remarks>
 public sealed class MeasuredFile
 {
@@ -54,25 +56,27 @@ public sealed class MeasuredFile
         }
     }
 
-    /// <summary>The file as messages call it.</summary>
+    /// <summary>The file's name, as used in messages.</summary>
     public string Name => _table.Name;
 
     /// <summary>Number of rows.</summary>
     public int Count => _windows?.Count ?? _table.Count;
 
-    /// <summary>The measured values that the file itself has for each row, NaN where it has none; null where it lacks them, and for models of classes.</summary>
+    /// <summary>
+    /// The file's own measured label values for each row, NaN if missing. Null if the file has none, or the model predicts classes.
+    /// </summary>
     public MeasuredLabels? Measured { get; }
 
     /// <summary>All columns of the file, in its order; empty for one without a name.</summary>
     public IReadOnlyList<string> Columns => _form.Names;
 
-    /// <summary>What stands between its cells; a comma for JSON.</summary>
+    /// <summary>The cell separator; a comma for JSON.</summary>
     public char Separator => _form.Separator;
 
     /// <summary>The decimal mark of its numbers.</summary>
     public char DecimalMark { get; }
 
-    /// <summary>What a reader should know of the file, a line each: columns that it lacks, cells that count as missing.</summary>
+    /// <summary>Warnings about the file, one line each, such as absent columns and cells that count as missing.</summary>
     public IReadOnlyList<string> Warnings =>
         Count == 0
             ? [$"{Name}: there are no rows below the column names."]
@@ -97,10 +101,14 @@ public sealed class MeasuredFile
             ];
 
     /// <summary>Reads a file.</summary>
-    /// <param name="path">The file: csv, or JSON where its name ends in <c>.json</c>, <c>.jsonl</c> or <c>.ndjson</c>; <c>.gz</c> is unpacked.</param>
+    /// <param name="path">
+    /// The file: csv, or JSON where its name ends in <c>.json</c>, <c>.jsonl</c> or <c>.ndjson</c>; <c>.gz</c> is unpacked.
+    /// </param>
     /// <param name="description">The data that the model was learned from.</param>
     /// <param name="decimalMark">The file's decimal mark; null to find it.</param>
-    /// <exception cref="DatasetException">It is missing or broken, lacks more than half of the job's columns, or has numbers that can be read in two ways.</exception>
+    /// <exception cref="DatasetException">
+    /// It is missing or broken, lacks more than half of the job's columns, or has numbers that can be read in two ways.
+    /// </exception>
     public static MeasuredFile Read(string path, DataDescription description, char? decimalMark = null)
     {
         RequireRows(path, description);
@@ -134,7 +142,7 @@ public sealed class MeasuredFile
         string[] Own(List<string> names) => [.. names.Select(present.Like)];
     }
 
-    /// <summary>Some of the rows. In those of a series that the model is not for, all values are missing.</summary>
+    /// <summary>Reads a range of rows. All values are missing in rows of a series that the model was not trained for.</summary>
     public MeasuredRows Rows(int first, int count)
     {
         if (_windows is not null)
@@ -161,14 +169,14 @@ public sealed class MeasuredFile
         return new MeasuredRows(count, numbers, [.. _columns.Texts.Select(column => TextsOf(column, first, count))]);
     }
 
-    /// <summary>The class of a row among the job's, as the file has it; -1 where it has none, or one that the job does not know.</summary>
+    /// <summary>The job's class for a row's label; -1 if the row has no label, or one that the job does not know.</summary>
     public int LabelOf(int row) => _labels?.Classes[RowOf(row)] ?? -1;
 
-    /// <summary>The number in a column that the job reads as numbers, NaN where it is missing; null for all other columns.</summary>
+    /// <summary>The number in a column that the job reads as numbers, NaN if it is missing; null for all other columns.</summary>
     public double? NumberOf(int row, string column) =>
         _table.Numbers(column) is { IsNumeric: true } numbers ? numbers.Values[RowOf(row)] : null;
 
-    /// <summary>Where a row stands, for messages: <c>file:line</c>.</summary>
+    /// <summary>The position of a row for messages: <c>file:line</c>.</summary>
     public string Place(int row) => _table.Place(RowOf(row));
 
     /// <summary>The cells of each row as the file has them, without quotes and blanks around them.</summary>
@@ -255,7 +263,7 @@ public sealed class MeasuredFile
             return [.. Enumerable.Repeat(string.Empty, count)];
         }
 
-        // Compass points count in small letters too.
+        // Compass points may be in lower case.
         var isCompass = _features[name].All(feature => feature.Kind == "compass");
 
         // A model of version 59fe7813 may know a text in another form than the composed one.

@@ -86,16 +86,16 @@ internal sealed class MissingMarks
         ];
     }
 
-    /// <summary>True where a dataset names numbers, such as -9999.</summary>
+    /// <summary>True if a dataset names numbers, such as -9999.</summary>
     public bool HasValues => _values.Length > 0;
 
-    /// <summary>True for a number that stands for none.</summary>
+    /// <summary>True for a number that marks a missing value.</summary>
     public bool Contains(double value) => Array.IndexOf(_values, value) >= 0;
 
-    /// <summary>True for a mark among numbers; a text without blanks around it.</summary>
+    /// <summary>True if a trimmed text marks a missing value in a column of numbers.</summary>
     public bool IsNumberMissing(ReadOnlySpan<char> text) => text.IsEmpty || (text.Length <= _longest && _numbers.Contains(text));
 
-    /// <summary>True for a mark among names.</summary>
+    /// <summary>True if a text marks a missing value in a column of names.</summary>
     public bool IsTextMissing(ReadOnlySpan<char> text) => text.IsEmpty || (text.Length <= _longest && _texts.Contains(text));
 
     private static HashSet<string>.AlternateLookup<ReadOnlySpan<char>> Set(string[] usual, IReadOnlyList<string> added) =>

@@ -3,12 +3,12 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>A column read as numbers; what is none counts as missing and is remembered.</summary>
+/// <summary>A column read as numbers. Other cells count as missing, and are recorded for messages.</summary>
 /// <param name="name">The column's name.</param>
 /// <param name="index">Its place in the file.</param>
 /// <param name="mark">Its decimal mark.</param>
-/// <param name="unit">The unit that may stand behind its numbers; empty for none.</param>
-/// <param name="missing">Texts that stand for no value.</param>
+/// <param name="unit">The unit that may follow its numbers; empty for none.</param>
+/// <param name="missing">Texts that mark a missing value.</param>
 internal sealed class NumberColumn(string name, int index, char mark, string unit, MissingMarks missing)
 {
     private readonly YesNoCells[] _spellings = [new(), new("yn"), new("tf")];
@@ -27,10 +27,10 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
     /// <summary>The decimal mark that it was read with.</summary>
     public char Mark => mark;
 
-    /// <summary>False where its cells can be read in two ways, and no other column of the file says which one is right.</summary>
+    /// <summary>False if its decimal mark is ambiguous and no other column of the file decides it.</summary>
     public bool IsSettled { get; set; } = true;
 
-    /// <summary>What its cells say of the decimal mark.</summary>
+    /// <summary>The cells that indicate its decimal mark.</summary>
     public DecimalMarks Marks =>
         mark == '.'
             ? _marks with
@@ -44,13 +44,13 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
                 EitherComma = _marks.EitherComma + _withThousandths,
             };
 
-    /// <summary>The values, NaN where missing.</summary>
+    /// <summary>The values, NaN if missing.</summary>
     public NumberValues Values => _values;
 
     /// <summary>Cells that are numbers.</summary>
     public int Numbers { get; private set; }
 
-    /// <summary>Cells that say that a value is missing.</summary>
+    /// <summary>Cells that mark a missing value.</summary>
     public OddCells Marked { get; } = new();
 
     /// <summary>Cells that are neither a number nor a usual mark.</summary>
@@ -65,10 +65,10 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
     /// <summary>The first cell that can be read in two ways.</summary>
     public OddCells Ambiguous { get; } = new();
 
-    /// <summary>The unit that stands behind most numbers; empty for none.</summary>
+    /// <summary>The unit after most numbers; empty for none.</summary>
     public string Unit => unit;
 
-    /// <summary>True where nearly all cells that hold something are numbers.</summary>
+    /// <summary>True if nearly all cells that hold something are numbers.</summary>
     public bool IsNumeric => IsYesNo || (Numbers > 0 && Odd.Count * 10L <= Numbers + Odd.Count);
 
     /// <summary>Appends the current record's cell.</summary>
@@ -127,7 +127,7 @@ internal sealed class NumberColumn(string name, int index, char mark, string uni
         return column;
     }
 
-    // Remembers as well where a number lacks the unit that others have.
+    // Also records numbers that lack the column's unit.
     private bool StandsForNone(CsvRecords records, ReadOnlySpan<char> cell, double value, bool hasUnit)
     {
         if (missing.Contains(value))

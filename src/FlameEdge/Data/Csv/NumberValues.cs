@@ -3,8 +3,12 @@ using System.Runtime.CompilerServices;
 
 namespace FlameEdge.Data.Csv;
 
-/// <summary>A column of doubles in four bytes each where its numbers have few digits: 21.53 is kept as 2153 and divided by 100 when it is read.</summary>
-/// <remarks>The quotient of two whole numbers that a double holds exactly is rounded once, as by a parser, so the bits are the same.</remarks>
+/// <summary>
+/// A column of doubles in four bytes each where its numbers have few digits: 21.53 is kept as 2153 and divided by 100 when it is read.
+/// </summary>
+/// <remarks>
+/// The quotient of two whole numbers that a double holds exactly is rounded once, as by a parser, so the bits are the same.
+/// </remarks>
 internal sealed class NumberValues
 {
     private const int Shift = 16;
@@ -31,7 +35,7 @@ internal sealed class NumberValues
         : Count < ChunkRows ? 2 * _last.Bytes
         : _last.Bytes;
 
-    /// <summary>The value of a row, NaN where it is missing.</summary>
+    /// <summary>The value of a row, NaN if it is missing.</summary>
     public double this[int row] => _chunks[row >> Shift][row & (ChunkRows - 1)];
 
     /// <summary>True if a column of so many rows is full. All columns of a table then grow at once.</summary>
@@ -119,7 +123,7 @@ internal sealed class NumberValues
             : _values is { } values ? values[row]
             : double.NaN;
 
-        // Nearly every number: it has as many decimals as those before, and there is room.
+        // The fast path for nearly every number: it has as many decimals as those before, and there is room.
         [MethodImpl(MethodImplOptions.AggressiveInlining)]
         public bool TryAdd(long digits, int decimals)
         {

@@ -4,13 +4,16 @@ namespace FlameEdge.Data.Csv;
 
 /// <summary>Remembers which rows lack a cell that a dataset requires.</summary>
 /// <param name="columns">The required columns' places in the file.</param>
-/// <param name="isAny">True where every column is required. It also counts texts that are not learned from, in which <c>-</c> or <c>none</c> may be a value: only empty cells drop the row.</param>
-/// <param name="missing">Texts that stand for no value.</param>
+/// <param name="isAny">
+/// True if every column is required. Only empty cells then drop a row, because <c>-</c> or <c>none</c> may be a value in an unused text
+/// column.
+/// </param>
+/// <param name="missing">Texts that mark a missing value.</param>
 internal sealed class RequiredCells(int[] columns, bool isAny, MissingMarks missing)
 {
     private readonly BitArray _lacking = new(0);
 
-    /// <summary>True where the row lacks one.</summary>
+    /// <summary>True if the row lacks one.</summary>
     public bool AreLacking(int row) => row < _lacking.Length && _lacking[row];
 
     /// <summary>The same for some of the rows, in another order.</summary>

@@ -41,10 +41,10 @@ internal sealed class RowCondition
         HoldsAlways = source.Require.Count + _where.Length + _from.Length + _before.Length == 0;
     }
 
-    /// <summary>True where there is no condition.</summary>
+    /// <summary>True if there is no condition.</summary>
     public bool HoldsAlways { get; }
 
-    /// <summary>True where the row passes all of them; one that lacks a compared number does not.</summary>
+    /// <summary>True if the row passes all of them; one that lacks a compared number does not.</summary>
     public bool Holds(int row) => IsComplete(row) && IsChosen(row);
 
     /// <summary>True for a row that is left out only because it lacks a required value.</summary>
@@ -76,7 +76,7 @@ internal sealed class RowCondition
         return (_from.Length == 0 || Compare(_from, row) >= 0) && (_before.Length == 0 || Compare(_before, row) < 0);
     }
 
-    // Like a date: the first column that differs decides. Null where a number is missing, which is neither before nor after.
+    // Like a date: the first column that differs decides. Null if a number is missing, which is neither before nor after.
     private static int? Compare((NumberValues Values, double Bound)[] bounds, int row)
     {
         foreach (var (values, bound) in bounds)

@@ -1,6 +1,6 @@
 namespace FlameEdge.Data.Csv;
 
-/// <summary>The line on which each row stands; only rows that do not follow the one before cost memory.</summary>
+/// <summary>The line number of each row. Only rows that do not directly follow the previous row take memory.</summary>
 internal sealed class RowLines
 {
     private readonly List<int> _rows = [];

@@ -77,7 +77,7 @@ internal sealed class SelectedRows
         return new SelectedRows(rows, tables);
     }
 
-    // Null where all rows pass.
+    // Null if all rows pass.
     private static int[]? Passing(SourceSpec source, CsvTable table)
     {
         var condition = new RowCondition(source, table);

@@ -6,7 +6,7 @@ namespace FlameEdge.Data.Csv;
 /// <summary>A column of texts without blanks around them, each distinct one kept once.</summary>
 /// <param name="name">The column's name.</param>
 /// <param name="index">Its place in the file.</param>
-/// <param name="missing">Texts that stand for no value.</param>
+/// <param name="missing">Texts that mark a missing value.</param>
 /// <param name="composes">True to keep and compare texts in their composed form.</param>
 internal sealed class TextColumn(string name, int index, MissingMarks missing, bool composes)
 {
@@ -34,7 +34,7 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
     /// <summary>The index in <see cref="Distinct"/> of a row's text.</summary>
     public int Code(int row) => _large is null ? _small[row] : _large[row];
 
-    /// <summary>The line on which a distinct text first stands.</summary>
+    /// <summary>The line on which a distinct text first occurs.</summary>
     public int LineOf(int code) => _firstLines[code];
 
     /// <summary>Rows of each distinct text.</summary>
@@ -61,7 +61,9 @@ internal sealed class TextColumn(string name, int index, MissingMarks missing, b
         Append(_lastCode);
     }
 
-    /// <summary>Which texts are meant by one: itself, or where it does not occur, those that are the same number (2025 and 2025.0).</summary>
+    /// <summary>
+    /// Marks the distinct texts that match a text. If no text is equal, those with the same number match (2025 and 2025.0).
+    /// </summary>
     public bool[] Matching(string text)
     {
         var exact = _codes.GetValueOrDefault(composes ? ComposedText.Of(text.Trim()) : text.Trim(), -1);

@@ -3,19 +3,19 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Metrics;
 
-/// <summary>The newest figures of an agent, as it has posted them.</summary>
+/// <summary>The newest figures of an agent, as it has published them.</summary>
 internal sealed class AgentFigures
 {
-    // An agent has a few datasets. What it posts must not make series without end.
+    // An agent has only a few datasets. The limit stops its messages from creating unlimited metric series.
     private const int MostDatasets = 20;
     private long _bytesToday;
     private long _incarnation;
     private IReadOnlyDictionary<string, long> _windows = new Dictionary<string, long>();
 
-    /// <summary>What it last posted.</summary>
+    /// <summary>What it last published.</summary>
     public AgentMetrics Last { get; private set; }
 
-    /// <summary>Bytes that it has sent and received since the controller heard its first figures.</summary>
+    /// <summary>Bytes that the agent has sent and received since the controller got its first metrics.</summary>
     public long Bytes { get; private set; }
 
     /// <param name="first">Its first figures.</param>
@@ -30,7 +30,7 @@ internal sealed class AgentFigures
     /// <summary>Takes newer figures.</summary>
     public void Take(AgentMetrics metrics)
     {
-        // The agent counts from midnight, and its windows from its start.
+        // The agent counts bytes from midnight, and windows from its start.
         Bytes += metrics.BytesToday - (metrics.BytesToday >= _bytesToday ? _bytesToday : 0);
         if (!LiveMetrics.IsHere(metrics.Agent))
         {

@@ -18,7 +18,7 @@ internal sealed record FleetFigures(
     IReadOnlyList<SeenFigures> Each
 )
 {
-    // What may stand in a series. Others would be an agent's invention.
+    // The allowed tag values of the series. Other values from agents are ignored.
     private static readonly string[] s_alarmKinds = ["silent", "class", "unusual", "test"];
     private static readonly string[] s_deviceConditions = ["normal", "alarm", "silent", "paused"];
     private static readonly string[] s_agentConditions = ["up", "lost"];
@@ -65,7 +65,7 @@ internal sealed record FleetFigures(
 
     private static string NameOf(JobPhase phase) => phase.ToString().ToLowerInvariant();
 
-    // All names are there: a series that ends would keep its last value.
+    // Includes every name, because a series that ends would keep its last value.
     private static Dictionary<string, int> Sum(string[] names, IEnumerable<KeyValuePair<string, int>> counts)
     {
         var sums = names.ToDictionary(static name => name, static _ => 0, StringComparer.Ordinal);
@@ -81,9 +81,9 @@ internal sealed record FleetFigures(
 /// <summary>A job in figures.</summary>
 internal sealed record JobFigures(string Job, int Round, double? Accuracy);
 
-/// <summary>An agent in figures; null for what it has not posted.</summary>
+/// <summary>An agent in figures; null for what it has not published.</summary>
 internal sealed record SeenFigures(string Agent, bool IsUp, Fleet.AgentMetrics? Last, long? Bytes)
 {
-    /// <summary>Alarms of its devices; null where it watches none.</summary>
+    /// <summary>Alarms of its devices; null if it watches none.</summary>
     public int? Alarms => Last?.Devices is null ? null : Last.Alarms?.Values.Sum() ?? 0;
 }

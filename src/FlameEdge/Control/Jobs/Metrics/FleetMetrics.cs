@@ -5,9 +5,12 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Jobs.Metrics;
 
-/// <summary>The metrics of a controller's fleet. The controller's loop counts, at most once a second and only while somebody listens; who listens reads on another thread.</summary>
+/// <summary>
+/// The metrics of a controller's fleet. The controller's loop counts at most once a second, and only while there is a listener. Listeners
+/// read on another thread.
+/// </summary>
 /// <param name="most">How many agents may have series of their own.</param>
-/// <param name="wake">Makes the controller look at its fleet, where nothing happens in it.</param>
+/// <param name="wake">Makes the controller review its fleet even if nothing has happened.</param>
 internal sealed class FleetMetrics(int most, Action wake)
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(1);
@@ -20,13 +23,13 @@ internal sealed class FleetMetrics(int most, Action wake)
 
     private static bool IsWanted => Array.Exists(s_instruments, static instrument => instrument.Enabled);
 
-    /// <summary>The controller runs from now on.</summary>
+    /// <summary>Starts reporting this controller's metrics.</summary>
     public void Begin() => ImmutableInterlocked.Update(ref s_controllers, static (all, one) => all.Add(one), this);
 
-    /// <summary>The controller has ended.</summary>
+    /// <summary>Stops reporting this controller's metrics.</summary>
     public void End() => ImmutableInterlocked.Update(ref s_controllers, static (all, one) => all.Remove(one), this);
 
-    /// <summary>An agent has posted its figures.</summary>
+    /// <summary>Stores the metrics that an agent has published.</summary>
     public static void Take(SeenAgent? agent, ReadOnlyMemory<byte> json)
     {
         if (
@@ -160,7 +163,7 @@ internal sealed class FleetMetrics(int most, Action wake)
             }
             else
             {
-                // It counts at its next look; whoever listens asks again.
+                // The controller counts at its next review, and the listener gets the values when it next reads.
                 controller._wake();
             }
         }

@@ -7,7 +7,7 @@ namespace FlameEdge.Control.Jobs.Placing;
 /// <param name="TaskBytes">What the worker adds to the agent's task.</param>
 internal readonly record struct OfferJudge(RoleNeeds Needs, int TaskBytes)
 {
-    /// <summary>All that the agent lacks, a sentence each. More load never removes one.</summary>
+    /// <summary>One sentence for each need that the agent does not meet. More load never removes one.</summary>
     public List<string> Shortfalls(PlacementOffer offer)
     {
         if (offer.Refusal is { } refusal)

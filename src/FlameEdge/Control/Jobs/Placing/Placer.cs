@@ -12,7 +12,7 @@ internal sealed class Placer
     private readonly Dictionary<RoleName, RoleNeeds> _needs = [];
     private readonly Dictionary<OfferJudge, AgentHeap> _heaps = [];
 
-    // Such a reason judges every agent. Workers of a role share it until a load changes.
+    // Building a reason checks every agent, so the workers of a role share it until a load changes.
     private readonly Dictionary<(OfferJudge Judge, string Refusals), string> _reasons = [];
 
     public Placer(JobSpec job, IEnumerable<PlacementOffer> offers)
@@ -92,7 +92,7 @@ internal sealed class Placer
         var named = dataset.Agent is { } agent ? _byName[agent.Value] : [];
         List<PlacementOffer> homes = [.. OffersAt(named, refused)];
 
-        // With a name on its device, data of the same name on other devices is theirs.
+        // If the dataset is bound to its agent, datasets of the same name on other agents are different data.
         return dataset.NameOnDevice is not null || homes.Exists(static home => home.Refusal is null)
             ? homes
             : [.. OffersAt(Holders(dataset.IsLive)[id.Value].Union(named), refused)];

@@ -22,13 +22,13 @@ internal sealed class RoleNeeds(JobSpec job, RoleSpec role)
 
     private IEnumerable<string> FindSupports()
     {
-        // It keeps the model from run to run.
+        // The top aggregator carries the model from run to run.
         if (job.Fleet.Repeat is not null && Placement.IsTop(job, Role.Name))
         {
             yield return StartModel.Support;
         }
 
-        // Else it could not read the job at all.
+        // An agent without this support could not read the job.
         if (job.Graph.Roles.Any(each => job.OwnKindsOf(each).Any()))
         {
             yield return KindCatalog.Support;

@@ -3,7 +3,7 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Control.Jobs.Repeating;
 
-/// <summary>What goes from run to run of a job that repeats, or whose models are tried before they count.</summary>
+/// <summary>The state that is kept between the runs of a job that repeats, or whose models need a trial.</summary>
 internal sealed class JobRuns
 {
     /// <summary>Number of the present run, from 1.</summary>
@@ -12,7 +12,7 @@ internal sealed class JobRuns
     /// <summary>The model that the present run starts from; null for one from the seed.</summary>
     public AcceptedModel? Start { get; set; }
 
-    /// <summary>The last two that were accepted, the newest first: that one is in use.</summary>
+    /// <summary>The last two accepted models, newest first. The first one is in use.</summary>
     public List<AcceptedModel> Accepted { get; set; } = [];
 
     /// <summary>The model on trial; null for none.</summary>
@@ -21,16 +21,16 @@ internal sealed class JobRuns
     /// <summary>The checkpoint of the last completed run.</summary>
     public string? Last { get; set; }
 
-    /// <summary>Why the model of that run is not in use; null where it is.</summary>
+    /// <summary>Why the model of that run is not in use; null if it is.</summary>
     public string? Refused { get; set; }
 
-    /// <summary>All that must be kept.</summary>
+    /// <summary>SHA-256 of all content that must be kept.</summary>
     [JsonIgnore]
     public IEnumerable<string> Content =>
         new[] { Start?.Checkpoint, Trial?.Checkpoint, Trial?.Model }.Concat(Accepted.Select(model => model.Checkpoint)).OfType<string>();
 
-    /// <summary>The file for live data was made of a checkpoint, or cannot be.</summary>
-    /// <returns>False where it is to be offered to all at once.</returns>
+    /// <summary>Records the result of building the model file from a checkpoint.</summary>
+    /// <returns>False if the model must be offered to all agents at once.</returns>
     public bool TakesModel(string checkpoint, string? model)
     {
         if (Trial?.Checkpoint == checkpoint)
@@ -40,7 +40,7 @@ internal sealed class JobRuns
             return true;
         }
 
-        // Accepted while nobody used it on live data.
+        // The model may have been accepted while no agent used it on live data.
         var known = Accepted.FindIndex(accepted => accepted.Checkpoint == checkpoint);
         if (known >= 0)
         {
@@ -50,7 +50,7 @@ internal sealed class JobRuns
         return known < 0 && Last == checkpoint; // Its trial has ended without it.
     }
 
-    /// <summary>Lets a model count. Where it is the same as the one in use, the one before that is still what an operator goes back to.</summary>
+    /// <summary>Accepts a model. If it equals the current model, the previous one stays available for an operator to bring back.</summary>
     public void Accept(FleetTrial trial) =>
         Accepted = [
             new(trial.Checkpoint, trial.Model, trial.Accuracy) { Numbers = trial.Numbers },
@@ -58,14 +58,14 @@ internal sealed class JobRuns
         ];
 
     /// <summary>Ends the trial.</summary>
-    /// <param name="why">Why the model does not count; null where it does.</param>
+    /// <param name="why">Why the model is rejected; null if it is accepted.</param>
     public void EndTrial(string? why)
     {
         Trial = null;
         Refused = why;
     }
 
-    /// <summary>Goes back to the model before the last one; false where there is none.</summary>
+    /// <summary>Goes back to the model before the last one; false if there is none.</summary>
     public bool TakeBack()
     {
         if (Accepted.Count < 2)
@@ -88,7 +88,7 @@ internal sealed record AcceptedModel(string Checkpoint, string? Model, double? A
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 }
 
-/// <summary>A model that agents try on live data before it counts.</summary>
+/// <summary>A model that agents try on live data before it is accepted.</summary>
 internal sealed class FleetTrial
 {
     /// <summary>SHA-256 of the checkpoint that it was made of.</summary>
@@ -103,7 +103,7 @@ internal sealed class FleetTrial
     /// <summary>When its run ended.</summary>
     public DateTimeOffset Since { get; init; }
 
-    /// <summary>True where the file for live data was made, or cannot be.</summary>
+    /// <summary>True if the file for live data was made, or cannot be.</summary>
     public bool IsMade { get; set; }
 
     /// <summary>SHA-256 of that file; null before, and where there can be none.</summary>
@@ -112,12 +112,12 @@ internal sealed class FleetTrial
     /// <summary>Agents that try it.</summary>
     public HashSet<string> Agents { get; set; } = new(StringComparer.Ordinal);
 
-    /// <summary>Those that use it by now.</summary>
+    /// <summary>The agents that already use the model.</summary>
     public HashSet<string> Taken { get; set; } = new(StringComparer.Ordinal);
 
-    /// <summary>Those that do not want it, with their reason.</summary>
+    /// <summary>The agents that have rejected the model, with their reasons.</summary>
     public Dictionary<string, string> Refused { get; set; } = new(StringComparer.Ordinal);
 
-    /// <summary>When the last of them decides, as they say.</summary>
+    /// <summary>The latest decision time that the agents have reported.</summary>
     public DateTimeOffset? Until { get; set; }
 }

@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Jobs.Repeating;
 
-/// <summary>What the controller reads of the notice in which an agent names the model of a telemetry dataset.</summary>
+/// <summary>What the controller reads of the message in which an agent names the model of a telemetry dataset.</summary>
 /// <param name="Model">The one in use, such as <c>machines@3fa1c0de</c>.</param>
 /// <param name="Trial">A newer one on trial.</param>
 /// <param name="Refused">Why a model cannot be used; the text names it.</param>

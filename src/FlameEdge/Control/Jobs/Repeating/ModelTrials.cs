@@ -4,18 +4,18 @@ using FlameEdge.Topology;
 namespace FlameEdge.Control.Jobs.Repeating;
 
 /// <summary>
-/// Decides which models of a job count. What a run has learned is offered first to the agents that try it, a few canaries or all that use the job's models; what they report decides.
-/// Without such agents it counts at once.
+/// Decides which models of a job are accepted. A new model first goes to a few canaries, or to all agents that use the job's models. Their
+/// reports decide. Without such agents, the model is accepted at once.
 /// </summary>
 /// <param name="fleet">The agents.</param>
 /// <param name="models">The models for live data.</param>
 /// <param name="mayWork">False for devices that were retired.</param>
 internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<string, bool> mayWork)
 {
-    // A trial takes a day where the agent is there. Beyond this, agents that are away no longer hold up the job.
+    // A trial takes a day if the agent is online. After this limit, offline agents no longer delay the job.
     private static readonly TimeSpan s_longest = TimeSpan.FromDays(7);
 
-    // Another canary begins its day anew: a restart or a short loss must not cost that.
+    // A new canary starts its day of trial again, so a canary is not replaced after a restart or a short loss.
     private static readonly TimeSpan s_longestLoss = TimeSpan.FromHours(1);
     private const int LongestReason = 200;
 
@@ -88,7 +88,7 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
         }
     }
 
-    // Who has been lost for long does not decide, unless nobody else is there.
+    // An agent that has been lost for long leaves the trial, unless no other agent is available.
     private void Choose(FleetTrial trial, int? canaries, List<string> users, Moment now, Effects effects)
     {
         var known = users.ToHashSet(StringComparer.Ordinal);
@@ -146,11 +146,11 @@ internal sealed class ModelTrials(FleetView fleet, LearnedModels models, Func<st
         }
     }
 
-    // It cannot be used on live data, or is in use there already.
+    // True if the model cannot be used on live data, or is already in use there.
     private static bool IsNoNews(JobRecord record, FleetTrial trial) =>
         trial.IsMade && (trial.Model is null || trial.Model == record.Models.FirstOrDefault());
 
-    // What waited for the end of the trial is looked at again.
+    // Requests another review for the work that waited for the end of the trial.
     private static void End(JobRuns runs, string? refused, Effects effects)
     {
         runs.EndTrial(refused);

@@ -9,14 +9,14 @@ internal static class NextRun
 {
     private const string Repeat = "repeat";
 
-    /// <summary>When it starts; null where the job runs, does not repeat, was stopped, or has a model on trial.</summary>
+    /// <summary>When it starts; null if the job runs, does not repeat, was stopped, or has a model on trial.</summary>
     public static DateTimeOffset? TimeOf(JobLife life) =>
         life.Terms.Repeat is { } pause
         && life.Record is { Outcome: not null, Wish: DesiredState.Run, OverSince: { } end, Runs: null or { Trial: null } }
             ? end + pause
             : null;
 
-    /// <summary>The job as it is remembered from its start.</summary>
+    /// <summary>Creates the record of the next run.</summary>
     public static JobRecord Of(JobRecord former, string generation, Moment now) =>
         new()
         {
@@ -34,7 +34,7 @@ internal static class NextRun
             Runs = RunsAfter(former, former.Text),
         };
 
-    /// <summary>What goes from a job's last run to one with this text; null where that is another job.</summary>
+    /// <summary>The state that passes from a job's last run to a run with this text; null if the text describes a different job.</summary>
     public static JobRuns? RunsAfter(JobRecord? former, JsonElement text) =>
         former?.Runs is not { } runs || JobText.Differences(former.Text, text).Count > 0
             ? null
@@ -49,7 +49,9 @@ internal static class NextRun
                 Refused = runs.Refused,
             };
 
-    /// <summary>A job's text without what only controllers need to know: agents of the first release refuse keys that they do not know.</summary>
+    /// <summary>
+    /// Removes the keys that only controllers need from a job's text, because agents of the first release reject unknown keys.
+    /// </summary>
     public static JsonElement TextForAgents(JsonElement text) =>
         JsonObject.Create(text) is { } job && job["fleet"] is JsonObject fleet && (fleet.Remove(Repeat) | fleet.Remove("canary"))
             ? JsonSerializer.SerializeToElement(job, FleetJson.Default.JsonObject)

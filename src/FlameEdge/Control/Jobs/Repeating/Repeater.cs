@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Jobs.Repeating;
 
-/// <summary>Starts jobs again when their next run is due. Where the controller was away for several dates, that is one run.</summary>
+/// <summary>Starts jobs again when their next run is due. If the controller has missed several runs, it starts only one.</summary>
 /// <param name="jobs">All jobs.</param>
 /// <param name="name">Makes the name of a job's next generation.</param>
 /// <param name="begin">Starts a run.</param>

@@ -2,12 +2,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Repeating;
 
-/// <summary>What a job's state tells of its runs and models.</summary>
+/// <summary>The part of a job's status that describes its runs and models.</summary>
 internal static class RunNotes
 {
     private const int MostAgents = 10;
 
-    /// <summary>The state with it.</summary>
+    /// <summary>Adds the runs and models to a status.</summary>
     public static JobStatus AddTo(JobStatus status, JobLife life)
     {
         var record = life.Record;

@@ -9,7 +9,7 @@ namespace FlameEdge.Control.Jobs.Slices;
 /// <remarks>Slices are not stored: the same record gives the same bytes. All begin with the same text, which is kept once.</remarks>
 internal sealed class JobSlices
 {
-    /// <summary>What agents that can read a slice list under <see cref="AgentBirth.Supports"/>.</summary>
+    /// <summary>An agent that can read a slice lists this under <see cref="AgentBirth.Supports"/>.</summary>
     public const string Support = "job-slices";
 
     private readonly byte[] _start;

@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Jobs.Slices;
 
-/// <summary>Finds the workers that an agent must know, so that its own compute the same as with the whole job.</summary>
+/// <summary>Finds the workers that an agent must know, so that its own workers compute the same result as with the whole job.</summary>
 internal sealed class SliceMembers
 {
     private readonly JobPlan _plan;
@@ -26,8 +26,8 @@ internal sealed class SliceMembers
     public int[] Of(IEnumerable<WorkerPlan> own) =>
         [.. own.DistinctBy(KeyOf).SelectMany(KnownTo).Concat(_common).Distinct().Select(id => _places[id]).Order()];
 
-    // Every worker asks the plan who is the top, whether any data need an agreement, and which dataset sets the common scale.
-    // The oldest worker answers the second question, because no device that joins takes its place.
+    // Every worker needs the top aggregator, a worker whose data may need an agreement, and the dataset that sets the common scale. The
+    // oldest worker is used for the second, because no agent that joins later replaces it.
     private static WorkerPlan?[] CommonWorkers(JobPlan plan) =>
         [
             plan.Top,

@@ -9,7 +9,7 @@ internal static class CatchUp
     /// <summary>Takes the highest attempt of each worker from tasks and states, and the job's end from its former state.</summary>
     /// <param name="record">The job as it was stored.</param>
     /// <param name="fleet">Has the tasks of earlier epochs.</param>
-    /// <param name="former">What an earlier controller last posted of the job; null for nothing.</param>
+    /// <param name="former">What an earlier controller last published of the job; null for nothing.</param>
     /// <param name="now">Now.</param>
     public static void Apply(JobRecord record, FleetView fleet, JobStatus? former, Moment now)
     {
@@ -49,7 +49,7 @@ internal static class CatchUp
         from worker in task.Workers
         select (agent.Name, worker.Key, worker.Value, (TaskJob?)task);
 
-    // An agent may claim anything, so its word counts only for a broker that has lost its task, and for a worker without data.
+    // An agent's report is untrusted. It counts only if the broker has lost the agent's task, and only for a worker without data.
     private static IEnumerable<(string Agent, string Id, int Attempt, TaskJob? Task)> Reported(
         JobRecord record,
         SeenAgent agent,

@@ -6,7 +6,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs.Standby;
 
-/// <summary>A standby's side of the copies: it fetches each list of the active controller, and posts which one it has.</summary>
+/// <summary>A standby's side of the copies: it fetches each list of the active controller, and publishes which one it has.</summary>
 internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend, StateCopy copy)
 {
     private static readonly TimeSpan s_afterFailure = TimeSpan.FromSeconds(5);
@@ -30,7 +30,7 @@ internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend
         }
     }
 
-    /// <summary>Posts the standby's birth.</summary>
+    /// <summary>Publishes the standby's birth.</summary>
     public Task AnnounceAsync(CancellationToken cancellationToken)
     {
         var json = FleetJson.Write(parts.Birth() with { Standby = true, Copy = _held }, FleetJson.Default.ControllerBirth);
@@ -44,7 +44,7 @@ internal sealed class CopyFetcher(ControllerParts parts, IChannelBackend backend
         {
             try
             {
-                // Some brokers give a controller that starts no retained births.
+                // Some brokers send no retained birth messages to a controller that has just started.
                 await AnnounceAsync(cancellationToken);
                 await FollowAsync(active, cancellationToken);
             }

@@ -20,7 +20,7 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
     /// <summary>Number of jobs that agents work on without a record here.</summary>
     public int UnknownCount => _unknown.Count;
 
-    /// <summary>Takes the state of a job that another controller has posted.</summary>
+    /// <summary>Takes the state of a job that another controller has published.</summary>
     public void Take(string job, JobStatus status)
     {
         if (status.Controller != controller && (_states.Count < MostStates || _states.ContainsKey((job, status.Controller))))
@@ -29,13 +29,13 @@ internal sealed class FormerWork(ControllerCore core, PostedNotices posted, stri
         }
     }
 
-    /// <summary>What this controller last posted of a job; null for nothing.</summary>
+    /// <summary>The last status of a job that the given controller published; null if there is none.</summary>
     public JobStatus? StatusOf(string job, string? of) => of is null ? null : _states.GetValueOrDefault((job, of));
 
-    /// <summary>A former controller has returned for a moment, and has posted its old task over the present one.</summary>
+    /// <summary>Records that a former controller returned briefly and overwrote the agent's task with its old one.</summary>
     public void Overwritten(SeenAgent agent) => _overwritten.Add(agent);
 
-    /// <summary>Adds the corrections, after the controller's own notices.</summary>
+    /// <summary>Adds the corrections, after the controller's own messages.</summary>
     public void Post(Effects effects)
     {
         foreach (var agent in _overwritten.Where(agent => agent.Told is not null && core.Fleet.Find(agent.Name) == agent))

@@ -73,7 +73,10 @@ internal sealed class SeenControllers(ControllerOptions options)
     /// <summary>True if a standby has sent an echo lately.</summary>
     public bool IsPresent(ControllerBirth standby, TimeSpan now) => now - _heard[standby.Controller] < Silence;
 
-    /// <summary>True if no active controller was heard for <see cref="Silence"/>, although the broker returned all own echoes.</summary>
+    /// <summary>
+    /// True if no active controller has sent an echo for <see cref="Silence"/>, although the broker returned all of this controller's
+    /// echoes.
+    /// </summary>
     public bool IsActiveSilent(TimeSpan now) =>
         now - _ownEcho <= s_longestGap
         && now - _listensSince >= Silence

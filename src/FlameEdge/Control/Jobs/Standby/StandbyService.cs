@@ -17,7 +17,7 @@ internal sealed class StandbyService(ControllerParts parts, IChannelBackend chan
     /// <summary>Notes the last request of each stored job, so that only later ones wait for a copy.</summary>
     public void Begin() => _answers.TakeRequested();
 
-    /// <summary>Offers what a review has stored, and changes its notices. Call it before they are posted.</summary>
+    /// <summary>Offers what a review has stored, and changes its messages. Call it before they are published.</summary>
     public async Task FollowAsync(Effects effects, CancellationToken cancellationToken)
     {
         Copies.Note(effects.Changes);
@@ -47,7 +47,7 @@ internal sealed class StandbyService(ControllerParts parts, IChannelBackend chan
             effects.Notices.Insert(0, (parts.OwnTopic(BulletinKind.Event), BrokerEcho.Beat(parts.Options)));
         }
 
-        // Tools find the usual name by its own birth.
+        // Tools find a controller with the default name by its own birth message.
         if (Core.Controllers.IsPaired && Core.NamedEpoch != Core.Epoch && parts.Options.Name != ControllerOptions.UsualName)
         {
             Core.NamedEpoch = Core.Epoch;

@@ -5,7 +5,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Jobs.Standby;
 
-/// <summary>The life of a standby until it takes over: it reads all notices, copies the state, and decides nothing.</summary>
+/// <summary>Runs a standby until it takes over. The standby reads all messages and copies the state, but decides nothing.</summary>
 internal sealed class StandbyWait
 {
     private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(250);
@@ -80,7 +80,7 @@ internal sealed class StandbyWait
         return false;
     }
 
-    // An empty folder must not even pass an epoch that only agents remember.
+    // A standby with an empty folder must not take over if any epoch exists, even one that only agents report.
     private bool HasNewestState =>
         _copy.Epoch >= (_copy.Epoch == 0 ? _parts.Core.Claims.Highest : _parts.Core.Claims.Proven)
         || (Others.Active is { } active && active.Controller == _fetcher.Source && active.Epoch >= _parts.Core.Claims.Proven);

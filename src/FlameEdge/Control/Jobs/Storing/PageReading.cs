@@ -33,7 +33,7 @@ internal static class PageReading
         return found;
     }
 
-    /// <summary>Makes a record whole.</summary>
+    /// <summary>Adds the stored pages to a record.</summary>
     /// <exception cref="InvalidDataException">A page is missing or cannot be read.</exception>
     public static void Fill(JobRecord record, IReadOnlyDictionary<string, byte[]>? content)
     {

@@ -4,10 +4,10 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Control.Jobs.Storing;
 
-/// <summary>Stores a long list in pages. A page keeps its first item, so an item that comes or goes changes no page but its own.</summary>
+/// <summary>Stores a long list in pages. A page keeps its first item, so adding or removing an item changes only its own page.</summary>
 /// <param name="json">Writes a page.</param>
 /// <param name="nameOf">The name of an item, unique in the list.</param>
-/// <param name="copy">A copy of an item that later changes leave alone.</param>
+/// <param name="copy">Makes a copy of an item that later changes do not affect.</param>
 /// <param name="isSame">True if two items are stored alike.</param>
 internal sealed class PagedList<T>(JsonTypeInfo<List<T>> json, Func<T, string> nameOf, Func<T, T> copy, Func<T, T, bool> isSame)
 {
