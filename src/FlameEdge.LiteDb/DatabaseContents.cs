@@ -1,6 +1,8 @@
 namespace FlameEdge.LiteDb;
 
-/// <summary>A file that names the collections with rows that only the database holds. A damaged database cannot name them itself.</summary>
+/// <summary>
+/// A file that lists the collections whose rows exist only in the database. It is needed because a damaged database cannot list them.
+/// </summary>
 /// <param name="folder">The state's folder.</param>
 internal sealed class DatabaseContents(string folder)
 {

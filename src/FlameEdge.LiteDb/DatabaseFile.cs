@@ -73,13 +73,15 @@ internal sealed class DatabaseFile : IDisposable
     /// <summary>True after a failed commit or write: then it must be closed and opened anew.</summary>
     public bool IsBroken => _cutAt is not null || _fault.First is not null;
 
-    /// <summary>True after a failed commit if the log holds earlier ones. To fold them in may free the space that was missing.</summary>
+    /// <summary>
+    /// True after a failed commit if the log holds earlier commits. Moving them into the data file may free enough space.
+    /// </summary>
     public bool MayFreeSpace => _cutAt > 0;
 
     /// <summary>The log of a database.</summary>
     public static string LogOf(string path) => Path.ChangeExtension(path, null) + "-log.db";
 
-    /// <summary>Does some changes together and durably, or none of them.</summary>
+    /// <summary>Applies all changes atomically and durably.</summary>
     /// <param name="change">Makes the changes. It returns false if it has changed nothing.</param>
     /// <exception cref="IOException">The disk is full or fails; nothing was changed.</exception>
     public void Commit(Func<LiteDatabase, bool> change)
@@ -95,7 +97,7 @@ internal sealed class DatabaseFile : IDisposable
             failure = error;
         }
 
-        // The log is written whole before the data: with it the changes are durable, though the data may have found no room.
+        // The log is written completely before the data file. So the changes are durable even if writing the data file failed.
         var cause = _fault.First?.File == _data ? null : _fault.First?.Cause ?? failure;
         if (cause is not null)
         {
@@ -131,7 +133,7 @@ internal sealed class DatabaseFile : IDisposable
         }
         catch (Exception error) when (error is not OutOfMemoryException)
         {
-            // After a failed write it answers with whatever it trips over. What was committed is in the files.
+            // After a failed write, LiteDB throws arbitrary exceptions. The committed changes are in the files.
         }
 
         Close();
@@ -147,7 +149,7 @@ internal sealed class DatabaseFile : IDisposable
             return;
         }
 
-        // It may return before its pages are written.
+        // Commit may return before its pages are written.
         Database.Commit();
         if (!_log.WaitForEnd(s_slowWrite))
         {
@@ -167,7 +169,7 @@ internal sealed class DatabaseFile : IDisposable
         _log.Dispose();
     }
 
-    // LiteDB answers a write that is missing with whatever it trips over next.
+    // After a lost write, LiteDB throws unrelated exceptions. This method throws the real cause.
     private void ThrowFault()
     {
         if (_fault.First is var (_, cause))

@@ -3,14 +3,15 @@ using Microsoft.Win32.SafeHandles;
 namespace FlameEdge.LiteDb;
 
 /// <summary>
-/// A file of a database. A failed write is remembered and not thrown, and nothing is written after it: LiteDB writes in a thread of its own, and waits for ever where that thread has ended.
+/// A file of a database. A failed write is recorded instead of thrown, and later writes are skipped. The reason: LiteDB writes on its own
+/// thread, and waits forever if that thread has ended.
 /// </summary>
-/// <param name="path">The file; it is made where it is absent.</param>
+/// <param name="path">The file, which is created if it is missing.</param>
 /// <param name="fault">Shared by the files of a database.</param>
 /// <param name="flush">Waits until a file is on the disk.</param>
 internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHandle> flush) : Stream
 {
-    /// <summary>Of LiteDB's pages: a file that ends within one is not opened again.</summary>
+    /// <summary>The size of LiteDB's pages. LiteDB cannot open a file that ends within a page.</summary>
     public const int PageBytes = 8192;
 
     private readonly SafeFileHandle _file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.Read);
@@ -53,7 +54,7 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
             _ => Length + offset,
         };
 
-    /// <summary>Gives up what was written behind this length, or half a page at the end.</summary>
+    /// <summary>Truncates the file to this length, and removes an incomplete last page.</summary>
     public void Cut(long length = long.MaxValue)
     {
         try
@@ -64,7 +65,7 @@ internal class DatabaseStream(string path, WriteFault fault, Action<SafeFileHand
         }
         catch (IOException)
         {
-            // What is left of a transaction that was not confirmed does not count.
+            // LiteDB ignores the remains of an unconfirmed transaction.
         }
     }
 

@@ -4,7 +4,9 @@ using LiteDB;
 
 namespace FlameEdge.LiteDb;
 
-/// <summary>A document as a row. LiteDB has no page checksums: a flipped bit inside a text would otherwise be believed.</summary>
+/// <summary>
+/// Stores a document as a row with a checksum. LiteDB has no page checksums, so a flipped bit in a text would go unnoticed.
+/// </summary>
 internal static class DocumentRow
 {
     private const string Id = "_id";

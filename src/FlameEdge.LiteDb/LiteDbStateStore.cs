@@ -63,11 +63,15 @@ public sealed partial class LiteDbStateStore : IStateStore
         }
     }
 
-    /// <summary>What the state in a folder has lost with a damaged database, and what to do. It does not open the state.</summary>
+    /// <summary>
+    /// Describes what the state in a folder lost when its database was damaged, and what to do. It does not open the state.
+    /// </summary>
     /// <returns>Null if nothing was lost, or if the damaged file <c>state.db.broken-n</c> was deleted since.</returns>
     public static string? LossIn(string folder) => StateLoss.Find(folder);
 
-    /// <summary>When the state in a folder was last written; null if there is none. Ask before you open it.</summary>
+    /// <summary>
+    /// The time of the last write to the state in a folder; null if there is no state. Call it before you open the state.
+    /// </summary>
     public static DateTimeOffset? LastWriteIn(string folder) =>
         new[] { PathIn(folder), DatabaseFile.LogOf(PathIn(folder)) }
             .Select(static path => new FileInfo(path))
@@ -98,7 +102,8 @@ public sealed partial class LiteDbStateStore : IStateStore
         ObjectDisposedException.ThrowIf(_isDisposed, this);
         try
         {
-            // A manifest may be older than its row, never newer, and never of a row that is gone: what it lacks is what the database tells.
+            // A manifest may be older than its row, but never newer, and never outlives it. So remove manifests before the commit, and
+            // write them after it.
             _manifests.Remove(changes.Where(change => change is { IsManifest: true, Document: null }));
             CrashPoint.Reach("state-before-commit");
             Write(changes);
@@ -176,7 +181,7 @@ public sealed partial class LiteDbStateStore : IStateStore
         }
     }
 
-    // After a failed write the files are opened anew: what was committed is in them.
+    // After a failed write, the files are reopened. They contain all committed changes.
     private DatabaseFile Opened()
     {
         if (_database is { IsBroken: false })
@@ -244,7 +249,7 @@ public sealed partial class LiteDbStateStore : IStateStore
         }
         catch (Exception error)
         {
-            // LiteDB answers damage with whatever its page reader trips over.
+            // LiteDB throws arbitrary exceptions for a damaged file.
             var aside = SetAside(path);
             var restored = manifests.ReadAll();
             var lost = StateLoss.Lost(new DatabaseContents(folder).Read(), restored);

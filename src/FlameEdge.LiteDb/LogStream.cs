@@ -18,7 +18,7 @@ internal sealed class LogStream(string path, WriteFault fault, Action<SafeFileHa
     /// <summary>A transaction begins.</summary>
     public void Begin() => _ended.Reset();
 
-    /// <summary>Waits until the transaction is on the disk, or its writing has failed. False if the limit is over first.</summary>
+    /// <summary>Waits until the transaction is on the disk, or its writing has failed. Returns false on timeout.</summary>
     public bool WaitForEnd(TimeSpan limit) => _ended.Wait(limit);
 
     /// <summary>Writes one page.</summary>
@@ -41,7 +41,7 @@ internal sealed class LogStream(string path, WriteFault fault, Action<SafeFileHa
 
     public override void Flush()
     {
-        // Write has flushed all that counts.
+        // Write has already flushed every complete transaction.
     }
 
     protected override void Dispose(bool disposing)

@@ -22,7 +22,7 @@ internal sealed class ManifestFolder(string folder)
         }
     }
 
-    /// <summary>Removes the manifests of rows that are about to go.</summary>
+    /// <summary>Removes the manifests of rows that are about to be deleted.</summary>
     public void Remove(IEnumerable<StateChange> changes)
     {
         foreach (var path in changes.Select(PathOf))
@@ -32,7 +32,9 @@ internal sealed class ManifestFolder(string folder)
         }
     }
 
-    /// <summary>Writes the manifests of rows that the database has. What finds no room is written with a later commit: until then the older manifest stands.</summary>
+    /// <summary>
+    /// Writes the manifests of committed rows. If a write fails, a later commit repeats it; until then the older manifest remains.
+    /// </summary>
     public void Keep(IEnumerable<StateChange> changes)
     {
         foreach (var change in changes)

@@ -5,7 +5,7 @@ using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.LiteDb;
 
-/// <summary>What was lost with a damaged database, in words. A note beside the damaged file keeps them for <c>doctor</c>.</summary>
+/// <summary>Describes what was lost with a damaged database. A note beside the damaged file stores the text for <c>doctor</c>.</summary>
 internal static class StateLoss
 {
     private const string NoteEnding = ".txt";

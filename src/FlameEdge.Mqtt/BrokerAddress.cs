@@ -9,14 +9,17 @@ internal static class BrokerAddress
     /// <summary>How an address is written, for messages.</summary>
     public const string Form = "mqtt://host:port, mqtts://host:port for TLS, or ws://host/path and wss://host/path for WebSockets";
 
-    /// <summary>Reads an address; <c>host:port</c> and <c>host</c> alone mean <c>mqtt://</c>. User and password have no place in it, and only WebSockets have a path.</summary>
+    /// <summary>
+    /// Parses an address. <c>host:port</c> and <c>host</c> mean <c>mqtt://</c>. User and password are not allowed, and only WebSockets have
+    /// a path.
+    /// </summary>
     public static bool TryParse(string text, [NotNullWhen(true)] out Uri? broker) =>
         Uri.TryCreate(text.Contains("://", StringComparison.Ordinal) ? text : $"mqtt://{text}", UriKind.Absolute, out broker)
         && IsUsable(broker)
         && broker is { Host.Length: > 0, UserInfo: "", Query: "", Fragment: "" }
         && (IsWebSocket(broker) || broker.AbsolutePath is "" or "/");
 
-    /// <summary>Whether there is a way to connect to it.</summary>
+    /// <summary>True if the address is absolute and has a supported scheme.</summary>
     public static bool IsUsable(Uri broker) => broker is { IsAbsoluteUri: true, Scheme: "mqtt" or "mqtts" or "ws" or "wss" };
 
     /// <summary>Whether it is reached by WebSockets.</summary>
@@ -43,7 +46,7 @@ internal static class BrokerAddress
     /// <summary>The same address with TLS.</summary>
     public static string WithTls(Uri broker) => IsWebSocket(broker) ? $"wss://{broker.Host}" : $"mqtts://{broker.Host}";
 
-    /// <summary>A refused address as it may be shown. Its password may hold blanks.</summary>
+    /// <summary>Hides the password in an invalid address, for messages. The password may contain spaces.</summary>
     public static string Shown(string text) =>
         text.Contains('@', StringComparison.Ordinal) ? Passwords.Hide(text.Replace(" ", "", StringComparison.Ordinal)) : text;
 }

@@ -5,11 +5,11 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>What a broker can do. Connections adapt to it. What the file does not name is as the MQTT standard has it.</summary>
-/// <remarks>Everything not named is as the MQTT standard has it.</remarks>
+/// <summary>The limits and features of a broker, to which connections adapt.</summary>
+/// <remarks>For keys that the file omits, the broker is assumed to follow the MQTT standard.</remarks>
 public sealed record BrokerProfile
 {
-    // A profile is written by a tool and read whole; more than this is no profile.
+    // A profile is written by a tool and read whole. A larger file is rejected.
     private const int LongestBytes = 64 * 1024;
 
     /// <summary>Version of MQTT: <c>5</c>, <c>3.1.1</c>, or <c>auto</c> to find out.</summary>

@@ -4,7 +4,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>Judges the certificate a broker shows. There is no way around it: whoever wants no verification wants no TLS.</summary>
+/// <summary>Verifies the broker's certificate. With TLS, the verification cannot be turned off.</summary>
 internal sealed class BrokerTrust(X509Certificate2Collection? authorities, MqttOptions options, TimeProvider time)
 {
     private static readonly Oid s_serverAuthentication = new("1.3.6.1.5.5.7.3.1");
@@ -15,7 +15,7 @@ internal sealed class BrokerTrust(X509Certificate2Collection? authorities, MqttO
     /// <summary>True once the broker's certificate was found good.</summary>
     public bool HasAccepted { get; private set; }
 
-    /// <summary>True where the broker is who it should be.</summary>
+    /// <summary>True if the broker's certificate is trusted and names its host.</summary>
     public bool Accepts(X509Certificate? shown, X509Chain? presented, SslPolicyErrors errors)
     {
         Refusal = Fault(shown as X509Certificate2, presented, errors);
@@ -55,7 +55,7 @@ internal sealed class BrokerTrust(X509Certificate2Collection? authorities, MqttO
             chain.ChainPolicy.ExtraStore.Add(element.Certificate);
         }
 
-        // A private authority publishes no list; its certificates are short-lived instead.
+        // A private authority publishes no revocation list. Its certificates are short-lived instead.
         chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
         chain.ChainPolicy.ApplicationPolicy.Add(s_serverAuthentication);
         chain.ChainPolicy.VerificationTime = time.GetUtcNow().UtcDateTime;

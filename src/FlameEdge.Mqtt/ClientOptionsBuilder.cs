@@ -15,13 +15,15 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
 
     private readonly Credentials _credentials = new(options, time);
 
-    /// <summary>The files this agent shows and trusts.</summary>
+    /// <summary>The agent's certificate, key, password and trusted authorities.</summary>
     public Credentials Credentials => _credentials;
 
-    /// <summary>The life of the broker's certificate at the last connect; null unless it has the issuer of this agent's.</summary>
+    /// <summary>
+    /// The validity of the broker's certificate at the last connect; null unless it has the same issuer as the agent's certificate.
+    /// </summary>
     public CertificateLife? BrokerLife { get; private set; }
 
-    /// <summary>A connection whose session the broker forgets with it.</summary>
+    /// <summary>Builds a connection whose session ends with it.</summary>
     /// <param name="clientId">The MQTT client id.</param>
     /// <param name="version">The version of MQTT.</param>
     /// <param name="will">The topic and the retained message that the broker posts when the connection breaks; null for none.</param>
@@ -34,7 +36,7 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
     public ConnectAttempt Resuming(string clientId) =>
         Build(clientId, MqttProtocolVersion.V311, static builder => builder.WithCleanStart(false));
 
-    /// <summary>A connection whose session outlives it, with a last will.</summary>
+    /// <summary>Builds a connection with a last will and a persistent session.</summary>
     /// <param name="clientId">The MQTT client id.</param>
     /// <param name="version">The version of MQTT.</param>
     /// <param name="isFirst">True for the first connection of a run that needs nothing of a former session.</param>
@@ -43,8 +45,8 @@ internal sealed class ClientOptionsBuilder(MqttOptions options, AgentId agent, T
     public ConnectAttempt Lasting(string clientId, MqttProtocolVersion version, bool isFirst, string willTopic, byte[] will) =>
         Build(clientId, version, builder =>
         {
-            // MQTT 3.1.1 has no expiry, and some brokers keep each session for good, with all subscriptions it ever had. A first connection that starts clean removes them;
-            // a visitor leaves nothing behind.
+            // MQTT 3.1.1 has no session expiry, and some brokers keep each session forever, with all its subscriptions. So the first
+            // connection starts clean to remove them, and a short visit leaves no session.
             var isPassing = !options.KeepsSession;
             if (version == MqttProtocolVersion.V500)
             {

@@ -7,10 +7,10 @@ using Polly.Timeout;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>Says in one line why a broker cannot be used.</summary>
+/// <summary>Builds one-line errors that explain why a broker cannot be used.</summary>
 internal static class ConnectFault
 {
-    /// <summary>Who of the two did not trust the other, and what to do about it; null where it was not a matter of trust.</summary>
+    /// <summary>Returns an error that names the rejected certificate and the remedy; null if the failure has another cause.</summary>
     public static CredentialsException? OfTrust(Exception exception, ConnectAttempt attempt, MqttOptions options)
     {
         if (attempt.Trust?.Refusal is { } refusal)
@@ -18,7 +18,8 @@ internal static class ConnectFault
             return new CredentialsException($"the broker at {options.Host}:{options.Port} is not trusted: {refusal}", exception);
         }
 
-        // In TLS 1.3 the broker judges our certificate after our side has finished its handshake. What it says then may be overtaken by the end of the connection.
+        // In TLS 1.3, the broker checks the client's certificate after the client has finished its handshake. The connection may close
+        // before the broker's alert arrives.
         var cause = Innermost(exception);
         var isTold = cause.Message.Contains(" alert ", StringComparison.Ordinal);
         var isCutOff =
@@ -44,7 +45,7 @@ internal static class ConnectFault
         };
     }
 
-    /// <summary>No connection within the start's bound.</summary>
+    /// <summary>The error for a broker that was not reached within the start timeout.</summary>
     public static ChannelException Unreachable(Exception cause, MqttOptions options)
     {
         if (cause is CredentialsException)
@@ -78,7 +79,7 @@ internal static class ConnectFault
             ? "no answer"
             : Innermost(cause).Message.TrimEnd('.');
 
-    /// <summary>The broker answered and said no: waiting does not cure it.</summary>
+    /// <summary>The error for a broker that refused the connection. Waiting does not help.</summary>
     public static ChannelException Refused(Exception cause, string clientId, MqttOptions options) =>
         new(
             cause is CredentialsException

@@ -6,7 +6,7 @@ using FlameEdge.Mqtt.Renewal;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>What an agent shows the broker and what it trusts, read from its files anew at every connect.</summary>
+/// <summary>An agent's certificate, key, password and trusted authorities. The files are read again at every connect.</summary>
 internal sealed class Credentials(MqttOptions options, TimeProvider time)
 {
     /// <summary>Where renewed certificates are stored; null for a program that does not renew its own.</summary>
@@ -31,8 +31,10 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
             );
     }
 
-    /// <summary>This agent's certificate with its key; null where it has none.</summary>
-    /// <exception cref="CredentialsException">A file cannot be read, the key belongs to another certificate, or the certificate is not valid now.</exception>
+    /// <summary>This agent's certificate with its key; null if it has none.</summary>
+    /// <exception cref="CredentialsException">
+    /// A file cannot be read, the key belongs to another certificate, or the certificate is not valid now.
+    /// </exception>
     public X509Certificate2? Certificate() => Choose()?.Certificate;
 
     /// <summary>The file of the certificate in use, its life, and why a newer one is not used; null if none can be used.</summary>
@@ -59,7 +61,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
     /// <summary>How long the certificate in use is valid; null if none can be used.</summary>
     public CertificateLife? Life() => InUse()?.Life;
 
-    /// <summary>The first line of the password file; null where there is none.</summary>
+    /// <summary>The first line of the password file; null if no file is configured.</summary>
     /// <exception cref="CredentialsException">The file cannot be read.</exception>
     public string? Password()
     {
@@ -72,7 +74,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         return password;
     }
 
-    /// <summary>Throws what a connect with the files as they are now would throw.</summary>
+    /// <summary>Reads all files, and throws the exception that a connect would throw.</summary>
     public void Check()
     {
         _ = Authorities();
@@ -80,7 +82,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         _ = Password();
     }
 
-    /// <summary>Changes whenever one of the files does; a file that is missing counts as unchanged in itself.</summary>
+    /// <summary>A text that changes whenever one of the files changes. It stays the same while a file stays missing.</summary>
     public string Stamp()
     {
         var stamp = new StringBuilder();
@@ -92,7 +94,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         return stamp.ToString();
     }
 
-    // Of the configured pair and the renewed one, the newest that is valid.
+    // Chooses the newest valid certificate: the configured one or the renewed one.
     private (X509Certificate2 Certificate, string File, string? Skipped)? Choose()
     {
         CredentialsException? first = null;

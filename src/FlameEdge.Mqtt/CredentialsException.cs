@@ -1,10 +1,14 @@
 namespace FlameEdge.Mqtt;
 
-/// <summary>A certificate, key or password cannot be used, or the broker's certificate not be trusted. The message is one line that says what to do.</summary>
+/// <summary>
+/// A certificate, key or password is unusable, or the broker's certificate is not trusted. The message is one line with a remedy.
+/// </summary>
 /// <param name="message">What is wrong with which file, and what to do next.</param>
 /// <param name="inner">Where it was noticed.</param>
 internal sealed class CredentialsException(string message, Exception? inner = null) : Exception(message, inner)
 {
-    /// <summary>True where trying again cannot help until somebody has changed something; false where it is the likeliest cause only.</summary>
+    /// <summary>
+    /// True if a retry cannot succeed until a person changes something. False if the credentials are only the most likely cause.
+    /// </summary>
     public bool IsCertain { get; init; } = true;
 }

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>Looks after the files an agent shows the broker: when they change, its connections are renewed one after the other and its session is kept.</summary>
+/// <summary>Watches an agent's credential files. When they change, it renews the connections one by one and keeps the session.</summary>
 internal sealed partial class CredentialsWatch(
     Credentials credentials,
     MqttOptions options,
@@ -67,7 +67,9 @@ internal sealed partial class CredentialsWatch(
         }
     }
 
-    /// <summary>Certificate and key are two files: between the two writes they do not fit, and the connection that still works is kept.</summary>
+    /// <summary>
+    /// Checks the new files. Certificate and key do not match between their two writes, so the working connection is kept until they do.
+    /// </summary>
     private bool AreUsable()
     {
         try

@@ -57,7 +57,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
             $"{(_options.IsTls ? "mqtts" : "mqtt")}://{(_options.Address.Equals(IPAddress.Any) ? IPAddress.Loopback : _options.Address)}:{Port}"
         );
 
-    /// <summary>What it has carried so far.</summary>
+    /// <summary>The numbers of packets that were published, delivered and dropped so far.</summary>
     public BrokerTraffic Traffic => new(Interlocked.Read(ref _published), Interlocked.Read(ref _delivered), Interlocked.Read(ref _dropped));
 
     /// <summary>Raised when a packet was dropped because a client's queue was full. Has the client's id.</summary>
@@ -203,7 +203,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 
-    // A client of MQTT 5 may leave its name to the broker, and people's tools do. Those of MQTT 3.1.1 have got theirs in GuestChannel.
+    // An MQTT 5 client may connect without a client id, as many tools do. GuestChannel has already named such clients of MQTT 3.1.1.
     private static Task OnConnectingAsync(ValidatingConnectionEventArgs connecting)
     {
         if (connecting.ClientId is null or "")
@@ -248,7 +248,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
     {
         Queues.CountDrop("embedded broker");
 
-        // The first is an error an operator should see; thousands more would only hide it.
+        // Log only the first drop, because thousands more would hide it from the operator.
         if (Interlocked.Increment(ref _dropped) == 1)
         {
             LogDropped(overwritten.ReceiverClientId, _options.QueueLimit);

@@ -9,7 +9,7 @@ public sealed class EmbeddedBrokerOptions
     /// <summary>The address to listen on. By default only this machine can connect, because the broker asks for no login without the files below.</summary>
     public IPAddress Address { get; set; } = IPAddress.Loopback;
 
-    /// <summary>The port; 0 takes a free one, which <see cref="EmbeddedBroker.Port"/> has.</summary>
+    /// <summary>The port to listen on. With 0, the broker takes a free port; read it from <see cref="EmbeddedBroker.Port"/>.</summary>
     public int Port { get; set; }
 
     /// <summary>PEM file with the authorities for clients' certificates. With it and the next two files, the broker accepts only TLS, and a certificate's common name is the user. With <see cref="PasswordFile"/>, clients without a certificate can log in with a password.</summary>
@@ -24,7 +24,7 @@ public sealed class EmbeddedBrokerOptions
     /// <summary>File with users and hashes of their passwords, as <see cref="Identity.PasswordBook"/> writes it; null for no passwords. Without TLS, others on the network can read a password.</summary>
     public string? PasswordFile { get; set; }
 
-    /// <summary>Who may write and read which topics; null allows everything. Needs certificates or passwords.</summary>
+    /// <summary>The topics that each user may write and read; null allows everything. Needs certificates or passwords.</summary>
     public AccessList? Access { get; set; }
 
     /// <summary>Packets that wait for a client before the oldest is dropped.</summary>

@@ -8,16 +8,16 @@ using MQTTnet.Server;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>The embedded broker's door: who is who, by certificate or password, and who may write and read what.</summary>
-/// <param name="access">Everybody's rights; null lets whoever is somebody do everything.</param>
+/// <summary>Authenticates the embedded broker's clients by certificate or password, and enforces their rights.</summary>
+/// <param name="access">The rights of all users; null allows every authenticated user everything.</param>
 /// <param name="passwords">Passwords; null for none.</param>
-/// <param name="told">Told why the passwords cannot be read.</param>
+/// <param name="told">Receives the reason if the passwords cannot be read.</param>
 internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, Action<string> told)
 {
     private static readonly UserAccess s_everything = new(string.Empty, ["#"], ["#"]);
     private readonly ConcurrentDictionary<string, UserAccess> _clients = new(StringComparer.Ordinal);
 
-    /// <summary>Has a server ask here.</summary>
+    /// <summary>Adds the checks to a server.</summary>
     public void Guard(MqttServer server)
     {
         server.ValidatingConnectionAsync += OnConnectingAsync;
@@ -26,8 +26,10 @@ internal sealed class EmbeddedGate(AccessList? access, PasswordBook? passwords, 
         server.InterceptingClientEnqueueAsync += OnDeliverAsync;
     }
 
-    /// <summary>The user is the certificate's common name, else who gives the right password. A client's id is the user's name, or begins with it and an underscore, which no name has:
-    /// nobody pushes another out of its session.</summary>
+    /// <summary>
+    /// The user is the certificate's common name, or else the user name with a correct password. The client id must be that name, or begin
+    /// with it and an underscore. No name contains an underscore, so no user can take over another's session.
+    /// </summary>
     private Task OnConnectingAsync(ValidatingConnectionEventArgs connecting)
     {
         if (

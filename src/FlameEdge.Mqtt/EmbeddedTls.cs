@@ -6,7 +6,10 @@ using MQTTnet.Server;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>The embedded broker's TLS listener: it shows a certificate and asks every client for one of the same authority. Where there are passwords, a client may do without.</summary>
+/// <summary>
+/// The embedded broker's TLS listener. It presents a certificate and requires one of the same authority from every client. With a password
+/// file, client certificates are optional.
+/// </summary>
 internal static class EmbeddedTls
 {
     private static readonly Oid s_clientAuthentication = new("1.3.6.1.5.5.7.3.2");

@@ -7,7 +7,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>The messages that wait for one reader of a feed. If it is too far behind, the oldest are dropped and counted.</summary>
 internal sealed class FeedQueue
 {
-    // So many always fit, whatever their size.
+    // This number of messages always fits, whatever their size.
     private const int LeastMessages = 1024;
 
     // Sensors' queues also hold the backlog of a gateway: a minute of a thousand small messages a second.

@@ -22,7 +22,7 @@ internal readonly record struct FixedHeader(byte First, int Bytes, int BodyBytes
     }
 
     /// <summary>Reads a length of one to four bytes, seven bits each, the lowest first; false while more bytes are needed.</summary>
-    /// <exception cref="MQTTnet.Exceptions.MqttProtocolViolationException">It has no end.</exception>
+    /// <exception cref="MQTTnet.Exceptions.MqttProtocolViolationException">The length has more than four bytes.</exception>
     public static bool TryReadLength(ReadOnlySpan<byte> bytes, out int length, out int lengthBytes)
     {
         length = 0;

@@ -6,7 +6,7 @@ using MQTTnet.Packets;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>A client's connection to the embedded broker. It is as the server library made it, but for the name of a guest.</summary>
+/// <summary>Wraps a client's connection to the embedded broker, and assigns a client id if the client sends none.</summary>
 internal sealed class GuestChannel(IMqttChannelAdapter client) : IMqttChannelAdapter
 {
     public long BytesReceived => client.BytesReceived;
@@ -31,7 +31,8 @@ internal sealed class GuestChannel(IMqttChannelAdapter client) : IMqttChannelAda
     {
         var packet = await client.ReceivePacketAsync(cancellationToken);
 
-        // The standard lets only sessions that end with the connection go without a name. In MQTT 5 the broker must also return it, which the library does.
+        // The standard allows an empty client id only for clean sessions. In MQTT 5, the broker must return the assigned id, which the
+        // library does.
         if (
             packet is MqttConnectPacket { ClientId: null or "", CleanSession: true } guest
             && PacketFormatterAdapter.ProtocolVersion != MqttProtocolVersion.V500

@@ -6,7 +6,7 @@ using MQTTnet.Server;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>Names the clients of MQTT 3.1.1 that leave their name to the embedded broker, as people's tools do: the server library refuses them.</summary>
+/// <summary>Assigns ids to MQTT 3.1.1 clients that connect without one, as many tools do. The server library would refuse them.</summary>
 internal sealed class GuestListener(IMqttServerAdapter listener) : IMqttServerAdapter
 {
     public Func<IMqttChannelAdapter, Task>? ClientHandler

@@ -15,7 +15,7 @@ internal sealed class IndexedRoutes
 
     private readonly Lock _gate = new();
 
-    // By the last level of the filter, by the filter, and by the client. Workers' filters end with a worker or a role.
+    // Indexed by the filter's last level, then by filter, then by client. Workers' filters end with a worker or a role.
     private readonly Dictionary<string, Dictionary<string, Dictionary<string, Route>>> _routes = new(StringComparer.Ordinal);
     private readonly Dictionary<string, (IDictionary Session, HashSet<string> Filters)> _clients = new(StringComparer.Ordinal);
 

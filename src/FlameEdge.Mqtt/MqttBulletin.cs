@@ -8,10 +8,10 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Mqtt;
 
 /// <summary>The bulletin board over a session's control connection.</summary>
-/// <remarks>A retained notice that comes again unchanged, after a reconnect or for another watcher's sake, is told once.</remarks>
+/// <remarks>An unchanged retained message is delivered once, even if it arrives again after a reconnect or for another watcher.</remarks>
 internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, TimeProvider time) : IBulletin
 {
-    // After one and three seconds, for what was retained in the instant of the subscription.
+    // Recheck after one and three seconds, to find messages that were retained at the moment of the subscription.
     private const int Looks = 2;
 
     private readonly Lock _gate = new();
@@ -42,7 +42,7 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
         return session.ClearAsync(session.Topics.Notice(topic), cancellationToken);
     }
 
-    /// <summary>Signs again what stands retained: the certificate is a new one, and the old one expires.</summary>
+    /// <summary>Signs the retained messages again with a new certificate, because the old one will expire.</summary>
     public async Task SignAgainAsync(CancellationToken cancellationToken)
     {
         foreach (var (topic, json) in _signed)
@@ -89,10 +89,10 @@ internal sealed class MqttBulletin(MqttSession session, NoticeSigner signer, Tim
     public Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken) =>
         this.FirstAsync(topic, bound, time, cancellationToken);
 
-    /// <summary>Checks the signature of a notice and passes it to who watches its topic.</summary>
+    /// <summary>Checks the signature of a message and passes the message to the watchers of its topic.</summary>
     internal void Tell(BulletinTopic topic, byte[] message) => Tell(signer.Read(topic, session.Topics.Place(topic), message));
 
-    /// <summary>Passes a notice to who watches its topic.</summary>
+    /// <summary>Passes a message to the watchers of its topic.</summary>
     internal void Tell(Bulletin notice)
     {
         lock (_gate)

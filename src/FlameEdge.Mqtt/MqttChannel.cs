@@ -37,9 +37,9 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     private volatile bool _isJoined;
     private int _isDisposed;
 
-    /// <param name="session">The agent's.</param>
-    /// <param name="endpoint">Who stands here.</param>
-    /// <param name="isDirect">True where packets go to the peers' agents themselves, and over the broker only to those who are not reached.</param>
+    /// <param name="session">The agent's session.</param>
+    /// <param name="endpoint">The worker at this end of the channel.</param>
+    /// <param name="isDirect">True to send packets directly to the peers' agents, and through the broker only to unreachable peers.</param>
     public MqttChannel(MqttSession session, ChannelEndpoint endpoint, bool isDirect = false)
     {
         _session = session;
@@ -64,7 +64,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
 
     public IReadOnlyList<Peer> Peers => _exchange.Peers;
 
-    /// <summary>True where packets go to the peers' agents themselves.</summary>
+    /// <summary>True if packets go directly to the peers' agents.</summary>
     public bool IsDirect => _direct is not null;
 
     public ChannelTraffic Traffic => _exchange.Traffic;
@@ -73,7 +73,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
 
     public long PeakAssemblyBytes => _exchange.PeakAssemblyBytes;
 
-    // The broker's bound holds for direct channels too: it may have to step in at any time.
+    // The broker's limit also applies to direct channels, because they may fall back to the broker at any time.
     int IPacketPort.MaximumPacketBytes =>
         Math.Min(
             Math.Min(_session.Control.MaximumPacketBytes, _session.Bulk.MaximumPacketBytes) - PacketOverhead,
@@ -90,7 +90,8 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
 
     TimeSpan IPacketPort.Silence => IsDirect ? TimeSpan.MaxValue : _session.Bulk.Silence;
 
-    // Half of what the broker keeps for us, which all our channels share: what was granted before another sender came, and answers, are on their way too.
+    // All channels share half of the broker's queue for this client. The other half is for answers, and for packets that were granted
+    // before another sender joined.
     (int Packets, long Bytes) IPacketPort.Room
     {
         get
@@ -188,7 +189,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         }
         catch (Exception exception) when (exception is ChannelException || ConnectionTrouble.Is(exception))
         {
-            // Without a broker nobody can be told; the agent's life sign will show it.
+            // Without a broker, the peers cannot be notified. The agent's heartbeat shows that the worker has left.
         }
 
         await _look.DisposeAsync();
@@ -207,10 +208,10 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
     /// <summary>True if packets or presence come through this filter.</summary>
     internal bool Needs(string filter) => _dataFilters.Concat(_presenceFilters).Contains(filter, StringComparer.Ordinal);
 
-    /// <summary>True where the plan puts a worker that may be met here on this agent.</summary>
+    /// <summary>True if the plan places a peer of this channel on the given agent.</summary>
     internal bool Places(AgentId agent) => _placement.Values.Contains(agent);
 
-    /// <summary>What the workers of an agent that are present here have posted.</summary>
+    /// <summary>The presence notes of an agent's workers on this channel.</summary>
     internal IReadOnlyList<HereNote> NotesOf(AgentId agent) => _presence.NotesOf(agent);
 
     /// <summary>Takes a packet if it is meant for this worker or its role.</summary>
@@ -228,7 +229,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         }
     }
 
-    /// <summary>Takes a worker's presence note; empty where it was cleared.</summary>
+    /// <summary>Handles a worker's presence note. An empty note means that it was cleared.</summary>
     internal void Here(HereTopic topic, byte[] note)
     {
         if (
@@ -249,14 +250,14 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         }
     }
 
-    /// <summary>Takes an agent's life sign.</summary>
+    /// <summary>Handles an agent's heartbeat.</summary>
     internal void Alive(AgentId agent, AliveNote note)
     {
         _presence.Alive(agent, note);
         ToldOfPresence();
     }
 
-    /// <summary>The control connection is new: presence is about to be told again.</summary>
+    /// <summary>Called when the control connection is new, before the retained presence notes arrive again.</summary>
     internal void Connecting() => _presence.Reconnected();
 
     /// <summary>One of the connections may be used again.</summary>
@@ -323,7 +324,7 @@ internal sealed class MqttChannel : IChannel, IPlacedChannel, IMeteredChannel, I
         return _filters.Of([.. _placement.Where(peer => !here.Contains(peer.Key))], _presenceFilters);
     }
 
-    // A subscription brings the retained messages again. One that the channel holds outlasts this.
+    // Subscribing makes the broker send the retained messages again. The channel's own subscriptions remain afterwards.
     private async Task AskAsync(IEnumerable<string> wanted, CancellationToken cancellationToken)
     {
         foreach (var batch in wanted.Chunk(AskedAtOnce).TakeWhile(_ => _isJoined))

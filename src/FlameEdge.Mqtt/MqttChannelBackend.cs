@@ -2,8 +2,10 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>The channels of one agent, over an MQTT broker or straight between agents. Several workers of an agent share its session.</summary>
-/// <param name="session">The agent's.</param>
+/// <summary>
+/// The channels of one agent, over an MQTT broker or straight between agents. Several workers of an agent share its session.
+/// </summary>
+/// <param name="session">The agent's session.</param>
 /// <param name="isDirect">True for the backend <c>tcp</c>.</param>
 public sealed class MqttChannelBackend(MqttSession session, bool isDirect = false) : IChannelBackend, IIncarnationMemory
 {

@@ -2,7 +2,7 @@ using MQTTnet;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>What the client library's own builder does not offer.</summary>
+/// <summary>Client options that the library's builder does not offer.</summary>
 internal static class MqttClientOptionsExtensions
 {
     // The default of 8 KiB is set on the socket and makes a 1 MB publish wait half a second for delayed acknowledgements (measured).

@@ -8,16 +8,17 @@ using MQTTnet.Protocol;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>One life of a link: a client that is connected once and then lost.</summary>
+/// <summary>A single connection of a link. Its client connects once and is not reused after a loss.</summary>
 internal sealed class MqttConnection : IAsyncDisposable
 {
     // mosquitto and AWS count filters per SUBSCRIBE; eight is what every broker takes.
     private const int FiltersPerSubscribe = 8;
 
-    // More publishes under way than the broker announces is a protocol error that ends the connection; more than this brings nothing.
+    // Exceeding the broker's announced number of pending publishes is a protocol error that ends the connection. More than this number
+    // gains nothing.
     private const int MaximumUnderWay = 32;
 
-    // An answer that was read before the connection ended is on its way to who asked.
+    // Time for an answer that was read before the connection ended to reach its caller.
     private static readonly TimeSpan s_lastWord = TimeSpan.FromMilliseconds(200);
 
     private static readonly TimeSpan s_overRefusal = TimeSpan.FromSeconds(2);
@@ -39,8 +40,8 @@ internal sealed class MqttConnection : IAsyncDisposable
     private long _largestSent;
 
     /// <param name="number">Counts the connections of a link from 1.</param>
-    /// <param name="received">Told every message where it was read: must be quick, and copy what it keeps.</param>
-    /// <param name="heard">Told whenever the broker has said anything.</param>
+    /// <param name="received">Called with every message on the reading thread. It must be quick, and copy what it keeps.</param>
+    /// <param name="heard">Called whenever the broker sends anything.</param>
     /// <param name="traffic">Counts the messages of all the link's connections.</param>
     /// <param name="time">The clock; the system's by default.</param>
     /// <param name="skipped">Called with topic and bytes of a message that is too large to accept.</param>
@@ -87,38 +88,41 @@ internal sealed class MqttConnection : IAsyncDisposable
     /// <summary>Cancelled when the connection is lost.</summary>
     public CancellationToken Lost => _lost.Token;
 
-    /// <summary>True while a large packet is half-way here.</summary>
+    /// <summary>True while a large packet is partly received.</summary>
     public bool IsReceiving => _watch.IsReceiving;
 
-    /// <summary>How long the last large packet took to come, once it had begun.</summary>
+    /// <summary>The time from the first to the last byte of the last large packet.</summary>
     public TimeSpan PacketTime => _watch.PacketTime;
 
     /// <inheritdoc cref="ConnectionWatch.HeardAt"/>
     public long HeardAt => _watch.HeardAt;
 
-    /// <summary>When it was begun, on the clock.</summary>
+    /// <summary>The timestamp at which the connection was created.</summary>
     public long Opened { get; }
 
     /// <summary>Why it was lost.</summary>
     public ConnectionEnd End => _end ?? new(LossKind.Line, "a request failed");
 
-    /// <summary>True where the broker ended it over a message that it refused, as mosquitto 2.0.11 does. It then accepts us again at once.</summary>
+    /// <summary>
+    /// True if the broker ended the connection after refusing a message, as mosquitto 2.0.11 does. It then accepts a new connection at
+    /// once.
+    /// </summary>
     public bool HasEndedOverRefusal => _refusedAt is { } at && _end?.Kind == LossKind.Broker && _time.GetElapsedTime(at) < s_overRefusal;
 
-    /// <summary>True where it uses MQTT 3.1.1, in which the broker gives no reasons.</summary>
+    /// <summary>True if the connection uses MQTT 3.1.1, in which the broker gives no reasons.</summary>
     public bool IsOldVersion { get; private set; }
 
-    /// <summary>What the broker said at connect; null before.</summary>
+    /// <summary>The broker's answer to the connect; null before it.</summary>
     public MqttClientConnectResult? Answer { get; private set; }
 
-    /// <summary>True where we ended it ourselves.</summary>
+    /// <summary>True if this client closed the connection.</summary>
     public bool IsClosed { get; private set; }
 
-    /// <summary>The broker's bound on a packet; <see cref="int.MaxValue"/> where it names none.</summary>
+    /// <summary>The broker's limit for a packet; <see cref="int.MaxValue"/> if it announces none.</summary>
     public int MaximumPacketBytes { get; private set; } = int.MaxValue;
 
     /// <summary>Connects.</summary>
-    /// <exception cref="MqttRefusedException">The broker answered and said no.</exception>
+    /// <exception cref="MqttRefusedException">The broker refused the connection.</exception>
     /// <exception cref="CredentialsException">One side does not trust the other's certificate.</exception>
     public async Task ConnectAsync(ConnectAttempt attempt, MqttOptions options, CancellationToken cancellationToken)
     {
@@ -155,7 +159,7 @@ internal sealed class MqttConnection : IAsyncDisposable
 
         Answer = answer;
 
-        // The library says 0 where the broker said nothing, as those of 3.1.1 always do: a profile may know.
+        // The library reports 0 if the broker announces no limit, as always in MQTT 3.1.1. The profile may have one.
         var profile = options.Profile;
         MaximumPacketBytes = Math.Min(
             answer.MaximumPacketSize is > 0 and < int.MaxValue and var bytes ? (int)bytes : int.MaxValue,
@@ -168,7 +172,7 @@ internal sealed class MqttConnection : IAsyncDisposable
             )
         );
 
-        // The broker may ask for more frequent signs of life than we want to give; fewer would only mean that we notice its loss later.
+        // Accept a shorter keep-alive from the broker. A longer one would only delay noticing a lost connection.
         if (
             answer.ServerKeepAlive > 0
             && TimeSpan.FromSeconds(answer.ServerKeepAlive) is var wanted
@@ -214,7 +218,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         return refused;
     }
 
-    /// <summary>Subscribes with a quality of service and says which one is granted.</summary>
+    /// <summary>Subscribes with a quality of service, and returns the one that the broker grants.</summary>
     public async Task<MqttClientSubscribeResultCode> GrantedAsync(
         string filter,
         MqttQualityOfServiceLevel wanted,
@@ -242,7 +246,9 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
     }
 
-    /// <summary>Publishes with QoS 1 and waits until the broker has the packet, which says nothing about anybody else.</summary>
+    /// <summary>
+    /// Publishes with QoS 1 and waits for the broker's acknowledgement. That does not mean that any subscriber has the packet.
+    /// </summary>
     /// <exception cref="MqttRefusedException">The broker refuses it, or has lately refused another on the same topic.</exception>
     public async Task PublishAsync(MqttApplicationMessage message)
     {
@@ -276,7 +282,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
     }
 
-    /// <summary>Asks the broker for a sign of life. It does not wait: on a stalled line the ping is behind other packets.</summary>
+    /// <summary>Sends a ping without waiting, because on a stalled line the ping is queued behind other packets.</summary>
     public void Ping()
     {
         if (_asking.IsCompleted)
@@ -285,7 +291,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
     }
 
-    /// <summary>Says good-bye, so that the broker keeps the will to itself.</summary>
+    /// <summary>Disconnects cleanly, so that the broker does not publish the last will.</summary>
     public async Task CloseAsync(TimeSpan bound)
     {
         IsClosed = true;
@@ -296,7 +302,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
         catch (Exception exception) when (ConnectionTrouble.Is(exception))
         {
-            // It is gone either way.
+            // The connection is closed in either case.
         }
     }
 
@@ -314,7 +320,7 @@ internal sealed class MqttConnection : IAsyncDisposable
         await _tasks.DisposeAsync();
     }
 
-    // Of these a broker says itself that they pass. 3 is what one of MQTT 3.1.1 says when it is unavailable.
+    // These codes mark temporary refusals. Code 3 is "server unavailable" in MQTT 3.1.1.
     private static bool IsTemporary(MqttClientConnectResultCode code) =>
         code
             is MqttClientConnectResultCode.ServerUnavailable
@@ -378,7 +384,10 @@ internal sealed class MqttConnection : IAsyncDisposable
         _lost.Cancel();
     }
 
-    /// <summary>Looks after the connection until it is lost: the client library knows neither the broker's keep-alive nor other signs of life than its own.</summary>
+    /// <summary>
+    /// Monitors the connection until it is lost. The client library ignores the broker's keep-alive, and counts only its own pings as
+    /// activity.
+    /// </summary>
     private async Task WatchAsync(CancellationToken stopping)
     {
         using var looks = new PeriodicTimer(_watch.LookEvery, _time);
@@ -403,11 +412,13 @@ internal sealed class MqttConnection : IAsyncDisposable
         }
         catch (Exception exception) when (ConnectionTrouble.Is(exception))
         {
-            // The next look finds out.
+            // The next check detects the loss.
         }
     }
 
-    /// <summary>What the broker answers, even where it hangs up in the same breath, as mosquitto 2.0.11 does after a refusal: the answer was read first.</summary>
+    /// <summary>
+    /// Returns the broker's answer, even if the broker disconnects right after sending it, as mosquitto 2.0.11 does after a refusal.
+    /// </summary>
     private async Task<T> AnswerAsync<T>(Task<T> asked)
     {
         try

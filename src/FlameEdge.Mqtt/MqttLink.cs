@@ -9,13 +9,14 @@ using MQTTnet.Protocol;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>A connection that comes back: it remembers its subscriptions and renews them after every reconnect.</summary>
+/// <summary>A connection that reconnects automatically and renews its subscriptions after every reconnect.</summary>
 internal sealed partial class MqttLink : IAsyncDisposable
 {
-    // In MQTT 3.1.1 a publish cannot be refused, and RabbitMQ ends the connection instead. A broker that only restarts does not meet the same request so often.
+    // MQTT 3.1.1 cannot refuse a publish, so RabbitMQ disconnects instead. A broker that merely restarts does not interrupt the same
+    // request this often.
     private const int HangUpsThatRefuse = 5;
 
-    // Topics with too large a message are named once each, up to so many.
+    // Each topic with an oversized message is logged once, up to this number of topics.
     private const int MostSkipped = 100;
 
     // A refused message may wait for a quota.
@@ -42,11 +43,11 @@ internal sealed partial class MqttLink : IAsyncDisposable
     private int _hasToldOfRefusal;
 
     /// <param name="clientId">The MQTT client id.</param>
-    /// <param name="options">Where and how.</param>
-    /// <param name="name">Who else uses the agent's name.</param>
+    /// <param name="options">The broker and the connection settings.</param>
+    /// <param name="name">Detects other clients with the agent's name.</param>
     /// <param name="configure">Makes the options of the n-th connection in a version of MQTT.</param>
     /// <param name="connecting">Called before a new connection subscribes, that is before retained messages come again.</param>
-    /// <param name="connectedFirst">What a new connection does before anybody else may use it.</param>
+    /// <param name="connectedFirst">Runs on a new connection before other callers may use it.</param>
     /// <param name="connected">Called when a new connection may be used.</param>
     /// <param name="received">Called with every message; must be quick.</param>
     /// <param name="time">The clock of retries.</param>
@@ -100,7 +101,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <inheritdoc cref="ConnectionKeeper.LastFailure"/>
     public string? LastFailure => _keeper.LastFailure;
 
-    /// <summary>The broker's bound on a packet, as it announced it or showed it by a refusal.</summary>
+    /// <summary>The broker's limit for a packet, as announced or as learned from a refusal.</summary>
     public int MaximumPacketBytes => Math.Min(_announcedBytes, _limit.Bytes);
 
     /// <inheritdoc cref="PacketLimit.RefusedBytes"/>
@@ -124,17 +125,17 @@ internal sealed partial class MqttLink : IAsyncDisposable
     /// <summary>How fast the broker accepts what is sent.</summary>
     public LineSpeed Speed { get; }
 
-    /// <summary>How long the last large packet took to come, once it had begun.</summary>
+    /// <summary>The time from the first to the last byte of the last large packet.</summary>
     public TimeSpan PacketTime => _current.Live?.PacketTime ?? TimeSpan.Zero;
 
-    /// <summary>True while a large packet is half-way here.</summary>
+    /// <summary>True while a large packet is partly received.</summary>
     public bool IsReceiving => _current.Live?.IsReceiving == true;
 
-    /// <summary>Time since the broker last said anything.</summary>
+    /// <summary>Time since the broker last sent anything.</summary>
     public TimeSpan Silence => _time.GetElapsedTime(Interlocked.Read(ref _lastWord));
 
     /// <summary>Connects for the first time and keeps connected from then on.</summary>
-    /// <exception cref="ChannelException">The broker cannot be reached within the start's bound, or refuses this client.</exception>
+    /// <exception cref="ChannelException">The broker cannot be reached within the start timeout, or refuses this client.</exception>
     public Task StartAsync(CancellationToken cancellationToken) => _keeper.StartAsync(cancellationToken);
 
     /// <summary>Subscribes now and after every reconnect; completes when the broker has confirmed.</summary>
@@ -145,7 +146,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         _subscriptions.EndRetries(added);
     }
 
-    /// <summary>The same, but a program that stays connected retries in the background what the broker refuses for now.</summary>
+    /// <summary>Subscribes. In a program that stays connected, temporary refusals are retried in the background.</summary>
     public async Task SubscribeOrRetryAsync(IReadOnlyCollection<string> added, CancellationToken cancellationToken)
     {
         try
@@ -158,7 +159,9 @@ internal sealed partial class MqttLink : IAsyncDisposable
         }
     }
 
-    /// <summary>Why no messages come for some held filter, and what to do; null if the broker has refused none for so long.</summary>
+    /// <summary>
+    /// The reason and remedy for a held filter that the broker has refused for at least the given time; null if there is none.
+    /// </summary>
     public string? RefusalOf(TimeSpan lasting, Func<string, bool> matters) =>
         _subscriptions.FindRefused(lasting, matters) is { } refusal ? ErrorOf(refusal.ToException()).Message : null;
 
@@ -176,12 +179,13 @@ internal sealed partial class MqttLink : IAsyncDisposable
         return UntilDoneAsync(connection => connection.SubscribeAsync(still, cancellationToken), cancellationToken);
     }
 
-    /// <summary>Gives subscriptions up; those that others still hold stay.</summary>
+    /// <summary>Releases subscriptions. Filters that other callers still hold stay subscribed.</summary>
     public async Task UnsubscribeAsync(IReadOnlyCollection<string> removed, CancellationToken cancellationToken)
     {
         var unused = _subscriptions.Release(removed);
 
-        // While disconnected there is nothing to give up: what is not in the list is not renewed (and a persistent session's surplus is harmless).
+        // While disconnected, nothing needs to be sent: released filters are not renewed, and extra filters in a persistent session are
+        // harmless.
         if (_current.Live is { } connection)
         {
             try
@@ -190,12 +194,12 @@ internal sealed partial class MqttLink : IAsyncDisposable
             }
             catch (Exception exception) when (!cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception))
             {
-                // The connection went meanwhile.
+                // The connection was lost meanwhile.
             }
         }
     }
 
-    /// <summary>Publishes until the broker has the message, across reconnects and refusals that pass.</summary>
+    /// <summary>Publishes until the broker has the message, across reconnects and temporary refusals.</summary>
     public async Task PublishAsync(string topic, ReadOnlyMemory<byte> payload, bool retain, CancellationToken cancellationToken)
     {
         for (
@@ -208,7 +212,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         }
     }
 
-    /// <summary>Publishes across reconnects; false where the broker refuses the message for now.</summary>
+    /// <summary>Publishes across reconnects. Returns false if the broker refuses the message temporarily.</summary>
     public async Task<bool> TryPublishAsync(string topic, ReadOnlyMemory<byte> payload, bool retain, CancellationToken cancellationToken)
     {
         try
@@ -222,7 +226,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits for a connection and publishes once; a packet that is lost with the connection is lost.</summary>
+    /// <summary>Waits for a connection and publishes once. The packet is not repeated if the connection is lost.</summary>
     public async Task PublishOnceAsync(string topic, System.Buffers.ReadOnlySequence<byte> payload, CancellationToken cancellationToken)
     {
         var connection = await _current.WaitAsync(cancellationToken);
@@ -255,12 +259,12 @@ internal sealed partial class MqttLink : IAsyncDisposable
             QualityOfServiceLevel = MqttQualityOfServiceLevel.AtLeastOnce,
         };
 
-    /// <summary>Closes the present connection in peace and returns when the next may be used: who it is and what it shows are read anew.</summary>
+    /// <summary>Closes the connection cleanly and waits for the next one, which reads the credentials again.</summary>
     public async Task RenewAsync(CancellationToken cancellationToken)
     {
         if (_current.Live is { } old)
         {
-            // Nobody new may use it; what is under way fails and is repeated on the next.
+            // Block new uses of the old connection. Pending requests fail and are repeated on the next one.
             _current.Forget(old);
             await old.CloseAsync(_options.ConnectTimeout);
             await old.DisposeAsync();
@@ -318,7 +322,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
             }
             catch (Exception exception) when (either.IsCancellationRequested && ConnectionTrouble.Is(exception))
             {
-                // The connection failed and the caller gave up in the same instant: only one of the two is news.
+                // The connection failed while the caller cancelled. Report only the cancellation.
                 throw new OperationCanceledException(exception.Message, exception, either.Token);
             }
             catch (Exception exception) when (ConnectionTrouble.Is(exception))
@@ -334,7 +338,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
             IsTemporary = refusal.IsTemporary,
         };
 
-    /// <summary>Once: an agent that has lost its rights goes on trying for days.</summary>
+    /// <summary>Logs only the first refusal, because an agent that has lost its rights keeps trying for days.</summary>
     private void TellOfRefusal(MqttRefusedException exception)
     {
         if (Interlocked.Exchange(ref _hasToldOfRefusal, 1) == 0)
@@ -343,7 +347,7 @@ internal sealed partial class MqttLink : IAsyncDisposable
         }
     }
 
-    /// <summary>After a failure the connection is taken for dead: whoever needs one waits for the next.</summary>
+    /// <summary>Discards the connection after a failure. Callers wait for the next one.</summary>
     private async Task LetGoAsync(MqttConnection connection, Exception cause)
     {
         LogFailed(_clientId, cause.Message);

@@ -88,7 +88,7 @@ internal sealed class MqttLiveBoard : ILiveBoard
     /// <inheritdoc/>
     public string AliveTextOf(AgentId agent) => _session.Topics.Alive(agent);
 
-    /// <summary>Gives a message to those who watch its kind. A request for this agent waits until there is such a reader.</summary>
+    /// <summary>Passes a message to the readers of its kind. A request for this agent is held until there is such a reader.</summary>
     public void Take(LiveTopic topic, MqttApplicationMessage message)
     {
         var isRequest = !message.Retain && IsRequest(topic.Agent, topic.Kind);

@@ -11,7 +11,7 @@ namespace FlameEdge.Mqtt;
 /// <summary>Address of the broker, login, and how to connect.</summary>
 public sealed class MqttOptions
 {
-    // Runs at one broker are few, and brokers of old take no long client ids.
+    // A broker has few runs, and old brokers reject long client ids.
     private const int RunBytes = 4;
 
     /// <summary>The default of <see cref="KeepAlive"/> in a cluster, in seconds.</summary>
@@ -28,7 +28,7 @@ public sealed class MqttOptions
     private TimeSpan? _keepAlive;
     private bool _isReconnectSet;
 
-    /// <summary>Where these stand in a configuration.</summary>
+    /// <summary>The name of the configuration section with these options.</summary>
     public const string SectionName = "FlameEdge:Mqtt";
 
     /// <summary>Address of the broker: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS, with the default ports 1883 and 8883. <c>ws://host:port/path</c> and <c>wss://host:port/path</c> use WebSockets, with the default ports 80 and 443 and the path <c>/mqtt</c>.</summary>
@@ -52,8 +52,10 @@ public sealed class MqttOptions
     /// <summary>First level of every topic.</summary>
     public string Prefix { get; set; } = "flameedge";
 
-    /// <summary>The job, for a process that runs one by itself: its client ids then differ from those of other jobs and prefixes whose workers have the same names.
-    /// Null for an agent, of which there is one.</summary>
+    /// <summary>
+    /// The job's name, for a process that runs a single job by itself; null for an agent. It makes the client ids differ from those of
+    /// other jobs and prefixes whose workers have the same names.
+    /// </summary>
     public string? Job { get; set; }
 
     /// <summary>User name. If it is null, the agent's name is used with a password, and no name without one.</summary>
@@ -80,7 +82,7 @@ public sealed class MqttOptions
     /// <summary>File that describes what the broker can do, written by <c>flame-edge broker probe</c>; null for a broker that follows the standard.</summary>
     public string? BrokerProfile { get; set; }
 
-    /// <summary>Silence after which the broker is asked whether it is still there. A broken connection is noticed within twice this time.</summary>
+    /// <summary>The idle time after which the client pings the broker. A broken connection is noticed within twice this time.</summary>
     /// <remarks>The default is 10 s, and 4 s in a cluster.</remarks>
     public TimeSpan KeepAlive
     {
@@ -123,7 +125,7 @@ public sealed class MqttOptions
     /// <summary>True for a short visit: nothing of this client stays at the broker.</summary>
     public bool IsVisit { get; set; }
 
-    /// <summary>How long messages are cut into pieces and sent.</summary>
+    /// <summary>Settings for splitting large messages into chunks and sending them.</summary>
     public TransferOptions Transfer { get; set; } = new();
 
     /// <summary>How other agents are reached without the broker.</summary>
@@ -132,20 +134,25 @@ public sealed class MqttOptions
     /// <summary>How long an agent may be silent before it counts as gone.</summary>
     public PresenceOptions Presence { get; set; } = new();
 
-    /// <summary>What the file says; read once, before the first connect.</summary>
+    /// <summary>The broker's profile. Its file is read once, before the first connect.</summary>
     internal BrokerProfile Profile => _profile ??= BrokerProfile is { } file ? Mqtt.BrokerProfile.Read(file) : new();
 
-    /// <summary>The version to speak: ours where it says one, else the profile's.</summary>
+    /// <summary>The MQTT version to use: the configured one, or the profile's if that is <c>auto</c>.</summary>
     internal string ProtocolWanted => Protocol == "auto" ? Profile.Protocol : Protocol;
 
     /// <summary>What this process has learned of the broker's version.</summary>
     internal ProtocolChoice Versions { get; } = new();
 
-    /// <summary>What sets this run apart from others at the broker: eight hexadecimal digits, the same in every process of the run and when it is resumed.</summary>
+    /// <summary>
+    /// Eight hexadecimal digits that identify this run at the broker. They are the same in every process of the run, and after a resume.
+    /// </summary>
     internal string? Run =>
         Job is null ? null : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{Prefix}/{Job}")).AsSpan(0, RunBytes));
 
-    /// <summary>When one connection is tried again. Visitors are few, and a person waits for them.</summary>
+    /// <summary>
+    /// Creates the retry schedule of one connection. Short visits use the configured pauses, because they are few and a person waits for
+    /// them.
+    /// </summary>
     internal ReconnectPolicy NewReconnectPolicy() =>
         new(ReconnectAfter, ReconnectAtMost, _isReconnectSet || IsVisit, new Random(RandomNumberGenerator.GetInt32(int.MaxValue)))
         {
@@ -178,13 +185,13 @@ public sealed class MqttOptions
     /// <summary>The broker's host.</summary>
     internal string Host => Address.Host;
 
-    /// <summary>TLS or not.</summary>
+    /// <summary>True if the connection uses TLS.</summary>
     internal bool IsTls => BrokerAddress.IsTls(Broker);
 
     /// <summary>The broker's port.</summary>
     internal int Port => BrokerAddress.PortOf(Address);
 
-    /// <summary>The same for a run of its own, which sets some of them.</summary>
+    /// <summary>Copies the options, so that a run can change some of them.</summary>
     internal MqttOptions Copy()
     {
         var copy = (MqttOptions)MemberwiseClone();
@@ -194,7 +201,7 @@ public sealed class MqttOptions
     }
 
     /// <summary>Checks what can be checked without a broker.</summary>
-    /// <exception cref="ChannelException">Options contradict each other, or one has no meaning.</exception>
+    /// <exception cref="ChannelException">Options contradict each other, or one is invalid.</exception>
     internal void RequireUsable()
     {
         foreach (var broker in Brokers.Addresses.Where(static broker => broker is null || !BrokerAddress.IsUsable(broker)))

@@ -4,10 +4,10 @@ namespace FlameEdge.Mqtt;
 /// <param name="message">What it refused.</param>
 internal sealed class MqttRefusedException(string message) : Exception(message)
 {
-    /// <summary>True where it does not accept the version of MQTT.</summary>
+    /// <summary>True if the broker does not accept the MQTT version.</summary>
     public bool IsOfVersion { get; init; }
 
-    /// <summary>True where the same may be accepted later: the broker is busy, or a quota is used up for now.</summary>
+    /// <summary>True if a later attempt may succeed, because the broker is busy or a quota is used up.</summary>
     public bool IsTemporary { get; init; }
 
     /// <summary>True if the message is larger than the broker accepts.</summary>
@@ -23,6 +23,6 @@ internal sealed class MqttRefusedException(string message) : Exception(message)
         : IsTemporary ? "check the broker's log and its quotas, and try again"
         : "check its access rights";
 
-    /// <summary>True where the broker refused the same before and was not asked again.</summary>
+    /// <summary>True if the request was not sent, because the broker refused the same one before.</summary>
     public bool IsKnown { get; init; }
 }

@@ -17,8 +17,11 @@ using MQTTnet.Formatter;
 namespace FlameEdge.Mqtt;
 
 /// <summary>The connection of an agent to its broker. All workers of the agent share it.</summary>
-/// <remarks>Control keeps its session at the broker and carries the last will; bulk starts clean, so that no broker hoards chunks for a sleeper. Both
-/// come back by themselves; what is retained is repeated after every reconnect, and whenever somebody else's value is read in its place.</remarks>
+/// <remarks>
+/// The control connection keeps its session at the broker and carries the last will. The bulk connection starts clean, so that the broker
+/// stores no chunks for an offline agent. Both reconnect automatically. Retained messages are published again after every reconnect, and
+/// whenever another client overwrites them.
+/// </remarks>
 public sealed class MqttSession : IContact, IAsyncDisposable
 {
     private readonly MqttOptions _options;
@@ -159,8 +162,8 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <summary>When and why the connection was last lost; null for never.</summary>
     public ConnectionLoss? LastLoss => Control.LastLoss is { } control && !(Bulk.LastLoss?.Time > control.Time) ? control : Bulk.LastLoss;
 
+    /// <summary>A problem that a person must solve, such as two agents with the same name; null if there is none.</summary>
     /// <inheritdoc/>
-    /// <summary>What a person must do, such as renaming one of two agents; null for nothing.</summary>
     public string? Alert =>
         _name.IsDisputed
             ? $"another client uses the name {Agent} at the broker: give each agent a name of its own, or stop one"
@@ -175,7 +178,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <summary>Bytes to and from other agents without the broker, since the session began.</summary>
     public MqttTraffic DirectTraffic => _direct?.Traffic ?? default;
 
-    /// <summary>FlameEdge's own topics as they are, for who looks after what stands there.</summary>
+    /// <summary>The raw messages on FlameEdge's own topics, for code that maintains retained messages.</summary>
     internal MqttTopicFeed Own { get; }
 
     internal TopicScheme Topics { get; }
@@ -190,7 +193,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
     internal ClientOptionsBuilder Connects { get; }
 
-    /// <summary>This agent among its peers; made when first asked for.</summary>
+    /// <summary>The node for direct connections to other agents. It is created on first use.</summary>
     internal PeerNode Direct
     {
         get
@@ -202,7 +205,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         }
     }
 
-    /// <summary>The channels on which peers are met directly.</summary>
+    /// <summary>The channels that connect directly to their peers.</summary>
     internal IEnumerable<MqttChannel> DirectChannels => _channels.All.Where(channel => channel.IsDirect);
 
     internal MqttOptions Options => _options;
@@ -217,13 +220,15 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     private bool KeepsRequests => _options.PostsState && _options.KeepsSession;
 
     /// <summary>Connects an agent.</summary>
-    /// <param name="options">Which broker, and how patiently.</param>
-    /// <param name="agent">Who.</param>
+    /// <param name="options">The broker, the login and the timeouts.</param>
+    /// <param name="agent">The agent's name.</param>
     /// <param name="time">The clock; the system's by default.</param>
     /// <param name="loggers">Where to log; nowhere by default.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="ArgumentException">The name cannot be part of a topic.</exception>
-    /// <exception cref="ChannelException">The broker is not reached within <see cref="MqttOptions.StartTimeout"/>, or refuses the agent.</exception>
+    /// <exception cref="ChannelException">
+    /// The broker is not reached within <see cref="MqttOptions.StartTimeout"/>, or refuses the agent.
+    /// </exception>
     public static async Task<MqttSession> ConnectAsync(
         MqttOptions options,
         AgentId agent,
@@ -285,7 +290,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
 
         await CallerThread.LeaveAsync();
 
-        // Together: where the broker is gone, each waits for it as long as the next.
+        // Dispose in parallel, because each channel waits for the full timeout if the broker is unreachable.
         await Task.WhenAll(_channels.All.Select(channel => channel.DisposeAsync().AsTask()));
         if (_direct is not null)
         {
@@ -303,20 +308,23 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <summary>Counts messages across all channels: they share their worker's incarnation.</summary>
     internal ulong NextMessageId() => Interlocked.Increment(ref _messageCount);
 
-    /// <summary>The newest run of a worker whose presence is still posted on any of its ends; 0 for none, or where the broker does not answer in time. One question for all of them.</summary>
+    /// <summary>
+    /// The newest incarnation in a worker's retained presence notes, read for all its ends at once. Returns 0 if there is none, or on
+    /// timeout.
+    /// </summary>
     internal Task<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken) =>
         _former.NewestAsync(ends, cancellationToken);
 
     /// <summary>Channels that share the connections.</summary>
     internal int ListeningCount => _channels.All.Length;
 
-    /// <summary>The life signs that its channels subscribe to by name.</summary>
+    /// <summary>The heartbeats that the session's channels subscribe to by name.</summary>
     internal NamedSigns NamedSigns { get; } = new();
 
     /// <summary>The connection that packets take.</summary>
     internal MqttLink LinkFor(bool isBulk) => isBulk ? Bulk : Control;
 
-    /// <summary>A packet that did not come over the broker; its sender's agent is who the topic says.</summary>
+    /// <summary>Handles a packet from a direct connection. The topic names the sender's agent.</summary>
     internal void TakeDirect(DataTopic topic, ReadOnlySequence<byte> packet)
     {
         foreach (var channel in DirectChannels)
@@ -333,7 +341,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     internal Task RetainAsync(string topic, byte[] payload, CancellationToken cancellationToken) =>
         _poster.PostAsync(topic, payload, cancellationToken);
 
-    /// <summary>Takes a retained message down.</summary>
+    /// <summary>Deletes a retained message.</summary>
     internal Task ClearAsync(string topic, CancellationToken cancellationToken)
     {
         _book.Drop(topic);
@@ -349,7 +357,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
         }
     }
 
-    /// <summary>One after the other: while one is away the other is heard.</summary>
+    /// <summary>Renews the connections one after the other, so that one always stays connected.</summary>
     private async Task RenewAsync(CancellationToken cancellationToken)
     {
         await Control.RenewAsync(cancellationToken);

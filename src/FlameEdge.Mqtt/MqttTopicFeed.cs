@@ -6,7 +6,10 @@ using MQTTnet;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>Sensors' messages, over the bulk connection: it starts clean, so that no broker hoards telemetry for an agent that is away, and control never waits behind it.</summary>
+/// <summary>
+/// Receives sensors' messages over the bulk connection. It starts clean, so the broker stores no telemetry for an offline agent. Control
+/// messages never wait behind telemetry.
+/// </summary>
 /// <param name="bulk">The connection.</param>
 /// <param name="queueName">The name under which dropped messages are counted; null if the readers count them for their datasets.</param>
 internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : ITopicFeed
@@ -18,7 +21,7 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
     public IAsyncEnumerable<TopicMessage> WatchAsync(IReadOnlyList<string> filters, CancellationToken cancellationToken) =>
         WatchAsync(filters, static () => { }, cancellationToken);
 
-    /// <summary>The same for a reader that must know when the broker has confirmed the subscription.</summary>
+    /// <summary>Watches the filters, and calls back when the broker has confirmed the subscription.</summary>
     public async IAsyncEnumerable<TopicMessage> WatchAsync(
         IReadOnlyList<string> filters,
         Action subscribed,
@@ -52,7 +55,7 @@ internal sealed class MqttTopicFeed(MqttLink bulk, string? queueName = null) : I
         }
     }
 
-    /// <summary>Gives a message to those who watch its topic.</summary>
+    /// <summary>Passes a message to the readers of its topic.</summary>
     public void Take(MqttApplicationMessage message)
     {
         ReadOnlyMemory<byte>? payload = null;

@@ -8,7 +8,7 @@ namespace FlameEdge.Mqtt;
 /// <param name="Received">From the broker, in bytes.</param>
 public readonly record struct MqttTraffic(long Sent, long Received)
 {
-    /// <summary>Both ways.</summary>
+    /// <summary>The sum of sent and received bytes.</summary>
     public long Bytes => Sent + Received;
 }
 
@@ -23,7 +23,7 @@ internal sealed class MqttTrafficCounter
     /// <summary>What was counted so far.</summary>
     public MqttTraffic Total => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
-    /// <summary>A message leaves.</summary>
+    /// <summary>Counts a sent message.</summary>
     public void Leaves(MqttApplicationMessage message)
     {
         var bytes = BytesOf(message);
@@ -31,7 +31,7 @@ internal sealed class MqttTrafficCounter
         NetworkMetrics.Sent(bytes, isDirect: false);
     }
 
-    /// <summary>A message has come.</summary>
+    /// <summary>Counts a received message.</summary>
     public void Comes(MqttApplicationMessage message)
     {
         var bytes = BytesOf(message);

@@ -3,13 +3,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>Chooses the filters that bring the presence notes and life signs of a channel's peers.</summary>
-/// <param name="session">The agent's.</param>
+/// <summary>Chooses the filters for the presence notes and heartbeats of a channel's peers.</summary>
+/// <param name="session">The agent's session.</param>
 /// <param name="endpoint">The channel's end, with its current placement.</param>
 internal sealed class PresenceFilters(MqttSession session, ChannelEndpoint endpoint)
 {
-    // Fifty trainers that all watched their group would receive fifty times fifty notes. For more peers than this, the wildcard brings
-    // little else. That of life signs brings the whole fleet, so these are named for as long as the session has room.
+    // Up to this number, peers are subscribed by name: with wildcards, 50 trainers would receive 50 × 50 notes. With more peers, the
+    // wildcard adds few other notes. The heartbeat wildcard matches the whole fleet, so heartbeats are named while the session has room.
     private const int FewPeers = 16;
 
     private TopicScheme Topics => session.Topics;
@@ -34,7 +34,7 @@ internal sealed class PresenceFilters(MqttSession session, ChannelEndpoint endpo
         return [.. notes.Concat(signs).Append(Topics.Here(endpoint, endpoint.Agent, endpoint.Self)).Distinct(StringComparer.Ordinal)];
     }
 
-    /// <summary>Leaves the room for named life signs to the session's other channels.</summary>
+    /// <summary>Frees this channel's share of named heartbeat subscriptions for the session's other channels.</summary>
     public void Release() => session.NamedSigns.Release(this);
 
     /// <summary>The filters that bring the retained messages of some peers again.</summary>

@@ -4,7 +4,7 @@ using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>Which version of MQTT a broker is spoken to with; shared by all connections of a process that share their options.</summary>
+/// <summary>Chooses the MQTT version for a broker. All connections with the same options share the choice.</summary>
 internal sealed class ProtocolChoice
 {
     // A connection may end before its answer for other reasons too: one such end proves nothing about the version.
@@ -18,7 +18,9 @@ internal sealed class ProtocolChoice
             ? MqttProtocolVersion.V311
             : MqttProtocolVersion.V500;
 
-    /// <summary>True where this end of an attempt may be meant for the version: brokers of 3.1.1 say so (NATS) or hang up without a word (RabbitMQ).</summary>
+    /// <summary>
+    /// True if the MQTT version may have caused the failure. Brokers of 3.1.1 either report that (NATS) or just disconnect (RabbitMQ).
+    /// </summary>
     public static bool MayBeOfVersion(Exception failure, string wanted, MqttProtocolVersion tried) =>
         wanted == "auto"
         && tried == MqttProtocolVersion.V500
@@ -27,10 +29,10 @@ internal sealed class ProtocolChoice
                 or CredentialsException { IsCertain: false }
                 or MqttConnectingFailedException { InnerException: MqttCommunicationException and not MqttCommunicationTimedOutException };
 
-    /// <summary>The broker took the newer version.</summary>
+    /// <summary>Records that the broker accepted MQTT 5.</summary>
     public void TookNew() => Volatile.Write(ref _doubts, 0);
 
-    /// <summary>The broker took the older version after the newer one had failed so.</summary>
+    /// <summary>Records that the broker accepted MQTT 3.1.1 after MQTT 5 ended with this failure.</summary>
     public void TookOldAfter(Exception failure)
     {
         if (failure is MqttRefusedException)

@@ -4,26 +4,28 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>Asks the broker again for what should stand retained and was not told: a message that is retained in the same instant as somebody subscribes
-/// may reach him neither way (seen on the embedded broker; clusters give no promise at all).</summary>
-/// <param name="ask">Subscribes once more, so that everything retained is told again.</param>
+/// <summary>
+/// Asks the broker again for expected retained messages that have not arrived. A subscriber can miss a message that is retained at the
+/// moment it subscribes. This was seen on the embedded broker, and clusters give no guarantee.
+/// </summary>
+/// <param name="ask">Subscribes again, so that the broker sends all retained messages again.</param>
 /// <param name="isMissing">Whether anything is missing.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">Where unexpected errors are logged.</param>
 internal sealed class RetainedRecheck(Func<CancellationToken, Task> ask, Func<bool> isMissing, TimeProvider time, ILogger logger)
     : IAsyncDisposable
 {
-    // Who is not there at all must not cost a subscription a second.
+    // The pause grows, so that an absent peer does not cost one subscription per second.
     private static readonly TimeSpan s_soonest = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_seldom = TimeSpan.FromMinutes(1);
 
     private readonly TaskGroup _tasks = new(FailureLog.Of(logger, "Asking for retained messages"));
     private readonly Wakeup _hurry = new();
 
-    /// <summary>Begins; once.</summary>
+    /// <summary>Starts the checks. Call it once.</summary>
     public void Start() => _tasks.Add(RunAsync);
 
-    /// <summary>There is proof that something is missing: look within a second.</summary>
+    /// <summary>Requests a check within a second, because a message is known to be missing.</summary>
     public void Hurry() => _hurry.Send();
 
     public ValueTask DisposeAsync() => _tasks.DisposeAsync();

@@ -38,7 +38,7 @@ internal sealed class TopicListener : IAsyncDisposable
     /// <summary>FlameEdge's topics.</summary>
     public TopicScheme Topics { get; }
 
-    /// <summary>The messages on them.</summary>
+    /// <summary>The messages on FlameEdge's topics.</summary>
     public MqttTopicFeed Own { get; }
 
     /// <summary>All other messages.</summary>

@@ -39,45 +39,45 @@ public sealed class TopicScheme
         _prefix = prefix;
     }
 
-    /// <summary>What a worker publishes on: to one worker, or to all of the other role.</summary>
+    /// <summary>The topic on which a worker sends to one worker, or to all workers of the other role.</summary>
     public string Data(ChannelEndpoint from, WorkerId? to) =>
         Data(from, from.Agent.Value, from.Self.Value, to?.Value ?? from.OtherRole.Value);
 
-    /// <summary>What a worker listens to: everything sent to it, and everything sent to its role.</summary>
+    /// <summary>The filters for the messages to a worker and to its role.</summary>
     public string[] DataFilters(ChannelEndpoint self) => [Data(self, Any, Any, self.Role.Value), Data(self, Any, Any, self.Self.Value)];
 
-    /// <summary>Where a worker's presence stands.</summary>
+    /// <summary>The topic of a worker's presence.</summary>
     public string Here(ChannelEndpoint at, AgentId agent, WorkerId worker) => Here(at, agent.Value, worker.Value);
 
-    /// <summary>The presence of everybody in a group.</summary>
+    /// <summary>The filter for the presence of all workers in a group.</summary>
     public string AnyHere(ChannelEndpoint at) => Here(at, Any, Any);
 
-    /// <summary>Where an agent's life sign, and its last will, stand.</summary>
+    /// <summary>The topic of an agent's heartbeat and last will.</summary>
     public string Alive(AgentId agent) => $"{_prefix}/fleet/{agent.Value}/alive";
 
-    /// <summary>The life signs of the whole fleet.</summary>
+    /// <summary>The filter for the heartbeats of the whole fleet.</summary>
     public string AnyAlive() => $"{_prefix}/fleet/{Any}/alive";
 
-    /// <summary>Where a notice stands, or a filter for the notices of all agents.</summary>
+    /// <summary>The topic of a job or fleet message, or the filter for such messages of all agents.</summary>
     public string Notice(BulletinTopic topic) =>
         topic.Job is { } job
             ? $"{_prefix}/job/{job.Value}/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}"
             : $"{_prefix}/fleet/{topic.Agent?.Value ?? Any}/{LevelOf(topic.Kind)}";
 
-    /// <summary>The same without the prefix, which a bridge may change.</summary>
+    /// <summary>The topic of a job or fleet message without the prefix, which a bridge may change.</summary>
     public string Place(BulletinTopic topic) => Notice(topic)[(_prefix.Length + 1)..];
 
-    /// <summary>Where a message about live data stands.</summary>
+    /// <summary>The topic of a message about live data.</summary>
     public string Live(LiveTopic topic) =>
         topic.Kind == LiveKind.Discovery
             ? $"{topic.DiscoveryPrefix}/device/{topic.Agent.Value}/{topic.Dataset}_{topic.Device}/config"
             : Live(topic.Agent.Value, topic.Dataset, topic.Device, topic.Kind);
 
-    /// <summary>The messages of a kind of one agent's devices, or of all.</summary>
+    /// <summary>The filter for one kind of live message, from one agent or from all.</summary>
     public string AnyLive(AgentId? agent, LiveKind kind) =>
         kind == LiveKind.Discovery ? AnyDiscovery(HomeAssistant, agent) : Live(agent?.Value ?? Any, Any, Any, kind);
 
-    /// <summary>Takes a topic apart; null where it is none of ours.</summary>
+    /// <summary>Parses a topic. Returns null if it is not one of FlameEdge's topics.</summary>
     /// <remarks>Most messages are those of sensors. Their topics are not split.</remarks>
     public ReceivedTopic? Read(string topic) =>
         topic.StartsWith(_prefix, StringComparison.Ordinal) || topic.StartsWith(HomeAssistant, StringComparison.Ordinal)
@@ -204,7 +204,7 @@ public sealed class TopicScheme
         $"{_prefix}/here/{at.Job.Value}/{at.Channel.Value}/{at.Group.Value}/{agent}/{worker}";
 }
 
-/// <summary>A topic something was received on.</summary>
+/// <summary>The parsed topic of a received message.</summary>
 public abstract record ReceivedTopic;
 
 /// <summary>A message between workers.</summary>
@@ -213,7 +213,7 @@ public sealed record DataTopic(JobId Job, ChannelName Channel, GroupName Group, 
 /// <summary>The presence of a worker on a channel.</summary>
 public sealed record HereTopic(JobId Job, ChannelName Channel, GroupName Group, AgentId Agent, WorkerId Worker) : ReceivedTopic;
 
-/// <summary>An agent's life sign.</summary>
+/// <summary>An agent's heartbeat.</summary>
 public sealed record AliveTopic(AgentId Agent) : ReceivedTopic;
 
 /// <summary>A message of a job or of the fleet.</summary>

@@ -6,7 +6,7 @@ using System.Runtime.CompilerServices;
 [assembly: InternalsVisibleTo("flame-edge-view")]
 [assembly: InternalsVisibleTo("flame-edge")]
 
-// Tests speak to the control connection as a hostile client would.
+// Tests use the control connection as a hostile client would.
 [assembly: InternalsVisibleTo("FlameEdge.Mqtt.Tests")]
 [assembly: InternalsVisibleTo("FlameEdge.Fuzzing")]
 

@@ -15,9 +15,14 @@ using MQTTnet.Protocol;
 
 namespace FlameEdge.Mqtt;
 
-/// <summary>What lies between the client library and the socket: messages are handed on from the buffer they were read into, and acknowledged, without passing through the library.</summary>
-/// <remarks>The library copies every message twice and queues it without a bound. Here the handler runs where the bytes are read: a slow one slows the broker down,
-/// and a message of a quarter of a megabyte allocates nothing but its topic. All other packets are the library's.</remarks>
+/// <summary>
+/// The layer between the client library and the socket. It delivers messages from the read buffer and acknowledges them, bypassing the
+/// library.
+/// </summary>
+/// <remarks>
+/// The library copies every message twice and queues it without a limit. Here the handler runs on the reading thread, so a slow handler
+/// slows the broker down. A message of a quarter of a megabyte allocates only its topic. The library handles all other packets.
+/// </remarks>
 internal sealed class WireAdapter(
     IMqttChannel channel,
     MqttPacketFormatterAdapter formatter,
@@ -86,7 +91,7 @@ internal sealed class WireAdapter(
         channel.Dispose();
     }
 
-    /// <summary>The next packet that is not a message; null where the broker has closed the connection.</summary>
+    /// <summary>Returns the next packet that is not a message; null if the broker has closed the connection.</summary>
     public async Task<MqttPacket?> ReceivePacketAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -151,7 +156,7 @@ internal sealed class WireAdapter(
     {
         if (packet is MqttConnectPacket connect)
         {
-            // The library was given a period that never ends: the watch keeps the connection alive.
+            // The library has the longest possible period, because the watch keeps the connection alive. Send the real period.
             connect.KeepAlivePeriod = (ushort)Math.Min(Math.Ceiling(watch.KeepAlive.TotalSeconds), ushort.MaxValue);
         }
 
@@ -173,7 +178,7 @@ internal sealed class WireAdapter(
         var quality = (header.First >> 1) & 3;
         if (header.First >> 4 != PublishType || quality > (int)MqttQualityOfServiceLevel.AtLeastOnce)
         {
-            // Decoded, it may keep what it was decoded from.
+            // Copy the body, because the decoded packet may keep a reference to it.
             var packet = formatter.Decode(new ReceivedMqttPacket(header.First, body.ToArray(), header.Bytes + header.BodyBytes));
             if (packet is MqttPubAckPacket or MqttSubAckPacket or MqttUnsubAckPacket)
             {
@@ -196,7 +201,7 @@ internal sealed class WireAdapter(
 
         if (formatter.ProtocolVersion == MqttProtocolVersion.V500)
         {
-            // Nothing of ours reads the properties of a message.
+            // Skip the message's properties, which FlameEdge does not use.
             at += FixedHeader.TryReadLength(body.AsSpan(at), out var length, out var lengthBytes) ? lengthBytes + length : body.Count + 1;
             Require(body, at);
         }
@@ -206,7 +211,7 @@ internal sealed class WireAdapter(
             new MqttApplicationMessage
             {
                 Topic = topic,
-                Payload = new ReadOnlySequence<byte>(body.Array!, body.Offset + at, body.Count - at), // An array stands behind every segment made here.
+                Payload = new ReadOnlySequence<byte>(body.Array!, body.Offset + at, body.Count - at), // Every segment here has an array.
                 Retain = (header.First & 1) != 0,
                 QualityOfServiceLevel = (MqttQualityOfServiceLevel)quality,
             }
@@ -226,7 +231,7 @@ internal sealed class WireAdapter(
         _acknowledgements.Write(identifier);
     }
 
-    /// <summary>Acknowledges what was handed on, all at once, before more is waited for.</summary>
+    /// <summary>Acknowledges all delivered messages in one write, before waiting for more.</summary>
     private async ValueTask AcknowledgeAsync(CancellationToken cancellationToken)
     {
         if (_acknowledgements.WrittenCount == 0)
@@ -241,7 +246,9 @@ internal sealed class WireAdapter(
         _acknowledgements.ResetWrittenCount();
     }
 
-    /// <summary>Reads past a message that is too large to accept, and acknowledges it: refused, a retained one would come again on every connection.</summary>
+    /// <summary>
+    /// Skips an oversized message and acknowledges it. If it were refused, a retained message would arrive again on every connection.
+    /// </summary>
     /// <remarks>A broker of MQTT 5 knows our limit and sends none.</remarks>
     private async ValueTask<bool> SkipAsync(FixedHeader header, CancellationToken cancellationToken)
     {
@@ -327,7 +334,7 @@ internal sealed class WireAdapter(
         return true;
     }
 
-    /// <summary>The packet's small parts as one, the large ones where they lie.</summary>
+    /// <summary>Writes the packet's small parts in one piece, and its large parts without copying.</summary>
     private async ValueTask WriteAsync(MqttPacketBuffer encoded, CancellationToken cancellationToken)
     {
         BytesSent += encoded.Length;

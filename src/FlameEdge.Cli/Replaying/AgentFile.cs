@@ -5,7 +5,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Replaying;
 
-/// <summary>What a replay takes from an agent's configuration.</summary>
+/// <summary>The parts of an agent's configuration that a replay uses.</summary>
 /// <param name="Settings">One dataset with its monitor.</param>
 /// <param name="HasMonitor">False if the agent does not watch the dataset.</param>
 /// <param name="State">The agent's state folder.</param>

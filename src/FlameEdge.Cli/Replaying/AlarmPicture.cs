@@ -19,7 +19,7 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
         Below = 26,
         TextSize = 14;
 
-    // Higher scores are cut off, or the limit could not be seen.
+    // Higher scores are cut off, so that the limit stays visible.
     private const double HighestScore = 3;
 
     // A brief alarm is drawn as this share of the width, so that it can be seen.

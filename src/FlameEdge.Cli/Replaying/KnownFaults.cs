@@ -6,7 +6,9 @@ namespace FlameEdge.Cli.Replaying;
 /// <summary>The faults of <c>--faults</c> and <c>--label</c>.</summary>
 internal static class KnownFaults
 {
-    /// <summary>Those that lie in the recording; null without these options. The setup's notes name the others.</summary>
+    /// <summary>
+    /// Returns the faults within the recording; null without these options. Adds a note to the setup about the other faults.
+    /// </summary>
     /// <exception cref="Diagnostics.DatasetException">The file of faults is missing or broken.</exception>
     public static IReadOnlyList<KnownFault>? Of(ReplayRequest request, ReplaySetup setup)
     {

@@ -96,7 +96,7 @@ internal sealed class ReplayArguments
         Array.ForEach(all, verb.Add);
     }
 
-    /// <summary>What is asked for; null without <c>--file</c>.</summary>
+    /// <summary>Reads the options. Returns null without <c>--file</c>.</summary>
     /// <exception cref="TopologyException">An option is wrong.</exception>
     public ReplayRequest? Read(ParseResult parsed)
     {

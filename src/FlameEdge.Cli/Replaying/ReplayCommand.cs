@@ -5,14 +5,14 @@ using FlameEdge.Live.Playing.Scoring;
 
 namespace FlameEdge.Cli.Replaying;
 
-/// <summary>Does what <c>watch --file</c> asks for: reads, plays, writes the files, and reports.</summary>
+/// <summary>Runs <c>watch --file</c>: reads and replays the recording, writes the files, and prints the result.</summary>
 /// <param name="request">The options.</param>
 /// <param name="output">Takes the result.</param>
 /// <param name="error">Takes progress and warnings.</param>
 /// <param name="time">The real clock.</param>
 internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, TextWriter error, TimeProvider time)
 {
-    // The clock is read once for so many rows.
+    // Progress reads the clock only once in this number of rows.
     private const int RowsOfReport = 64;
 
     /// <exception cref="FlameEdgeException">An option or a file is wrong.</exception>

@@ -53,8 +53,8 @@ internal sealed class ReplayKeeper : IAsyncDisposable
     /// <exception cref="StateException">The state cannot be opened.</exception>
     public static ReplayKeeper? Open(ReplayRequest request, AgentFile agent) => request.Kept.Count == 0 ? null : new(request, agent);
 
-    /// <summary>Checks that the recording has the devices.</summary>
-    /// <exception cref="TopologyException">It lacks one.</exception>
+    /// <summary>Checks that the recording contains every device of <c>--keep</c>.</summary>
+    /// <exception cref="TopologyException">A device is missing.</exception>
     public void Check(ReplaySetup setup)
     {
         if (_request.Kept.FirstOrDefault(name => !setup.Plan.Devices.Contains(RecordedAs(name, setup))) is { } lacking)

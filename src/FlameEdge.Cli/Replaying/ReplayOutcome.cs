@@ -3,9 +3,9 @@ using FlameEdge.Live.Playing.Scoring;
 
 namespace FlameEdge.Cli.Replaying;
 
-/// <summary>What a replay has found.</summary>
-/// <param name="Setup">What was played.</param>
-/// <param name="Alarms">All alarms, in the order of their posts.</param>
+/// <summary>The result of a replay.</summary>
+/// <param name="Setup">The recording and its settings.</param>
+/// <param name="Alarms">All alarms, in the order in which they were published.</param>
 /// <param name="Windows">The windows of all devices.</param>
 /// <param name="Score">How the alarms fit the known faults; null if none were given.</param>
 internal sealed record ReplayOutcome(ReplaySetup Setup, IReadOnlyList<PlayedAlarm> Alarms, long Windows, ReplayScore? Score)
@@ -15,16 +15,16 @@ internal sealed record ReplayOutcome(ReplaySetup Setup, IReadOnlyList<PlayedAlar
     /// <summary>The files that were written: the picture, the table, and perhaps the scores.</summary>
     public List<string> Files { get; } = [];
 
-    /// <summary>The devices whose knowledge an agent has got.</summary>
+    /// <summary>The devices whose learned state was stored for an agent.</summary>
     public List<string> Kept { get; } = [];
 
     /// <summary>The alarms for unusual behaviour.</summary>
     public IEnumerable<PlayedAlarm> Unusual => Alarms.Where(static alarm => alarm.IsUnusual);
 
-    /// <summary>Their number for a week of one device.</summary>
+    /// <summary>The number of alarms for unusual behaviour, per device and week.</summary>
     public double AlarmsPerWeek => Days > 0 ? Unusual.Count() * DaysOfWeek / Days : 0;
 
-    /// <summary>The share of the devices' time that they lasted.</summary>
+    /// <summary>The share of the devices' time with an alarm for unusual behaviour.</summary>
     public double ShareInAlarm => Days > 0 ? Unusual.Sum(static alarm => (alarm.To - alarm.From).TotalDays) / Days : 0;
 
     private double Days => Setup.Rows.Devices.Sum(static device => (device.Last - device.First).TotalDays);

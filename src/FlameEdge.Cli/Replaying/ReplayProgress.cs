@@ -2,7 +2,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Replaying;
 
-/// <summary>Shows how far a long replay is: in one line that changes on a terminal, and in a line now and then elsewhere.</summary>
+/// <summary>Shows the progress of a long replay. Updates one line on a terminal; otherwise writes a line every 10 s.</summary>
 /// <param name="error">Takes the lines.</param>
 /// <param name="time">The real clock.</param>
 internal sealed class ReplayProgress(TextWriter error, TimeProvider time) : IDisposable

@@ -8,7 +8,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Replaying;
 
-/// <summary>One dataset and its monitor as an agent's configuration has them. They are read and checked as an agent does it.</summary>
+/// <summary>One dataset and its monitor in the form of an agent's configuration. They are read and checked as in an agent.</summary>
 /// <param name="Name">The dataset's name.</param>
 /// <param name="Telemetry">The item of <c>telemetry</c>.</param>
 /// <param name="Monitor">The item of <c>monitors</c>.</param>
@@ -17,7 +17,7 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
     private const string TelemetryList = "telemetry",
         MonitorList = "monitors";
 
-    /// <summary>Both as a configuration.</summary>
+    /// <summary>The dataset and the monitor as an agent's configuration.</summary>
     public JsonObject Configuration =>
         new() { [TelemetryList] = new JsonArray(Telemetry.DeepClone()), [MonitorList] = new JsonArray(Monitor.DeepClone()) };
 
@@ -81,7 +81,7 @@ internal sealed record ReplaySettings(string Name, JsonObject Telemetry, JsonObj
         var changed = JsonNode.Parse(ConfigText.Json(items.Node.Items[0])) as JsonObject ?? [];
         if (key.Inner is ["window", "samples" or "seconds"] && changed["window"] is JsonObject window && window.ContainsKey(key.Inner[1]))
         {
-            // A window has one of both.
+            // A window has either 'samples' or 'seconds'.
             window.Remove(key.Inner[1] == "samples" ? "seconds" : "samples");
         }
 

@@ -11,14 +11,14 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Replaying;
 
-/// <summary>A recording that is read, with the settings that it is played by: an agent's, or assumed ones.</summary>
+/// <summary>An open recording and the settings for its replay, which come from an agent or are assumed.</summary>
 /// <param name="Rows">The recording.</param>
-/// <param name="Settings">As an agent's configuration has them.</param>
-/// <param name="Plan">The same for the replay.</param>
+/// <param name="Settings">The settings in the form of an agent's configuration.</param>
+/// <param name="Plan">The same settings in the form that the replay uses.</param>
 /// <param name="Notes">What was left out or assumed so far.</param>
 internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, ReplayPlan Plan, List<string> Notes) : IDisposable
 {
-    // Rows that are less than a second apart form windows of so many.
+    // The rows in a window, if rows are less than a second apart.
     private const int FastSamples = 20;
 
     /// <summary>Reads the files.</summary>

@@ -11,7 +11,7 @@ namespace FlameEdge.Cli.Replaying;
 /// <summary>The result of a replay for people.</summary>
 internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, ReplayRequest request)
 {
-    // The table on disk has all of them.
+    // The table on disk lists all silences.
     private const int MostSilences = 5;
 
     private readonly RecordedRows _rows = outcome.Setup.Rows;
@@ -134,7 +134,7 @@ internal sealed class ReplayText(TextWriter output, ReplayOutcome outcome, Repla
         + Minute(fault.From)
         + (fault.What.Length > 0 ? $" ({fault.What})" : string.Empty);
 
-    // The first column names the device, and one device needs none. Lines are not folded, so that each alarm stays one line.
+    // The first column names the device and is left out for a single device. Lines are not wrapped, so each alarm stays on one line.
     private void WriteTable(string[] header, IEnumerable<string[]> rows)
     {
         var lines = rows.Prepend(header).Select(cells => _rows.Devices.Count > 1 ? cells : cells[1..]).ToList();

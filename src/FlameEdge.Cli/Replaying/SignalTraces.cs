@@ -3,7 +3,9 @@ using FlameEdge.Live.Playing.Reading;
 
 namespace FlameEdge.Cli.Replaying;
 
-/// <summary>The lowest and highest number of each signal for each column of the picture. Any length needs the same memory.</summary>
+/// <summary>
+/// The lowest and highest value of each signal for each column of the picture. Memory does not grow with the recording's length.
+/// </summary>
 /// <param name="rows">The recording.</param>
 internal sealed class SignalTraces(RecordedRows rows)
 {
@@ -12,7 +14,7 @@ internal sealed class SignalTraces(RecordedRows rows)
 
     private const int Columns = 1260;
 
-    // A line has a gap where so many rows or windows are missing.
+    // A line has a gap if this number of rows or windows is missing.
     private const int GapSteps = 4;
 
     private readonly long[] _windows = new long[rows.Devices.Count];

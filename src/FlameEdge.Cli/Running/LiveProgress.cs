@@ -7,7 +7,9 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Running;
 
-/// <summary>Progress on a terminal: a bar over the rounds with the newest score, and one over the workers of the open round; a pair for each of several experiments.</summary>
+/// <summary>
+/// Shows two progress bars for each experiment on a terminal: the rounds with the latest score, and the workers of the open round.
+/// </summary>
 internal sealed class LiveProgress(JobPlan plan) : IJobObserver
 {
     private readonly Dictionary<WorkerId, (ProgressTask All, ProgressTask Open)> _bars = [];
@@ -16,7 +18,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
 
     private int Rounds => plan.Job.Rounds.Count;
 
-    /// <summary>Progress of a job where <paramref name="talk"/> is a terminal; null where lines will do.</summary>
+    /// <summary>Returns a function that shows a job's progress; null if <paramref name="talk"/> is not a terminal.</summary>
     public static Func<Func<IJobObserver, Task>, Task>? On(TextWriter talk, JobPlan plan) =>
         Terminal.IsInteractive(talk) ? new LiveProgress(plan).RunAsync : null;
 
@@ -48,7 +50,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
     private string Text(WorkerId worker, RoundResult round) =>
         $"{Name(worker)}round {round.Round}/{Rounds}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss {Figures.Score(round.Loss)}  up {Figures.Bytes(round.BytesUp)}";
 
-    // Whoever of several equals tells, the bars are the same.
+    // Equal workers share one pair of bars, whichever of them reports.
     private (ProgressTask All, ProgressTask Open) BarsOf(WorkerId worker)
     {
         lock (_gate)
@@ -59,7 +61,7 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
                 pair = (
                     _shown!.AddTask($"{Name(worker)}round 0/{Rounds}", maxValue: Math.Max(1, Rounds)),
                     _shown.AddTask($"{Name(worker)}waiting for workers", maxValue: 1)
-                ); // shown before the work began
+                ); // _shown is set before the work starts.
                 _bars[owner] = pair;
             }
 

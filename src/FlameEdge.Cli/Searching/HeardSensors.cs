@@ -8,14 +8,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Searching;
 
-/// <summary>The messages of a search, and the proposals that follow from them. Thread-safe.</summary>
+/// <summary>Collects the messages of a search and proposes datasets from them. Thread-safe.</summary>
 /// <param name="prefix">The first level of FlameEdge's own topics.</param>
-/// <param name="filters">What the user wants to be read.</param>
-/// <param name="agent">The own agent.</param>
+/// <param name="filters">The topic filters that the user named.</param>
+/// <param name="agent">The name of the local agent.</param>
 /// <param name="time">The clock of arrivals.</param>
 internal sealed class HeardSensors(string prefix, IReadOnlyList<string> filters, string agent, TimeProvider time)
 {
-    // The first messages of a sender that comes late show neither its rate nor all its fields. Later proposals wait for more.
+    // The first messages of a late sender show neither its rate nor all its fields. Later proposals wait for more messages.
     private const double LateSeconds = 30;
     private const double SettlingSeconds = 10;
 
@@ -32,7 +32,9 @@ internal sealed class HeardSensors(string prefix, IReadOnlyList<string> filters,
     /// <summary>Takes a message of an agent.</summary>
     public void Add(LiveTopic topic, ReadOnlyMemory<byte> payload) => _others.Add(topic, payload);
 
-    /// <summary>Proposes datasets for what an agent with these settings does not read yet. The settings are not changed.</summary>
+    /// <summary>
+    /// Proposes datasets for the topics that an agent with these settings does not read yet. The settings are not changed.
+    /// </summary>
     public Proposal Propose(JsonObject? settings)
     {
         var (topics, skipped, limits) = _survey.Read();

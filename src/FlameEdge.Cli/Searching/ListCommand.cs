@@ -7,10 +7,10 @@ namespace FlameEdge.Cli.Searching;
 /// <summary><c>watch --list</c>: listens, and prints the sensors and their settings.</summary>
 internal static class ListCommand
 {
-    /// <summary>Runs it.</summary>
+    /// <summary>Runs the command.</summary>
     /// <param name="arguments">The verb's options.</param>
     /// <param name="parsed">Their values.</param>
-    /// <param name="agent">The own agent, whose devices are listed although it watches them.</param>
+    /// <param name="agent">The local agent. Its devices are listed although it already watches them.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Ends it without a result.</param>
     public static async Task RunAsync(

@@ -2,10 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace FlameEdge.Cli.Searching;
 
-/// <summary>What a search has found that the agent does not read yet.</summary>
-/// <param name="Topics">The number of topics that were heard, without FlameEdge's own.</param>
+/// <summary>The datasets that a search has found and that the agent does not read yet.</summary>
+/// <param name="Topics">The number of topics with messages, without FlameEdge's own.</param>
 /// <param name="Datasets">The new datasets.</param>
-/// <param name="LeftOut">Topics, devices and fields that are in none, with the reason.</param>
+/// <param name="LeftOut">Topics, devices and fields that are in no dataset, with the reason.</param>
 /// <param name="Notes">Sentences that the user should read, such as about a limit that was reached.</param>
 internal sealed record Proposal(
     int Topics,

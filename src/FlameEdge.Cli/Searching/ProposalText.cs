@@ -75,7 +75,7 @@ internal static class ProposalText
         output.WriteLine($"  ]{end}");
     }
 
-    // Marks that a terminal would obey must keep their meaning when the text is pasted.
+    // Escapes the characters that would control a terminal, so that the pasted JSON keeps its values.
     private static string Escaped(string json) =>
         string.Concat(json.Select(static letter => PlainText.Of($"{letter}")[0] == letter ? $"{letter}" : $"\\u{(int)letter:x4}"));
 

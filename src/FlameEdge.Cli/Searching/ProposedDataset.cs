@@ -6,6 +6,6 @@ namespace FlameEdge.Cli.Searching;
 /// <param name="Name">Its name.</param>
 /// <param name="Telemetry">The item of <c>telemetry</c>.</param>
 /// <param name="Monitor">The item of <c>monitors</c>.</param>
-/// <param name="Devices">The devices that were heard, as the broker's messages name them.</param>
+/// <param name="Devices">The devices that sent messages, with the names that these messages use.</param>
 /// <param name="Pause">The usual seconds between two readings of a device; null if too few have come.</param>
 internal sealed record ProposedDataset(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> Devices, double? Pause);

@@ -42,7 +42,7 @@ internal sealed class SearchArguments
     public bool IsList(ParseResult parsed) => parsed.GetValue(_list);
 
     /// <summary>The filters; empty for all topics.</summary>
-    /// <exception cref="TopologyException">One is no filter.</exception>
+    /// <exception cref="TopologyException">A filter is invalid.</exception>
     public IReadOnlyList<string> Filters(ParseResult parsed)
     {
         var filters = parsed.GetValue(_filters) ?? [];
@@ -58,7 +58,7 @@ internal sealed class SearchArguments
     }
 
     /// <summary>How long to listen.</summary>
-    /// <exception cref="TopologyException">It is no time.</exception>
+    /// <exception cref="TopologyException">The value is not a duration of up to a day.</exception>
     public TimeSpan Listening(ParseResult parsed) =>
         Durations.TryParse($"{parsed.GetValue(_listen)}", out var time) && time <= s_longest
             ? time

@@ -8,7 +8,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Searching;
 
-/// <summary>Listens at a broker until it is disposed, and proposes datasets for the sensors that it hears.</summary>
+/// <summary>Listens at a broker until it is disposed, and proposes datasets for the sensors that send messages.</summary>
 internal sealed class SensorSearch : IAsyncDisposable
 {
     private const string Everything = "#";
@@ -32,9 +32,9 @@ internal sealed class SensorSearch : IAsyncDisposable
     }
 
     /// <summary>Connects, and returns when the broker has confirmed the subscriptions.</summary>
-    /// <param name="options">The broker. They are not changed.</param>
+    /// <param name="options">The broker's options, which are not changed.</param>
     /// <param name="filters">The topics to read; all if it is empty.</param>
-    /// <param name="agent">The own agent, whose devices are not those of another one; empty for none.</param>
+    /// <param name="agent">The local agent, whose devices do not count as watched by another agent; empty for none.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Cancels the start.</param>
     /// <exception cref="ChannelException">The broker cannot be reached, or refuses a filter.</exception>
@@ -64,8 +64,10 @@ internal sealed class SensorSearch : IAsyncDisposable
         }
     }
 
-    /// <summary>Proposes datasets for what an agent with these settings does not read yet. The settings are not changed.</summary>
-    /// <remarks>After the first call, a topic that is new after the first 30 s counts only when it has been heard for 10 s.</remarks>
+    /// <summary>
+    /// Proposes datasets for the topics that an agent with these settings does not read yet. The settings are not changed.
+    /// </summary>
+    /// <remarks>After the first call, a topic that appears after the first 30 s counts only 10 s after its first message.</remarks>
     public Proposal Propose(JsonObject? settings)
     {
         var proposal = _heard.Propose(settings);
@@ -87,7 +89,8 @@ internal sealed class SensorSearch : IAsyncDisposable
 
     private async Task ListenToAgentsAsync(CancellationToken cancellationToken)
     {
-        // The retained messages of a large fleet come at once, and a broker drops what exceeds its queue. The rarest come first.
+        // A large fleet's retained messages arrive at once, and a broker drops what exceeds its queue. So subscribe to the rarest kind
+        // first.
         foreach (var kind in new[] { LiveKind.Model, LiveKind.Devices, LiveKind.State })
         {
             if (await TryListenAsync(_listener.Own, [_listener.Topics.AnyLive(null, kind)], TakeOfAgent, cancellationToken) is not null)
@@ -119,7 +122,7 @@ internal sealed class SensorSearch : IAsyncDisposable
         }
     }
 
-    // Returns the broker's refusal; null when it has confirmed.
+    // Returns the broker's refusal; null if it confirmed the subscription.
     private async Task<ChannelException?> TryListenAsync(
         MqttTopicFeed feed,
         string[] filters,

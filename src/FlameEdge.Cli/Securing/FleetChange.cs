@@ -1,6 +1,6 @@
 namespace FlameEdge.Cli.Securing;
 
-/// <summary>What a call of <c>fleet init</c> names.</summary>
+/// <summary>The changes that a call of <c>fleet init</c> requests.</summary>
 /// <param name="Agents">Agents to add.</param>
 /// <param name="Controllers">Controllers to add.</param>
 /// <param name="Operators">Operators to add.</param>

@@ -12,7 +12,7 @@ namespace FlameEdge.Cli.Securing;
 /// <summary>The files of a secured fleet. Each member's folder is all that it needs, and can be moved to its machine.</summary>
 /// <remarks><code>
 /// identity/        the authority; it stays with the owner
-/// policy.json      who may be controller and operator; everybody gets it
+/// policy.json      the controllers and operators; every member gets a copy
 /// members.json     sensors, people and filters
 /// broker/          mosquitto.conf, acl, passwords, and the broker's certificate
 /// NAME/            certificate and key, or a sensor's password; agent.json of an agent, flame-edge.json of the others
@@ -23,8 +23,8 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
     public const string Broker = "broker";
     private const string AgentFile = "agent.json";
 
-    /// <summary>Writes what is missing. Who was there before stays in the fleet.</summary>
-    /// <exception cref="TopologyException">A name cannot be one, or stands for two members.</exception>
+    /// <summary>Writes the missing files. Existing members stay in the fleet.</summary>
+    /// <exception cref="TopologyException">A name is invalid, or two members have the same name.</exception>
     /// <exception cref="StateException">A file cannot be written.</exception>
     public void Write(FleetChange change, TextWriter output)
     {
@@ -148,7 +148,9 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         return changes;
     }
 
-    /// <summary>A new member must find the broker that the fleet has: on its port, under a host that its certificate names.</summary>
+    /// <summary>
+    /// Checks that new members can reach the fleet's broker: the port must be its port, and its certificate must name the host.
+    /// </summary>
     private void RequireItsBroker(PrivateAuthority? authority)
     {
         var folder = new MosquittoFolder(Of(Broker), broker);
@@ -163,7 +165,7 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         var identity = authority?.List().FirstOrDefault(identity => identity.Name == Broker && identity.KeyFile is not null);
         if (identity is not { Hosts: [var host, ..] } || identity.Expires <= TimeProvider.System.GetUtcNow())
         {
-            return; // It gets a certificate for this host.
+            return; // The broker gets a new certificate for this host.
         }
 
         using var certificate = X509CertificateLoader.LoadCertificateFromFile(identity.CertificateFile);
@@ -175,14 +177,14 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         }
     }
 
-    /// <summary>Whether a member has this address already: a port may be forwarded to the broker's.</summary>
+    /// <summary>True if a member already uses this address. Its port may be forwarded to the broker's port.</summary>
     private bool IsUsed(string address) =>
         Directory
             .EnumerateDirectories(path)
             .SelectMany(folder => new[] { Path.Combine(folder, AgentFile), Path.Combine(folder, SettingsFile.DefaultName) })
             .Any(file => File.Exists(file) && File.ReadAllText(file).Contains($"\"{address}\"", StringComparison.Ordinal));
 
-    /// <summary>Agents that have a folder here. Who was retired has no certificate any more.</summary>
+    /// <summary>The agents that have a folder here. Retired agents are left out, because they have no certificate.</summary>
     private IEnumerable<string> AgentsThere(PrivateAuthority? authority) =>
         (authority?.List() ?? [])
             .Where(identity => identity.KeyFile is not null && File.Exists(Path.Combine(Of(identity.Name), AgentFile)))
@@ -214,7 +216,7 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
             Put(Path.Combine(folder, $"{name}.pem"), File.ReadAllText(identity.CertificateFile));
         }
 
-        // The key of a device that was taken back is on the device alone.
+        // A device that was taken back into the fleet has the only copy of its key.
         if (File.Exists(identity.KeyFile))
         {
             Put(Path.Combine(folder, $"{name}.key"), File.ReadAllText(identity.KeyFile));
@@ -264,7 +266,7 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         Put(file, File.Exists(file) ? PolicyText.Updated(File.ReadAllText(file), fleet) : fleet);
     }
 
-    /// <summary>A member's settings belong to its owner once they are written.</summary>
+    /// <summary>Writes a file only if it is missing, because the owner may have edited a member's settings.</summary>
     private static void PutOnce(string file, string text)
     {
         if (!File.Exists(file))

@@ -26,14 +26,14 @@ internal sealed record FleetMembers
         init => field = value ?? NoSensors;
     } = NoSensors;
 
-    /// <summary>What the agents may read.</summary>
+    /// <summary>The topic filters that the agents may read.</summary>
     public IReadOnlyList<string> Telemetry
     {
         get;
         init => field = value ?? [];
     } = [];
 
-    /// <summary>Where sensors log in; null before the first sensor.</summary>
+    /// <summary>The address at which sensors log in; null before the first sensor is added.</summary>
     public Uri? SensorBroker { get; init; }
 
     /// <summary>The discovery prefix of Home Assistant; null for the usual one.</summary>
@@ -57,7 +57,7 @@ internal sealed record FleetMembers
         return members.Without([.. members.People.Concat(members.Sensors.Keys).Where(name => authority?.IsRetired(name) == true)]);
     }
 
-    /// <summary>These members and the named ones. A sensor that is named with topics gets them in place of its former ones.</summary>
+    /// <summary>Adds the named members. If a sensor is named with topics, they replace its former topics.</summary>
     public FleetMembers With(FleetMembers named) =>
         new()
         {

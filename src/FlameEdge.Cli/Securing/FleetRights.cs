@@ -2,7 +2,7 @@ using FlameEdge.Mqtt.Access;
 
 namespace FlameEdge.Cli.Securing;
 
-/// <summary>The rights file of a fleet that grows. The owner may have edited it, so only what changes is written.</summary>
+/// <summary>Updates the rights file of a fleet. Only the changes are written, because the owner may have edited the file.</summary>
 /// <param name="Wanted">The rights of all members.</param>
 /// <param name="Former">The same with the sensors, people and filters from before this command.</param>
 /// <param name="Bare">The same without any of them.</param>
@@ -50,7 +50,7 @@ internal sealed record FleetRights(AccessList Wanted, AccessList Former, AccessL
     private static List<string> Rules(UserAccess? user) =>
         user is null ? [] : [.. MosquittoAccess.PartOf(user).Split('\n', StringSplitOptions.RemoveEmptyEntries).Skip(1)];
 
-    // Controllers and operators may write every device's configuration. Who is not in the policy is neither.
+    // Controllers and operators may write every device's configuration. A user that is not in the policy has neither role.
     private static bool IsCommanding(string text, string name) =>
         RetiredUser.PartOfMosquitto(text, name).Any(line => line.TrimEnd() == "topic write flameedge/fleet/+/config");
 

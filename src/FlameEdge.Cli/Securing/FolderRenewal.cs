@@ -3,15 +3,17 @@ using FlameEdge.Mqtt.Identity;
 
 namespace FlameEdge.Cli.Securing;
 
-/// <summary>Renews the certificates of members that cannot ask: brokers, operators, and other clients in the fleet's folder.</summary>
-/// <remarks>Each keeps its key, so that one file changes and a running program never reads a pair that does not fit.</remarks>
+/// <summary>
+/// Renews the certificates of members that cannot request a renewal: brokers, operators, and other clients in the fleet's folder.
+/// </summary>
+/// <remarks>Each member keeps its key. So only one file changes, and a running program never reads a mismatched pair.</remarks>
 /// <param name="path">The authority's folder; the fleet's folder is the one above.</param>
 /// <param name="time">The clock.</param>
 internal sealed class FolderRenewal(string path, TimeProvider time)
 {
     private readonly string _fleet = Path.GetFullPath(Path.Combine(path, ".."));
 
-    /// <summary>Renews those that are in the second half of their life, and writes a line for each.</summary>
+    /// <summary>Renews the certificates that are in the second half of their lifetime, and writes a line for each.</summary>
     public void Run(TextWriter output)
     {
         var authority = PrivateAuthority.Open(path, time);
@@ -32,7 +34,7 @@ internal sealed class FolderRenewal(string path, TimeProvider time)
 
     private string FileOf(string name) => Path.Combine(_fleet, name, $"{name}.pem");
 
-    // Agents and controllers ask for themselves, and a certificate from here would replace theirs.
+    // Agents and controllers request their own renewals. A certificate issued here would replace theirs.
     private bool IsClientHere(string name, AgentPolicy? policy) =>
         policy is { Controllers: { } controllers }
         && !controllers.Contains(name)

@@ -28,7 +28,7 @@ internal sealed record KnownFleet(string Folder, bool IsWritten)
             : null;
     }
 
-    /// <summary>The fleet's members and the named ones. It reports those that the command does not name.</summary>
+    /// <summary>Returns the stored members and the named ones. Reports the stored members that the command does not name.</summary>
     public FleetMembers MembersWith(FleetMembers named, TextWriter output)
     {
         var stored = FleetMembers.Read(Folder);

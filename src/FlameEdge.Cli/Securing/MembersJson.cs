@@ -9,7 +9,7 @@ namespace FlameEdge.Cli.Securing;
 [JsonSerializable(typeof(FleetMembers))]
 internal sealed partial class MembersJson : JsonSerializerContext
 {
-    /// <summary>Writes for people: the usual encoder would escape each + of a filter.</summary>
+    /// <summary>Writes readable JSON. The default encoder would escape each + of a filter.</summary>
     public static MembersJson Readable { get; } =
         new(
             new JsonSerializerOptions

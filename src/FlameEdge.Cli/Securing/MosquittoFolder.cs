@@ -6,7 +6,7 @@ using FlameEdge.Mqtt.Identity;
 
 namespace FlameEdge.Cli.Securing;
 
-/// <summary>A folder in which mosquitto starts as it is: <c>mosquitto -c mosquitto.conf</c>.</summary>
+/// <summary>A folder with all files that <c>mosquitto -c mosquitto.conf</c> needs.</summary>
 internal sealed class MosquittoFolder(string path, Uri broker)
 {
     /// <summary>The name of the rights file.</summary>
@@ -24,7 +24,7 @@ internal sealed class MosquittoFolder(string path, Uri broker)
 
     private string RightsPath => Path.Combine(path, Rights);
 
-    /// <summary>The end of a line <c>listener</c>: only this machine can reach a broker whose address is a local one.</summary>
+    /// <summary>The interface for a <c>listener</c> line. A broker with a loopback address listens only on that interface.</summary>
     public static string InterfaceOf(Uri address) =>
         !address.IsLoopback ? string.Empty
         : address.HostNameType == UriHostNameType.IPv6 ? " ::1"
@@ -49,7 +49,7 @@ internal sealed class MosquittoFolder(string path, Uri broker)
     /// <param name="rights">The text of the rights file.</param>
     /// <param name="changes">What a running broker must read again.</param>
     /// <param name="sensors">Where sensors log in; null for a fleet without sensors.</param>
-    /// <param name="output">Takes what the owner is to know.</param>
+    /// <param name="output">Receives notes for the owner.</param>
     public void Write(string rights, IReadOnlyList<string> changes, SensorListener? sensors, TextWriter output)
     {
         var isThere = System.IO.File.Exists(Path.Combine(path, File));
@@ -102,7 +102,7 @@ internal sealed class MosquittoFolder(string path, Uri broker)
         }
     }
 
-    /// <summary>The ports on which it listens; none where that cannot be told.</summary>
+    /// <summary>The ports on which the broker listens; empty if the configuration names none.</summary>
     public IReadOnlyList<int> Ports() => [.. Settings().Select(PortOf).OfType<int>()];
 
     /// <summary>The words of each line of the configuration.</summary>
@@ -117,7 +117,7 @@ internal sealed class MosquittoFolder(string path, Uri broker)
             ]
             : [];
 
-    /// <summary>Whether other users can pass all folders above.</summary>
+    /// <summary>True if other users may enter all parent folders.</summary>
     private static bool IsOpenTo(string folder)
     {
         for (var above = Directory.GetParent(Path.GetFullPath(folder)); above is not null; above = above.Parent)

@@ -4,7 +4,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Securing;
 
-/// <summary>Policy files as text: only what concerns the whole fleet is changed, what else an owner has written stays.</summary>
+/// <summary>Edits the text of policy files. Only the keys for the whole fleet change; the owner's other keys stay.</summary>
 internal static class PolicyText
 {
     private static readonly string[] s_ofFleet = ["controllers", "operators", "requireSigned"];
@@ -12,8 +12,8 @@ internal static class PolicyText
 
     /// <summary>The fleet's policy with these names.</summary>
     /// <param name="present">Its present text; null for a new fleet.</param>
-    /// <param name="controllers">Who hands out work.</param>
-    /// <param name="operators">Who submits jobs and configures agents.</param>
+    /// <param name="controllers">The names that may assign work.</param>
+    /// <param name="operators">The names that may submit jobs and configure agents.</param>
     /// <exception cref="TopologyException">The present text is no policy.</exception>
     public static string With(string? present, IEnumerable<string> controllers, IEnumerable<string> operators)
     {
@@ -23,7 +23,7 @@ internal static class PolicyText
         return policy.ToJsonString(s_indented);
     }
 
-    /// <summary>A member's policy with what holds for the whole fleet.</summary>
+    /// <summary>Copies the keys for the whole fleet into a member's policy.</summary>
     /// <exception cref="TopologyException">One of the texts is no policy.</exception>
     public static string Updated(string member, string fleet)
     {

@@ -82,7 +82,7 @@ internal sealed class RightsFile(string path, IAccessWriter writer)
 
             if (!OperatingSystem.IsWindows() && options.UnixCreateMode is { } mode)
             {
-                File.SetUnixFileMode(temporary, mode); // The umask may have taken some of it.
+                File.SetUnixFileMode(temporary, mode); // The umask may have removed some permissions.
             }
 
             if (FileOwner.Of(path) is { } former && former.Owner != FileOwner.Of(temporary)?.Owner)

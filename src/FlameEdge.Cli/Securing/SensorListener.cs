@@ -24,7 +24,7 @@ internal sealed class SensorListener(Uri address, MosquittoFolder broker)
     public static Uri Usual(Uri broker, int port) => new UriBuilder(broker) { Port = port < ushort.MaxValue ? port + 1 : port - 1 }.Uri;
 
     /// <summary>Refuses an address or a configuration with which sensors could not log in, or would have no limits.</summary>
-    /// <exception cref="TopologyException">It is such a one.</exception>
+    /// <exception cref="TopologyException">The address or the configuration is unusable.</exception>
     public void RequireUsable(string host)
     {
         var settings = broker.Settings();

@@ -7,7 +7,9 @@ using FlameEdge.Mqtt.Access;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary>Which broker product it is, and how its administrator changes rights while it runs: the same options for every verb that changes them.</summary>
+/// <summary>
+/// The options that name the broker product and its administrator. All verbs that change a running broker's rights share them.
+/// </summary>
 internal sealed class AccessArguments
 {
     private readonly Option<string?> _product;
@@ -19,8 +21,8 @@ internal sealed class AccessArguments
         CustomParser = Web,
     };
 
-    /// <param name="isProductRequired">Whether the verb can do nothing without the product.</param>
-    /// <param name="apply">What <c>--apply</c> does, for people.</param>
+    /// <param name="isProductRequired">True if the verb needs the product.</param>
+    /// <param name="apply">The help text of <c>--apply</c>.</param>
     public AccessArguments(bool isProductRequired, string apply)
     {
         _product = new("--broker-type")
@@ -42,11 +44,11 @@ internal sealed class AccessArguments
             $"--broker-type is missing: name one of {string.Join(", ", AccessWriters.All.Keys.Order(StringComparer.Ordinal))}"
         );
 
-    /// <summary>True where the rights of a running broker are to be changed.</summary>
+    /// <summary>True if the command changes the rights of a running broker.</summary>
     public bool IsApplied(ParseResult parsed) => parsed.GetValue(_apply) is not null;
 
-    /// <summary>The rights of the running broker.</summary>
-    /// <exception cref="TopologyException">No administrator or address is named, or the product's rights stand in a file.</exception>
+    /// <summary>Opens the rights of the running broker.</summary>
+    /// <exception cref="TopologyException">No administrator or address is named, or the product keeps its rights in a file.</exception>
     public async Task<IAccessStore> OpenAsync(BrokerArguments broker, ParseResult parsed, CancellationToken cancellationToken)
     {
         var administrator = parsed.GetValue(_apply) ?? throw new TopologyException("--apply is missing: name the broker's administrator");

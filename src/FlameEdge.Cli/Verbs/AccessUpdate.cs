@@ -3,7 +3,7 @@ using FlameEdge.Mqtt.Access;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary>Brings the rights at a running broker to those wanted, and shows first what changes.</summary>
+/// <summary>Shows how a running broker's rights differ from the wanted ones, then updates them.</summary>
 internal sealed class AccessUpdate(IAccessStore store, TextWriter output)
 {
     /// <summary>Gives the rights that are missing.</summary>
@@ -20,7 +20,7 @@ internal sealed class AccessUpdate(IAccessStore store, TextWriter output)
             await output.WriteLineAsync(notice);
         }
 
-        // First what is needed: an interruption in between stops nobody's work.
+        // Grant before deleting, so that an interruption between the two blocks no user.
         IReadOnlyList<string> refusals =
         [
             .. await store.GiveAsync(difference.Changed, cancellationToken),

@@ -7,7 +7,7 @@ using FlameEdge.Mqtt.Probing;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>broker probe</c>: what a broker really does, measured, as a profile that sessions adapt to.</summary>
+/// <summary><c>broker probe</c>: measures a broker's behaviour and writes a profile that sessions adapt to.</summary>
 internal static class BrokerProbeVerb
 {
     public static Command Create()

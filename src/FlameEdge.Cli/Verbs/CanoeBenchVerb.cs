@@ -11,10 +11,10 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>canoe bench</c>: what borrowing knowledge is worth, beside learning alone, federated learning and other ways to borrow.</summary>
+/// <summary><c>canoe bench</c>: compares Canoe with learning alone, federated learning and other ways to borrow knowledge.</summary>
 internal static class CanoeBenchVerb
 {
-    // Far from any seed that is reported: the isolated learner's rate is chosen on these.
+    // The seeds for tuning the isolated learner's rate. They are far from all reported seeds.
     private static readonly int[] s_tuningSeeds = [2000, 2001, 2002, 2003, 2004];
 
     public static Command Create()
@@ -81,7 +81,7 @@ internal static class CanoeBenchVerb
                         .. parsed
                             .GetValue(methods)!
                             .Select(name => StreamArguments.OneOf("method", name, [.. StreamBench.Methods, .. StreamBench.BadShares])),
-                    ], // Defaults stand in.
+                    ], // The option has a default.
                     IsolatedRate = parsed.GetValue(rate),
                     BrokerUri = parsed.GetValue(broker),
                     BrokerSeeds = StreamArguments.Within("--broker-seeds", parsed.GetValue(played), 0, 100),
@@ -132,7 +132,7 @@ internal static class CanoeBenchVerb
                 foreach (var name in plan.ChosenWorkloads(bench.Workloads(dataset)))
                 {
                     figures.AddRange(bench.Run(dataset, name, plan.MethodsFor(name), rates[dataset], cancellationToken));
-                    report.Write(plan.Head(), rates, figures, broker); // What is known so far: a long run may be cut short.
+                    report.Write(plan.Head(), rates, figures, broker); // Save the results so far, because a long run may be interrupted.
                     foreach (
                         var of in figures
                             .Where(of =>
@@ -145,7 +145,8 @@ internal static class CanoeBenchVerb
                             .ToArray()
                     )
                     {
-                        await PlayAsync(plan, bench, of, rates[dataset], broker!, cancellationToken); // Not null where anything is played.
+                        // The filter above ensures that broker is not null.
+                        await PlayAsync(plan, bench, of, rates[dataset], broker!, cancellationToken);
                         report.Write(plan.Head(), rates, figures, broker);
                     }
                 }
@@ -174,7 +175,7 @@ internal static class CanoeBenchVerb
         }
     }
 
-    // The same seeds once more, by separate processes over a broker; and a federated job of the same size, once per dataset.
+    // Repeats the seeds with separate processes over a broker. Also runs a federated job of the same size, once per dataset.
     private static async Task PlayAsync(
         BenchPlan plan,
         StreamBench bench,
@@ -189,7 +190,7 @@ internal static class CanoeBenchVerb
         var (layers, sites) = bench.Shape(canoe.Dataset, canoe.Workload);
         var all = canoe.Seeds[0].Method.Count;
 
-        // Half as long as well, where nothing changes: what the second half adds is what being there costs.
+        // W6 has no drift and also runs at half length. The difference between both runs is the cost of an idle site.
         foreach (var batches in canoe.Workload == "W6" ? new[] { all / 2, all } : [all])
         {
             var streams = bench.Store(canoe.Dataset, canoe.Workload, Path.Combine(folder, $"streams-{batches}"), batches);

@@ -8,7 +8,9 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>canoe story</c>: what happened in a Canoe job, told on the terminal, with its accuracy beside that of the same job alone.</summary>
+/// <summary>
+/// <c>canoe story</c>: prints the events of a Canoe job, and compares its accuracy with that of the same job without help.
+/// </summary>
 internal static class CanoeStoryVerb
 {
     private static readonly int[] s_shown = [1, 2, 3, 5, 10, 20, 40, 80, 150];
@@ -33,7 +35,7 @@ internal static class CanoeStoryVerb
         };
         verb.SetAction(parsed =>
         {
-            var story = CanoeStory.Read(parsed.GetValue(helped)!); // An argument that must be given.
+            var story = CanoeStory.Read(parsed.GetValue(helped)!); // The argument is required.
             var other = parsed.GetValue(alone) is { } folder ? CanoeStory.Read(folder) : null;
             Tell(story, other, parsed.GetValue(picture), parsed.InvocationConfiguration.Output);
             return ExitCode.Ok;

@@ -5,7 +5,9 @@ using FlameEdge.Collaborative.Bench;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>canoe streams</c>: makes the streams that <c>canoe bench</c> would, and stores them for a job or for another implementation.</summary>
+/// <summary>
+/// <c>canoe streams</c>: generates the streams of <c>canoe bench</c> and stores them for a job or another implementation.
+/// </summary>
 internal static class CanoeStreamsVerb
 {
     public static Command Create()

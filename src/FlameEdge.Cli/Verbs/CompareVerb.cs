@@ -8,7 +8,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>compare</c>: how well finished runs learned, side by side.</summary>
+/// <summary><c>compare</c>: shows the scores of finished runs side by side.</summary>
 internal static class CompareVerb
 {
     public static Command Create()
@@ -73,7 +73,7 @@ internal static class CompareVerb
         return table;
     }
 
-    // The figure in the column, and in the picture.
+    // The name of the measure in the table and in the picture.
     private static string MeasureOf(List<(string Name, JobResult Result)> runs) =>
         runs.TrueForAll(IsOfNumbers) ? "error"
         : runs.Exists(IsOfNumbers) ? "score"
@@ -85,7 +85,7 @@ internal static class CompareVerb
     // The first of several measured values is the one that is drawn.
     private static double? ScoreOf(RoundResult round) => round.Numbers is [var first, ..] ? first.Mae : round.Accuracy;
 
-    // A run of one round is a level to compare with, such as a model before it learned: a line from end to end.
+    // A run of one round is a baseline, such as an untrained model. It is drawn as a level line over all rounds.
     private static (string Name, IReadOnlyList<double> Rounds, IReadOnlyList<double> Accuracies) CurveOf(
         (string Name, JobResult Result) run,
         int last

@@ -15,7 +15,9 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>controller</c>: runs jobs on a fleet until it is stopped; killed and started again it goes on where it was.</summary>
+/// <summary>
+/// <c>controller</c>: runs jobs on a fleet until it is stopped. After a crash or restart, it resumes from its stored state.
+/// </summary>
 internal static class ControllerVerb
 {
     public static Command Create()
@@ -106,7 +108,7 @@ internal static class ControllerVerb
         using var loggers = new Loggers(streams.Error) { Least = settings.IsStandby ? LogLevel.Information : LogLevel.Warning };
         settings.MeasuredAgents = metrics.Agents;
 
-        // Before anything connects, so that all is measured.
+        // Start the metrics server before any connection, so that everything is measured.
         await using var server = metrics.Serve();
         var service = new ControllerService(options, settings, loggers, TimeProvider.System) { Authority = authority };
         await service.RunAsync(StartedAsync, streams.Error.WriteLineAsync, cancellationToken);

@@ -11,7 +11,7 @@ using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>doctor</c>: one line per thing that could be in the way, with its remedy.</summary>
+/// <summary><c>doctor</c>: prints one line for each check, with a remedy for each problem.</summary>
 internal static class DoctorVerb
 {
     private const long LittleSpace = 1L << 30;
@@ -168,7 +168,7 @@ internal static class DoctorVerb
         }
     }
 
-    // Whoever may not publish hears nothing: brokers acknowledge what they drop.
+    // Brokers also acknowledge messages that they drop. So only an echo proves the right to publish.
     private static async Task<Finding> EchoAsync(OperatorSession session, TimeSpan bound, CancellationToken cancellationToken)
     {
         var topic = BulletinTopic.OfFleet(session.Self, BulletinKind.Event);

@@ -73,7 +73,7 @@ internal static class FleetConfigVerb
                     return ExitCode.Ok;
                 }
 
-                // All texts are made before the first is posted: half a change is hard to notice.
+                // Build all texts before publishing the first, because a partial change is hard to notice.
                 var changed = texts.ToDictionary(
                     text => text.Agent,
                     text => change.Apply(isNew ? default : text.RequireWhole(), text.Agent),

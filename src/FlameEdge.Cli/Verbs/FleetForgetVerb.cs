@@ -11,7 +11,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>fleet forget</c>: retires a device. Each part may be done alone and again, and writes one line.</summary>
+/// <summary><c>fleet forget</c>: retires a device. Each step can run alone or be repeated, and prints one line.</summary>
 internal static class FleetForgetVerb
 {
     public static Command Create()
@@ -62,7 +62,7 @@ internal static class FleetForgetVerb
                     return await TakeRightsAsync(access, asking.Broker, parsed, agent, cancellationToken);
                 }
 
-                // What the later parts need is looked at first: half a retirement is hard to notice.
+                // Check the inputs of the later steps first, because a partial retirement is hard to notice.
                 var file = parsed.GetValue(rights);
                 var product = file is null ? string.Empty : access.Product(parsed);
                 var authority = parsed.GetValue(folder) is { } path ? PrivateAuthority.Open(path, TimeProvider.System) : null;

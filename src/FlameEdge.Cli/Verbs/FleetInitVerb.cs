@@ -7,7 +7,7 @@ using static FlameEdge.Cli.Securing.MemberArguments;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>fleet init</c>: all files of a secured fleet, a folder for each member.</summary>
+/// <summary><c>fleet init</c>: writes all files of a secured fleet, with a folder for each member.</summary>
 internal static class FleetInitVerb
 {
     public static Command Create()

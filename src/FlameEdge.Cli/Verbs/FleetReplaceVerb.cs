@@ -41,7 +41,7 @@ internal static class FleetReplaceVerb
                     config =>
                         config with
                         {
-                            // Who comes back under a former name is that device again.
+                            // If the new name was replaced or retired before, it becomes active again.
                             Replaced = new SortedDictionary<string, string>(
                                 (config.Replaced ?? new Dictionary<string, string>())
                                     .Where(pair => pair.Key != next)

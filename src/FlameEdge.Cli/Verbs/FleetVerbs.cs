@@ -173,7 +173,7 @@ internal static class FleetVerbs
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // Seen enough.
+            // Ctrl+C is the normal way to end the command.
         }
     }
 

@@ -27,7 +27,7 @@ internal static class IdentityRenewVerb
                 var output = parsed.InvocationConfiguration.Output;
                 var authority = new RenewalAuthority(path, TimeProvider.System);
 
-                // First, because the operator's own certificate may have ended.
+                // Renew the folder first, because the operator's own certificate may have expired.
                 new FolderRenewal(path, TimeProvider.System).Run(output);
                 if (!asking.HasBroker(parsed))
                 {

@@ -8,7 +8,9 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>identity</c>: a private authority, and the certificates agents, operators, controllers and brokers show each other; or passwords.</summary>
+/// <summary>
+/// <c>identity</c>: manages a private authority, and the certificates or passwords of agents, operators, controllers and brokers.
+/// </summary>
 internal static class IdentityVerbs
 {
     public static Command Create() =>

@@ -13,7 +13,7 @@ namespace FlameEdge.Cli.Verbs;
 /// <summary>The verbs over jobs that a controller has: <c>job list</c>, <c>watch</c>, <c>logs</c>, <c>pause</c>, <c>resume</c>, <c>stop</c>, <c>delete</c>, <c>revert</c>.</summary>
 internal static class JobControlVerbs
 {
-    /// <summary>All of them.</summary>
+    /// <summary>Creates all these verbs.</summary>
     public static IEnumerable<Command> Create() =>
         [
             List(),

@@ -9,7 +9,10 @@ using FlameEdge.Writing;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>job json</c>: the job as the JSON that a device reads, overrides and parameters put in. Its paths stay as they are written: relative to wherever the text is put.</summary>
+/// <summary>
+/// <c>job json</c>: prints the job as the JSON that agents read, with overrides and parameters applied. Paths are unchanged, so they are
+/// relative to the folder in which the JSON is stored.
+/// </summary>
 internal static class JobJsonVerb
 {
     public static Command Create(JobSource jobs)

@@ -15,7 +15,9 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>job plan</c>: workers, their places, topics and bytes of a round, and what will not fit; nothing is touched.</summary>
+/// <summary>
+/// <c>job plan</c>: shows the workers, their agents, the topics, the bytes of a round, and what does not fit. It changes nothing.
+/// </summary>
 internal static class JobPlanVerb
 {
     public static Command Create(JobSource jobs)
@@ -69,7 +71,7 @@ internal static class JobPlanVerb
         return verb;
     }
 
-    // Patterns stand for what the fleet has on board at this moment.
+    // Replaces dataset patterns with the datasets that the fleet has on board now.
     private static JobPlan Filled(JobPlan plan, Agent.Reading.JobReading reading, string path, IReadOnlyList<PlacementOffer> offers)
     {
         if (!plan.Job.Datasets.Values.Any(dataset => dataset.OnBoard is not null))
@@ -121,7 +123,7 @@ internal static class JobPlanVerb
         );
     }
 
-    // Agents with measured values on board alone know how many they are.
+    // For a model that predicts measured values, only the agents with the data know the number of these values.
     private static string Missing(JobSpec job) =>
         job.Model?.Classes is not null ? "; write model.input to see them here"
         : job.Training.PredictsNumbers ? ""

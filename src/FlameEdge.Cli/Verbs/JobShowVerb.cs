@@ -13,7 +13,9 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>job show</c>: how a job stands, worker by worker, and with <c>--out</c> the model of its last checkpoint.</summary>
+/// <summary>
+/// <c>job show</c>: shows the state of a job and of each worker. With <c>--out</c>, it writes the model of the last checkpoint.
+/// </summary>
 internal static class JobShowVerb
 {
     public static Command Create()
@@ -77,7 +79,7 @@ internal static class JobShowVerb
         var path = Path.GetFullPath(Path.Combine(folder, RunResults.ImportanceFile));
         if (status.Importance is not { Count: > 0 } importance)
         {
-            // A picture of an earlier model would be taken for this one's.
+            // Delete the picture of an earlier model, which could be mistaken for this one's.
             File.Delete(path);
             return [];
         }

@@ -9,7 +9,7 @@ using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>job submit</c>: gives a job to a controller. The same job given twice runs once.</summary>
+/// <summary><c>job submit</c>: sends a job to a controller. A job that is submitted twice runs once.</summary>
 internal static class JobSubmitVerb
 {
     public static Command Create(JobSource jobs)

@@ -14,7 +14,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>job validate</c>: everything that would keep a job from running here, at once.</summary>
+/// <summary><c>job validate</c>: reports all problems that would keep a job from running on this computer.</summary>
 internal static class JobValidateVerb
 {
     public static Command Create(HostParts parts, JobSource jobs)

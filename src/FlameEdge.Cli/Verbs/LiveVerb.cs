@@ -12,7 +12,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>live</c>: what agents' monitors see, as a picture that keys act on, as lines, or as JSON.</summary>
+/// <summary><c>live</c>: shows the devices that agents monitor, on an interactive screen, as lines, or as JSON.</summary>
 internal static class LiveVerb
 {
     public static Command Create()

@@ -8,7 +8,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>model check</c>: are the gradients that training would use those of the model?</summary>
+/// <summary><c>model check</c>: compares the gradients that training would use with numerically measured slopes.</summary>
 internal static class ModelCheckVerb
 {
     public static Command Create()

@@ -13,7 +13,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>model export</c>: a plain forward ONNX file of what a job learned, or of a file that was made for training.</summary>
+/// <summary>
+/// <c>model export</c>: writes a plain ONNX file for inference, from a job's learned model or from a file made for training.
+/// </summary>
 internal static class ModelExportVerb
 {
     public static Command Create(JobSource jobs)

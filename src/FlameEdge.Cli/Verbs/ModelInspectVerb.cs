@@ -9,7 +9,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>model inspect</c>: what an ONNX file holds, what of it would be learned, and what is in the way.</summary>
+/// <summary><c>model inspect</c>: shows the contents of an ONNX file, its trainable parts, and what prevents training.</summary>
 internal static class ModelInspectVerb
 {
     public static Command Create()

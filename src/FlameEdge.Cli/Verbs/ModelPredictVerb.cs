@@ -9,7 +9,9 @@ using FlameEdge.Predicting;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>model predict</c>: the class or the measured value that a learned model gives each row of a file, and how good it is where the file has labels.</summary>
+/// <summary>
+/// <c>model predict</c>: predicts a class or a measured value for each row of a file. Also prints scores if the file has labels.
+/// </summary>
 internal static class ModelPredictVerb
 {
     public static Command Create()

@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary>Where the page is served, and for whom: the options of <c>view</c> and <c>watch</c>.</summary>
+/// <summary>The options of <c>view</c> and <c>watch</c> for the page's address, password and TLS.</summary>
 internal sealed class PageArguments
 {
     private readonly Option<int?> _port = new("--port") { HelpName = "PORT" };
@@ -31,7 +31,7 @@ internal sealed class PageArguments
         Array.ForEach(all, verb.Add);
     }
 
-    /// <summary>What was written.</summary>
+    /// <summary>Reads the options.</summary>
     public PageSettings Read(ParseResult parsed) =>
         new(parsed.GetValue(_port))
         {

@@ -2,7 +2,7 @@ using FlameEdge.Mqtt;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary>Where the page is served, and for whom.</summary>
+/// <summary>The address, password and TLS files of the page.</summary>
 /// <param name="Port">Its port, if the user has chosen one.</param>
 internal sealed record PageSettings(int? Port)
 {

@@ -8,7 +8,7 @@ using FlameEdge.Mqtt;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>sensor simulate</c>: publishes what sensors of a class would, for trying telemetry without a soldering iron.</summary>
+/// <summary><c>sensor simulate</c>: publishes the messages of simulated sensors, so that telemetry can be tried without hardware.</summary>
 internal static class SensorSimulateVerb
 {
     private const double MachineDwell = 4;
@@ -86,7 +86,7 @@ internal static class SensorSimulateVerb
                 var sensors = parsed
                     .GetValue(device)!
                     .Select((name, index) => new SensorSimulator(contract, name, parsed.GetValue(seed) + (ulong)index, states, lasting))
-                    .ToList(); // Defaults stand in.
+                    .ToList(); // The option has a default.
                 using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
                 if (parsed.GetValue(duration) is { } seconds)
                 {
@@ -100,14 +100,14 @@ internal static class SensorSimulateVerb
                     parsed.InvocationConfiguration.Output,
                     ending,
                     cancellationToken
-                ); // A broker that must be given.
+                ); // The broker is required.
                 return ExitCode.Ok;
             }
         );
         return verb;
     }
 
-    // A machine says on its label topic what it shows; a household device has none.
+    // A machine publishes its state on its label topic. A household device has no such topic.
     private static IReadOnlyList<string> StatesOf(SensorProfile profile, string[] wanted)
     {
         var known = SensorSimulator.StatesOf(profile);
@@ -130,7 +130,7 @@ internal static class SensorSimulateVerb
         CancellationToken cancellationToken
     )
     {
-        // A name of its own: people start one for each machine.
+        // Use a unique name, because users start one simulator for each machine.
         var name = $"sensor-simulator-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
         MqttOptions options = new()
         {
@@ -158,7 +158,7 @@ internal static class SensorSimulateVerb
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // Its time is over.
+            // The time of --for has passed.
         }
     }
 }

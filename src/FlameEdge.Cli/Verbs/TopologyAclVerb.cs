@@ -18,7 +18,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>topology acl</c>: the least rights at a broker with which a fleet can run its jobs, in that broker's own words.</summary>
+/// <summary><c>topology acl</c>: writes the minimal rights that a fleet needs for its jobs, in the broker's own format.</summary>
 internal static class TopologyAclVerb
 {
     private readonly record struct Options(
@@ -212,7 +212,7 @@ internal static class TopologyAclVerb
     private static List<AgentId> Split(string[]? names, IReadOnlyList<string>? more = null) =>
         [.. MemberArguments.Split(names).Union(more ?? []).Select(name => new AgentId(name))];
 
-    /// <summary>Everybody whose birth stands on the broker.</summary>
+    /// <summary>Returns the agents that have a retained birth message and are not retired.</summary>
     private static async Task<IEnumerable<AgentId>> FleetAsync(
         MqttOptions broker,
         string? name,
@@ -221,7 +221,7 @@ internal static class TopologyAclVerb
         CancellationToken cancellationToken
     )
     {
-        // Under a name that is nobody's, where none is given: looking must not push anybody out.
+        // Without --name, use a random name, so that this connection does not replace another client's.
         var self = new AgentId(name ?? $"acl-{Guid.NewGuid():n}"[..20]);
         await using var session = new OperatorSession(
             await OperatorSession.VisitAsync(
@@ -249,7 +249,7 @@ internal static class TopologyAclVerb
             );
     }
 
-    // Something of theirs may still stand at the broker, or stand there again.
+    // Retired agents may still have retained messages at the broker, or may publish them again.
     private static async Task<HashSet<string>> RetiredAsync(
         OperatorSession session,
         IReadOnlyList<AgentId> controllers,

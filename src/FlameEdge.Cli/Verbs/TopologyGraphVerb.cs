@@ -10,7 +10,7 @@ namespace FlameEdge.Cli.Verbs;
 /// <summary><c>topology graph</c>: roles and channels as a drawing, with the number of workers on both sides of every group.</summary>
 internal static class TopologyGraphVerb
 {
-    /// <summary>Beyond these a channel is drawn as one line, with a summary of its groups.</summary>
+    /// <summary>A channel with more groups is drawn as one line, with a summary of its groups.</summary>
     private const int MostGroups = 8;
 
     public static Command Create(JobSource jobs)

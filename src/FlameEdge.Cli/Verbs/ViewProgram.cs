@@ -12,13 +12,15 @@ internal static class ViewProgram
     private const string Framework = "Microsoft.AspNetCore.App";
     private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(10);
 
-    /// <summary>Runs it until it ends or is cancelled. It also ends if this process does, because its input ends then.</summary>
-    /// <param name="settings">What it reads as its configuration; those without a value are left out.</param>
+    /// <summary>
+    /// Runs the page's program until it ends or is cancelled. It also ends with this process, because its input closes then.
+    /// </summary>
+    /// <param name="settings">The program's configuration. Settings without a value are left out.</param>
     /// <param name="streams">Where its lines go.</param>
     /// <param name="shown">Gives the line to write for a line of its output, or null to leave it out.</param>
     /// <param name="cancellationToken">Ends it.</param>
     /// <returns>Its exit code.</returns>
-    /// <exception cref="TopologyException">It is not there, or cannot run on this machine.</exception>
+    /// <exception cref="TopologyException">The program is missing, or cannot run on this machine.</exception>
     public static async Task<int> RunAsync(
         IEnumerable<(string Key, string? Value)> settings,
         InvocationConfiguration streams,
@@ -68,7 +70,7 @@ internal static class ViewProgram
         return process.ExitCode;
     }
 
-    /// <summary>The program that runs this one, as its runtime lies beside it.</summary>
+    /// <summary>Finds the <c>dotnet</c> executable of the runtime that runs this process.</summary>
     private static string DotNet()
     {
         var runtime = Path.GetFullPath(RuntimeEnvironment.GetRuntimeDirectory());

@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Verbs;
 
-/// <summary><c>view</c>: a page with all devices and jobs. A program of its own serves it.</summary>
+/// <summary><c>view</c>: serves a page with all devices and jobs, through a separate program.</summary>
 internal static class ViewVerb
 {
     public static Command Create()

@@ -21,7 +21,7 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
     private static readonly TimeSpan s_look = TimeSpan.FromMinutes(1);
     private string? _reported;
 
-    /// <summary>Looks once a minute, until cancelled.</summary>
+    /// <summary>Checks once a minute whether this gateway should run the controller, until cancelled.</summary>
     public async Task RunAsync(OperatorSession session, CancellationToken cancellationToken)
     {
         while (true)
@@ -73,7 +73,7 @@ internal sealed class ControllerKeeper(WatchFolder folder, MqttOptions mqtt, Wat
         }
     }
 
-    // A gateway with jobs has no rival: the others leave the controller to it.
+    // A gateway with jobs needs no vote, because the other gateways leave the controller to it.
     private async Task<string?> VoteAsync(OperatorSession session, CancellationToken cancellationToken)
     {
         if (await HasJobsAsync(cancellationToken))

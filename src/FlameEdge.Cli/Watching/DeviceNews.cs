@@ -8,7 +8,7 @@ internal sealed class DeviceNews
 {
     private readonly Dictionary<DeviceId, DeviceReading> _last = [];
 
-    /// <summary>What is new about a device. A text that only counts up its minutes is not.</summary>
+    /// <summary>Returns a line for each change of a device. A text in which only the minutes have grown is no change.</summary>
     public IEnumerable<string> Of(DeviceReading device)
     {
         var isKnown = _last.Remove(device.Id, out var before);

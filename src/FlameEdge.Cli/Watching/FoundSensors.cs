@@ -7,7 +7,7 @@ namespace FlameEdge.Cli.Watching;
 /// <summary>Writes what a search finds into the agent's settings: first before the agent starts, then for slow senders.</summary>
 /// <param name="search">Listens at the broker.</param>
 /// <param name="file">The settings.</param>
-/// <param name="listen">The time before the first look.</param>
+/// <param name="listen">The time to listen before the first proposal.</param>
 /// <param name="screen">Gets the table and the lines.</param>
 /// <param name="time">The clock.</param>
 internal sealed class FoundSensors(SensorSearch search, GatewayFile file, TimeSpan listen, WatchScreen screen, TimeProvider time)
@@ -15,7 +15,7 @@ internal sealed class FoundSensors(SensorSearch search, GatewayFile file, TimeSp
     private static readonly TimeSpan s_slowest = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(30);
 
-    /// <summary>Listens, shows what was found, and adds it to the settings. A new file is written only then.</summary>
+    /// <summary>Listens, shows the sensors found, and adds them to the settings. A new file is written only after listening.</summary>
     public async Task ListenAsync(string agent, CancellationToken cancellationToken)
     {
         screen.Line($"Listening for sensors for {listen.TotalSeconds:0.#} s.");

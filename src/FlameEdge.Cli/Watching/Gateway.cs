@@ -8,7 +8,9 @@ using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>What runs beside the agent of <c>watch</c>: the page, the controller, and the lines about the agent's devices.</summary>
+/// <summary>
+/// Runs the other parts of <c>watch</c> beside the agent: the page, the controller, and the lines about the agent's devices.
+/// </summary>
 /// <param name="folder">Has the controller's state.</param>
 /// <param name="mqtt">The broker and the login.</param>
 /// <param name="screen">Gets the lines.</param>
@@ -18,7 +20,7 @@ internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WatchScreen 
     private static readonly TimeSpan s_timeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(10);
 
-    /// <summary>Connects as an operator who asks the controller of the usual name.</summary>
+    /// <summary>Connects as an operator of the controller with the default name.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public static async Task<OperatorSession> VisitAsync(MqttOptions mqtt, TimeProvider time, CancellationToken cancellationToken) =>
         new(
@@ -33,7 +35,7 @@ internal sealed class Gateway(WatchFolder folder, MqttOptions mqtt, WatchScreen 
 
     private async Task FollowAsync(AgentId agent, CancellationToken cancellationToken)
     {
-        // The agent logs why the broker is not there.
+        // The agent logs why the broker is unreachable.
         var connecting = Retry.While<ChannelException>(static _ => true, s_pause, time);
         await using var session = await connecting.ExecuteAsync(async token => await VisitAsync(mqtt, time, token), cancellationToken);
         await TaskGroup.RunAsync(

@@ -7,14 +7,14 @@ using FlameEdge.Running;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>The agent inside <c>watch</c>. It is the one of <c>flame-edge-agent serve</c>, and keeps the same state.</summary>
+/// <summary>The agent inside <c>watch</c>. It has the same code and state as <c>flame-edge-agent serve</c>.</summary>
 internal sealed class GatewayAgent : IDisposable
 {
     private readonly Loggers _loggers;
     private readonly SystemdNotifier _notifier = SystemdNotifier.OfEnvironment();
     private readonly AgentService _service;
 
-    /// <param name="parts">What the program is made of.</param>
+    /// <param name="parts">The program's engines and roles.</param>
     /// <param name="configuration">A configuration without faults.</param>
     /// <param name="error">Gets the agent's log.</param>
     /// <param name="time">The clock.</param>

@@ -12,9 +12,9 @@ using FlameEdge.Topology;
 namespace FlameEdge.Cli.Watching;
 
 /// <summary>The <c>agent.json</c> of <c>watch</c>. People may edit it, so each change starts from the file and only adds.</summary>
-/// <param name="folder">Where it lies.</param>
+/// <param name="folder">The folder of the file.</param>
 /// <param name="mqtt">The broker and the login. They are not in the file, because all commands share them.</param>
-/// <param name="kinds">Kinds of the program's own.</param>
+/// <param name="kinds">The kinds that the program has registered.</param>
 internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCatalog kinds)
 {
     private static readonly JsonDocumentOptions s_lenient = new()
@@ -75,7 +75,7 @@ internal sealed class GatewayFile(WatchFolder folder, MqttOptions mqtt, KindCata
         var settings = ReadJson();
         if (File.ReadAllText(Path) != TextOf(settings))
         {
-            // Its comments and its layout do not survive.
+            // Keep a copy, because rewriting loses the file's comments and layout.
             File.Copy(Path, $"{Path}.before", overwrite: true);
         }
 

@@ -42,15 +42,15 @@ internal sealed class WatchArguments
         _page = new(verb, defaultPort: $"{WatchPage.UsualPort}, or a free one if that is taken");
     }
 
-    /// <summary>The agent's name, if it is written.</summary>
+    /// <summary>The value of <c>--name</c>; null without it.</summary>
     public string? Name(ParseResult parsed) => parsed.GetValue(_name);
 
     public bool IsDemo(ParseResult parsed) => parsed.GetValue(_demo);
 
-    /// <summary>The page of the demo, if it stays.</summary>
+    /// <summary>The settings of the demo's page; null without <c>--stay</c>.</summary>
     public PageSettings? DemoPage(ParseResult parsed) => parsed.GetValue(_stay) ? _page.Read(parsed) : null;
 
-    /// <summary>What is asked of the agent.</summary>
+    /// <summary>Reads the options for running an agent.</summary>
     /// <exception cref="TopologyException">The webhook's address is wrong.</exception>
     public WatchRequest Read(ParseResult parsed, MqttOptions mqtt, IReadOnlyList<string> filters, TimeSpan listen) =>
         new(mqtt, filters, listen, _page.Read(parsed))

@@ -6,7 +6,9 @@ internal sealed record WatchFolder(string Root)
 {
     private const string Name = "flame-edge";
 
-    /// <summary>The one in the current folder. Beside the program or the script <c>flame-edge</c> it needs another name.</summary>
+    /// <summary>
+    /// The folder within the current folder. It gets another name if a file called <c>flame-edge</c>, such as the program, is there.
+    /// </summary>
     public static WatchFolder Here => new(File.Exists(Name) ? $"{Name}-files" : Name);
 
     /// <summary>The agent's configuration.</summary>

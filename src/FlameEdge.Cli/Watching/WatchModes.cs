@@ -3,7 +3,9 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Watching;
 
-/// <summary>Refuses options of <c>watch</c> that would have no effect. Those of the broker pass: a settings file adds them.</summary>
+/// <summary>
+/// Refuses options of <c>watch</c> that would have no effect. Broker options are always accepted, because a settings file adds them.
+/// </summary>
 /// <param name="ofReplay">The options for recordings.</param>
 internal sealed class WatchModes(IReadOnlyList<string> ofReplay)
 {

@@ -6,22 +6,22 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Watching.Demo;
 
-/// <summary><c>watch --demo</c>: a broker, a plant and its story in one process. It leaves no file behind.</summary>
-/// <param name="parts">What the program is made of.</param>
+/// <summary><c>watch --demo</c>: runs a broker, a simulated plant and a scenario in one process. It leaves no file behind.</summary>
+/// <param name="parts">The program's engines and roles.</param>
 /// <param name="screen">Gets the lines.</param>
 /// <param name="time">The clock.</param>
 internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvider time)
 {
     private bool _hasComeTrue;
 
-    /// <summary>The story takes about a minute. With the time to stop, the demo ends within 90 s.</summary>
+    /// <summary>The scenario's timeout. It takes about a minute; with the shutdown, the demo ends within 90 s.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(85);
 
-    /// <summary>With these settings the plant goes on after the story, with a page.</summary>
+    /// <summary>If set, the plant keeps running after the scenario and serves a page with these settings.</summary>
     public PageSettings? Page { get; init; }
 
-    /// <summary>Plays the story.</summary>
-    /// <exception cref="JobFailedException">It did not come true.</exception>
+    /// <summary>Plays the scenario.</summary>
+    /// <exception cref="JobFailedException">The scenario failed or timed out.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var folder = Directory.CreateTempSubdirectory("flame-edge-demo-");
@@ -43,7 +43,7 @@ internal sealed class DemoCommand(HostParts parts, WatchScreen screen, TimeProvi
         }
         catch (OperationCanceledException) when (_hasComeTrue)
         {
-            // Ctrl+C is the usual end of a demo that stays.
+            // Ctrl+C is the normal end of a demo with --stay.
         }
         finally
         {

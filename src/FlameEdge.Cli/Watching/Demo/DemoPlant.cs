@@ -5,8 +5,8 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Watching.Demo;
 
-/// <summary>Three machines, their gateways and a controller. They meet only at the broker, as on computers of their own.</summary>
-/// <param name="parts">What the program is made of.</param>
+/// <summary>Three machines, their gateways and a controller. They communicate only through the broker, as on separate computers.</summary>
+/// <param name="parts">The program's engines and roles.</param>
 /// <param name="root">A folder for their state.</param>
 /// <param name="mqtt">The broker.</param>
 /// <param name="screen">Gets their warnings.</param>

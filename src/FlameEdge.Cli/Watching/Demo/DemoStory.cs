@@ -9,9 +9,9 @@ using FlameEdge.Running;
 
 namespace FlameEdge.Cli.Watching.Demo;
 
-/// <summary>The demo's story: a fault, its label, the packet, and the alarm at another gateway.</summary>
+/// <summary>The demo's scenario: a fault, its label, the packet, and the alarm at another gateway.</summary>
 /// <param name="machines">The first has the fault, the second borrows it, and the third stays healthy.</param>
-/// <param name="session">The connection of the person in the story.</param>
+/// <param name="session">The connection of the simulated person.</param>
 /// <param name="watcher">Sees what the gateways publish.</param>
 /// <param name="screen">Gets the lines.</param>
 /// <param name="time">The clock.</param>
@@ -33,11 +33,11 @@ internal sealed class DemoStory(
     private static readonly TimeSpan s_margin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_look = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>What the story waits for at present.</summary>
+    /// <summary>The event that the scenario is waiting for.</summary>
     public string Awaited { get; private set; } = "the gateways";
 
-    /// <summary>Plays it to its end.</summary>
-    /// <exception cref="JobFailedException">It has ended in another way.</exception>
+    /// <summary>Plays the scenario to its end.</summary>
+    /// <exception cref="JobFailedException">A healthy machine had an alarm.</exception>
     public async Task PlayAsync(CancellationToken cancellationToken)
     {
         var first = machines[0];
@@ -100,7 +100,7 @@ internal sealed class DemoStory(
             ["class"] = Fault,
             ["add"] = true,
         };
-        var topic = watcher.DeviceOf(machine)!.Id.Topic(LiveKind.Answer); // Not null: the story has waited for it.
+        var topic = watcher.DeviceOf(machine)!.Id.Topic(LiveKind.Answer); // Not null: StartAsync has waited for the device.
         await session.Session.Live.PostAsync(topic, Encoding.UTF8.GetBytes(answer.ToJsonString()), cancellationToken);
         await UntilAsync("the labelled rows", () => watcher.DeviceOf(machine)?.State?.Value.Answer is not null, cancellationToken);
         machine.IsWorn = false;

@@ -7,7 +7,9 @@ using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Watching.Demo;
 
-/// <summary>Prints what the demo's gateways publish, and keeps what the story waits for. It sees only what any MQTT client sees.</summary>
+/// <summary>
+/// Prints the messages of the demo's gateways, and stores the events that the scenario waits for. It is an ordinary MQTT client.
+/// </summary>
 /// <param name="session">The connection.</param>
 /// <param name="screen">Gets the lines.</param>
 /// <param name="time">The clock.</param>
@@ -17,7 +19,7 @@ internal sealed class DemoWatcher(OperatorSession session, WatchScreen screen, T
     private readonly ConcurrentDictionary<string, LiveAlarm> _alarms = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<(string Kind, string? Agent), CanoeEvent> _steps = [];
 
-    /// <summary>A machine as its gateway shows it, once it does.</summary>
+    /// <summary>The machine's state as its gateway reports it; null before the first report.</summary>
     public DeviceReading? DeviceOf(DemoMachine machine) => _devices.GetValueOrDefault(machine.Name);
 
     /// <summary>The last alarm that a machine has had.</summary>
