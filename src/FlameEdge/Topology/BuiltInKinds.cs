@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology;
 
-/// <summary>The words that job files know without any program of the user's own, by family.</summary>
+/// <summary>The names of the built-in kinds that a job file can use, by family.</summary>
 internal static class BuiltInKinds
 {
     public const string Selector = "selector",
@@ -12,7 +12,7 @@ internal static class BuiltInKinds
         Codec = "codec",
         Runtime = "runtime";
 
-    // A test compares them with what the readers accept.
+    // A test compares these names with the names that the readers accept.
     private static readonly Dictionary<string, IReadOnlyCollection<string>> s_words = new(StringComparer.Ordinal)
     {
         [Selector] =
@@ -49,13 +49,13 @@ internal static class BuiltInKinds
         [Runtime] = ["onnx", "torch"],
     };
 
-    /// <summary>The words of a family; none of an unknown one.</summary>
+    /// <summary>The names in a family; empty for an unknown family.</summary>
     public static IReadOnlyCollection<string> Of(string family) => s_words.GetValueOrDefault(family) ?? [];
 
-    /// <summary>The kind of a program's own that a node names; null for a word that is built in, or that nobody knows.</summary>
+    /// <summary>The custom kind that a node names; null if the name is built in or unknown.</summary>
     public static OwnKind? OwnOf(string family, SpecNode? node, string element, KindCatalog kinds, SpecProblems problems) =>
         (node is SpecMapping mapping ? mapping["kind"] : node) is SpecScalar { IsNull: false, Text: { Length: > 0 } word }
         && !Of(family).Contains(word.Trim(), StringComparer.OrdinalIgnoreCase)
-            ? kinds.Read(family, word, new(element, node!, problems)) // There is one where there is a word.
+            ? kinds.Read(family, word, new(element, node!, problems)) // not null: it holds the word
             : null;
 }

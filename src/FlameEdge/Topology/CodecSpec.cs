@@ -2,47 +2,47 @@ using System.Globalization;
 
 namespace FlameEdge.Topology;
 
-/// <summary>How one value is written.</summary>
+/// <summary>The encoding of a single value.</summary>
 public enum ValueKind
 {
-    /// <summary>As it is, a float32: 4 bytes.</summary>
+    /// <summary>An unchanged float32: 4 bytes.</summary>
     Plain,
 
     /// <summary>IEEE binary16: 2 bytes, magnitudes up to 65 504.</summary>
     Float16,
 
-    /// <summary>The upper half of a float32: 2 bytes, its whole range.</summary>
+    /// <summary>The upper half of a float32: 2 bytes, with the full range of float32.</summary>
     BFloat16,
 
-    /// <summary>A signed byte, and a scale for each block.</summary>
+    /// <summary>One signed byte for each value, and a scale for each block.</summary>
     Quantized,
 
-    /// <summary>A bit, and a scale for each block.</summary>
+    /// <summary>One bit for each value, and a scale for each block.</summary>
     Sign,
 }
 
 /// <summary>How models or updates are compressed on a channel.</summary>
 public sealed record CodecSpec
 {
-    /// <summary>Every value as it is.</summary>
+    /// <summary>The codec without compression.</summary>
     public static CodecSpec Plain { get; } = new();
 
-    /// <summary>True where the model goes down as what changed since the one before.</summary>
+    /// <summary>True if the model is sent down as its difference from the previous model.</summary>
     public bool IsDelta { get; init; }
 
-    /// <summary>The share of values that travel, those of largest magnitude, in (0, 1]; null for all.</summary>
+    /// <summary>The share of values that are sent, in (0, 1]; null for all. The values of largest magnitude are chosen.</summary>
     public double? TopShare { get; init; }
 
-    /// <summary>How a value is written.</summary>
+    /// <summary>The encoding of each value.</summary>
     public ValueKind Values { get; init; }
 
-    /// <summary>The format of a program's own; null for a built-in one.</summary>
+    /// <summary>The custom format; null for a built-in one.</summary>
     internal OwnKind? Own { get; init; }
 
-    /// <summary>Values that share a scale; null for the format's own number.</summary>
+    /// <summary>The number of values that share a scale; null for the format's default.</summary>
     public int? Block { get; init; }
 
-    /// <summary>The word a job says for a format.</summary>
+    /// <summary>The name of a format in a job file.</summary>
     public static string NameOf(ValueKind values) =>
         values switch
         {
@@ -51,7 +51,7 @@ public sealed record CodecSpec
             _ => values.ToString().ToLowerInvariant(),
         };
 
-    /// <summary>The steps as a job writes them.</summary>
+    /// <summary>The codec's steps, in the syntax of a job file.</summary>
     public override string ToString()
     {
         List<string> steps = [];
@@ -65,7 +65,7 @@ public sealed record CodecSpec
             steps.Add(string.Create(CultureInfo.InvariantCulture, $"top-k {share * 100:0.######}%"));
         }
 
-        // Named alone, the first two leave the values as they are.
+        // Without a format, delta and top-k leave the values as float32.
         if (Own is not null)
         {
             steps.Add(Own.Name);

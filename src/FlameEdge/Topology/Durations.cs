@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Times as people write them: <c>500ms</c>, <c>60s</c>, <c>2m</c>, <c>1h</c>, <c>7d</c>.</summary>
+/// <summary>Parses and formats durations such as <c>500ms</c>, <c>60s</c>, <c>2m</c>, <c>1h</c> and <c>7d</c>.</summary>
 public static class Durations
 {
     private static readonly (string Unit, double Milliseconds)[] s_units =
@@ -14,7 +14,7 @@ public static class Durations
         ("d", 86400e3),
     ];
 
-    /// <summary>A time in the largest unit that takes no fraction: <c>15m</c>, <c>24h</c>, <c>7d</c>.</summary>
+    /// <summary>Formats a duration in the largest unit that needs no fraction: <c>15m</c>, <c>24h</c>, <c>7d</c>.</summary>
     public static string Text(TimeSpan value)
     {
         var milliseconds = value.TotalMilliseconds;
@@ -26,7 +26,7 @@ public static class Durations
         return string.Create(CultureInfo.InvariantCulture, $"{milliseconds / size}{unit}");
     }
 
-    /// <summary>Reads a time above zero and of at most a year.</summary>
+    /// <summary>Parses a duration above zero and of at most a year.</summary>
     public static bool TryParse(string text, out TimeSpan value)
     {
         value = default;

@@ -4,12 +4,15 @@ namespace FlameEdge.Topology;
 
 /// <summary>Makes the list of workers from a job.</summary>
 /// <remarks>
-/// The order is Flame's: roles by name; a data consumer's workers by dataset group, then in the order of the group; another role's by replica, then by association.
+/// The order is the same as in Flame. Roles are sorted by name. A data consumer's workers are sorted by dataset group, then by their order
+/// in the group. Other workers are sorted by replica, then by association.
 /// </remarks>
 public static class Expansion
 {
     /// <summary>All workers of <paramref name="job"/>.</summary>
-    /// <exception cref="TopologyException">A dataset group leads to no association, or to a dataset the job does not have. Jobs made by a reader are checked already.</exception>
+    /// <exception cref="TopologyException">
+    /// A dataset group has no association, or names a dataset that the job lacks. Jobs made by a reader are already checked.
+    /// </exception>
     public static JobPlan Expand(JobSpec job)
     {
         ArgumentNullException.ThrowIfNull(job);
@@ -90,7 +93,9 @@ public static class Expansion
         }
     }
 
-    /// <summary>The first association that names a label on any channel; a search per dataset group would cost groups squared.</summary>
+    /// <summary>
+    /// Maps each label to the first association that names it on any channel. A search for each dataset group would take quadratic time.
+    /// </summary>
     private static Dictionary<GroupName, IReadOnlyDictionary<ChannelName, GroupName>> ByLabel(RoleSpec role)
     {
         var byLabel = new Dictionary<GroupName, IReadOnlyDictionary<ChannelName, GroupName>>();

@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology;
 
-/// <summary>The values of one mapping by their meaning. Unknown keys and values of the wrong kind are reported, with the element they belong to.</summary>
+/// <summary>Reads typed values from one mapping. It reports unknown keys and values of the wrong type, and names their element.</summary>
 internal sealed class Fields
 {
     private readonly SpecMapping _node;
@@ -32,7 +32,7 @@ internal sealed class Fields
 
     public SpecProblems Problems { get; }
 
-    /// <summary>The node of a key; null where it is absent or says null.</summary>
+    /// <summary>The node of a key; null if the key is absent or its value is null.</summary>
     public SpecNode? this[string key]
     {
         get
@@ -50,7 +50,7 @@ internal sealed class Fields
 
     public string? Text(string key) => Scalar(key)?.Text;
 
-    /// <summary>A value that must be there.</summary>
+    /// <summary>Reads a required value, and reports a problem if it is missing.</summary>
     public SpecScalar? Required(string key, string remedy)
     {
         if (Scalar(key) is { Text.Length: > 0 } scalar)
@@ -66,7 +66,7 @@ internal sealed class Fields
         return null;
     }
 
-    /// <summary>True where the key has this word, in capitals or not.</summary>
+    /// <summary>True if the key's value is this word, ignoring case.</summary>
     public bool Is(string key, string word) => this[key] is SpecScalar scalar && Settle(scalar, [word]).Text == word;
 
     public bool Flag(string key)
@@ -178,7 +178,9 @@ internal sealed class Fields
         return values;
     }
 
-    /// <summary>One of a few words; null where the key is absent or the word unknown (reported).</summary>
+    /// <summary>
+    /// Reads one of the known words. Returns null if the key is absent, or reports a problem and returns null if the word is unknown.
+    /// </summary>
     public string? OneOf(string key, IReadOnlyCollection<string> known)
     {
         if (Scalar(key) is not { } scalar || known.Contains(Settle(scalar, known).Text))
@@ -193,7 +195,9 @@ internal sealed class Fields
         return null;
     }
 
-    /// <summary>Reports that <paramref name="at"/> is not what the key wants; false, so that it ends an expression.</summary>
+    /// <summary>
+    /// Reports that <paramref name="at"/> is not a valid value for the key. Always returns false, for use in expressions.
+    /// </summary>
     public bool Wrong(SpecNode at, string key, string wanted)
     {
         Problems.Add(at, $"{Element}: {key} is {at.Kind}, but must be {wanted}");
@@ -203,14 +207,18 @@ internal sealed class Fields
     public static bool TryNumber(SpecScalar scalar, out double value) =>
         double.TryParse(scalar.Text, NumberStyles.Float, CultureInfo.InvariantCulture, out value) && double.IsFinite(value);
 
-    /// <summary>The scalar, which takes the known word that it has in capitals: its text travels to devices, and all versions read that form.</summary>
+    /// <summary>
+    /// Gives the scalar the upper and lower case of the known word. The text is sent to agents, and all versions can read that spelling.
+    /// </summary>
     public static SpecScalar Settle(SpecScalar scalar, IEnumerable<string> known)
     {
         scalar.Text = known.FirstOrDefault(word => word.Equals(scalar.Text, StringComparison.OrdinalIgnoreCase)) ?? scalar.Text;
         return scalar;
     }
 
-    /// <summary>The text of a whole number: some JSON writers have <c>3.0</c> for 3. All else as it is.</summary>
+    /// <summary>
+    /// Rewrites a whole number without its fraction, because some JSON writers write <c>3.0</c> for 3. Other text is unchanged.
+    /// </summary>
     public static string Digits(SpecScalar scalar) =>
         scalar.Text =
             scalar.Text.Contains('.', StringComparison.Ordinal)

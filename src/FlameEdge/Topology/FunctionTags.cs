@@ -15,37 +15,37 @@ public static class FunctionTags
     /// <summary>Upper side: collect updates.</summary>
     public const string Aggregate = "aggregate";
 
-    /// <summary>Among equals: sum updates around a ring.</summary>
+    /// <summary>Among peers: sum updates around a ring.</summary>
     public const string RingAllReduce = "ring_allreduce";
 
-    /// <summary>Any worker towards a coordinator.</summary>
+    /// <summary>Any worker communicates with a coordinator.</summary>
     public const string Coordinate = "coordinate";
 
-    /// <summary>A coordinator towards the top aggregator.</summary>
+    /// <summary>A coordinator communicates with the top aggregator.</summary>
     public const string CoordinateWithTop = "coordinateWithTopAgg";
 
-    /// <summary>A coordinator towards the aggregators in the middle.</summary>
+    /// <summary>A coordinator communicates with the middle aggregators.</summary>
     public const string CoordinateWithMiddle = "coordinateWithMidAgg";
 
-    /// <summary>A coordinator towards trainers.</summary>
+    /// <summary>A coordinator communicates with trainers.</summary>
     public const string CoordinateWithTrainer = "coordinateWithTrainer";
 
-    /// <summary>A site tells what it knows: towards a directory, or among sites where there is none.</summary>
+    /// <summary>A site announces its knowledge to a directory, or to the other sites if there is no directory.</summary>
     public const string Announce = "announce";
 
-    /// <summary>A directory hears what sites know.</summary>
+    /// <summary>A directory receives the announcements of sites.</summary>
     public const string Collect = "collect";
 
-    /// <summary>A site asks a directory who can help.</summary>
+    /// <summary>A site requests a list of helpers from a directory.</summary>
     public const string Ask = "ask";
 
     /// <summary>A directory ranks helpers.</summary>
     public const string Rank = "rank";
 
-    /// <summary>Among sites: ask a helper for knowledge, and give it.</summary>
+    /// <summary>Sites request knowledge from each other, and send it.</summary>
     public const string Exchange = "exchange";
 
-    /// <summary>Every tag the graph knows: those above, and the further ones of Flame's modes.</summary>
+    /// <summary>All valid tags: the constants of this class, and the further tags of Flame's modes.</summary>
     public static IReadOnlySet<string> Known { get; } =
         new HashSet<string>(StringComparer.Ordinal)
         {

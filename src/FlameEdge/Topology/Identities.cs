@@ -31,21 +31,23 @@ public readonly record struct GroupName(string Value)
     public override string ToString() => Value;
 }
 
-/// <summary>The name of a dataset: one data-consuming worker learns from exactly one.</summary>
+/// <summary>The name of a dataset. Each data-consuming worker learns from exactly one dataset.</summary>
 public readonly record struct DatasetId(string Value)
 {
     /// <inheritdoc/>
     public override string ToString() => Value;
 }
 
-/// <summary>The name of the device (or process) a worker runs on; also its MQTT user.</summary>
+/// <summary>The name of the agent (or process) that a worker runs on. It is also the agent's MQTT user.</summary>
 public readonly record struct AgentId(string Value)
 {
     /// <inheritdoc/>
     public override string ToString() => Value;
 }
 
-/// <summary>One running instance of a role: <c>{role}_{index}</c>. The underscore cannot stand in a name, so a worker is never mistaken for a role.</summary>
+/// <summary>
+/// One running instance of a role: <c>{role}_{index}</c>. Names cannot contain an underscore, so a worker is never mistaken for a role.
+/// </summary>
 public readonly record struct WorkerId(string Value)
 {
     /// <summary>The identity of a role's worker; indices start at 0.</summary>

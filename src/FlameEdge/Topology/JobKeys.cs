@@ -1,9 +1,9 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>The keys of a job file, by the element they belong to; <c>docs/job.schema.json</c> has the same elements and keys, which a test compares.</summary>
+/// <summary>The keys of a job file, by element. A test checks that <c>docs/job.schema.json</c> has the same elements and keys.</summary>
 public static class JobKeys
 {
-    /// <summary>The file itself.</summary>
+    /// <summary>The top-level keys of the file.</summary>
     public static readonly string[] Job =
     [
         "job",
@@ -267,7 +267,7 @@ public static class JobKeys
     /// <summary>Keys of <c>canoe.value</c>.</summary>
     public static readonly string[] Value = ["name", "center", "deviation"];
 
-    /// <summary>All of them, by the name the schema gives the element.</summary>
+    /// <summary>The keys of all elements, by the element's name in the schema.</summary>
     public static readonly IReadOnlyDictionary<string, string[]> All = new Dictionary<string, string[]>(StringComparer.Ordinal)
     {
         ["job"] = Job,

@@ -1,6 +1,6 @@
 namespace FlameEdge.Topology;
 
-/// <summary>One worker, as expansion makes it.</summary>
+/// <summary>One worker of an expanded job.</summary>
 public sealed record WorkerPlan
 {
     /// <summary>The worker's identity.</summary>
@@ -12,17 +12,17 @@ public sealed record WorkerPlan
     /// <summary>The dataset it learns from; null for a role that consumes none.</summary>
     public DatasetId? Dataset { get; init; }
 
-    /// <summary>The device the job names for it; null where it names none.</summary>
+    /// <summary>The agent that the job names for the worker; null if it names none.</summary>
     public AgentId? Agent { get; init; }
 
-    /// <summary>The group it joins on each channel of its role; one object for all workers of the same association.</summary>
+    /// <summary>The group that the worker joins on each channel of its role. Workers of the same association share one object.</summary>
     public required IReadOnlyDictionary<ChannelName, GroupName> Groups { get; init; }
 
-    /// <summary>The device it runs on: the one the job names, else one of its own, named after the worker.</summary>
+    /// <summary>The agent that runs the worker: the one that the job names, or else a separate agent named after the worker.</summary>
     public AgentId RunsOn => Agent ?? new AgentId(Id.Value.Replace('_', '-'));
 }
 
-/// <summary>A job with all its workers. Safe for several threads.</summary>
+/// <summary>A job with all its workers. Thread-safe.</summary>
 public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
 {
     private readonly Lazy<Dictionary<WorkerId, WorkerPlan>> _byId = new(() => workers.ToDictionary(worker => worker.Id));
@@ -37,19 +37,23 @@ public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
     /// <summary>The worker with this name, or null.</summary>
     public WorkerPlan? Find(WorkerId id) => _byId.Value.GetValueOrDefault(id);
 
-    /// <summary>The top of a federated job; in one without a server the first of its equals; null where there is none.</summary>
+    /// <summary>The top aggregator of a federated job, or the first peer in a job without a server; null if there is none.</summary>
     public WorkerPlan? Top => Workers.FirstOrDefault(IsTop);
 
-    /// <summary>Whether a worker may tell how the job stands: it distributes, or sums with its equals, and fetches from nobody.</summary>
+    /// <summary>
+    /// True if a worker may report the job's status. Such a worker distributes models or sums with its peers, and fetches no model.
+    /// </summary>
     public bool IsTop(WorkerPlan worker) =>
         Job.Graph.Channels.Any(channel =>
             channel.Has(worker.Role, FunctionTags.Distribute) || channel.Has(worker.Role, FunctionTags.RingAllReduce)
         ) && !Job.Graph.Channels.Any(channel => channel.Has(worker.Role, FunctionTags.Fetch));
 
-    /// <summary>The servers that fetch from nobody: several where the job is several experiments side by side, none in one without a server.</summary>
+    /// <summary>
+    /// The servers that fetch no model. There are several if the job runs experiments side by side, and none in a job without a server.
+    /// </summary>
     public IReadOnlyList<WorkerPlan> Servers => [.. Workers.Where(worker => IsTop(worker) && Distributes(worker))];
 
-    /// <summary>A server and all who get its models, from it or from those between.</summary>
+    /// <summary>A server and all workers that receive its models, directly or through aggregators.</summary>
     public IReadOnlySet<WorkerId> Experiment(WorkerPlan server)
     {
         var known = new HashSet<WorkerId> { server.Id };
@@ -71,7 +75,10 @@ public sealed class JobPlan(JobSpec job, IReadOnlyList<WorkerPlan> workers)
         return known;
     }
 
-    /// <summary>Workers of <paramref name="role"/> in one group of a channel, in plan order. The first call indexes the whole plan; every call then is a look-up.</summary>
+    /// <summary>
+    /// The workers of <paramref name="role"/> in one group of a channel, in plan order. The first call indexes the whole plan; later calls
+    /// are look-ups.
+    /// </summary>
     public IReadOnlyList<WorkerPlan> Members(ChannelName channel, GroupName group, RoleName role) =>
         _byGroup.Value.TryGetValue((channel, group, role), out var members) ? members : [];
 

@@ -5,7 +5,7 @@ namespace FlameEdge.Topology;
 /// <summary>A job, as its file describes it.</summary>
 public sealed record JobSpec
 {
-    /// <summary>The safe name that stands in topics.</summary>
+    /// <summary>The job's name in the safe form that topics use.</summary>
     public required JobId Name { get; init; }
 
     /// <summary>The name as the author wrote it.</summary>
@@ -14,7 +14,7 @@ public sealed record JobSpec
     /// <summary>Roles and channels.</summary>
     public required TopologyGraph Graph { get; init; }
 
-    /// <summary>Every dataset by its name, partitions already cut, in the job's order.</summary>
+    /// <summary>All datasets by name, in the job's order. Each part of a partition is a separate dataset.</summary>
     public required IReadOnlyDictionary<DatasetId, DatasetSpec> Datasets { get; init; }
 
     /// <summary>The dataset the top aggregator scores the model on after every round; null for none.</summary>
@@ -32,40 +32,40 @@ public sealed record JobSpec
     /// <summary>How the server makes the next model, and what its clients do for it.</summary>
     public OptimizerSpec Optimizer { get; init; } = new();
 
-    /// <summary>What takes the place of the mean in every aggregator; null for the mean.</summary>
+    /// <summary>The rule that replaces the mean in every aggregator; null for the mean.</summary>
     public RobustSpec? Robust { get; init; }
 
     /// <summary>Differential privacy of its clients; null for none.</summary>
     public PrivacySpec? Privacy { get; init; }
 
-    /// <summary>Masked updates; null for plain ones.</summary>
+    /// <summary>Settings for masking the updates; null for unmasked updates.</summary>
     public SecureAggregationSpec? SecureAggregation { get; init; }
 
-    /// <summary>A model of each client's own; null for none.</summary>
+    /// <summary>Settings for a personal model on each client; null for none.</summary>
     public PersonalSpec? Personal { get; init; }
 
     /// <summary>Which of its rows a client learns from; null for all of them.</summary>
     public SamplerSpec? Sampler { get; init; }
 
-    /// <summary>True where every client counts as one, however many samples it has.</summary>
+    /// <summary>True if all clients have the same weight, regardless of their number of samples.</summary>
     public bool CountsAlike => Optimizer.CountsAlike || Privacy is not null;
 
     /// <summary>Backend of channels that name none: <c>mqtt</c>, <c>tcp</c> or <c>memory</c>.</summary>
     public string Backend { get; init; } = "mqtt";
 
-    /// <summary>True where a channel exists within one process only.</summary>
+    /// <summary>True if a channel exists within one process only.</summary>
     public bool IsInMemory(ChannelSpec channel) => (channel.Backend ?? Backend) == "memory";
 
-    /// <summary>How a controller runs it on a fleet.</summary>
+    /// <summary>How a controller runs the job on a fleet.</summary>
     public FleetSpec Fleet { get; init; } = new();
 
-    /// <summary>How sites collaborate, where it is a Canoe job.</summary>
+    /// <summary>How sites collaborate, if this is a Canoe job.</summary>
     public CanoeSpec Canoe { get; init; } = new();
 
-    /// <summary>All randomness of the job derives from it, the worker and the round.</summary>
+    /// <summary>The random seed. All randomness of the job derives from the seed, the worker and the round.</summary>
     public ulong Seed { get; init; }
 
-    /// <summary>The kinds that a role's program must bring itself.</summary>
+    /// <summary>The custom kinds that a role's program must provide.</summary>
     internal IEnumerable<OwnKind> OwnKindsOf(RoleSpec role)
     {
         var sends = Graph.Channels.Where(channel => channel.Has(role.Name, FunctionTags.Distribute)).ToList();
@@ -86,7 +86,9 @@ public sealed record JobSpec
         return kinds.OfType<OwnKind>().DistinctBy(static kind => kind.Id);
     }
 
-    /// <summary>How a role's workers learn: the role's own settings above the job's. Settings of a user's program that are not ours are left to it.</summary>
+    /// <summary>
+    /// The training settings of a role. The role's own settings override the job's. Unknown settings are left to the user's program.
+    /// </summary>
     public TrainingSpec TrainingOf(RoleName role) => TrainingReader.Above(Training, Graph.Roles.First(spec => spec.Name == role).Settings);
 }
 
@@ -123,20 +125,20 @@ public sealed record ModelSpec
     /// <summary>Path of the forward model of kind <c>onnx</c>, resolved against the job file's folder.</summary>
     public string? Path { get; init; }
 
-    /// <summary>Opens the file, or refuses it.</summary>
+    /// <summary>Controls access to the model file.</summary>
     internal DataFolder Folder { get; init; } = DataFolder.Everywhere;
 
-    /// <summary>Name of a module that the program brings along, for kind <c>torch</c>.</summary>
+    /// <summary>The name of a module that the program provides, for kind <c>torch</c>.</summary>
     public string? Module { get; init; }
 
     /// <summary>Names of tensors that keep their values, <c>*</c> for any part of a name: <c>conv*.weight</c>. They are never sent.</summary>
     public IReadOnlyList<string> Freeze { get; init; } = [];
 
-    /// <summary>Learn only the last so many layers with tensors; null for all.</summary>
+    /// <summary>The number of last layers with tensors that are trained; null for all layers.</summary>
     public int? TrainLast { get; init; }
 }
 
-/// <summary>What training makes small.</summary>
+/// <summary>The loss function that training minimizes.</summary>
 public enum LossKind
 {
     /// <summary>Mean over rows of -ln softmax(logits)[label].</summary>
@@ -148,7 +150,7 @@ public enum LossKind
     /// <summary>Mean over rows and classes of (output - target)², the target one-hot.</summary>
     MeanSquared,
 
-    /// <summary>The same with |r| beyond <see cref="TrainingSpec.HuberDelta"/> counted linearly.</summary>
+    /// <summary>The squared error, but a residual |r| beyond <see cref="TrainingSpec.HuberDelta"/> counts linearly.</summary>
     Huber,
 }
 
@@ -167,24 +169,24 @@ public enum OptimizerKind
 
 /// <summary>How a trainer learns within one round: mini-batch gradient descent.</summary>
 /// <remarks>
-/// A step: g = gradient + proximal (p - received p) + correction; then clipped by the norm of all of g; then the optimizer's rule. Optimizer state is zero
-/// at the start of each round.
+/// Each step computes g = gradient + proximal (p - received p) + correction. It then clips g by its total norm and applies the optimizer's
+/// rule. Optimizer state is zero at the start of each round.
 /// </remarks>
 public sealed record TrainingSpec
 {
-    /// <summary><c>onnx</c> or <c>torch</c>; null for the first one the process has on board.</summary>
+    /// <summary>The training runtime, <c>onnx</c> or <c>torch</c>; null for the first one that the process has.</summary>
     public string? Runtime { get; init; }
 
-    /// <summary>True where the model learns measured values, not classes.</summary>
+    /// <summary>True if the model learns measured values, not classes.</summary>
     public bool PredictsNumbers { get; init; }
 
-    /// <summary>What is made small.</summary>
+    /// <summary>The loss function to minimize.</summary>
     public LossKind Loss { get; init; }
 
-    /// <summary>Where <see cref="LossKind.Huber"/> turns linear; above 0.</summary>
+    /// <summary>The residual at which <see cref="LossKind.Huber"/> becomes linear; above 0.</summary>
     public double HuberDelta { get; init; } = 1;
 
-    /// <summary>The rule of a step.</summary>
+    /// <summary>The optimizer that turns gradients into steps.</summary>
     public OptimizerKind Optimizer { get; init; }
 
     /// <summary>Step size; above 0.</summary>
@@ -193,7 +195,7 @@ public sealed record TrainingSpec
     /// <summary>v = momentum * v + g; p -= learningRate * v. In [0, 1); starts at zero each round.</summary>
     public double Momentum { get; init; }
 
-    /// <summary>p -= learningRate * (g + momentum * v) instead (Sutskever et al. 2013); for SGD.</summary>
+    /// <summary>True for Nesterov momentum in SGD: p -= learningRate * (g + momentum * v) (Sutskever et al. 2013).</summary>
     public bool Nesterov { get; init; }
 
     /// <summary>g += weightDecay * p; for AdamW p is first multiplied by 1 - learningRate * weightDecay instead. At least 0.</summary>
@@ -208,16 +210,19 @@ public sealed record TrainingSpec
     /// <summary>Added to the root of Adam's mean of squared gradients; above 0.</summary>
     public double Epsilon { get; init; } = 1e-8;
 
-    /// <summary>Longest gradient over all parameters (Euclidean): a longer one is scaled by clipNorm / (norm + 1e-6); null for no limit.</summary>
+    /// <summary>
+    /// The maximum Euclidean norm of the gradient over all parameters; null for no limit. A longer gradient is scaled by clipNorm / (norm +
+    /// 1e-6).
+    /// </summary>
     public double? ClipNorm { get; init; }
 
     /// <summary>FedProx's pull towards the received parameters (Li et al. 2020, equation 2); at least 0.</summary>
     public double Proximal { get; init; }
 
-    /// <summary>Passes over the local data per round; used where <see cref="Steps"/> is null.</summary>
+    /// <summary>Passes over the local data per round; used if <see cref="Steps"/> is null.</summary>
     public int Epochs { get; init; } = 1;
 
-    /// <summary>Batches per round whatever the data's size; null to count by epochs.</summary>
+    /// <summary>Batches per round, regardless of the data's size; null to count by epochs.</summary>
     public int? Steps { get; init; }
 
     /// <summary>Rows per step; null for all rows in one full batch.</summary>
@@ -235,31 +240,35 @@ public sealed record RoundSpec
     /// <summary>Rounds to run.</summary>
     public int Count { get; init; } = 10;
 
-    /// <summary>Updates that make a round valid, as a number of workers; null for all of the cohort.</summary>
+    /// <summary>The number of workers whose updates make a round valid; null for the whole cohort.</summary>
     public int? Quorum { get; init; }
 
-    /// <summary>The same as a share of the cohort in (0, 1], rounded up; null where <see cref="Quorum"/> holds.</summary>
+    /// <summary>The quorum as a share of the cohort in (0, 1], rounded up; null if <see cref="Quorum"/> applies.</summary>
     public double? QuorumShare { get; init; }
 
-    /// <summary>True where a round is over with its quorum: stragglers are told to stop instead of being waited for.</summary>
+    /// <summary>
+    /// True if a round ends as soon as it has its quorum. The aggregator then stops the stragglers instead of waiting for them.
+    /// </summary>
     public bool Eager { get; init; }
 
-    /// <summary>The longest a round waits for its cohort.</summary>
+    /// <summary>The maximum time that a round waits for its cohort.</summary>
     public TimeSpan Deadline { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>The longest a worker waits for a peer it cannot work without.</summary>
+    /// <summary>The maximum time that a worker waits for a peer that it needs.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromMinutes(2);
 
-    /// <summary>Rounds in a row without a quorum before the job is given up.</summary>
+    /// <summary>The number of consecutive rounds without a quorum after which the job fails.</summary>
     public int MaxFailures { get; init; } = 3;
 
-    /// <summary>True where a round that lacks a quorum at its deadline waits for the missing workers and is repeated, instead of counting as a failure.</summary>
+    /// <summary>
+    /// True if a round without a quorum at its deadline does not count as a failure. It waits for the missing workers and is repeated.
+    /// </summary>
     internal bool WaitsForQuorum { get; init; }
 
-    /// <summary>How long workers that are there wait for the rest of the cohort before the first round.</summary>
+    /// <summary>How long the present workers wait for the rest of the cohort before the first round.</summary>
     internal TimeSpan Gathering => WaitsForQuorum && Deadline > s_longestGathering ? s_longestGathering : Deadline;
 
-    /// <summary>The largest magnitude of an update's value that is accepted; fixes the step of the exact sum.</summary>
+    /// <summary>The largest accepted magnitude of a value in an update. It determines the step of the exact sum.</summary>
     public double LargestValue { get; init; } = 1024;
 
     /// <summary>The smallest number of counted workers that makes a round of <paramref name="cohort"/> workers valid; at least 1.</summary>

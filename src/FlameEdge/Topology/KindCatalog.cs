@@ -2,35 +2,37 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology;
 
-/// <summary>Something to which kinds of your own can be added, such as the catalog of roles.</summary>
+/// <summary>An object to which you can add custom kinds, such as the catalog of roles.</summary>
 public interface IKindOwner
 {
-    /// <summary>The kinds.</summary>
+    /// <summary>The catalog of custom kinds.</summary>
     KindCatalog Kinds { get; }
 }
 
-/// <summary>The selectors, robust rules, optimizers, dataset formats and engines that a program brings itself, by the names that job files have for them.</summary>
-/// <remarks>Use the typed methods, such as <c>AddRobustRule</c>: they know what a kind is made by.</remarks>
+/// <summary>
+/// The custom selectors, robust rules, optimizers, dataset formats and engines of a program, by their names in job files.
+/// </summary>
+/// <remarks>Prefer the typed methods, such as <c>AddRobustRule</c>. They use the right factory type for each family.</remarks>
 public sealed class KindCatalog : IKindOwner
 {
     private readonly Dictionary<(string Family, string Kind), (Delegate Create, Action<KindSettings>? Try)> _kinds;
 
-    /// <summary>An empty catalog.</summary>
+    /// <summary>Creates an empty catalog.</summary>
     public KindCatalog()
         : this([]) { }
 
     private KindCatalog(Dictionary<(string Family, string Kind), (Delegate Create, Action<KindSettings>? Try)> kinds) => _kinds = kinds;
 
-    /// <summary>What agents list as supported that read jobs with kinds of other programs.</summary>
+    /// <summary>The capability that an agent lists if it can read jobs with kinds of other programs.</summary>
     internal const string Support = "kinds";
 
     /// <inheritdoc/>
     KindCatalog IKindOwner.Kinds => this;
 
-    // Which of the words that nobody here knows may be another program's kind: family, word.
+    // Decides, by family and name, whether an unknown name may be a kind of another program.
     private Func<string, string, bool>? IsOfOthers { get; init; }
 
-    /// <summary>Family and name of each but the engines, such as <c>selector/my-selector</c>.</summary>
+    /// <summary>The family and name of every kind except the engines, such as <c>selector/my-selector</c>.</summary>
     public IReadOnlyList<string> All =>
         [
             .. _kinds
@@ -40,10 +42,14 @@ public sealed class KindCatalog : IKindOwner
         ];
 
     /// <summary>Adds a kind.</summary>
-    /// <param name="family">What it is: <c>selector</c>, <c>robust</c>, <c>optimizer</c>, <c>format</c>, <c>codec</c> or <c>runtime</c>.</param>
+    /// <param name="family">
+    /// The family: <c>selector</c>, <c>robust</c>, <c>optimizer</c>, <c>format</c>, <c>codec</c> or <c>runtime</c>.
+    /// </param>
     /// <param name="kind">Its name in job files: 1 to 36 of a-z, 0-9 and dashes.</param>
-    /// <param name="create">Makes it.</param>
-    /// <param name="tryOnce">Makes it while a job is read, so that faults in its settings name their line; null for nothing to try.</param>
+    /// <param name="create">The factory that creates it.</param>
+    /// <param name="tryOnce">
+    /// Creates it once while a job is read, so that faults in its settings are reported with their line. Null to skip this check.
+    /// </param>
     /// <exception cref="ArgumentException">The name is taken, or not valid in a job file.</exception>
     public KindCatalog Add<TFactory>(string family, string kind, TFactory create, Action<KindSettings>? tryOnce = null)
         where TFactory : Delegate
@@ -64,21 +70,26 @@ public sealed class KindCatalog : IKindOwner
     public bool IsFree(string family, string kind) =>
         SafeName.IsSafe(kind) && !BuiltInKinds.Of(family).Contains(kind) && !_kinds.ContainsKey((family, kind));
 
-    /// <summary>What makes a kind; null where there is none of this name.</summary>
+    /// <summary>The factory of a kind; null if there is no kind of this name.</summary>
     public TFactory? Find<TFactory>(string family, string kind)
         where TFactory : Delegate => _kinds.GetValueOrDefault((family, kind)).Create as TFactory;
 
-    /// <summary>The same kinds, for a job whose workers also run in other programs: an unknown word is a kind of theirs.</summary>
+    /// <summary>
+    /// The same catalog for a job whose workers also run in other programs. Unknown names are accepted as kinds of those programs.
+    /// </summary>
     internal KindCatalog AmongOthers() => new(_kinds) { IsOfOthers = static (_, _) => true };
 
-    /// <summary>The same for people: a word close to a built-in one is taken for a typing error.</summary>
+    /// <summary>
+    /// The same catalog for a file written by hand. An unknown name is accepted, unless it is so close to a built-in one that it looks like
+    /// a typo.
+    /// </summary>
     internal KindCatalog AmongOthersExceptTypingErrors() =>
         new(_kinds) { IsOfOthers = static (family, kind) => NearestName.Of(kind, BuiltInKinds.Of(family)) is null };
 
     /// <summary>The kinds of a family.</summary>
     internal IEnumerable<string> Names(string family) => _kinds.Keys.Where(key => key.Family == family).Select(static key => key.Kind);
 
-    /// <summary>The kind as a job names it; null for a word that nobody can mean.</summary>
+    /// <summary>Resolves a kind that a job names; null if the name is unknown and cannot belong to another program.</summary>
     internal OwnKind? Read(string family, string kind, KindSettings settings)
     {
         var isKnown = _kinds.TryGetValue((family, kind), out var found);
@@ -96,27 +107,27 @@ public sealed class KindCatalog : IKindOwner
     }
 }
 
-/// <summary>A kind that a program brings itself, as a job asks for it.</summary>
-/// <param name="Family">What it is.</param>
+/// <summary>A custom kind that a job names, with its settings.</summary>
+/// <param name="Family">Its family, such as <c>selector</c>.</param>
 /// <param name="Name">Its name in the job.</param>
-/// <param name="Settings">What stands beside the name.</param>
-/// <param name="Create">Makes it; null in a program that does not have it.</param>
+/// <param name="Settings">Its settings in the job file.</param>
+/// <param name="Create">Its factory; null if this program does not have the kind.</param>
 internal sealed record OwnKind(string Family, string Name, KindSettings Settings, Delegate? Create)
 {
-    /// <summary>What it is and its name, for messages: <c>robust rule 'my-rule'</c>.</summary>
+    /// <summary>The family and name for messages: <c>robust rule 'my-rule'</c>.</summary>
     public string Title => $"{Noun} '{Name}'";
 
     /// <summary>Family and name, as agents list it.</summary>
     public string Id => $"{Family}/{Name}";
 
-    /// <summary>What makes it.</summary>
+    /// <summary>Returns the kind's factory.</summary>
     /// <exception cref="Diagnostics.TopologyException">This program does not have it.</exception>
     public TFactory Factory<TFactory>()
         where TFactory : Delegate =>
         Create as TFactory
         ?? throw new Diagnostics.TopologyException($"this program does not include the {Title}; run the worker with one that does");
 
-    /// <summary>Its program's code has thrown: the error names the kind, and says who can mend it.</summary>
+    /// <summary>Wraps an exception from the kind's code. The message names the kind and the program to correct.</summary>
     public Diagnostics.UserCodeException Failed(Exception error) =>
         new(
             Noun,
@@ -125,7 +136,7 @@ internal sealed record OwnKind(string Family, string Name, KindSettings Settings
             error
         );
 
-    /// <summary>The same where its code has given back something that cannot be used.</summary>
+    /// <summary>Creates the error for an unusable result from the kind's code.</summary>
     public Diagnostics.UserCodeException Failed(string what) => new(Noun, Name, $"the {Title} {what}; correct the program that adds it");
 
     /// <summary>Name and settings, in the order of the file.</summary>

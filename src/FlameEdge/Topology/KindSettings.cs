@@ -3,8 +3,11 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology;
 
-/// <summary>The settings of a kind of your own: what stands beside its name in a job file.</summary>
-/// <remarks>While a job is read, each fault is reported with file and line, and the value asked for is the usual or the smallest one. A key that nobody reads is reported as unknown.</remarks>
+/// <summary>The settings of a custom kind, as written next to its name in a job file.</summary>
+/// <remarks>
+/// While a job is read, each fault is reported with file and line, and the method returns the default or the smallest value. A key that
+/// your code never reads is reported as unknown.
+/// </remarks>
 public sealed class KindSettings
 {
     private readonly string _element;
@@ -12,9 +15,9 @@ public sealed class KindSettings
     private readonly SpecProblems _problems;
     private readonly HashSet<string> _read = new(StringComparer.Ordinal) { "kind" };
 
-    /// <param name="element">What messages call it.</param>
+    /// <param name="element">The element's name in messages.</param>
     /// <param name="node">The kind as it was written: a word, or a mapping.</param>
-    /// <param name="problems">Takes faults.</param>
+    /// <param name="problems">Receives faults.</param>
     internal KindSettings(string element, SpecNode node, SpecProblems problems)
     {
         _element = element;
@@ -22,10 +25,10 @@ public sealed class KindSettings
         _problems = problems;
     }
 
-    /// <summary>Where the kind stands.</summary>
+    /// <summary>The position of the kind in the file.</summary>
     internal SpecPosition Position => _node.Position;
 
-    /// <summary>A number; required where there is no usual one.</summary>
+    /// <summary>Reads a number. The key is required if there is no default.</summary>
     public double Number(string key, double atLeast, double atMost, double? usual = null) =>
         Value(
             key,
@@ -36,7 +39,7 @@ public sealed class KindSettings
             FormattableString.Invariant($"a number from {atLeast} to {atMost}")
         );
 
-    /// <summary>A whole number; required where there is no usual one.</summary>
+    /// <summary>Reads a whole number. The key is required if there is no default.</summary>
     public int Whole(string key, int atLeast, int atMost, int? usual = null) =>
         Value(
             key,
@@ -49,18 +52,18 @@ public sealed class KindSettings
             FormattableString.Invariant($"a whole number from {atLeast} to {atMost}")
         );
 
-    /// <summary>A time such as <c>500ms</c>, <c>2m</c> or <c>1h</c>; required where there is no usual one.</summary>
+    /// <summary>Reads a time such as <c>500ms</c>, <c>2m</c> or <c>1h</c>. The key is required if there is no default.</summary>
     public TimeSpan Duration(string key, TimeSpan? usual = null) =>
         Value(key, usual, TimeSpan.FromSeconds(1), Durations.TryParse, "a time such as 500ms, 60s, 2m or 1h");
 
-    /// <summary>A text; required where there is no usual one.</summary>
+    /// <summary>Reads a text. The key is required if there is no default.</summary>
     public string Text(string key, string? usual = null)
     {
         _read.Add(key);
         return Scalar(key)?.Text ?? usual ?? Missing(key, string.Empty);
     }
 
-    /// <summary><c>true</c> or <c>false</c>; false where it is not written.</summary>
+    /// <summary>Reads <c>true</c> or <c>false</c>; false if the key is absent.</summary>
     public bool Flag(string key) => Value<bool>(key, false, false, bool.TryParse, "true or false");
 
     /// <summary>The settings as they were written, in the order of the file.</summary>
@@ -72,7 +75,7 @@ public sealed class KindSettings
                 .Select(static entry => $"{entry.Key.Text} {(entry.Value as SpecScalar)?.Text}")
         );
 
-    /// <summary>Makes a kind of the settings, to find what is wrong with them.</summary>
+    /// <summary>Creates the kind once, to find faults in the settings.</summary>
     internal void Try(Action<KindSettings>? make)
     {
         var before = _problems.Count;
@@ -82,7 +85,7 @@ public sealed class KindSettings
         }
         catch (Exception exception) when (exception is not OutOfMemoryException)
         {
-            // Where a setting is wrong already, the value in its place may not fit the rest.
+            // If a setting was already reported as wrong, its substitute value may have caused this exception.
             if (_problems.Count == before)
             {
                 _problems.Add(_node, $"{_element}: {exception.Message}");
@@ -114,7 +117,7 @@ public sealed class KindSettings
             return value;
         }
 
-        _problems.Add(_node[key]!, $"{_element}: {key} is {_node[key]!.Kind}, but must be {wanted}"); // It is there.
+        _problems.Add(_node[key]!, $"{_element}: {key} is {_node[key]!.Kind}, but must be {wanted}"); // not null: checked above
         return usual ?? fallback;
     }
 

@@ -2,18 +2,20 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology;
 
-/// <summary>The name of a job's model on a device: <c>machines</c> for the newest, <c>machines@3fa1c0de</c> for one version.</summary>
+/// <summary>
+/// The name of a job's model on an agent: <c>machines</c> for the newest version, <c>machines@3fa1c0de</c> for a specific one.
+/// </summary>
 /// <param name="Job">The job.</param>
 /// <param name="Version">The beginning of the file's SHA-256; null for the newest.</param>
 public sealed record LearnedModelName(string Job, string? Version = null)
 {
-    /// <summary>Models of jobs that one device uses at most.</summary>
+    /// <summary>The maximum number of learned models that one agent uses.</summary>
     public const int Most = 8;
 
     private const int ShortestVersion = 8;
     private const int LongestVersion = 64;
 
-    /// <summary>Reads a name; null where it is none.</summary>
+    /// <summary>Parses a name; null if the text is not a valid name.</summary>
     public static LearnedModelName? Read(string text)
     {
         var (job, version) = text.Split('@') switch
@@ -29,10 +31,10 @@ public sealed record LearnedModelName(string Job, string? Version = null)
             : null;
     }
 
-    /// <summary>True for a version that it stands for.</summary>
+    /// <summary>True if this name refers to the version with the given hash.</summary>
     internal bool Means(string hash) => Version is null || hash.StartsWith(Version, StringComparison.Ordinal);
 
-    /// <summary>The name of one version, as people write it.</summary>
+    /// <summary>The name of a specific version, with a shortened hash.</summary>
     public static string Of(string job, string hash) => $"{job}@{hash[..ShortestVersion]}";
 
     /// <summary>The name as it is written.</summary>

@@ -1,14 +1,16 @@
 namespace FlameEdge.Topology;
 
-/// <summary>Names in which <c>*</c> stands for any part.</summary>
+/// <summary>Name patterns in which <c>*</c> matches any part of a name.</summary>
 public static class NamePattern
 {
-    /// <summary>True for 1 to 36 of <c>a-z</c>, <c>0-9</c>, dashes and stars.</summary>
+    /// <summary>True for a valid pattern: 1 to 36 of <c>a-z</c>, <c>0-9</c>, dashes and stars.</summary>
     public static bool IsOne(string pattern) =>
         pattern.Length is > 0 and <= Reading.SafeName.MaxLength
         && pattern.All(letter => char.IsAsciiLetterLower(letter) || char.IsAsciiDigit(letter) || letter is '-' or '*');
 
-    /// <summary>True where <paramref name="name"/> is one of those meant; linear in both lengths but for backtracking to the last star.</summary>
+    /// <summary>
+    /// True if <paramref name="name"/> matches the pattern. The time is linear in both lengths, except for backtracking to the last star.
+    /// </summary>
     public static bool Matches(string pattern, string name)
     {
         var at = 0;

@@ -1,12 +1,12 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>The known name that a misspelled one most likely means.</summary>
+/// <summary>Finds the known name that is closest to a misspelled one.</summary>
 public static class NearestName
 {
     private const int MostCandidates = 10_000;
     private const int LongestName = 64;
 
-    /// <summary>The candidate with the fewest edits (insert, drop, replace, swap; case is free), or null where none is near.</summary>
+    /// <summary>The candidate with the fewest edits (insert, delete, replace, swap), ignoring case; null if none is close.</summary>
     public static string? Of(string name, IEnumerable<string> candidates)
     {
         if (name.Length is 0 or > LongestName)
@@ -34,7 +34,7 @@ public static class NearestName
         return nearest;
     }
 
-    /// <summary>True where one edit makes one name of the other.</summary>
+    /// <summary>True if the two names differ by exactly one edit.</summary>
     internal static bool IsOneEdit(string first, string second) =>
         Math.Max(first.Length, second.Length) <= LongestName && Math.Abs(first.Length - second.Length) <= 1 && Distance(first, second) == 1;
 

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace FlameEdge.Topology;
 
-/// <summary>How the server makes the next model from the updates. What is null has the default of its kind.</summary>
+/// <summary>How the server computes the next model from the updates. A null setting has the default of the optimizer's kind.</summary>
 public sealed record OptimizerSpec
 {
     /// <summary>The kinds that change a client's gradients, or what it sends.</summary>
@@ -15,13 +15,13 @@ public sealed record OptimizerSpec
     /// <summary><c>fedavg</c>, <c>fedavgm</c>, <c>fedadagrad</c>, <c>fedadam</c>, <c>fedyogi</c>, <c>fedprox</c>, <c>feddyn</c>, <c>scaffold</c>, <c>fednova</c> or <c>fedgft</c>.</summary>
     public string Kind { get; init; } = "fedavg";
 
-    /// <summary>η of the server; above 0.</summary>
+    /// <summary>The server's learning rate η; above 0.</summary>
     public double? Rate { get; init; }
 
     /// <summary>β of <c>fedavgm</c>; in [0, 1).</summary>
     public double? Momentum { get; init; }
 
-    /// <summary>Looks ahead by the momentum, for <c>fedavgm</c>.</summary>
+    /// <summary>True for Nesterov momentum in <c>fedavgm</c>.</summary>
     public bool Nesterov { get; init; }
 
     /// <summary>β₁ of the adaptive kinds; in [0, 1).</summary>
@@ -33,7 +33,7 @@ public sealed record OptimizerSpec
     /// <summary>τ, the adaptive kinds' degree of adaptivity; above 0.</summary>
     public double? Tau { get; init; }
 
-    /// <summary>v at the start of the adaptive kinds; at least 0.</summary>
+    /// <summary>The initial value of v in the adaptive kinds; at least 0.</summary>
     public double? InitialV { get; init; }
 
     /// <summary>α of <c>feddyn</c>; above 0.</summary>
@@ -42,13 +42,13 @@ public sealed record OptimizerSpec
     /// <summary>μ of <c>fedprox</c>; above 0.</summary>
     public double? Mu { get; init; }
 
-    /// <summary>Of <c>fedgft</c>; null elsewhere.</summary>
+    /// <summary>The fairness settings of <c>fedgft</c>; null for other kinds.</summary>
     public FairnessSpec? Fairness { get; init; }
 
-    /// <summary>The optimizer of a program's own; null for a built-in one.</summary>
+    /// <summary>The custom optimizer; null for a built-in one.</summary>
     internal OwnKind? Own { get; init; }
 
-    /// <summary>True where every client counts alike, however many samples it has: the step that must know no samples.</summary>
+    /// <summary>True if the optimizer gives all clients the same weight, regardless of their number of samples.</summary>
     public bool CountsAlike => Kind is FedDyn or Scaffold;
 
     /// <summary>Kind and settings as a job writes them, in one line: <c>fedadam rate 0.1</c>.</summary>

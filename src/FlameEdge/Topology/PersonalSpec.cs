@@ -2,10 +2,13 @@ using System.Globalization;
 
 namespace FlameEdge.Topology;
 
-/// <summary>A model of its own for each client, besides the shared one.</summary>
+/// <summary>A personal model for each client, in addition to the shared one.</summary>
 public sealed record PersonalSpec
 {
-    /// <summary>The kinds: some tensors stay on the client; a whole model held near the shared one; further steps from the last shared one.</summary>
+    /// <summary>
+    /// The kinds. <c>fedper</c> keeps some tensors on the client. <c>ditto</c> keeps a whole model close to the shared one.
+    /// <c>fine-tune</c> takes further steps from the last shared model.
+    /// </summary>
     public const string FedPer = "fedper",
         Ditto = "ditto",
         FineTune = "fine-tune";
@@ -13,7 +16,9 @@ public sealed record PersonalSpec
     /// <summary><c>fedper</c>, <c>ditto</c> or <c>fine-tune</c>.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>Of <c>fedper</c>: the tensors that stay, each by its name or by the beginning of names before a dot.</summary>
+    /// <summary>
+    /// For <c>fedper</c>: the tensors that stay on the client. Each entry is a full name, or a prefix that ends before a dot.
+    /// </summary>
     public IReadOnlyList<string> Tensors { get; init; } = [];
 
     /// <summary>λ of <c>ditto</c>: the pull towards the shared model; at least 0.</summary>
@@ -22,10 +27,10 @@ public sealed record PersonalSpec
     /// <summary>Steps of <c>fine-tune</c>; at least 1.</summary>
     public int Steps { get; init; }
 
-    /// <summary>Share of a client's rows that nobody learns from and both models are scored on, in [0, 1); 0 for none.</summary>
+    /// <summary>The share of a client's rows that is held out to score both models, in [0, 1); 0 for none.</summary>
     public double HoldOut { get; init; }
 
-    /// <summary>All of it in one line.</summary>
+    /// <summary>All settings in one line.</summary>
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{Kind} {string.Join(',', Tensors)} {Lambda} {Steps} {HoldOut}");
 }

@@ -5,27 +5,29 @@ namespace FlameEdge.Topology;
 /// <summary>Differential privacy of a job's clients.</summary>
 public sealed record PrivacySpec
 {
-    /// <summary>The aggregator adds the noise: whoever sees models learns little of any client; the aggregator itself is trusted.</summary>
+    /// <summary>The aggregator adds the noise and must be trusted. The models reveal little about any single client.</summary>
     public const string Server = "server";
 
-    /// <summary>Every client adds the noise to its own update: nobody else is trusted, and far more noise is in the model.</summary>
+    /// <summary>
+    /// Each client adds noise to its own update. No other party needs to be trusted, but the model contains far more noise.
+    /// </summary>
     public const string Client = "client";
 
     /// <summary><see cref="Server"/> or <see cref="Client"/>.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>S, the longest change of a client, Euclidean over all values; above 0.</summary>
+    /// <summary>The clipping norm S: the maximum Euclidean norm of a client's change; above 0.</summary>
     public double Clip { get; init; }
 
-    /// <summary>z: the noise's deviation is z S, on the sum or on each update; above 0.</summary>
+    /// <summary>The noise multiplier z; above 0. The noise has the deviation z S, and is added to the sum or to each update.</summary>
     public double Noise { get; init; }
 
-    /// <summary>The budget: no round is begun that would spend more; null to count only.</summary>
+    /// <summary>The privacy budget ε. A round that would exceed it is not started. Null only counts the spent budget.</summary>
     public double? Epsilon { get; init; }
 
-    /// <summary>δ of the budget and of what is told; in (0, 1).</summary>
+    /// <summary>The δ of the budget and of the reported privacy; in (0, 1).</summary>
     public double Delta { get; init; } = 1e-5;
 
-    /// <summary>All of it in one line.</summary>
+    /// <summary>All settings in one line.</summary>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Kind} {Clip} {Noise} {Epsilon} {Delta}");
 }

@@ -1,6 +1,6 @@
 namespace FlameEdge.Topology;
 
-/// <summary>Names of the programs that come with FlameEdge, and which one fits a role.</summary>
+/// <summary>The names of the built-in programs, and the choice of a program for a role.</summary>
 public static class Programs
 {
     /// <summary>Fetches the model, learns from its dataset, uploads the update.</summary>
@@ -9,28 +9,28 @@ public static class Programs
     /// <summary>Distributes the model and aggregates updates: the top of a tree.</summary>
     public const string Aggregator = "aggregator";
 
-    /// <summary>The top of a tree that waits for nobody: a role says so with <c>program</c>.</summary>
+    /// <summary>A top aggregator that does not wait for its workers. A role must request it with <c>program</c>.</summary>
     public const string AsynchronousAggregator = "asynchronous-aggregator";
 
-    /// <summary>Both: an aggregator below and a trainer above.</summary>
+    /// <summary>Acts as an aggregator for the workers below it, and as a trainer for the aggregator above it.</summary>
     public const string MiddleAggregator = "middle-aggregator";
 
-    /// <summary>Says which trainer works with which aggregator in the middle.</summary>
+    /// <summary>Assigns trainers to middle aggregators.</summary>
     public const string Coordinator = "coordinator";
 
-    /// <summary>Learns from its dataset and sums changes with its equals around a ring: no aggregator.</summary>
+    /// <summary>Learns from its dataset and sums changes with its peers around a ring, without an aggregator.</summary>
     public const string RingTrainer = "ring-trainer";
 
-    /// <summary>Both: sums changes with its group around a ring, whose leader has an aggregator above.</summary>
+    /// <summary>Sums changes with its group around a ring. The ring's leader sends the sum to an aggregator.</summary>
     public const string HybridTrainer = "hybrid-trainer";
 
-    /// <summary>Learns from its own stream, asks when its data changes, and helps others: a Canoe site.</summary>
+    /// <summary>A Canoe site. It learns from its own stream, requests help when its data change, and helps other sites.</summary>
     public const string Site = "site";
 
-    /// <summary>Knows which site knows what, and ranks helpers.</summary>
+    /// <summary>Records the knowledge of each site, and ranks helpers.</summary>
     public const string Directory = "directory";
 
-    /// <summary>All above.</summary>
+    /// <summary>The names of all built-in programs.</summary>
     public static IReadOnlySet<string> BuiltIn { get; } =
         new HashSet<string>(StringComparer.Ordinal)
         {
@@ -45,7 +45,7 @@ public static class Programs
             Directory,
         };
 
-    /// <summary>What a built-in program reads of its role's settings beside those of training.</summary>
+    /// <summary>The keys that a built-in program reads from its role's settings, in addition to the training keys.</summary>
     public static IReadOnlyList<string> SettingsOf(string? program) =>
         program switch
         {
@@ -54,13 +54,14 @@ public static class Programs
             _ => [],
         };
 
-    /// <summary>
-    /// The program that fits exactly these tags; trainers and aggregators take a coordinator's word where they have a channel to one. A role that does more gets a name of its own kind
-    /// (<c>special-trainer</c>), never a built-in that would leave a part of its work undone.
-    /// </summary>
+    /// <summary>The program that fits exactly these function tags.</summary>
+    /// <remarks>
+    /// Trainers and aggregators follow a coordinator if they have a channel to one. A role with further tags never gets a built-in program,
+    /// which would leave part of its work undone. It gets a name of its own, such as <c>special-trainer</c>.
+    /// </remarks>
     public static string ThatFits(RoleName role, IEnumerable<string> functionTags)
     {
-        // A tag that nobody knows is the user's own, and no reason against a program.
+        // Unknown tags are the user's own, and do not rule out a program.
         var tags = functionTags.Where(FunctionTags.Known.Contains).ToHashSet(StringComparer.Ordinal);
         if (
             tags.SetEquals([FunctionTags.Announce, FunctionTags.Exchange])

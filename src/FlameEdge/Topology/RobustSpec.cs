@@ -8,19 +8,19 @@ public sealed record RobustSpec
     /// <summary><c>norm-clipping</c>, <c>median</c>, <c>trimmed-mean</c>, <c>krum</c>, <c>multi-krum</c>, <c>bulyan</c> or <c>geometric-median</c>.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>C, the longest change that <c>norm-clipping</c> leaves as it is; above 0.</summary>
+    /// <summary>C, the largest norm of a change that <c>norm-clipping</c> leaves unchanged; above 0.</summary>
     public double Norm { get; init; }
 
-    /// <summary>b, the values <c>trimmed-mean</c> drops on each side; at least 1.</summary>
+    /// <summary>b, the number of values that <c>trimmed-mean</c> drops on each side; at least 1.</summary>
     public int Trim { get; init; }
 
-    /// <summary>f, the hostile updates that <c>krum</c>, <c>multi-krum</c> and <c>bulyan</c> withstand; at least 1.</summary>
+    /// <summary>f, the number of hostile updates that <c>krum</c>, <c>multi-krum</c> and <c>bulyan</c> withstand; at least 1.</summary>
     public int Attackers { get; init; }
 
-    /// <summary>m, the updates that <c>multi-krum</c> averages; at least 1.</summary>
+    /// <summary>m, the number of updates that <c>multi-krum</c> averages; at least 1.</summary>
     public int Keep { get; init; } = 1;
 
-    /// <summary>The rule of a program's own; null for a built-in one.</summary>
+    /// <summary>The custom rule; null for a built-in one.</summary>
     internal OwnKind? Own { get; init; }
 
     /// <summary>Kind and settings in one line.</summary>

@@ -2,21 +2,24 @@ using System.Text;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Names that may stand in a topic: one level of <c>[a-z0-9-]</c>, 1 to 36 long, not one of the words the topic scheme keeps for itself.</summary>
+/// <summary>
+/// Names that can be a topic level: 1 to 36 characters of <c>[a-z0-9-]</c>, and not a word that the topic scheme reserves.
+/// </summary>
 public static class SafeName
 {
-    /// <summary>Longest name.</summary>
+    /// <summary>The maximum length of a name, in characters.</summary>
     public const int MaxLength = 36;
 
     private static readonly string[] s_reservedNames = ["here", "spec", "state", "round", "event"];
 
-    /// <summary>Words with a meaning of their own in topics.</summary>
+    /// <summary>The words that are reserved in topics.</summary>
     public static IReadOnlyList<string> Reserved => s_reservedNames;
 
     /// <summary>True for a name that can be a topic level as it is.</summary>
     public static bool IsSafe(string name) => HasSafeLetters(name) && !s_reservedNames.AsSpan().Contains(name);
 
-    /// <summary>The nearest safe name: lower case, everything else a single dash, cut at a word; null where nothing is left or the word is reserved.</summary>
+    /// <summary>Converts a text to the nearest safe name; null if nothing is left or the result is reserved.</summary>
+    /// <remarks>Letters become lower case. Each run of invalid characters becomes one dash. A long name is cut at a word.</remarks>
     public static string? From(string name)
     {
         if (HasSafeLetters(name) && name[0] != '-' && name[^1] != '-')
@@ -36,7 +39,7 @@ public static class SafeName
                 safe.Append('-');
             }
 
-            // One letter too many tells whether the cut falls inside a word.
+            // One extra character shows whether the cut falls inside a word.
             if (safe.Length > MaxLength)
             {
                 break;

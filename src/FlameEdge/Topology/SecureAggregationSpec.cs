@@ -2,18 +2,21 @@ using System.Globalization;
 
 namespace FlameEdge.Topology;
 
-/// <summary>Masks on the updates: an aggregator learns their sum, and no single update.</summary>
+/// <summary>Settings for masking updates, so that an aggregator learns only their sum and no single update.</summary>
 public sealed record SecureAggregationSpec
 {
-    /// <summary>t as a share of a group's clients, in [0.5, 1): more than so many must stay to the end of a round. Above two thirds an aggregator that lies about who left learns nothing either.</summary>
+    /// <summary>
+    /// The threshold t as a share of a group's clients, in [0.5, 1). More than this share must stay until the end of a round.
+    /// </summary>
+    /// <remarks>Above two thirds, even an aggregator that lies about which clients left learns nothing.</remarks>
     public double Threshold { get; init; } = 2.0 / 3;
 
-    /// <summary>Bits behind the point of a masked number of 64 bits.</summary>
+    /// <summary>The number of fraction bits in a masked 64-bit number.</summary>
     public int FractionBits { get; init; } = 24;
 
-    /// <summary>Clients of that many that must stay; at least 2.</summary>
+    /// <summary>How many of the given number of clients must stay; at least 2.</summary>
     public int ThresholdOf(int clients) => Math.Max(2, Math.Min(clients, (int)Math.Floor((Threshold * clients) + 1e-9) + 1));
 
-    /// <summary>All of it in one line.</summary>
+    /// <summary>All settings in one line.</summary>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Threshold:R} {FractionBits}");
 }

@@ -5,7 +5,7 @@ namespace FlameEdge.Topology;
 /// <summary>Which workers of a channel take part in a round.</summary>
 public sealed record SelectorSpec
 {
-    /// <summary>The kinds.</summary>
+    /// <summary>The names of the built-in selectors.</summary>
     public const string All = "all",
         Random = "random",
         PowerOfChoice = "power-of-choice",
@@ -14,25 +14,32 @@ public sealed record SelectorSpec
         Budget = "budget",
         Poisson = "poisson";
 
-    /// <summary>Everybody takes part.</summary>
+    /// <summary>The selector that chooses all workers.</summary>
     public static SelectorSpec Everybody { get; } = new();
 
     /// <summary><c>all</c>, <c>random</c>, <c>power-of-choice</c>, <c>oort</c>, <c>deadline</c>, <c>budget</c> or <c>poisson</c>.</summary>
     public string Kind { get; init; } = All;
 
-    /// <summary>Updates a round is to have; at least 1, of every kind but <c>all</c>, <c>budget</c> and <c>poisson</c>.</summary>
+    /// <summary>
+    /// The number of updates in a round; at least 1. It applies to every kind except <c>all</c>, <c>budget</c> and <c>poisson</c>.
+    /// </summary>
     public int Count { get; init; }
 
-    /// <summary>So many times the count are chosen, rounded up; the round ends with the count's updates. At least 1.</summary>
+    /// <summary>
+    /// The number of chosen workers as a multiple of the count, rounded up; at least 1. The round ends when the count of updates has
+    /// arrived.
+    /// </summary>
     public double OverSelect { get; init; } = 1;
 
-    /// <summary>d of <c>power-of-choice</c>: drawn before the choice, at least as many as are chosen.</summary>
+    /// <summary>
+    /// d of <c>power-of-choice</c>: the number of candidates that are drawn first. It is at least the number of chosen workers.
+    /// </summary>
     public int Of { get; init; }
 
-    /// <summary>Of <c>deadline</c>: who is expected to take longer is passed over; null for the round's deadline.</summary>
+    /// <summary>For <c>deadline</c>: workers that are expected to take longer are skipped. Null for the round's deadline.</summary>
     public TimeSpan? Within { get; init; }
 
-    /// <summary>Of <c>budget</c>: bytes of parameters, both ways, that a round may move; above 0.</summary>
+    /// <summary>For <c>budget</c>: the bytes of parameters that a round may transfer, in both directions together; above 0.</summary>
     public long Bytes { get; init; }
 
     /// <summary>q of <c>poisson</c>: the probability with which each client takes part in a round; above 0, at most 1.</summary>
@@ -41,34 +48,34 @@ public sealed record SelectorSpec
     /// <summary>ε of Oort's first round, in [0, 1].</summary>
     public double Exploration { get; init; } = 0.9;
 
-    /// <summary>What ε is multiplied by after each round, in (0, 1].</summary>
+    /// <summary>The factor by which ε is multiplied after each round, in (0, 1].</summary>
     public double ExplorationDecay { get; init; } = 0.98;
 
     /// <summary>ε never falls below this, in [0, 1].</summary>
     public double LeastExploration { get; init; } = 0.2;
 
-    /// <summary>c of Oort: clients of at least this share of the cut-off utility are drawn from, in (0, 1].</summary>
+    /// <summary>c of Oort, in (0, 1]. Oort draws from the clients that have at least this share of the cut-off utility.</summary>
     public double CutOff { get; init; } = 0.95;
 
-    /// <summary>α of Oort: how hard a client slower than preferred is punished; at least 0.</summary>
+    /// <summary>α of Oort: the strength of the penalty for a client that is slower than preferred; at least 0.</summary>
     public double StragglerPenalty { get; init; } = 2;
 
-    /// <summary>T of Oort at the start: rounds of a client that take longer are punished.</summary>
+    /// <summary>The initial T of Oort. A client whose round takes longer is penalized.</summary>
     public TimeSpan PreferredDuration { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>What Oort's pacer adds to T when utility falls.</summary>
+    /// <summary>The time that Oort's pacer adds to T when utility falls.</summary>
     public TimeSpan PacerStep { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>W of Oort: the pacer compares the last W rounds with the W before them; at least 1.</summary>
     public int PacerWindow { get; init; } = 20;
 
-    /// <summary>The selector of a program's own; null for a built-in one.</summary>
+    /// <summary>The custom selector; null for a built-in one.</summary>
     internal OwnKind? Own { get; init; }
 
-    /// <summary>How many are chosen where so many are there.</summary>
+    /// <summary>The number of workers that are chosen, if enough are present.</summary>
     public int Drawn => (int)Math.Min(int.MaxValue, Math.Ceiling((Count * OverSelect) - 1e-9));
 
-    /// <summary>All of it in one line.</summary>
+    /// <summary>All settings in one line.</summary>
     public override string ToString() =>
         Own is not null ? $"{Own}"
         : Kind == All ? Kind

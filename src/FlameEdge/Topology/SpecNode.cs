@@ -1,29 +1,34 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>A place in a text: <c>file:line:column</c>, both counted from 1. Line 0 stands for a text without lines, such as a command-line argument.</summary>
+/// <summary>
+/// A position in a text: <c>file:line:column</c>, both counted from 1. Line 0 means a text without lines, such as a command-line argument.
+/// </summary>
 public readonly record struct SpecPosition(string File, int Line = 0, int Column = 0)
 {
     /// <inheritdoc/>
     public override string ToString() => Line == 0 ? File : $"{File}:{Line}:{Column}";
 }
 
-/// <summary>A node of a job file's syntax tree, the same for YAML and JSON; it knows where it stands.</summary>
+/// <summary>A node of a job file's syntax tree, with its position. The tree is the same for YAML and JSON.</summary>
 public abstract class SpecNode(SpecPosition position)
 {
-    /// <summary>Where the node begins.</summary>
+    /// <summary>The position at which the node begins.</summary>
     public SpecPosition Position { get; } = position;
 
-    /// <summary>What the node is, for messages.</summary>
+    /// <summary>A short description of the node, for messages.</summary>
     public abstract string Kind { get; }
 }
 
 /// <summary>A text, number, truth value or null, kept as it was written.</summary>
 public sealed class SpecScalar(SpecPosition position, string text, bool isQuoted = false, bool isNull = false) : SpecNode(position)
 {
-    /// <summary>The text, without quotes; empty for null. Parameters (<c>${name}</c>) are replaced in place, and words such as <c>True</c> by the one form that all versions read.</summary>
+    /// <summary>
+    /// The text without quotes; empty for null. Reading a job replaces parameters (<c>${name}</c>) in place. It also changes words such as
+    /// <c>True</c> to the form that all versions read.
+    /// </summary>
     public string Text { get; internal set; } = text;
 
-    /// <summary>True where quotes say that it is a text and nothing else.</summary>
+    /// <summary>True if the value was quoted, so it is always a text.</summary>
     public bool IsQuoted { get; } = isQuoted;
 
     /// <summary>True for <c>null</c>, <c>~</c> and an empty value.</summary>
@@ -53,11 +58,11 @@ public sealed class SpecMapping : SpecNode
     private readonly List<SpecEntry> _entries;
     private Dictionary<string, int>? _index;
 
-    /// <summary>A mapping of these entries.</summary>
+    /// <summary>Creates a mapping from these entries.</summary>
     public SpecMapping(SpecPosition position, IEnumerable<SpecEntry> entries)
         : this(position, entries.ToList()) { }
 
-    /// <summary>Takes the list as it is: readers make one per mapping and keep nothing of it.</summary>
+    /// <summary>Takes ownership of the list without copying it. Readers create one list for each mapping and do not keep it.</summary>
     internal SpecMapping(SpecPosition position, List<SpecEntry> owned)
         : base(position) => _entries = owned;
 
@@ -67,7 +72,7 @@ public sealed class SpecMapping : SpecNode
     /// <inheritdoc/>
     public override string Kind => "a mapping";
 
-    /// <summary>The value of <paramref name="key"/>, or null where it is absent.</summary>
+    /// <summary>The value of <paramref name="key"/>; null if the key is absent.</summary>
     public SpecNode? this[string key] => IndexOf(key) is var at and >= 0 ? _entries[at].Value : null;
 
     /// <summary>True for a key that is a comment.</summary>

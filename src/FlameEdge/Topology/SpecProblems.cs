@@ -2,17 +2,20 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Something a job cannot work with: where it stands, what it is, and what to do about it.</summary>
+/// <summary>A fault in a job file, with its position and a message that includes the remedy.</summary>
 public sealed record SpecProblem(SpecPosition Position, string Message)
 {
     /// <inheritdoc/>
     public override string ToString() => $"{Position}: {Message}";
 }
 
-/// <summary>Everything found while a job is read: problems, which refuse it, and notes, which do not.</summary>
+/// <summary>Collects problems and notes while a job is read. A problem rejects the job; a note does not.</summary>
 public sealed class SpecProblems
 {
-    /// <summary>How many are kept; further ones are only counted, since a hundred lines are enough to know that a file is wrong.</summary>
+    /// <summary>
+    /// The maximum number of problems, and of notes, that are kept. Further ones are only counted, since a hundred are enough to show that
+    /// a file is wrong.
+    /// </summary>
     public const int Kept = 100;
 
     private readonly List<SpecProblem> _problems = [];
@@ -22,16 +25,16 @@ public sealed class SpecProblems
     /// <summary>The problems, in the order they were found.</summary>
     public IReadOnlyList<SpecProblem> All => _problems;
 
-    /// <summary>Problems found, kept or not.</summary>
+    /// <summary>The number of problems found, including those that were not kept.</summary>
     public int Count { get; private set; }
 
-    /// <summary>What the reader did that the author may not expect, such as a changed name.</summary>
+    /// <summary>Notes on what the reader did that the author may not expect, such as changing a name.</summary>
     public IReadOnlyList<string> Notes => _notes;
 
-    /// <summary>Notes made, kept or not.</summary>
+    /// <summary>The number of notes, including those that were not kept.</summary>
     public int NoteCount { get; private set; }
 
-    /// <summary>True where nothing refuses the job.</summary>
+    /// <summary>True if there are no problems.</summary>
     public bool IsEmpty => Count == 0;
 
     /// <summary>True while another problem would still be kept; suggestions are not worth computing otherwise.</summary>
@@ -40,7 +43,7 @@ public sealed class SpecProblems
     /// <summary>Reports a problem at a node.</summary>
     public void Add(SpecNode at, string message) => Add(at.Position, message);
 
-    /// <summary>Reports a problem at a place; the same one again adds nothing.</summary>
+    /// <summary>Reports a problem at a position. A repeated problem is ignored.</summary>
     public void Add(SpecPosition at, string message)
     {
         var problem = new SpecProblem(at with { File = Plain(at.File) }, Excerpt.InQuotes(Plain(message)));
@@ -56,7 +59,7 @@ public sealed class SpecProblems
         }
     }
 
-    /// <summary>Tells the author something that refuses nothing.</summary>
+    /// <summary>Adds a note for the author. A note does not reject the job.</summary>
     public void Note(string message)
     {
         if (NoteCount < Kept)
@@ -67,7 +70,7 @@ public sealed class SpecProblems
         NoteCount++;
     }
 
-    /// <summary>In one line, without passwords, and without the control characters of a terminal.</summary>
+    /// <summary>Returns the text as one line, without passwords and control characters.</summary>
     private static string Plain(string text) =>
         Passwords.Hide(text.Any(char.IsControl) ? string.Concat(text.Select(letter => char.IsControl(letter) ? ' ' : letter)) : text);
 

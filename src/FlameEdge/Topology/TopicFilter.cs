@@ -1,9 +1,9 @@
 namespace FlameEdge.Topology;
 
-/// <summary>MQTT topic filters.</summary>
+/// <summary>Checks and matches MQTT topic filters.</summary>
 public static class TopicFilter
 {
-    /// <summary>Bytes of a filter; brokers take more, sensible topics need less.</summary>
+    /// <summary>The maximum length of a filter. Brokers accept more, but sensible topics need less.</summary>
     public const int MaxLength = 256;
 
     // The topics of jobs and of the fleet, below the prefix. Models travel on them.
@@ -17,7 +17,7 @@ public static class TopicFilter
 
     private static readonly string[] s_live = ["live/+/devices", "live/+/+/model", "live/+/+/+/+"];
 
-    /// <summary>Why a text is no filter for sensors' topics; null if it is one.</summary>
+    /// <summary>The reason why a text is not a valid filter for sensor topics; null if it is valid.</summary>
     /// <remarks>A filter may begin with <c>+</c> if it cannot match the messages of jobs and of the fleet.</remarks>
     public static string? Problem(string filter) =>
         filter switch
@@ -31,7 +31,7 @@ public static class TopicFilter
             _ => null,
         };
 
-    /// <summary>Whether a filter matches all that another filter or a topic matches.</summary>
+    /// <summary>True if a filter matches everything that another filter or a topic matches.</summary>
     /// <remarks>As in MQTT, a wildcard at the start never matches the broker's own topics, which begin with a dollar sign.</remarks>
     public static bool Covers(string allowed, string wanted)
     {
@@ -63,10 +63,10 @@ public static class TopicFilter
     /// <summary>True for the name of one topic: no wildcards.</summary>
     public static bool IsTopic(string text) => text.Length > 0 && text.AsSpan().IndexOfAny("+#\0") < 0;
 
-    /// <summary>Whether a topic is one of a filter's.</summary>
+    /// <summary>True if a topic matches a filter.</summary>
     public static bool Matches(string filter, string topic)
     {
-        // Each message of a sensor comes here, so nothing is allocated.
+        // This runs for every sensor message, so it allocates nothing.
         var found = topic.AsSpan().Split('/');
         foreach (var level in filter.AsSpan().Split('/'))
         {
@@ -85,7 +85,7 @@ public static class TopicFilter
         return !found.MoveNext();
     }
 
-    /// <summary>Why a filter must not become a right in the fleet with this prefix; null if it may.</summary>
+    /// <summary>The reason why a filter must not be granted as an access right in the fleet with this prefix; null if it may be.</summary>
     internal static string? Problem(string filter, string prefix)
     {
         // RabbitMQ reads a dot as a slash.

@@ -16,26 +16,32 @@ public sealed record RoleSpec
     /// <summary>The role's name.</summary>
     public required RoleName Name { get; init; }
 
-    /// <summary>The program its workers run; where the job names none, the one that fits its function tags.</summary>
+    /// <summary>The program that the role's workers run. If the job names none, it is the one that fits the role's function tags.</summary>
     public required string Program { get; init; }
 
-    /// <summary>True: one worker for every dataset assigned to the role. False: <see cref="Replica"/> workers for every association.</summary>
+    /// <summary>
+    /// True if the role has one worker for each of its datasets. False if it has <see cref="Replica"/> workers for each association.
+    /// </summary>
     public bool IsDataConsumer { get; init; }
 
     /// <summary>Workers per association; at least 1; only for roles that consume no data.</summary>
     public int Replica { get; init; } = 1;
 
-    /// <summary>One entry is one kind of worker: the group it joins on every channel of the role.</summary>
+    /// <summary>
+    /// The kinds of worker in the role. Each entry gives the group that such a worker joins on every channel of the role.
+    /// </summary>
     public required IReadOnlyList<IReadOnlyDictionary<ChannelName, GroupName>> GroupAssociation { get; init; }
 
     /// <summary>The datasets of a data consumer, by group label, in the job's order; empty for other roles.</summary>
     public IReadOnlyDictionary<GroupName, IReadOnlyList<DatasetId>> DatasetGroups { get; init; } =
         new Dictionary<GroupName, IReadOnlyList<DatasetId>>();
 
-    /// <summary>What a device must have to run its workers.</summary>
+    /// <summary>The requirements for an agent that runs the role's workers.</summary>
     public NeedsSpec Needs { get; init; } = new();
 
-    /// <summary>Settings that stand above the job's for this role's workers, such as <c>learningRate</c>; names to scalar text.</summary>
+    /// <summary>
+    /// Settings that override the job's for this role's workers, such as <c>learningRate</c>. The values are the texts of scalars.
+    /// </summary>
     public IReadOnlyDictionary<string, string> Settings { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
 }
 
@@ -45,10 +51,10 @@ public sealed record ChannelSpec
     /// <summary>The channel's name.</summary>
     public required ChannelName Name { get; init; }
 
-    /// <summary>The two roles it joins; the same twice for a channel among equals.</summary>
+    /// <summary>The two roles that the channel joins. A channel among peers has the same role twice.</summary>
     public required (RoleName First, RoleName Second) Pair { get; init; }
 
-    /// <summary>The allowed groups; <c>default</c> alone where the job names none.</summary>
+    /// <summary>The allowed groups; only <c>default</c> if the job names none.</summary>
     public required IReadOnlyList<GroupName> Groups { get; init; }
 
     /// <summary>For each role of the pair the functions it runs over this channel (see <see cref="FunctionTags"/>).</summary>
@@ -57,19 +63,19 @@ public sealed record ChannelSpec
     /// <summary><c>mqtt</c>, <c>tcp</c> or <c>memory</c>; null for the job's backend.</summary>
     public string? Backend { get; init; }
 
-    /// <summary>How updates are written on their way to the role that aggregates.</summary>
+    /// <summary>The codec for updates that are sent to the aggregating role.</summary>
     public CodecSpec UpCodec { get; init; } = CodecSpec.Plain;
 
-    /// <summary>How models are written on their way to the role that fetches.</summary>
+    /// <summary>The codec for models that are sent to the fetching role.</summary>
     public CodecSpec DownCodec { get; init; } = CodecSpec.Plain;
 
-    /// <summary>Who of the lower side takes part in a round.</summary>
+    /// <summary>Chooses the workers of the lower side that take part in a round.</summary>
     public SelectorSpec Selector { get; init; } = SelectorSpec.Everybody;
 
-    /// <summary>The role a worker of <paramref name="role"/> meets here.</summary>
+    /// <summary>The role at the other end of the channel from <paramref name="role"/>.</summary>
     public RoleName OtherThan(RoleName role) => Pair.First == role ? Pair.Second : Pair.First;
 
-    /// <summary>True where <paramref name="role"/> runs the function <paramref name="tag"/> over this channel.</summary>
+    /// <summary>True if <paramref name="role"/> runs the function <paramref name="tag"/> over this channel.</summary>
     public bool Has(RoleName role, string tag) =>
         FunctionTags.TryGetValue(role, out var tags) && tags.Contains(tag, StringComparer.Ordinal);
 }

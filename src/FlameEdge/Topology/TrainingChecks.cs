@@ -2,12 +2,12 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology;
 
-/// <summary>Finds training settings that have no meaning beside the others: better a refusal than a number that nobody reads.</summary>
+/// <summary>Reports training settings that have no effect together with the others, so that they are not silently ignored.</summary>
 internal static class TrainingChecks
 {
     /// <param name="fields">The mapping as it is written.</param>
-    /// <param name="training">What it says, above what it stands on.</param>
-    /// <param name="isWhole">True where nothing below it can say more; a role's settings stand above the job's.</param>
+    /// <param name="training">The resulting settings, including inherited ones.</param>
+    /// <param name="isWhole">True if the settings are complete. False for a role's settings, which only override the job's.</param>
     public static void Check(Fields fields, TrainingSpec training, bool isWhole)
     {
         if (isWhole || fields["optimizer"] is not null)

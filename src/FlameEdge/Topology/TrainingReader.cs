@@ -2,14 +2,16 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology;
 
-/// <summary>Reads the training settings of a job, and those of a role above them.</summary>
+/// <summary>Reads the training settings of a job, and a role's settings that override them.</summary>
 internal static class TrainingReader
 {
     private const string All = "all";
     private static readonly string[] s_losses = ["cross-entropy", "binary-cross-entropy", "mean-squared", "huber"];
     private static readonly string[] s_optimizers = ["sgd", "adam", "adamw"];
 
-    /// <summary>What holds where a job learns measured values. One faulty reading pulls less with this loss than with squares.</summary>
+    /// <summary>
+    /// The defaults for a job that learns measured values. A faulty reading has less effect with this loss than with squared error.
+    /// </summary>
     public static TrainingSpec OfNumbers { get; } =
         new()
         {
@@ -19,11 +21,11 @@ internal static class TrainingReader
         };
 
     /// <param name="node">The settings; null for those of <paramref name="basis"/>.</param>
-    /// <param name="basis">What holds where nothing is said.</param>
-    /// <param name="element">What messages call the settings.</param>
-    /// <param name="problems">Where faults are reported.</param>
+    /// <param name="basis">The values for keys that are absent.</param>
+    /// <param name="element">The element's name in messages.</param>
+    /// <param name="problems">Receives faults.</param>
     /// <param name="isWhole">True if these are all settings. Then a setting without effect is reported.</param>
-    /// <param name="kinds">Engines of the program's own; null for settings that have been read before.</param>
+    /// <param name="kinds">The program's custom engines; null for settings that were checked before.</param>
     public static TrainingSpec Training(
         SpecMapping? node,
         TrainingSpec basis,
@@ -66,7 +68,7 @@ internal static class TrainingReader
         return training;
     }
 
-    /// <summary>Settings by name, as a role keeps them, above <paramref name="basis"/>.</summary>
+    /// <summary>Applies a role's settings on top of <paramref name="basis"/>.</summary>
     public static TrainingSpec Above(TrainingSpec basis, IReadOnlyDictionary<string, string> settings)
     {
         var position = new SpecPosition("settings");

@@ -20,7 +20,7 @@ internal static class TreeSettings
     /// <summary>Each round starts a tree, and the last tree needs a round for each of its levels.</summary>
     public static int RoundsOf(ModelSpec model) => (model.Trees ?? UsualTrees) + (model.Depth ?? UsualDepth);
 
-    /// <summary>The training settings of trees, above those of the job's labels. Trees sum all rows, so they have no batches.</summary>
+    /// <summary>Applies the training defaults of trees to the given settings. Trees sum all rows, so they have no batches.</summary>
     public static TrainingSpec Above(TrainingSpec basis) => basis with { LearningRate = UsualLearningRate, BatchSize = null };
 
     /// <summary>A share of the model's values that holds all changes of one round, for any number of outputs.</summary>

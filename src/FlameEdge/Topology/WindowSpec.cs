@@ -3,13 +3,13 @@ namespace FlameEdge.Topology;
 /// <summary>How the rows of a file, which are samples of a signal, are cut into windows. A model learns from each window.</summary>
 public sealed record WindowSpec
 {
-    /// <summary>Most samples of a window, in files and in telemetry.</summary>
+    /// <summary>The maximum number of samples in a window, in files and in telemetry.</summary>
     internal const int MostSamples = 65_536;
 
-    /// <summary>Values that each of <see cref="Spectra"/> makes.</summary>
+    /// <summary>The number of values that each of <see cref="Spectra"/> produces.</summary>
     internal const int SpectrumBands = 16;
 
-    /// <summary>A transform of fewer samples has no frequency for each band.</summary>
+    /// <summary>The minimum number of samples for a spectrum. With fewer, some bands would contain no frequency.</summary>
     internal const int LeastForSpectra = 2 * SpectrumBands;
 
     /// <summary>The features that are one number each.</summary>
@@ -33,7 +33,7 @@ public sealed record WindowSpec
     /// </summary>
     public IReadOnlyList<string> Features { get; init; } = [];
 
-    /// <summary><see cref="Features"/>, or the default.</summary>
+    /// <summary><see cref="Features"/>, or the default features if it is empty.</summary>
     internal IReadOnlyList<string> UsedFeatures =>
         Features.Count > 0 ? Features
         : Samples < LeastForSpectra ? Statistics

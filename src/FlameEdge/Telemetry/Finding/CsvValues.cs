@@ -1,9 +1,9 @@
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>Lists the values in lines of CSV. Without a header, the columns get names of ours.</summary>
+/// <summary>Lists the values in CSV lines. If there is no header, it generates column names.</summary>
 internal static class CsvValues
 {
-    /// <summary>The message; null if it is no CSV, or mostly text.</summary>
+    /// <summary>Parses a message; null if the text is not CSV, or if most cells are not values.</summary>
     public static SeenMessage? Of(string text)
     {
         if (text.TrimStart('-').Split(',') is [{ Length: > 0 } whole, { Length: > 0 } part] && (whole + part).All(char.IsAsciiDigit))

@@ -6,17 +6,17 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>The settings of a dataset while they are chosen. A change gives a new draft.</summary>
+/// <summary>The immutable settings of a proposed dataset. Each change returns a new draft.</summary>
 /// <param name="json">An item of <c>telemetry</c>. Its filters may begin with an empty level.</param>
 internal sealed class DatasetDraft(JsonObject json)
 {
-    /// <summary>The profile that it comes from; null for none.</summary>
+    /// <summary>The sensor profile that the draft is based on; null for none.</summary>
     public KnownSender? Profile { get; init; }
 
     /// <summary>The settings, which are not checked yet.</summary>
     public TelemetrySettings Settings => field ??= ToJson().Deserialize(TelemetryJson.Default.TelemetrySettings) ?? new();
 
-    /// <summary>The filters that bring values.</summary>
+    /// <summary>The topic filters that deliver values.</summary>
     public List<string> Filters => field ??= [.. FilterNodes(json).Select(static node => $"{node}").Distinct(StringComparer.Ordinal)];
 
     /// <summary>The levels at which all filters have a wildcard that may be replaced by a name.</summary>
@@ -26,17 +26,17 @@ internal sealed class DatasetDraft(JsonObject json)
             .Where(level => Filters.TrueForAll(filter => filter.Split('/').ElementAtOrDefault(level) == "+"))
             .Where(level => level != SparkplugValues.KindLevel || Settings.Format != "sparkplug");
 
-    /// <summary>A filter as the agent accepts it: its first level cannot be empty.</summary>
+    /// <summary>Returns the filter in a form that the agent accepts. An empty first level becomes <c>+</c>.</summary>
     public static string Accepted(string filter) => filter.StartsWith('/') ? $"+{filter}" : filter;
 
     /// <summary>True if one of its filters matches.</summary>
     public bool Matches(string topic) => Filters.Exists(filter => TopicFilter.Matches(Accepted(filter), topic));
 
-    /// <summary>The same with a name in place of the wildcard at a level.</summary>
+    /// <summary>Returns a copy with a name in place of the wildcard at the given level.</summary>
     public DatasetDraft Narrowed(int level, string name) =>
         WithFilters(filter => string.Join('/', filter.Split('/').Select((text, at) => at == level && text == "+" ? name : text)));
 
-    /// <summary>The same with other keys. Null removes a key.</summary>
+    /// <summary>Returns a copy with the given keys set. A null value removes the key.</summary>
     public DatasetDraft With(params (string Key, JsonNode? Value)[] keys)
     {
         var changed = json.DeepClone().AsObject();
@@ -55,7 +55,7 @@ internal sealed class DatasetDraft(JsonObject json)
         return new(changed) { Profile = Profile };
     }
 
-    /// <summary>The same with other fields. Plain values are expected on sibling topics.</summary>
+    /// <summary>Returns a copy with other fields. Plain values are expected on sibling topics.</summary>
     public DatasetDraft WithFields(IReadOnlyList<string> fields)
     {
         var draft = With(("fields", ListOf(fields)), ("counters", Settings.Counters.Count == 0 ? null : ListOf(fields)));

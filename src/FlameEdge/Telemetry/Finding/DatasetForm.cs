@@ -2,13 +2,13 @@ using System.Text.Json.Nodes;
 
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>What must be the same on all agents that learn together from a dataset.</summary>
-/// <param name="Agent">The agent that has it.</param>
+/// <summary>The dataset settings that must be equal on all agents that learn together.</summary>
+/// <param name="Agent">The agent that has the dataset.</param>
 /// <param name="Fields">The fields in their order.</param>
 /// <param name="Keys">The other keys as JSON. They are not checked yet.</param>
 internal sealed record DatasetForm(string Agent, IReadOnlyList<string> Fields, IReadOnlyList<(string Key, string Json)> Keys)
 {
-    /// <summary>Reads a <c>model</c> message; null for one without fields and window.</summary>
+    /// <summary>Reads a <c>model</c> message; null if it lacks the fields or the window.</summary>
     /// <exception cref="InvalidOperationException">A value is of the wrong kind.</exception>
     public static DatasetForm? Of(string agent, JsonNode? model)
     {
@@ -26,7 +26,9 @@ internal sealed record DatasetForm(string Agent, IReadOnlyList<string> Fields, I
         ); // not null: chosen above
     }
 
-    /// <summary>A draft with this form; null if the agent would refuse it, or would get no value of one of the devices.</summary>
+    /// <summary>
+    /// Applies this form to a draft. Returns null if the agent would refuse the result, or if a device would get no values.
+    /// </summary>
     public DatasetDraft? ApplyTo(DatasetDraft draft, IReadOnlyList<TopicTrial> topics)
     {
         var copy = draft.WithFields(Fields).With([.. Keys.Select(static key => (key.Key, JsonNode.Parse(key.Json)))]);

@@ -10,10 +10,10 @@ internal sealed class DatasetList(SurveyTerms terms)
     private const string HealthyClass = "ok";
     private readonly HashSet<string> _names = new(terms.Names, StringComparer.Ordinal);
 
-    /// <summary>The datasets.</summary>
+    /// <summary>The datasets added so far.</summary>
     public List<FoundDataset> All { get; } = [];
 
-    /// <summary>Sentences about them that the user should read.</summary>
+    /// <summary>Notes about the datasets, to be shown to the user.</summary>
     public List<string> Notes { get; } = [];
 
     /// <summary>Why no further dataset can be added; null if one can.</summary>
@@ -88,7 +88,7 @@ internal sealed class DatasetList(SurveyTerms terms)
         return monitor;
     }
 
-    // A name under which other agents read other fields is not free: they could not learn together.
+    // Do not use a name under which other agents read different fields, because the agents could not learn together.
     private IEnumerable<(DatasetDraft Draft, string? Source)> Named(DatasetDraft draft, string name, List<TopicTrial> topics)
     {
         var named = draft.With(("name", name));

@@ -8,7 +8,7 @@ internal static class DatasetNames
     // Room for a dash and a number.
     private const int LongestStart = SafeName.MaxLength - 6;
 
-    /// <summary>Names that the agent accepts, the best first, without end.</summary>
+    /// <summary>An endless sequence of valid dataset names, the best first.</summary>
     public static IEnumerable<string> Of(DatasetDraft draft, IReadOnlyList<string> devices)
     {
         var names = Wanted(draft, devices).Select(SafeName.From).OfType<string>().Distinct(StringComparer.Ordinal).ToList();

@@ -5,7 +5,7 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>Proposes datasets for the topics of a survey that the agent does not read yet.</summary>
 internal sealed class DatasetProposal
 {
-    // Samples come at a profile's rate if their times differ from it by less than this share.
+    // Samples match a profile's rate if their rate differs from it by less than this share.
     private const double RateTolerance = 0.1;
     private const string NotInProfile = "not in the profile";
 
@@ -21,7 +21,7 @@ internal sealed class DatasetProposal
     // Topics that have a dataset, or a reason why they have none.
     private readonly HashSet<string> _settled = new(StringComparer.Ordinal);
 
-    /// <summary>Makes the proposal.</summary>
+    /// <summary>Computes the proposal from the surveyed topics.</summary>
     public DatasetProposal(List<HeardTopic> topics, SurveyTerms terms)
     {
         _topics = topics;
@@ -37,10 +37,12 @@ internal sealed class DatasetProposal
     /// <summary>The new datasets.</summary>
     public IReadOnlyList<FoundDataset> Datasets => _list.All;
 
-    /// <summary>Sentences about them that the user should read.</summary>
+    /// <summary>Notes about the new datasets, to be shown to the user.</summary>
     public IEnumerable<string> Notes => _list.Notes.Distinct(StringComparer.Ordinal);
 
-    /// <summary>What they do not read, without texts and ids in messages that they do read.</summary>
+    /// <summary>
+    /// The topics, devices and fields that the datasets do not read. Text and id fields of messages that are read are not listed.
+    /// </summary>
     public IEnumerable<LeftOut> LeftOut => _leftOut.Distinct();
 
     private void AddProfiles(HashSet<string> old)
@@ -96,7 +98,7 @@ internal sealed class DatasetProposal
         _leftOut.AddRange(unread);
     }
 
-    // Returns the reason for those sources of the group that get no dataset.
+    // Returns the reason to report for the group's sources that get no dataset.
     private string AddGroup(SourceGroup group)
     {
         List<LeftOut> fields = [];
@@ -123,7 +125,7 @@ internal sealed class DatasetProposal
         return why;
     }
 
-    // Returns the reason for those topics that get no dataset.
+    // Returns the reason to report for the topics that get no dataset.
     private string Add(DatasetDraft draft, List<TopicTrial> read, HashSet<string> old)
     {
         var blocked = read.FindAll(topic => _read.GetValueOrDefault(topic.Topic.Name)?.Overlaps(topic.Fields) == true || IsWatched(topic));

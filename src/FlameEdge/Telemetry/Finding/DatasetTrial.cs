@@ -6,14 +6,14 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>Tries settings on surveyed messages, with the agent's own reader.</summary>
 internal sealed class DatasetTrial
 {
-    // A wide filter also matches the topics of other kinds of devices. So many messages without a value show such a topic.
+    // A wide filter also matches topics of other kinds of devices. A topic is skipped after this many messages without a value.
     private const int MostFailures = 12;
 
-    // Among thousands of topics, fewer must do.
+    // With thousands of topics, fewer messages of each topic are tried.
     private const int LeastFailures = 3;
     private const int FailuresOfAll = 6000;
 
-    // One for all messages, because only the first fault of a field is put into words.
+    // Shared by all messages, because only the first fault of a field gets an explanation.
     private readonly PayloadFaults _faults = new();
     private readonly PayloadReader _reader;
     private readonly DeviceNames _devices;
@@ -30,7 +30,7 @@ internal sealed class DatasetTrial
             .ToList();
         var messages = matching.SelectMany(static topic => topic.Trial.Topic.Messages.Select((message, at) => (topic, message, at)));
 
-        // Sparkplug's data needs the birth that came before it, on another topic.
+        // Sparkplug data can be read only after its birth message, which arrives on another topic.
         var isOrdered = settings.Format == "sparkplug";
         var isPatient = isOrdered || settings.DeviceFields.Count > 0;
         var failures = Math.Clamp(FailuresOfAll / (matching.Count + 1), LeastFailures, MostFailures);

@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>Finds the fields by which the messages of one topic name their devices.</summary>
+/// <summary>Finds the fields that identify the device in the messages of one topic.</summary>
 internal static class DeviceKeys
 {
     private const int MostKeys = 3;
@@ -8,14 +8,14 @@ internal static class DeviceKeys
         "device deviceid devicename devid deveui sensor sensorid machine machineid node nodeid host mac serial bn"
     );
 
-    // These may also number the messages.
+    // These fields may identify a message instead of a device.
     private static readonly HashSet<string> s_doubtful = Words.Set("id name");
     private static readonly HashSet<string> s_classes = Words.Set("state status label class mode");
 
     /// <summary>The value of <c>deviceField</c>; empty if the topic has one device.</summary>
     public static List<string> Of(string form, string[] levels, List<List<SeenValue>> readings)
     {
-        // Only what every reading has can name its device.
+        // A field can identify the device only if every reading has it.
         var keys = readings[0]
             .Where(value => MayName(form, value))
             .Select(static value => value.Name)
@@ -29,7 +29,7 @@ internal static class DeviceKeys
             return [.. tags.Take(MostKeys).Select(static tag => tag.Name)];
         }
 
-        // Receivers of radio sensors send these two, and an id is unique only within its model.
+        // Receivers of radio sensors send model and id. An id is unique only within its model.
         if (keys.Exists(static key => key.Name == "model") && keys.Exists(key => key.Name == "id" && !levels.Contains(key.First)))
         {
             return ["model", "id"];

@@ -3,19 +3,19 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>Decides by its name and its values whether a field is a measurement.</summary>
 internal static class FieldKinds
 {
-    /// <summary>The reason for a field that only rises.</summary>
+    /// <summary>The reason for leaving out a field that only rises.</summary>
     public const string Counters = "counters";
 
-    /// <summary>The reason for a field that names something.</summary>
+    /// <summary>The reason for leaving out a field that is an identifier.</summary>
     public const string Ids = "ids";
 
-    /// <summary>The reason for a field that holds no number.</summary>
+    /// <summary>The reason for leaving out a field that holds no number.</summary>
     public const string Text = "text";
 
     // Five values of a noisy quantity rise in a row once in 120 tries.
     private const int LeastRises = 4;
 
-    // A slow count of parts rises once or twice while the survey lasts.
+    // A slow part counter rises only once or twice during the survey.
     private const int LeastWholeValues = 10;
 
     private static readonly HashSet<string> s_quantities = Words.Set(
@@ -51,8 +51,7 @@ internal static class FieldKinds
     /// <summary>True if a field holds dates, or numbers that are times since 1970.</summary>
     public static bool IsTime(FieldTrace field) => field.IsDate || (field.IsSince1970 && Words.Of(field.Name).Exists(s_times.Contains));
 
-    /// <summary>Why a field is no measurement; null if it is one, or a counter.</summary>
-    /// <param name="field">The field.</param>
+    /// <summary>The reason why a field is not a measurement; null for a measurement or a counter.</summary>
     /// <param name="hasBattery">True if the device has a field <c>battery</c>. Its <c>voltage</c> is then that of the battery.</param>
     public static string? WhyNot(FieldTrace field, bool hasBattery)
     {
@@ -75,7 +74,7 @@ internal static class FieldKinds
     }
 
     /// <summary>True if a field only rises, judged by all devices that send it.</summary>
-    /// <remarks>A quantity may rise for as long as the survey lasts, as the temperature of a machine does after its start.</remarks>
+    /// <remarks>A measurement may also rise during the whole survey, such as the temperature of a machine after its start.</remarks>
     public static bool IsCounter(string name, IReadOnlyList<FieldTrace> devices)
     {
         if (IsQuantity(name[(name.LastIndexOf('.') + 1)..]) || devices.Any(static field => field.Falls > 0 || field.IsYesNo))
@@ -92,7 +91,7 @@ internal static class FieldKinds
             );
     }
 
-    /// <summary>True for a counter that measures, such as that of an energy meter. Others count messages or parts.</summary>
+    /// <summary>True if a counter measures a quantity, as an energy meter does. Other counters count messages or parts.</summary>
     public static bool IsMeter(string name, IReadOnlyList<FieldTrace> devices) =>
         Words.Of(name).Exists(s_meters.Contains) || devices.Any(static field => !field.IsWhole);
 }

@@ -1,10 +1,9 @@
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>How the values of one field have behaved on one topic.</summary>
-/// <param name="name">The field.</param>
+/// <summary>Statistics of the values of one field on one topic.</summary>
 internal sealed class FieldTrace(string name)
 {
-    // The sizes that the agent reads as seconds since 1970, and from which on it reads smaller units.
+    // The agent reads numbers in this range as seconds since 1970. From the third limit on, it reads them as smaller units.
     private const double LeastSeconds = 9e8;
     private const double MostSeconds = 2.6e9;
     private const double LeastMilliseconds = 9e11;
@@ -15,19 +14,18 @@ internal sealed class FieldTrace(string name)
     private int _since1970;
     private int _words;
 
-    /// <summary>The field.</summary>
     public string Name => name;
 
-    /// <summary>Its numbers and dates, without missing values.</summary>
+    /// <summary>The count of numbers and dates received, without missing values.</summary>
     public int Count { get; private set; }
 
     /// <summary>How often a device's value was above its previous one.</summary>
     public int Rises { get; private set; }
 
-    /// <summary>How often it was below.</summary>
+    /// <summary>How often a device's value was below its previous one.</summary>
     public int Falls { get; private set; }
 
-    /// <summary>How often it was the same.</summary>
+    /// <summary>How often a device's value was equal to its previous one.</summary>
     public int Stays { get; private set; }
 
     /// <summary>The length of its last array of samples; 0 for single values.</summary>
@@ -52,7 +50,7 @@ internal sealed class FieldTrace(string name)
     public static bool MayBeTime(string text) =>
         ReadingValue.TimeOf(text) is { } time && (time.Kind == ReadingTime.Kinds.Seconds || HasSizeOfTime(time.Value));
 
-    /// <summary>Takes the next value of a device.</summary>
+    /// <summary>Adds the next value of a device.</summary>
     public void Add(string device, SeenValue seen)
     {
         if ((seen.Number ?? ReadingValue.TimeOf(seen.Text)?.Value) is not { } value)

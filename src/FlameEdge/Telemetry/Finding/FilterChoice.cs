@@ -3,12 +3,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>Narrows the filters of a dataset until they read only what they should. That may take several datasets.</summary>
+/// <summary>Narrows a dataset's filters until they match only the wanted topics. This may split it into several datasets.</summary>
 /// <param name="allowed">The filters that the user has named.</param>
-/// <param name="mostDevices">Devices of one dataset.</param>
+/// <param name="mostDevices">The maximum number of devices in one dataset.</param>
 internal sealed class FilterChoice(IReadOnlyList<string> allowed, int mostDevices)
 {
-    /// <summary>The datasets, each with its topics. Topics that no filter can separate are in none.</summary>
+    /// <summary>Returns the datasets, each with its topics. Topics that no filter can separate are left out.</summary>
     /// <param name="draft">The dataset with its widest filters.</param>
     /// <param name="own">The topics that it should read.</param>
     /// <param name="blocked">The topics that it must not read.</param>
@@ -21,7 +21,7 @@ internal sealed class FilterChoice(IReadOnlyList<string> allowed, int mostDevice
             return [(Completed(draft), own)];
         }
 
-        // Too many devices that no level divides stay together, and the agent watches a part of them.
+        // If no topic level divides the devices, they stay in one dataset, and the agent watches only some of them.
         var parts = Divided(draft, own, blocked);
         return parts.Count == 0 && isClean ? [(Completed(draft), own)] : parts;
     }
@@ -57,7 +57,7 @@ internal sealed class FilterChoice(IReadOnlyList<string> allowed, int mostDevice
             return draft.With(("offlineTopic", null));
         }
 
-        // The birth and the death of a Sparkplug node count for its devices too.
+        // The birth and death messages of a Sparkplug node also apply to its devices.
         return
             draft.Settings.Format == "sparkplug"
             && draft.Filters[0].Split('/') is [_, _, _, _, "+"]

@@ -6,6 +6,6 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="Name">Its name.</param>
 /// <param name="Telemetry">The item of <c>telemetry</c>.</param>
 /// <param name="Monitor">The item of <c>monitors</c>.</param>
-/// <param name="Devices">The devices that were heard.</param>
-/// <param name="Pause">The usual seconds between two readings of a device; null if too few have come.</param>
+/// <param name="Devices">The devices that sent values during the survey.</param>
+/// <param name="Pause">The usual seconds between two readings of a device; null if too few readings arrived.</param>
 internal sealed record FoundDataset(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> Devices, double? Pause);

@@ -5,9 +5,8 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>Writes the settings that read a group of sources.</summary>
 internal static class GroupSettings
 {
-    /// <summary>The settings without name and window; null if the group measures nothing.</summary>
-    /// <param name="group">The sources.</param>
-    /// <param name="leftOut">Takes the fields that are not read.</param>
+    /// <summary>Returns the settings without name and window; null if the group has no measurements.</summary>
+    /// <param name="leftOut">Receives the fields that are not read.</param>
     public static DatasetDraft? Of(SourceGroup group, List<LeftOut> leftOut)
     {
         var (fields, areCounters) = FieldsOf(group.Sources, leftOut);
@@ -57,7 +56,7 @@ internal static class GroupSettings
             .Where(time => time.Count() == sources.Count && time.Any(static trace => trace.Rises > 0))
             .Select(static time => time.Key);
 
-    // A meter has nothing but counters. The agent then watches their increase.
+    // A meter sends only counters. The agent then watches their increase.
     private static (List<string> Names, bool AreCounters) FieldsOf(List<SensorSource> sources, List<LeftOut> leftOut)
     {
         var all = sources

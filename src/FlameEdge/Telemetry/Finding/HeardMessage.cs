@@ -2,7 +2,7 @@ namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>A message that a survey has kept.</summary>
 /// <param name="Payload">Its bytes.</param>
-/// <param name="Number">Its place among the messages of all topics.</param>
-/// <param name="Seconds">Its arrival, counted from the survey's start.</param>
-/// <param name="IsRetained">True if the broker had stored it, so its age is unknown.</param>
+/// <param name="Number">Its position among the messages of all topics.</param>
+/// <param name="Seconds">Its arrival time, in seconds since the survey's start.</param>
+/// <param name="IsRetained">True for a retained message, whose age is unknown.</param>
 internal readonly record struct HeardMessage(ReadOnlyMemory<byte> Payload, long Number, double Seconds, bool IsRetained);

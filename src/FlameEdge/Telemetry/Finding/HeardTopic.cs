@@ -2,10 +2,10 @@ namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>The latest messages of one topic, oldest first.</summary>
 /// <param name="Name">The topic.</param>
-/// <param name="FirstSeconds">The arrival of its first message, counted from the survey's start.</param>
-/// <param name="Messages">At least one.</param>
+/// <param name="FirstSeconds">The arrival time of its first message, in seconds since the survey's start.</param>
+/// <param name="Messages">The messages; at least one.</param>
 internal sealed record HeardTopic(string Name, double FirstSeconds, HeardMessage[] Messages)
 {
-    /// <summary>True if a message has come that was not stored at the broker.</summary>
+    /// <summary>True if a message has arrived that is not a retained message.</summary>
     public bool IsLive => !Messages[^1].IsRetained;
 }

@@ -20,7 +20,7 @@ internal static class JsonValues
         AllowTrailingCommas = true,
     };
 
-    /// <summary>Reads a message that begins as JSON does.</summary>
+    /// <summary>Reads a message that starts with a brace or a bracket.</summary>
     /// <param name="levels">The levels of its topic.</param>
     /// <param name="payload">The message.</param>
     public static SeenMessage Of(string[] levels, ReadOnlySpan<byte> payload)
@@ -75,7 +75,7 @@ internal static class JsonValues
         return [.. devices.Values];
     }
 
-    // One tag alone, such as {"name":"rpm","value":900}, names its field. A name that is in the topic too is the device's.
+    // A single tag, such as {"name":"rpm","value":900}, names its field. If the name is also in the topic, it names the device.
     private static List<List<SeenValue>> OfItem(string[] levels, JsonElement item)
     {
         if (item.ValueKind != JsonValueKind.Object)
@@ -104,7 +104,7 @@ internal static class JsonValues
         }
     }
 
-    // The path of a wrapped value lacks the key of that value, so it cannot go on below it.
+    // The path of a wrapped value omits the value's key, so the path cannot address anything nested in that value.
     private static void Add(List<SeenValue> values, string path, JsonElement element, bool isWrapped)
     {
         var isNested = element.ValueKind is JsonValueKind.Object or JsonValueKind.Array;

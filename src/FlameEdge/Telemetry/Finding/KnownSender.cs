@@ -9,10 +9,10 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="OwnTopics">Filters for the topics of all its plain values, also those that the dataset does not read.</param>
 internal sealed record KnownSender(string Name, JsonObject Telemetry, JsonObject Monitor, IReadOnlyList<string> OwnTopics)
 {
-    /// <summary>Seconds between two of its reports; null for a device that sends samples at a rate.</summary>
+    /// <summary>Seconds between two reports of a device; null for a device that sends samples at a fixed rate.</summary>
     public double? IntervalSeconds { get; init; }
 
-    /// <summary>Reads a <c>profile.json</c> that is known to be right; null if it has no <c>settings</c>.</summary>
+    /// <summary>Reads a <c>profile.json</c> that is known to be valid; null if it has no <c>settings</c>.</summary>
     public static KnownSender? Of(JsonNode? profile)
     {
         if (

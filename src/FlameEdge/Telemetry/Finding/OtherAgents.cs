@@ -5,11 +5,11 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>What other agents watch, by their retained messages. Thread-safe.</summary>
-/// <param name="self">The own agent, whose messages do not count.</param>
+/// <summary>Collects from retained messages which devices other agents watch. Thread-safe.</summary>
+/// <param name="self">This agent's name. Its own messages are ignored.</param>
 internal sealed class OtherAgents(string self)
 {
-    // Far more than a fleet has. They bound the memory if a broker holds nonsense.
+    // These limits are far above any real fleet. They bound the memory if the broker holds junk.
     private const int MostDevices = 65_536;
     private const int MostModels = 1024;
     private const int LargestModelBytes = 16 << 10;
@@ -19,7 +19,9 @@ internal sealed class OtherAgents(string self)
     private readonly Dictionary<(string Agent, string Dataset), DatasetForm> _forms = [];
     private int _count;
 
-    /// <summary>Takes a device's state, a list of devices or a dataset's <c>model</c> message. An empty one takes the last back.</summary>
+    /// <summary>
+    /// Adds a device's state, a list of devices or a dataset's <c>model</c> message. An empty payload removes the earlier entry.
+    /// </summary>
     public void Add(LiveTopic topic, ReadOnlyMemory<byte> payload)
     {
         var agent = topic.Agent.Value;
@@ -36,7 +38,7 @@ internal sealed class OtherAgents(string self)
             }
             catch (Exception error) when (error is JsonException or InvalidOperationException or ArgumentException)
             {
-                // It is no message of an agent.
+                // The message does not come from an agent.
             }
         }
     }

@@ -5,7 +5,9 @@ using FlameEdge.Telemetry.Payloads;
 namespace FlameEdge.Telemetry.Finding;
 
 /// <summary>The form of a message and its values, found without any settings.</summary>
-/// <param name="Form">A dataset's <c>format</c>, or <see cref="Plain"/>. Without readings, the reason why it cannot be read.</param>
+/// <param name="Form">
+/// A dataset's <c>format</c>, or <see cref="Plain"/>. If there are no readings, the reason why the message cannot be read.
+/// </param>
 /// <param name="Readings">The values of each object or line.</param>
 internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
 {
@@ -15,7 +17,7 @@ internal sealed record SeenMessage(string Form, List<List<SeenValue>> Readings)
     /// <summary>The tag that holds the measurement of a line of Influx line protocol.</summary>
     public const string Measurement = "_measurement";
 
-    /// <summary>Reads any bytes but those of Sparkplug B.</summary>
+    /// <summary>Reads a payload in any format except Sparkplug B.</summary>
     /// <param name="levels">The levels of its topic.</param>
     /// <param name="payload">The message.</param>
     public static SeenMessage Of(string[] levels, ReadOnlySpan<byte> payload)

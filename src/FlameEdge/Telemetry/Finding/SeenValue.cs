@@ -6,12 +6,12 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="Number">NaN for a missing value, null for other text.</param>
 internal readonly record struct SeenValue(string Name, string Text, double? Number)
 {
-    /// <summary>Values that are listed of one reading, and readings of one message.</summary>
+    /// <summary>The maximum number of values listed for one reading, and of readings listed for one message.</summary>
     public const int Most = 512;
 
     /// <summary>The length of an array of samples, whose last one is <see cref="Number"/>; 0 for a single value.</summary>
     public int Samples { get; init; }
 
-    /// <summary>A value that came as text.</summary>
+    /// <summary>Creates a value from its text.</summary>
     public static SeenValue Of(string name, string text) => new(name, text, ReadingValue.Of(text));
 }

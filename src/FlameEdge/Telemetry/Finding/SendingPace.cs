@@ -4,8 +4,8 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>How often the devices of a dataset send, and the window and the limit for silence that follow from it.</summary>
-/// <param name="Pause">The usual seconds between two readings of a device; null if too few have come.</param>
+/// <summary>How often the devices of a dataset send. The window and the silence timeout are derived from it.</summary>
+/// <param name="Pause">The usual seconds between two readings of a device; null if too few readings arrived.</param>
 /// <param name="SteadyPause">The pause of the slowest device if all send steadily; else null.</param>
 /// <param name="Samples">Samples in a reading.</param>
 internal sealed record SendingPace(double? Pause, double? SteadyPause, int Samples)
@@ -18,15 +18,15 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
     private const int Intervals = 3;
     private const int MinuteSeconds = 60;
 
-    // A steady sender's pauses are at most so many times the usual one. The network adds its own delay.
+    // A steady sender's pauses are at most this multiple of its usual pause. The network adds its own delay.
     private const double Spread = 2;
     private const double DelaySeconds = 0.5;
 
-    // By its own times, a steady sender may also have lost a few messages.
+    // When pauses are measured by the sender's timestamps, a steady sender may also have lost a few messages.
     private const double GapShare = 0.1;
 
     /// <summary>Measures the pace.</summary>
-    /// <param name="topics">What was read; at least one.</param>
+    /// <param name="topics">The topics that were read; at least one.</param>
     /// <param name="now">Seconds since the survey's start.</param>
     public static SendingPace Of(IReadOnlyList<TopicTrial> topics, double now)
     {
@@ -55,7 +55,9 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
             )
             : null;
 
-    /// <summary>The keys <c>window</c> and <c>features</c>. Gateways that measure a little differently get the same length.</summary>
+    /// <summary>
+    /// The keys <c>window</c> and <c>features</c>. The length is rounded, so gateways that measure slightly different rates agree.
+    /// </summary>
     public (string Key, JsonNode? Value)[] Window()
     {
         var inWindow = Pause is { } pause and <= FastSeconds ? Math.Max(LeastSamples, Rounded(WindowSeconds / pause, 1) * Samples) : 1;
@@ -69,7 +71,7 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
         double now
     )
     {
-        // The sensor's own times are right also in a backlog.
+        // The sensor's own timestamps are correct even in a backlog.
         var steps = Steps(readings.Select(static reading => reading.Time).OfType<double>()).FindAll(static step => step > 0);
         if (steps.Count > 0)
         {
@@ -77,7 +79,7 @@ internal sealed record SendingPace(double? Pause, double? SteadyPause, int Sampl
             return (usual, steps.Count > 1 && steps.Count(step => step > Spread * usual) <= GapShare * steps.Count);
         }
 
-        // A few messages at once show no rate.
+        // A short burst of a few messages does not show a rate.
         var arrivals = readings.ConvertAll(static reading => reading.Message.Seconds);
         var span = arrivals[^1] - arrivals[0];
         if (span <= 0 || (span < WindowSeconds && arrivals.Count < TopicSurvey.MostMessages))

@@ -1,9 +1,9 @@
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>What one sender has sent: a topic, the sibling topics of plain values, or the topics of a Sparkplug sender.</summary>
+/// <summary>The messages of one sender: a topic, the sibling topics of plain values, or the topics of a Sparkplug sender.</summary>
 internal sealed class SensorSource
 {
-    /// <summary>Marks the level that names a plain value's field. No topic has it.</summary>
+    /// <summary>A placeholder for the topic level that names a plain value's field. No real topic contains it.</summary>
     public const string FieldPlace = "#field";
 
     /// <summary>A dataset's <c>format</c>, or <see cref="SeenMessage.Plain"/>.</summary>
@@ -18,25 +18,25 @@ internal sealed class SensorSource
     /// <summary>Its measurements and counters, in the order of the messages.</summary>
     public required List<FieldTrace> Fields { get; init; }
 
-    /// <summary>Its other fields.</summary>
+    /// <summary>The fields that are neither measurements nor counters.</summary>
     public List<LeftOut> Others { get; init; } = [];
 
     /// <summary>The fields that name its devices.</summary>
     public List<string> DeviceFields { get; init; } = [];
 
-    /// <summary>The devices that these fields have named.</summary>
+    /// <summary>The device names found in those fields.</summary>
     public HashSet<string> Devices { get; init; } = [];
 
     /// <summary>The columns of CSV.</summary>
     public List<string> Columns { get; init; } = [];
 
-    /// <summary>The fields with a time that every reading has, and that has not stood still.</summary>
+    /// <summary>The time fields that are in every reading and keep advancing.</summary>
     public List<FieldTrace> Times { get; init; } = [];
 
-    /// <summary>True if it has sent while the survey listened.</summary>
+    /// <summary>True if the source sent a message during the survey.</summary>
     public bool IsLive => Topics.Exists(static topic => topic.IsLive);
 
-    /// <summary>The same text for all sources that one dataset can read.</summary>
+    /// <summary>A key that is equal for all sources that one dataset can read.</summary>
     public string Kind =>
         field ??=
             $"{Form} {Levels.Length} {Array.IndexOf(Levels, FieldPlace)} {string.Join(',', DeviceFields)} {string.Join(',', Columns)}";
@@ -44,6 +44,6 @@ internal sealed class SensorSource
     /// <summary>The levels that may name a device.</summary>
     public IEnumerable<int> OpenLevels => Enumerable.Range(0, Levels.Length).Where(level => Levels[level] is not (FieldPlace or "+" or ""));
 
-    /// <summary>Its name for people.</summary>
+    /// <summary>The name shown to the user.</summary>
     public string Name => Topics.Count == 1 ? Topics[0].Name : string.Join('/', Levels).Replace(FieldPlace, "+", StringComparison.Ordinal);
 }

@@ -5,7 +5,7 @@ namespace FlameEdge.Telemetry.Finding;
 /// <summary>Finds the form and the fields of each topic.</summary>
 internal static class SensorSources
 {
-    // Real clocks are set back now and then, and some readings come late.
+    // Real clocks are sometimes set back, and some readings arrive late.
     private const int RisesForAFall = 4;
 
     /// <summary>The sources of some topics. Topics that cannot be read are added to <paramref name="leftOut"/>.</summary>
@@ -81,7 +81,7 @@ internal static class SensorSources
         };
     }
 
-    // Only a reading that comes twice may have the time of the one before.
+    // Only a repeated reading may have the same time as the previous one.
     private static bool IsClock(FieldTrace trace, int readings, int repeats) =>
         FieldKinds.IsTime(trace)
         && TelemetryChecks.IsName(trace.Name)
@@ -121,7 +121,7 @@ internal static class SensorSources
         };
     }
 
-    // A stored value beside live ones is mostly a setting, or was left by an earlier firmware.
+    // A retained value next to live ones is usually a setting, or was left by an earlier firmware.
     private static IEnumerable<SensorSource> Siblings(List<SensorSource> sources, List<LeftOut> leftOut)
     {
         var plain = sources.FindAll(static source => source.Form == SeenMessage.Plain);

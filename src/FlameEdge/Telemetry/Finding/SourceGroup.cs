@@ -1,16 +1,15 @@
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>Sources that make one dataset.</summary>
+/// <summary>Sources that form one dataset.</summary>
 /// <param name="sources">At least one, all of one kind.</param>
 internal sealed class SourceGroup(List<SensorSource> sources)
 {
     private const int MostDeviceLevels = 4;
 
-    /// <summary>Its sources.</summary>
     public List<SensorSource> Sources => sources;
 
     /// <summary>Groups sources that have the same fields, and whose topics have the same first level or differ only there.</summary>
-    /// <remarks>The largest group comes first. It also takes the sources of which its filter would read a field.</remarks>
+    /// <remarks>The largest group comes first. A group also takes in other sources if its filter would read one of their fields.</remarks>
     public static IEnumerable<SourceGroup> Of(List<SensorSource> all)
     {
         var alike = all.GroupBy(static source => (source.Kind, FieldsOf(source), source.Levels[0])).ToList();
@@ -51,7 +50,9 @@ internal sealed class SourceGroup(List<SensorSource> sources)
         return TopicWords.DeviceLevel(first.Levels, enough) is { } only ? [only] : [.. varying.TakeLast(MostDeviceLevels)];
     }
 
-    /// <summary>The levels of a filter for all sources. It is open for further devices, unless that would match too much.</summary>
+    /// <summary>
+    /// The levels of a filter that matches all sources. It also matches further devices, unless it would then match too much.
+    /// </summary>
     public string[] Pattern()
     {
         string[] levels = [.. sources[0].Levels];

@@ -8,7 +8,7 @@ internal static class SparkplugValues
     /// <summary>The level of a topic that holds the kind of message, such as <c>DDATA</c>.</summary>
     public const int KindLevel = 2;
 
-    /// <summary>What the births and the data of a sender hold, as one message.</summary>
+    /// <summary>Combines the birth and data messages of a sender into one message.</summary>
     public static SeenMessage Of(SparkplugTopic sender, IEnumerable<HeardTopic> topics)
     {
         var messages = topics

@@ -2,8 +2,8 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>What a proposal depends on, beside the messages.</summary>
-/// <param name="Filters">What the user wants to be read.</param>
+/// <summary>The inputs of a proposal, other than the messages.</summary>
+/// <param name="Filters">The topic filters that the user has named.</param>
 /// <param name="Seconds">The time since the survey's start.</param>
 internal sealed record SurveyTerms(IReadOnlyList<string> Filters, double Seconds)
 {
@@ -16,6 +16,6 @@ internal sealed record SurveyTerms(IReadOnlyList<string> Filters, double Seconds
     /// <summary>The names of all items in the agent's list <c>telemetry</c>, also of those that it refuses.</summary>
     public IReadOnlyList<string> Names { get; init; } = [];
 
-    /// <summary>What other agents watch.</summary>
+    /// <summary>The devices and datasets that other agents watch.</summary>
     public OtherAgents Others { get; init; } = new(string.Empty);
 }

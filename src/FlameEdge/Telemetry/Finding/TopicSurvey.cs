@@ -9,16 +9,16 @@ namespace FlameEdge.Telemetry.Finding;
 /// <param name="prefix">The first level of FlameEdge's own topics.</param>
 internal sealed class TopicSurvey(string prefix)
 {
-    /// <summary>Topics whose messages are kept.</summary>
+    /// <summary>The maximum number of topics whose messages are kept.</summary>
     public const int MostTopics = 2000;
 
-    /// <summary>Messages that are kept of each.</summary>
+    /// <summary>The maximum number of messages kept for each topic.</summary>
     public const int MostMessages = 50;
 
-    /// <summary>Bytes of all kept messages.</summary>
+    /// <summary>The maximum size of all kept messages together.</summary>
     public const int MostBytes = 64 << 20;
 
-    // A few topics with large messages must not take the room of all others. Three messages show a rate.
+    // A few topics with large messages must not use up the memory of all others. Three messages are enough to measure a rate.
     private const int TopicBytes = 128 << 10;
     private const int LeastMessages = 3;
     private const string UsualPrefix = "flameedge";
@@ -30,9 +30,8 @@ internal sealed class TopicSurvey(string prefix)
     private long _bytes;
     private long _count;
 
-    /// <summary>Takes a message, whose bytes must not change afterwards.</summary>
-    /// <param name="message">The message.</param>
-    /// <param name="seconds">Its arrival, counted from the survey's start.</param>
+    /// <summary>Adds a message. Its bytes must not change afterwards.</summary>
+    /// <param name="seconds">The arrival time, in seconds since the survey's start.</param>
     public void Add(TopicMessage message, double seconds)
     {
         var first = message.Topic.Split('/', 2)[0];
@@ -60,7 +59,9 @@ internal sealed class TopicSurvey(string prefix)
         }
     }
 
-    /// <summary>What was heard so far, in the order of the topics' names. The limits are those that were reached, as sentences.</summary>
+    /// <summary>
+    /// Returns the topics received so far, sorted by name, the skipped topics, and a sentence for each limit that was reached.
+    /// </summary>
     public (List<HeardTopic> Topics, List<LeftOut> Skipped, List<string> Limits) Read()
     {
         lock (_gate)

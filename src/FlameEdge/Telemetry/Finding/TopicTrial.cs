@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>What the agent's reader has got out of the messages of one topic.</summary>
+/// <summary>The values that the agent's reader found in the messages of one topic.</summary>
 /// <param name="Topic">The topic.</param>
 internal sealed record TopicTrial(HeardTopic Topic)
 {

@@ -1,13 +1,13 @@
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>What the levels of a topic usually mean.</summary>
+/// <summary>Guesses what the levels of a topic mean.</summary>
 internal static class TopicWords
 {
     private const int ShortestStem = 2;
     private static readonly char[] s_separators = ['-', '_', ' ', '.', ':', '/'];
     private static readonly HashSet<string> s_commands = Words.Set("set get cmd cmnd command commands rpc ncmd dcmd");
 
-    // They name neither a device nor a quantity.
+    // These words name neither a device nor a quantity.
     private static readonly HashSet<string> s_common = Words.Set(
         "data state status stat tele telemetry sensor sensors device devices dev node event events up uplink value values json "
             + "reading readings measurement measurements metrics raw out pub v eui spbv1.0 binary_sensor"
@@ -15,7 +15,7 @@ internal static class TopicWords
 
     private static readonly HashSet<string> s_places = Words.Set("hall line site floor building area plant zone cell factory v");
 
-    /// <summary>Why no sensor sends on this topic; null if one may.</summary>
+    /// <summary>The reason why this is not a sensor's topic; null if it may be one.</summary>
     public static string? WhyNoSensor(string topic) =>
         topic.Split('/') switch
         {
@@ -38,7 +38,7 @@ internal static class TopicWords
         && !s_places.Contains(Words.Of(level).FirstOrDefault(string.Empty))
         && !FieldKinds.IsQuantity(level);
 
-    /// <summary>Of some levels of a topic, the one that most likely names the device; null for none.</summary>
+    /// <summary>Chooses, among the given levels of a topic, the one that most likely names the device; null for none.</summary>
     public static int? DeviceLevel(string[] levels, IEnumerable<int> among) =>
         among
             .OrderBy(level => IsNumbered(levels[level]))
@@ -62,7 +62,7 @@ internal static class TopicWords
         return FieldKinds.IsQuantity(before) && !FieldKinds.IsQuantity(own) && !before.Any(char.IsAsciiDigit) ? last - 1 : last;
     }
 
-    /// <summary>The words with which all names begin, such as <c>cnc</c>. One name alone needs a number behind them.</summary>
+    /// <summary>The words with which all names begin, such as <c>cnc</c>. A single name has a stem only if it contains a number.</summary>
     public static string? StemOf(IReadOnlyList<string> devices)
     {
         var stems = devices.Select(WordsBeforeNumber).ToList();

@@ -1,9 +1,9 @@
 namespace FlameEdge.Telemetry.Finding;
 
-/// <summary>The words in a name.</summary>
+/// <summary>Splits names into words.</summary>
 internal static class Words
 {
-    /// <summary>The words of a text with blanks between them. Upper and lower case count as the same.</summary>
+    /// <summary>Makes a case-insensitive set from words that are separated by spaces.</summary>
     public static HashSet<string> Set(string words) => new(words.Split(' '), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The runs of letters: <c>motor</c> and <c>Temp</c> in <c>motorTemp_2</c>.</summary>

@@ -2,19 +2,19 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Payloads;
 
-/// <summary>Explains that a message lacks a field, with the names that it has.</summary>
+/// <summary>Builds the error text for a message that lacks a field. The text lists the fields that the message has.</summary>
 internal static class AbsentField
 {
-    /// <summary>Names of a message that are looked at.</summary>
+    /// <summary>The maximum number of a message's field names that are examined.</summary>
     public const int MostNames = 64;
 
     private const int MostShown = 12;
     private const int LongestList = 200;
 
-    /// <summary>What is wrong and what to do.</summary>
-    /// <param name="name">The field.</param>
-    /// <param name="names">What the message has. Each is shown whole or not at all, so that people can copy it.</param>
-    /// <param name="taken">Names that are fields already, and no suggestion.</param>
+    /// <summary>Describes the missing field and the remedy.</summary>
+    /// <param name="name">The missing field.</param>
+    /// <param name="names">The fields of the message. Names are never truncated, so that users can copy them.</param>
+    /// <param name="taken">Names that are already fields of the dataset. They are not suggested.</param>
     public static string Explain(string name, IEnumerable<string> names, IEnumerable<string>? taken = null)
     {
         var usable = Usable(names).ToList();
@@ -22,7 +22,7 @@ internal static class AbsentField
         return $"a message has no field '{name}'{hint}; it has {List(name, usable)}. Correct the name in the settings";
     }
 
-    /// <summary>The same for a field that earlier messages had, so that its name is right.</summary>
+    /// <summary>Describes a missing field that earlier messages had, so its name is known to be correct.</summary>
     public static string ExplainKnown(string name, IEnumerable<string> names)
     {
         var usable = Usable(names).ToList();
@@ -31,7 +31,7 @@ internal static class AbsentField
             + "Earlier messages had the field, so this is no mistake if the sensor sends only changes";
     }
 
-    /// <summary>The name that was most likely meant: one with a few other letters, or the same at another depth. Null for none.</summary>
+    /// <summary>The name that was most likely meant: a similar spelling, or the same name at another depth. Null for none.</summary>
     public static string? NearestTo(string name, IEnumerable<string> names)
     {
         var others = Usable(names).Where(other => other != name).ToList();
@@ -46,7 +46,7 @@ internal static class AbsentField
 
     private static string Hint(string? near) => near is null ? string.Empty : $" (did you mean '{near}'?)";
 
-    // The field's neighbours come first.
+    // Fields of the same parent object come first.
     private static string List(string name, List<string> names)
     {
         var length = 0;

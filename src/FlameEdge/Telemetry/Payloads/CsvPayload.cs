@@ -6,7 +6,7 @@ using FlameEdge.Models.Telemetry;
 namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads CSV messages: a line for each sample, its values separated by commas, semicolons or tabs.</summary>
-/// <remarks>Lines that follow each other with one device and label stay together.</remarks>
+/// <remarks>Consecutive lines with the same device and label form one reading.</remarks>
 internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat
 {
     private readonly int[] _device = [.. settings.DeviceFields.Select(field => settings.Columns.IndexOf(field))];
@@ -14,7 +14,9 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
     private readonly int _time = settings.TimeField is { } name ? settings.Columns.IndexOf(name) : -1;
     private readonly int _label = settings.ClassField is { } name ? settings.Columns.IndexOf(name) : -1;
 
-    /// <summary>The samples; none where a line cannot be read, since the next may be cut at another place.</summary>
+    /// <summary>
+    /// Reads the samples. Returns none if any line is unreadable, because the next lines may be split at the wrong places.
+    /// </summary>
     public IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
         var rows = new List<Row>();
@@ -150,7 +152,7 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
             return false;
         }
 
-        // A line with text and without any number is probably cut at the wrong places.
+        // A line with text and no number was probably split at the wrong places.
         if (row.Unreadable is null || !Array.TrueForAll(row.Values, double.IsNaN))
         {
             return true;
@@ -160,8 +162,8 @@ internal sealed class CsvPayload(TelemetrySettings settings, SampleMaker maker) 
         return false;
     }
 
-    // Finds the separator that gives as many cells as there are columns. One at the end of the line adds an empty cell.
-    // Commas are tried last: beside another separator they are decimal marks.
+    // Finds the separator that gives one cell for each column. A separator at the end of the line adds an empty cell. Commas are tried
+    // last, because next to another separator they are decimal marks.
     private byte? SeparatorOf(ReadOnlySpan<byte> line)
     {
         foreach (var separator in ";\t,"u8)

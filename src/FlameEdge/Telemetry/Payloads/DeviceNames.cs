@@ -4,20 +4,20 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Payloads;
 
-/// <summary>Names devices: the levels of <c>deviceLevel</c>, then the texts of <c>deviceField</c>, with a slash between them.</summary>
+/// <summary>Builds device names from the levels of <c>deviceLevel</c> and the texts of <c>deviceField</c>, joined by slashes.</summary>
 /// <remarks>Not thread-safe.</remarks>
 internal sealed class DeviceNames(TelemetrySettings settings)
 {
-    /// <summary>Characters of one part of a name that a message gives.</summary>
+    /// <summary>The maximum length, in characters, of a name part that comes from a message.</summary>
     public const int LongestPart = 100;
 
-    // Taking a topic apart takes as long as reading a small message.
+    // Names are cached, because splitting a topic takes as long as reading a small message.
     private readonly Dictionary<string, string> _known = new(StringComparer.Ordinal);
     private readonly int[] _levels = [.. settings.DeviceLevels];
     private readonly bool _isSparkplug = settings.Format == "sparkplug";
 
-    /// <summary>The name as far as the topic gives it; empty where all messages are of one device.</summary>
-    /// <remarks>Sparkplug's topics name their sender. A node's topics lack the device's level, so its own name is used.</remarks>
+    /// <summary>The part of the name that comes from the topic; empty if all messages belong to one device.</summary>
+    /// <remarks>Sparkplug topics name their sender. A node's topics have no device level, so the node's name is used.</remarks>
     public string Of(string topic)
     {
         if (!_known.TryGetValue(topic, out var name))
@@ -33,11 +33,10 @@ internal sealed class DeviceNames(TelemetrySettings settings)
         return name;
     }
 
-    /// <summary>The whole name of a device. Null if the message lacks a part of it, which is counted.</summary>
-    /// <param name="topic">Where the message came.</param>
+    /// <summary>The full name of a device. If the message lacks a part of it, counts a fault and returns null.</summary>
     /// <param name="textOf">Gives the text of the n-th <c>deviceField</c>; null if the message lacks that field.</param>
-    /// <param name="names">Lists what the message has, for a warning.</param>
-    /// <param name="faults">Takes the fault; null where it is none.</param>
+    /// <param name="names">Lists the fields of the message, for a warning.</param>
+    /// <param name="faults">Receives the fault; null if a missing name is not a fault.</param>
     public string? Of(string topic, Func<int, string?> textOf, Func<IEnumerable<string>> names, PayloadFaults? faults)
     {
         var name = _levels.Length == 0 ? null : Of(topic);

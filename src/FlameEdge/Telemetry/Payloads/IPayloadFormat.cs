@@ -3,6 +3,6 @@ namespace FlameEdge.Telemetry.Payloads;
 /// <summary>Reads the messages of one dataset in one format. Not thread-safe.</summary>
 internal interface IPayloadFormat
 {
-    /// <summary>The samples of all that can be read; the rest is counted in <paramref name="faults"/>.</summary>
+    /// <summary>Returns the samples that can be read. Unreadable parts are counted in <paramref name="faults"/>.</summary>
     IReadOnlyList<TelemetrySamples> Read(string topic, ReadOnlySpan<byte> payload, PayloadFaults faults);
 }

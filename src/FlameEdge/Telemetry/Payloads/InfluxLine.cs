@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry.Payloads;
 /// <summary>One line of Influx line protocol: <c>measurement,tag=text field=1.5,count=3i 1767600011000000000</c>.</summary>
 internal sealed class InfluxLine
 {
-    /// <summary>The name at its start.</summary>
+    /// <summary>The name at the start of the line.</summary>
     public string Measurement { get; private set; } = string.Empty;
 
     /// <summary>Its tags, without their escapes.</summary>
@@ -16,7 +16,7 @@ internal sealed class InfluxLine
     /// <summary>Its fields, without quotes and escapes. The number is NaN for a missing one, and null for other text.</summary>
     public List<(string Key, string Text, double? Number)> Fields { get; } = [];
 
-    /// <summary>The number at its end; null for none.</summary>
+    /// <summary>The timestamp at the end of the line; null for none.</summary>
     public long? Time { get; private set; }
 
     /// <summary>Skips empty lines and comments. False at the end of the text.</summary>
@@ -30,7 +30,7 @@ internal sealed class InfluxLine
         return at < text.Length;
     }
 
-    /// <summary>Reads a line and moves to its end; null if it is not line protocol. The text is passed at most twice.</summary>
+    /// <summary>Reads a line and moves to its end; null if it is not line protocol. The text is scanned at most twice.</summary>
     public static InfluxLine? Read(string text, ref int at)
     {
         var line = new InfluxLine { Measurement = ReadName(text, ref at, endsAtEquals: false) };
@@ -49,7 +49,7 @@ internal sealed class InfluxLine
         return isThere;
     }
 
-    // A backslash before any other character stands for itself.
+    // A backslash before any other character is a literal backslash.
     private static string ReadName(string text, ref int at, bool endsAtEquals)
     {
         var name = new StringBuilder();

@@ -4,10 +4,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Payloads;
 
-/// <summary>Reads Influx line protocol. A field is a key, such as <c>heat</c>, or has its measurement: <c>oven.heat</c>.</summary>
+/// <summary>Reads Influx line protocol. A field is named by its key (<c>heat</c>), or by measurement and key (<c>oven.heat</c>).</summary>
 internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker maker) : IPayloadFormat
 {
-    // InfluxDB's own name for it; keys may not begin with an underscore.
+    // InfluxDB's own name for the measurement. Other keys may not begin with an underscore.
     private const string MeasurementKey = "_measurement";
     private readonly string?[] _fields = [.. maker.Fields.Select(static field => field is null ? null : ComposedText.Of(field))];
 
@@ -17,7 +17,7 @@ internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker make
         var lines = LinesOf(Encoding.UTF8.GetString(payload), faults);
         var wanted = lines.FindAll(line => Array.Exists(_fields, field => field is not null && IndexOf(field, line) >= 0));
 
-        // Lines of other measurements are usual. They count only where the message has nothing else.
+        // Lines of other measurements are normal. They are a fault only if the message has no other lines.
         var parts = (wanted.Count > 0 ? wanted : lines.Take(1)).Select(line => PartOf(topic, line, faults)).OfType<Reading>().ToList();
         return maker.MakeOfParts(topic, parts, () => NumbersIn(lines), faults);
     }
@@ -118,7 +118,7 @@ internal sealed class InfluxPayload(TelemetrySettings settings, SampleMaker make
             ? own
             : ReadingValue.TimeOf(line.Time);
 
-    // The class may be a tag, and changes without another sensor.
+    // The class may be a tag. A change of class does not mean a different sensor.
     private string SeriesOf(InfluxLine line) =>
         string.Join(
             ',',

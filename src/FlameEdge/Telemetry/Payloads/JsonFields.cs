@@ -45,12 +45,10 @@ internal sealed class JsonFields(TelemetrySettings settings, SampleMaker maker)
         }
     }
 
-    /// <summary>Puts the time into a reading. False if it is absent or unreadable: the reading is then counted as dropped.</summary>
-    /// <param name="topic">Where it came.</param>
-    /// <param name="reading">The reading.</param>
-    /// <param name="found">What <see cref="Time"/> has found.</param>
-    /// <param name="item">Where it has looked.</param>
-    /// <param name="faults">Takes the fault.</param>
+    /// <summary>Sets a reading's time. Returns false and counts the reading as dropped if the time is absent or unreadable.</summary>
+    /// <param name="found">The element that <see cref="Time"/> has found.</param>
+    /// <param name="item">The object that was searched.</param>
+    /// <param name="faults">Receives the fault.</param>
     public bool TryPutTime(string topic, Reading reading, JsonElement? found, JsonElement item, PayloadFaults faults)
     {
         var time = found is { } element ? ReadingValue.TimeOf(element) : null;

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace FlameEdge.Telemetry.Payloads;
 
-/// <summary>Lists the paths in a JSON message, for a warning. Each is tried first, so it works in the settings.</summary>
+/// <summary>Lists the paths in a JSON message, for a warning. Each path is tested first, so that it works in the settings.</summary>
 internal static class JsonNames
 {
     private const int Deepest = 6;
@@ -18,7 +18,7 @@ internal static class JsonNames
     public static IEnumerable<string> OfTexts(JsonElement root) =>
         Tried(Paths(root, null, Deepest, IsText)).Where(path => IsText(new JsonPath(path).Find(root)));
 
-    /// <summary>The paths of the numbers in a named item of the list that a message is.</summary>
+    /// <summary>The paths of the numbers in one named item, for a message that is a list.</summary>
     public static IEnumerable<string> OfItem(JsonElement item, string level) =>
         Tried(Paths(item, level, Deepest - 1, IsNumber)).Where(path => IsValue(path, InItem(new(path), item, level)));
 

@@ -39,7 +39,7 @@ internal sealed class JsonPayload(TelemetrySettings settings, SampleMaker maker)
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
         {
-            // Invalid UTF-8 within a name surfaces as the second and third.
+            // Invalid UTF-8 in a name throws InvalidOperationException or DecoderFallbackException.
             var rest = ReceivedText.Quote(payload[(int)Math.Min(reader.BytesConsumed, payload.Length - 1)..]);
             var why = $"a message is not JSON at {rest}; send an object such as {{\"{settings.Fields[0]}\":21.5}}, or set 'format' to csv";
             faults.Add(string.Empty, () => why);

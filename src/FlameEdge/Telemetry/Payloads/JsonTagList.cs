@@ -22,7 +22,7 @@ internal sealed class JsonTagList(string topic, JsonElement list, JsonFields fie
         return false;
     }
 
-    /// <summary>The samples.</summary>
+    /// <summary>Reads the samples of the list.</summary>
     public List<TelemetrySamples> Read()
     {
         var parts = new List<Reading>();

@@ -2,12 +2,12 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Payloads;
 
-/// <summary>Warns, once for each cause, where values of several sensors count as one field of one device.</summary>
+/// <summary>Warns if values of several sensors are read as one field of one device. Each cause is reported once.</summary>
 /// <param name="settings">The dataset.</param>
 /// <param name="fields">The fields in order; null for one that has a topic of its own.</param>
 internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
 {
-    // Further devices are not checked: wrong settings show with the first ones.
+    // Further devices are not checked, because the first ones already reveal wrong settings.
     private const int MostDevices = 256;
     private const int MostIds = 256;
     private readonly Dictionary<string, string?[]> _topics = new(StringComparer.Ordinal);
@@ -20,7 +20,7 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
     /// <summary>True during the first messages, while <see cref="NoteId"/> compares them.</summary>
     public bool ChecksIds => _idsLeft > 0;
 
-    /// <summary>Notes the topic that brings a device's fields.</summary>
+    /// <summary>Records the topic on which a device's fields arrive, and warns if it changes.</summary>
     public void NoteTopic(string device, string topic, Reading reading, PayloadFaults faults)
     {
         if (!_checksTopics || KnownOf(_topics, device) is not { } known)
@@ -37,8 +37,8 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
         }
     }
 
-    /// <summary>Notes the name of the item, record or line from which a field was read.</summary>
-    /// <returns>The other name from which it was read before. Null for none, and after the field's first such answer.</returns>
+    /// <summary>Records the name of the item, record or line from which a field was read.</summary>
+    /// <returns>The field's earlier source, if that was different; else null. It is returned only once for each field.</returns>
     public string? OtherSource(string device, int field, string source)
     {
         if (_isWarned[field] || KnownOf(_sources, device) is not { } known)
@@ -51,7 +51,9 @@ internal sealed class MixedSeries(TelemetrySettings settings, string?[] fields)
         return _isWarned[field] ? known[field] : null;
     }
 
-    /// <summary>Notes the id in a whole message; null for none. An id that returns after another is no number of a message.</summary>
+    /// <summary>
+    /// Records a message's id, which is null if it has none. An id that recurs after a different one is not a message number.
+    /// </summary>
     public void NoteId(string device, (string Key, string Text)? id, PayloadFaults faults)
     {
         _idsLeft--;

@@ -3,10 +3,10 @@ using FlameEdge.Telemetry.Payloads.Sparkplug;
 
 namespace FlameEdge.Telemetry.Payloads;
 
-/// <summary>Recognises the format of a message that could not be read in the dataset's own.</summary>
+/// <summary>Detects the format of a message that could not be read in the dataset's format.</summary>
 internal static class OtherFormat
 {
-    /// <summary>What came and what to set; null if the format is the dataset's own, or not recognised.</summary>
+    /// <summary>A text that names the detected format and the setting for it. Null if it is the dataset's format, or is unknown.</summary>
     public static string? Advice(string format, string topic, ReadOnlySpan<byte> payload)
     {
         var (name, value) = payload.TrimStart(" \t\r\n"u8) switch

@@ -4,17 +4,17 @@ using FlameEdge.Telemetry.Payloads.Sparkplug;
 
 namespace FlameEdge.Telemetry.Payloads;
 
-/// <summary>Reads messages of sensors. Whatever the bytes, the answer is samples and a count of what could not be read.</summary>
-/// <remarks>Not thread-safe: it remembers what earlier messages had.</remarks>
+/// <summary>Reads sensor messages. For any input, it returns samples and counts what could not be read.</summary>
+/// <remarks>Not thread-safe, because it keeps state from earlier messages.</remarks>
 internal sealed class PayloadReader
 {
-    /// <summary>Larger messages of text are dropped unread.</summary>
+    /// <summary>Larger text messages are dropped unread.</summary>
     public const int LargestBytes = 64 << 10;
 
-    /// <summary>Samples of one message; what follows them is dropped.</summary>
+    /// <summary>The maximum number of samples in one message. Further samples are dropped.</summary>
     public const int MostSamples = 4096;
 
-    /// <summary>Explains a message with more.</summary>
+    /// <summary>The error text for a message with too many samples.</summary>
     public static readonly string TooManySamples = $"a message holds more than {MostSamples} samples; send them in several messages";
 
     private readonly TelemetrySettings _settings;
@@ -40,7 +40,7 @@ internal sealed class PayloadReader
         _only = _format is JsonPayload && _maker.Fields is [{ } field] && !needsNames ? new(field, isAlone: true) : null;
     }
 
-    /// <summary>What is read, the channels first and then what only labels and rules need.</summary>
+    /// <summary>The fields that are read: first the channels, then those that only labels and rules need.</summary>
     public IReadOnlyList<string> Fields { get; }
 
     /// <inheritdoc cref="SampleMaker.Units"/>
@@ -63,7 +63,7 @@ internal sealed class PayloadReader
             faults.Replace(advice);
         }
 
-        // What cannot be read at all still shows which device sends it.
+        // The topic of an unreadable message still identifies its device.
         if (faults.WithoutSamples.Count == 0 && _settings.DeviceFields.Count == 0)
         {
             faults.WithoutSamples.Add((_maker.Devices.Of(topic), default));
@@ -72,7 +72,7 @@ internal sealed class PayloadReader
         return samples;
     }
 
-    /// <summary>The value on a field's own topic: NaN for a missing one, null for none.</summary>
+    /// <summary>Reads the value on a field's own topic. Returns NaN for a missing value, and null if the payload is not a value.</summary>
     public double? ReadValue(int field, ReadOnlySpan<byte> payload, PayloadFaults faults) =>
         TryFit(ref payload, faults) && _values[field] is { } own ? ValueIn(own, Fields[field], payload, faults) : null;
 
@@ -93,7 +93,7 @@ internal sealed class PayloadReader
             return _format.Read(topic, payload, faults);
         }
 
-        // One value alone needs no name.
+        // A single value needs no field name.
         if (ValueIn(_only, string.Empty, payload, faults) is not { } value)
         {
             faults.WithoutSamples.Add((_maker.Devices.Of(topic), new(0, 1)));
@@ -117,8 +117,8 @@ internal sealed class PayloadReader
         return value;
     }
 
-    /// <summary>Trims a message of text. False if it is empty or too large.</summary>
-    /// <remarks>Programs in C send the zero at the end of their text, and editors a byte-order mark.</remarks>
+    /// <summary>Trims a text message. Returns false if it is empty or too large.</summary>
+    /// <remarks>C programs may send the terminating zero byte, and editors add a byte-order mark.</remarks>
     public static bool TryFit(ref ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
         if (payload.Length > LargestBytes)
@@ -142,7 +142,8 @@ internal sealed class PayloadReader
         return true;
     }
 
-    // Programs in Python and C write NaN for a missing number, which JSON has no word for. An empty text means the same and is as long with a blank.
+    // Python and C programs write NaN for a missing number, which is invalid JSON. It is replaced by an empty string and a space, which
+    // mean the same and have the same length.
     private static ReadOnlySpan<byte> WithoutNaN(ReadOnlySpan<byte> json)
     {
         if (json.IndexOf("NaN"u8) < 0 && json.IndexOf("nan"u8) < 0)
@@ -166,7 +167,7 @@ internal sealed class PayloadReader
             {
                 "\"\" "u8.CopyTo(written.AsSpan(at));
 
-                // The C library of Linux writes a sign too.
+                // The C library of Linux also writes -nan.
                 if (written[at - 1] == (byte)'-')
                 {
                     written[at - 1] = (byte)' ';

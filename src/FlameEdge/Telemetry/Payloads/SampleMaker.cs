@@ -2,20 +2,20 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Payloads;
 
-/// <summary>Makes samples of the readings of one dataset, by the same rules for every format. Not thread-safe.</summary>
+/// <summary>Turns the readings of one dataset into samples, by the same rules for every format. Not thread-safe.</summary>
 internal sealed class SampleMaker
 {
     // Values that a gateway reads in one pass carry times that differ by milliseconds.
     private const double SameMomentSeconds = 0.5;
 
-    // A sensor may send its battery only in every sixth message.
+    // A sensor may send its battery level only in every sixth message.
     private const int PatientReadings = 10;
 
     private readonly int _signCount;
     private readonly int[] _awaited;
     private readonly string? _measured;
 
-    // A message without any field is counted under the first one of the shared topics.
+    // A message without any field is counted under the first field that has no topic of its own.
     private readonly int _first;
     private bool _hasFirstCome;
 
@@ -39,17 +39,18 @@ internal sealed class SampleMaker
     /// <summary>Names the devices.</summary>
     public DeviceNames Devices { get; }
 
-    /// <summary>Makes seconds of times.</summary>
+    /// <summary>Converts timestamps to seconds.</summary>
     public TimeUnits Units { get; }
 
-    /// <summary>Warns where several series count as one.</summary>
+    /// <summary>Warns if several series are read as one.</summary>
     public MixedSeries Series { get; }
 
-    /// <summary>The samples of a reading. Null if it has no value: then it is one fault, and an entry without samples.</summary>
-    /// <param name="topic">Where it came.</param>
-    /// <param name="reading">What came. Its values go into the samples, so it can be used only once.</param>
+    /// <summary>
+    /// Returns the samples of a reading. If it has no value, records one fault and an entry without samples, and returns null.
+    /// </summary>
+    /// <param name="reading">The reading. The samples take over its arrays, so it can be used only once.</param>
     /// <param name="names">Lists the fields that the message has, for a warning.</param>
-    /// <param name="faults">Takes faults and warnings.</param>
+    /// <param name="faults">Receives faults and warnings.</param>
     public TelemetrySamples? Make(string topic, Reading reading, Func<IEnumerable<string>> names, PayloadFaults faults)
     {
         var device = reading.Device ?? Devices.Of(topic);
@@ -82,7 +83,7 @@ internal sealed class SampleMaker
     }
 
     /// <summary>The samples of a message whose lines, records or metrics each have some of the fields.</summary>
-    /// <remarks>Parts of one device and moment are one sample. A message without any value is one fault.</remarks>
+    /// <remarks>Parts with the same device and time form one sample. A message without any value counts as one fault.</remarks>
     public List<TelemetrySamples> MakeOfParts(string topic, List<Reading> parts, Func<IEnumerable<string>> names, PayloadFaults faults)
     {
         var samples = new List<TelemetrySamples>();
@@ -129,7 +130,7 @@ internal sealed class SampleMaker
         return false;
     }
 
-    // A temperature beside an array of samples holds for all of them; so does NaN for what is not in the message.
+    // A single value, such as a temperature next to an array, is repeated for all samples. Absent fields are filled with NaN.
     private static TelemetrySamples SamplesOf(Reading reading, double? seconds, int count)
     {
         var fields = reading.Values;
@@ -238,7 +239,7 @@ internal sealed class SampleMaker
         }
     }
 
-    // A field that has never come is most likely misspelled. With a similar name in the message, there is no need to wait.
+    // A field that has never arrived is probably misspelled. If the message has a similar name, warn at once.
     private bool WarnsOfAbsent(int field, string topic, Func<IEnumerable<string>> names, PayloadFaults faults)
     {
         var name = NameOf(field);

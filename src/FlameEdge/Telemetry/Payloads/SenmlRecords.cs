@@ -29,7 +29,7 @@ internal sealed class SenmlRecords
                 && (TextIn(record, "bn") is not null || (TextIn(record, "n") is not null && HasValue(record)))
             );
 
-    /// <summary>Goes on to the next record, which is an object.</summary>
+    /// <summary>Moves to the next record, which must be a JSON object.</summary>
     public void Enter(JsonElement record)
     {
         _record = record;
@@ -43,8 +43,8 @@ internal sealed class SenmlRecords
         WholeName = ComposedText.Of(_baseName + TextIn(record, "n"));
     }
 
-    /// <summary>The record's time with its base time; null where <c>t</c> is no number.</summary>
-    /// <param name="isNamed">True if <c>timeField</c> asks for it: a small time above 0 is then the device's own clock.</param>
+    /// <summary>The record's time plus its base time; null if <c>t</c> is not a number.</summary>
+    /// <param name="isNamed">True if <c>timeField</c> names this time. A small time above 0 is then read as the device's own clock.</param>
     public ReadingTime? TimeOf(bool isNamed)
     {
         var own = NumberIn(_record, "t");
@@ -57,7 +57,7 @@ internal sealed class SenmlRecords
         return new(time, time >= LeastAbsolute || (isNamed && time > 0) ? ReadingTime.Kinds.Number : ReadingTime.Kinds.Relative);
     }
 
-    /// <summary>What to add to a value that a path has found in the record.</summary>
+    /// <summary>The base value to add to a value that a path has found in the record.</summary>
     public double BaseValueOf(JsonPath path, JsonHit hit) =>
         path.Text == "v" || path.Text.EndsWith(".v", StringComparison.Ordinal) || hit.Element.ValueKind == JsonValueKind.Object
             ? hit.Unwrapped.Element.ValueKind == JsonValueKind.Number

@@ -5,20 +5,22 @@ namespace FlameEdge.Telemetry.Payloads;
 
 /// <summary>Reads the messages of a topic that carries one field: <c>21.5</c>, <c>ON</c>, or a JSON object with the field in it.</summary>
 /// <param name="field">The field.</param>
-/// <param name="isAlone">True if no other field shares the topic: <c>{"value":21.5}</c> then is this field's value too.</param>
+/// <param name="isAlone">
+/// True if no other field shares the topic. <c>{"value":21.5}</c> is then also accepted as this field's value.
+/// </param>
 internal sealed class ValuePayload(string field, bool isAlone)
 {
     private const int LongestNumber = 64;
     private static readonly JsonReaderOptions s_bounds = new() { MaxDepth = 16, AllowTrailingCommas = true };
     private readonly JsonPath _path = new(field);
 
-    /// <summary>The value; NaN for a missing one, null for what is no value.</summary>
+    /// <summary>Reads the value. Returns NaN for a missing value, and null if the payload is not a value.</summary>
     public double? Read(ReadOnlySpan<byte> payload) =>
         payload[0] == (byte)'{' ? InObject(payload)
         : payload.Length <= LongestNumber ? ReadingValue.Of(Encoding.UTF8.GetString(payload).Trim('"'))
         : null;
 
-    /// <summary>Explains what is no value.</summary>
+    /// <summary>The error text for a payload that is not a value.</summary>
     public string Fault(ReadOnlySpan<byte> payload) =>
         $"{ReceivedText.Quote(payload)} arrived for field '{field}', which is neither a number nor an object with '{field}'; {ReadingValue.Remedy}";
 
@@ -37,7 +39,7 @@ internal sealed class ValuePayload(string field, bool isAlone)
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
         {
-            // Invalid UTF-8 within a name surfaces as the second and third.
+            // Invalid UTF-8 in a name throws InvalidOperationException or DecoderFallbackException.
             return null;
         }
     }

@@ -4,10 +4,10 @@ namespace FlameEdge.Telemetry.Readings;
 
 /// <summary>Windows with a fixed number of samples.</summary>
 /// <param name="settings">The dataset.</param>
-/// <param name="fieldCount">Fields of a sample.</param>
+/// <param name="fieldCount">The number of fields in a sample.</param>
 internal sealed class CountedWindows(TelemetrySettings settings, int fieldCount) : IWindowCutter
 {
-    // With a rate, a reading that is later than this has ended the window as a gap.
+    // With a fixed rate, a reading that is further behind has already caused a gap, which ended the window.
     private const int MostBehindWithRate = 2;
 
     private readonly WindowBuffer _buffer = new(settings, fieldCount);

@@ -3,7 +3,7 @@ namespace FlameEdge.Telemetry.Readings;
 /// <summary>Turns the values of one counter into their increase per hour.</summary>
 internal sealed class CounterRate
 {
-    // Messages that waited on their way arrive within moments, and their arrivals would give enormous rates.
+    // Delayed messages arrive in a burst, and their arrival times would give enormous rates.
     private const double LeastBetweenArrivals = 1;
 
     private (double Seconds, double Value)? _last;
@@ -11,7 +11,7 @@ internal sealed class CounterRate
     private double _rate = double.NaN;
     private bool _isArrival;
 
-    /// <summary>The increase per hour since the last value. NaN for the first value, a missing one, and a fall.</summary>
+    /// <summary>The increase per hour since the last value. NaN for the first value, a missing value, or a decrease.</summary>
     /// <param name="value">The counter; NaN if it is missing.</param>
     /// <param name="seconds">When it was read.</param>
     /// <param name="isArrival">True if that is only the time of the message's arrival.</param>
@@ -53,7 +53,7 @@ internal sealed class CounterRate
         var isArrival = reading.Samples.TimeSeconds is null;
         if (reading.Behind > 0)
         {
-            // The rate of the next newer reading holds this increase already.
+            // The rate of the next newer reading already includes this increase.
             Array.Fill(samples, double.NaN);
         }
         else if (rateHz is { } rate && !isArrival)
@@ -78,8 +78,7 @@ internal sealed class CounterRate
         Write(writer, _beforeFall);
     }
 
-    /// <summary>Continues from a stored reading.</summary>
-    /// <param name="reader">The bytes.</param>
+    /// <summary>Restores the stored reading.</summary>
     /// <param name="isTimeSure">False if the clock of arrivals may have missed some time. The next rate would then be too high.</param>
     public void Restore(BinaryReader reader, bool isTimeSure)
     {

@@ -1,32 +1,31 @@
 namespace FlameEdge.Telemetry.Readings;
 
-/// <summary>Keeps one device's readings until they make windows.</summary>
+/// <summary>Buffers one device's readings and cuts them into windows.</summary>
 internal interface IWindowCutter
 {
     /// <summary>How full the open window is, from 0 to 1.</summary>
     double Filled { get; }
 
-    /// <summary>Readings that are in no window yet.</summary>
+    /// <summary>The number of readings that are not in a complete window yet.</summary>
     int Unused { get; }
 
-    /// <summary>About how much <see cref="Write"/> writes.</summary>
+    /// <summary>The approximate number of bytes that <see cref="Write"/> writes.</summary>
     long Bytes { get; }
 
     /// <summary>Adds the newest reading.</summary>
-    /// <param name="reading">The reading.</param>
     /// <param name="complete">Receives the windows that it completes.</param>
-    /// <returns>If a gap before it has ended the open window, the readings that are in no window for that reason; else null.</returns>
+    /// <returns>The number of readings lost if a gap before this reading ended the open window; else null.</returns>
     int? Add(TimedReading reading, List<SampleWindow> complete);
 
-    /// <summary>Puts a late reading into the open window. False if it has no place there.</summary>
+    /// <summary>Inserts a late reading into the open window. Returns false if it does not fit there.</summary>
     bool TryInsert(TimedReading reading, List<SampleWindow> complete);
 
-    /// <summary>Gives the open window up, and returns how many readings are in no window for that reason.</summary>
+    /// <summary>Discards the open window and returns the number of readings that are lost.</summary>
     int Clear();
 
     /// <summary>Writes the open window.</summary>
     void Write(BinaryWriter writer);
 
-    /// <summary>Continues the window that was written with the same settings.</summary>
+    /// <summary>Restores an open window that was written with the same settings.</summary>
     void Restore(BinaryReader reader);
 }

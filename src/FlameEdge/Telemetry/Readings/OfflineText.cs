@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace FlameEdge.Telemetry.Readings;
 
-/// <summary>Reads the messages in which a device, or the broker for it, reports whether it is connected.</summary>
+/// <summary>Reads messages that report whether a device is connected. The device or the broker sends them.</summary>
 internal static class OfflineText
 {
     /// <summary>Larger messages are not read.</summary>
@@ -37,7 +37,7 @@ internal static class OfflineText
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException or DecoderFallbackException)
         {
-            // Invalid UTF-8 within a name surfaces as the second and third.
+            // Invalid UTF-8 in a name throws InvalidOperationException or DecoderFallbackException.
             return null;
         }
     }

@@ -1,15 +1,17 @@
 namespace FlameEdge.Telemetry.Readings;
 
-/// <summary>Puts one device's readings into the order of their times, and finds repeated ones and wrong times. Not thread-safe.</summary>
-/// <remarks>Most readings pass at once. Only one that follows a short gap, or has a doubtful time, waits for others.</remarks>
-/// <param name="rateHz">The dataset's samples a second; null if it names none.</param>
-/// <param name="dropWrong">Takes each reading whose time is wrong.</param>
+/// <summary>Sorts one device's readings by time, and detects repeated readings and wrong times. Not thread-safe.</summary>
+/// <remarks>Most readings pass at once. A reading is held back only if it follows a short gap or has a doubtful time.</remarks>
+/// <param name="rateHz">The dataset's samples per second; null if it has no rate.</param>
+/// <param name="dropWrong">Receives each reading whose time is wrong.</param>
 internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWrong)
 {
-    /// <summary>Seconds for which a reading waits for a missing one, unless its device's readings have been later than that.</summary>
+    /// <summary>
+    /// The minimum seconds that a reading waits for a missing one. The wait grows if the device's readings have arrived later than that.
+    /// </summary>
     public const double LeastPatience = 5;
 
-    // A longer gap is an outage, and nothing waits for it.
+    // A longer gap is an outage, and readings do not wait for it to be filled.
     private const int MostMissing = 4;
     private const int ToSetClock = 3;
     private const double Hour = ReadingTimes.Hour;
@@ -20,13 +22,15 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
     private double _patience = LeastPatience;
     private double _shift;
 
-    /// <summary>True while readings wait for a missing one, or for a next one. <see cref="Release"/> ends that in time.</summary>
+    /// <summary>
+    /// True while readings are held back for a missing or a following reading. <see cref="Release"/> frees them after a timeout.
+    /// </summary>
     public bool IsHolding => _early.Count > 0 || HasLeapt;
 
     /// <summary>The usual seconds between two readings; 0 while that is not known.</summary>
     public double Step => _times.Step;
 
-    // If a wrong time so far ahead were used, all readings up to it would count as late, and a monitor would not judge them.
+    // Accepting a wrong time this far ahead would make all readings up to that time late, and a monitor would not evaluate them.
     private double Leap =>
         Math.Min(
             _times.Reach,
@@ -35,11 +39,10 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
                 : Math.Max(20 * Step, MostMissing * _times.LongestStep)
         );
 
-    // A gap in a backlog looks like a wrong time, until more readings follow or none does.
+    // A gap in a backlog looks like a wrong time. Only the following readings, or their absence, show which it is.
     private bool HasLeapt => _doubted is [var first, ..] && first.Seconds > _times.Newest && first.Seconds - _times.Newest <= _times.Reach;
 
-    /// <summary>Takes a reading. False if it is a repeat, which is not used.</summary>
-    /// <param name="reading">The reading.</param>
+    /// <summary>Adds a reading. Returns false for a repeated reading, which is not used.</summary>
     /// <param name="due">Receives the readings that can be used, in order.</param>
     public bool TryAdd(TimedReading reading, List<TimedReading> due)
     {
@@ -80,9 +83,9 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
         return true;
     }
 
-    /// <summary>Lets the readings pass that need not wait any longer.</summary>
-    /// <param name="now">Seconds on the clock of arrivals. Infinity lets all pass.</param>
-    /// <param name="due">Receives them.</param>
+    /// <summary>Releases the readings that need not wait any longer.</summary>
+    /// <param name="now">Seconds on the clock of arrivals. Infinity releases all readings.</param>
+    /// <param name="due">Receives the released readings.</param>
     public void Release(double now, List<TimedReading> due)
     {
         ReleaseEarly(now, due);
@@ -92,7 +95,7 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
         }
     }
 
-    /// <summary>Writes the state of the device's clock, and at most so many of the readings that have passed.</summary>
+    /// <summary>Writes the state of the device's clock and a limited number of the released readings.</summary>
     public void Write(BinaryWriter writer, int most)
     {
         writer.Write(_patience);
@@ -100,7 +103,7 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
         _times.Write(writer, most);
     }
 
-    /// <summary>Continues from what was written.</summary>
+    /// <summary>Restores the stored state.</summary>
     public void Restore(BinaryReader reader)
     {
         _patience = reader.ReadDouble();
@@ -158,13 +161,13 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
             return after >= -_times.Reach && reading.Seconds - _times.Newest > -after;
         }
 
-        // A slow sensor has fewer than three readings in the doubled hour, so the next ones count too.
+        // A slow sensor has fewer than three readings in the hour that repeats when summer time ends, so the next readings count too.
         return after >= 0
             && after <= _times.Reach + reading.Arrival - last.Arrival
             && (reading.Seconds <= _times.Newest || (IsAnHourBack(_doubted[0]) && Math.Abs(after - Step) <= Step / 4));
     }
 
-    // The clock was not set. Each of them was only late, or its time is wrong.
+    // The device's clock was not changed. Each doubted reading was either late or has a wrong time.
     private void DismissDoubted(List<TimedReading> due)
     {
         foreach (var reading in _doubted)
@@ -183,7 +186,7 @@ internal sealed class ReadingOrder(double? rateHz, Action<TimedReading> dropWron
         _doubted.Clear();
     }
 
-    // After a step back of up to two hours, later times are moved so that they continue the earlier ones.
+    // If the clock went back by up to two hours, later times are shifted so that they continue the earlier ones.
     private void SetClock(List<TimedReading> due)
     {
         ReleaseEarly(double.PositiveInfinity, due);

@@ -1,20 +1,20 @@
 namespace FlameEdge.Telemetry.Readings;
 
-/// <summary>The times of one device's last readings, and the rhythm that they show. All times are seconds.</summary>
-/// <param name="rateHz">The dataset's samples a second; null if it names none.</param>
+/// <summary>The times of one device's last readings, and their usual interval. All times are in seconds.</summary>
+/// <param name="rateHz">The dataset's samples per second; null if it has no rate.</param>
 internal sealed class ReadingTimes(double? rateHz)
 {
-    /// <summary>What a clock in local time goes back at the end of summer time.</summary>
+    /// <summary>One hour, by which a local clock goes back at the end of summer time.</summary>
     public const double Hour = 3600;
 
-    /// <summary>Readings that are remembered at least, at 24 bytes each.</summary>
+    /// <summary>The minimum number of readings that are remembered, at 24 bytes each.</summary>
     public const int Remembered = 768;
 
     private const int RememberedAtMost = 1024;
     private const int StepsOfRhythm = 9;
     private const int LeastSteps = 3;
 
-    // More readings with one time mean a clock that is coarse or stands still. Equal values are then no sign of a repeat.
+    // More readings with the same time mean that the clock is coarse or has stopped. Equal values then do not prove a repeat.
     private const int MostOfOneTime = 4;
 
     private readonly List<(double Seconds, ulong Hash, double Arrival)> _known = [];
@@ -24,16 +24,16 @@ internal sealed class ReadingTimes(double? rateHz)
     /// <summary>The time of the newest reading.</summary>
     public double Newest => _known[^1].Seconds;
 
-    /// <summary>When the newest reading came.</summary>
+    /// <summary>The arrival time of the newest reading.</summary>
     public double NewestArrival { get; private set; }
 
-    /// <summary>The usual distance between two readings; 0 while there is none.</summary>
+    /// <summary>The usual interval between two readings; 0 while it is unknown.</summary>
     public double Step { get; private set; }
 
-    /// <summary>The longest of the last distances; 0 while there is none.</summary>
+    /// <summary>The longest of the recent intervals; 0 while there is none.</summary>
     public double LongestStep { get; private set; }
 
-    /// <summary>True if most readings keep that distance, so that a missing one shows.</summary>
+    /// <summary>True if most readings keep the usual interval, so that a missing reading can be detected.</summary>
     public bool IsSteady { get; private set; }
 
     /// <summary>How far a time may be from the expected one without being doubted.</summary>
@@ -104,7 +104,7 @@ internal sealed class ReadingTimes(double? rateHz)
     /// <summary>Forgets all readings.</summary>
     public void Clear() => _known.Clear();
 
-    /// <summary>Writes the rhythm, and at most so many of the newest readings.</summary>
+    /// <summary>Writes the interval statistics and a limited number of the newest readings.</summary>
     public void Write(BinaryWriter writer, int most)
     {
         writer.Write(NewestArrival);
@@ -121,7 +121,7 @@ internal sealed class ReadingTimes(double? rateHz)
         }
     }
 
-    /// <summary>Continues from what was written.</summary>
+    /// <summary>Restores the stored state.</summary>
     public void Restore(BinaryReader reader)
     {
         NewestArrival = reader.ReadDouble();
@@ -135,7 +135,7 @@ internal sealed class ReadingTimes(double? rateHz)
         }
     }
 
-    // The place of the first reading that is newer.
+    // The index of the first reading that is newer.
     private int After(double seconds)
     {
         var low = 0;
@@ -173,7 +173,7 @@ internal sealed class ReadingTimes(double? rateHz)
 
         IsSteady = rateHz is not null || (alike >= LeastSteps && 3 * alike >= 2 * count);
 
-        // Before there is a rhythm, a device may as well send once a week.
+        // While the interval is unknown, allow for a device that sends only once a week.
         Reach = count < 2 ? 7 * 24 * Hour : Math.Max(Hour, Math.Max(20 * Step, 2 * LongestStep));
     }
 }

@@ -8,7 +8,7 @@ internal sealed class RisingField
     // A sensor that sends seldom may rise a few times by chance.
     private const int LeastRises = 12;
 
-    // A longer pause counts as this: a machine that warms up before and after a weekend has not risen for days.
+    // A longer pause counts as this long. A machine that warms up before and after a weekend has not risen for days.
     private const double LongestStep = Day / LeastRises;
 
     private double _last = double.NaN;
@@ -16,7 +16,7 @@ internal sealed class RisingField
     private double _since;
     private int _rises;
 
-    /// <summary>Takes a value. True once, when the field has risen for a day without a fall.</summary>
+    /// <summary>Adds a value. Returns true once, when the field has risen for a day without falling.</summary>
     public bool HasRisenForADay(double value, double seconds)
     {
         if (double.IsNaN(value) || _rises < 0)

@@ -3,10 +3,10 @@ using System.Runtime.InteropServices;
 
 namespace FlameEdge.Telemetry.Readings;
 
-/// <summary>Samples on their way from a message to a window.</summary>
-/// <param name="samples">What was read. Later steps change its values in place.</param>
-/// <param name="topic">Where they came.</param>
-/// <param name="arrival">When they came, in seconds on the agent's steady clock.</param>
+/// <summary>The samples of one message, with their times, before they enter a window.</summary>
+/// <param name="samples">The samples. Later steps change their values in place.</param>
+/// <param name="topic">The topic of the message.</param>
+/// <param name="arrival">The arrival time, in seconds on the agent's monotonic clock.</param>
 internal sealed class TimedReading(TelemetrySamples samples, string topic, double arrival)
 {
     private ulong? _hash;
@@ -17,16 +17,18 @@ internal sealed class TimedReading(TelemetrySamples samples, string topic, doubl
 
     public double Arrival => arrival;
 
-    /// <summary>The time of the first sample: that of the message, corrected for a clock that was set back, else the arrival.</summary>
+    /// <summary>
+    /// The time of the first sample, corrected if the device's clock was set back. If the message has no time, the arrival time.
+    /// </summary>
     public double Seconds { get; set; } = samples.TimeSeconds ?? arrival;
 
     /// <summary>How many newer readings of its device were used before it. 0 for a reading that is in time.</summary>
     public int Behind { get; set; }
 
-    /// <summary>True for the first reading after the device's clock went far back: nothing before it is its past.</summary>
+    /// <summary>True for the first reading after the device's clock went far back. Earlier readings do not count as its history.</summary>
     public bool IsNewStretch { get; set; }
 
-    /// <summary>The same for the same values and label, as they were at the first call.</summary>
+    /// <summary>A hash of the values and the label, as they were at the first call.</summary>
     public ulong Hash => _hash ??= HashOf(samples);
 
     private static ulong HashOf(TelemetrySamples samples)

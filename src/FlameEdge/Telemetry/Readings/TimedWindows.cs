@@ -2,8 +2,8 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Readings;
 
-/// <summary>Windows of a fixed time, for sensors without a steady rate. A value counts until the next reading.</summary>
-/// <remarks>The first reading after a window's end completes it. A time without a reading of its own makes no window.</remarks>
+/// <summary>Windows of a fixed duration, for sensors without a steady rate. A value is valid until the next reading.</summary>
+/// <remarks>The first reading after a window's end completes the window. A period without any reading produces no window.</remarks>
 internal sealed class TimedWindows : IWindowCutter
 {
     private readonly double _length;
@@ -11,7 +11,7 @@ internal sealed class TimedWindows : IWindowCutter
     private readonly double _longestPause;
     private readonly bool[] _isCounter;
 
-    // In the order of time. The first may be from before the open window: its value counts until the second.
+    // Sorted by time. The first reading may precede the open window, because its value is valid until the second.
     private readonly List<(double Seconds, double[][] Fields)> _readings = [];
     private double _start;
     private int _samples;
@@ -41,7 +41,7 @@ internal sealed class TimedWindows : IWindowCutter
     /// <inheritdoc/>
     public int? Add(TimedReading reading, List<SampleWindow> complete)
     {
-        // The limit of samples keeps memory bounded if the sensor's clock stands still.
+        // The sample limit bounds the memory if the sensor's clock has stopped.
         var isGap =
             _readings.Count > 0
             && (
@@ -159,7 +159,7 @@ internal sealed class TimedWindows : IWindowCutter
             weights.AddRange(Enumerable.Repeat((Math.Min(next.Seconds, end) - Math.Max(reading.Seconds, _start)) / count, count));
             for (var field = 0; field < fields.Length; field++)
             {
-                // A counter's rate is that of the time before its reading.
+                // A counter's rate applies to the time before its reading.
                 fields[field].AddRange(_isCounter[field] ? Enumerable.Repeat(next.Fields[field][0], count) : reading.Fields[field]);
             }
         }

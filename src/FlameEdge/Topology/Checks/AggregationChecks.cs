@@ -2,7 +2,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Optimizers whose formulas hold for certain local steps only, and tiers that wait for nobody.</summary>
+/// <summary>
+/// Checks that the optimizer fits the local training, and that asynchronous aggregators have no synchronous one above them.
+/// </summary>
 internal static class AggregationChecks
 {
     public static void Check(GraphIndex graph)

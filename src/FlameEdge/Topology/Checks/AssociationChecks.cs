@@ -2,7 +2,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Looks up every channel and group that a role's associations name; what remains is one complete association per kind of worker.</summary>
+/// <summary>
+/// Resolves every channel and group that a role's associations name. The result is one complete association for each kind of worker.
+/// </summary>
 internal static class AssociationChecks
 {
     public static void Check(GraphIndex graph)
@@ -16,7 +18,7 @@ internal static class AssociationChecks
                 continue;
             }
 
-            // Null: they could not be derived, and the reason has been reported.
+            // Null means that the associations could not be derived. The reason was already reported.
             if (role.Associations is not { } associations)
             {
                 continue;

@@ -3,9 +3,9 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Topology.Checks;
 
 /// <summary>
-/// Fills in what our own format lets the author leave out, where there is only one way to mean it: associations from the channels' groups,
-/// and which datasets a data consumer learns from. What cannot be derived is reported once and stays null.
+/// Derives what the author left out of a job file, if it is unambiguous: the associations, and the datasets of a data consumer.
 /// </summary>
+/// <remarks>Associations come from the channels' groups. A value that cannot be derived is reported once and stays null.</remarks>
 internal static class AssociationDerivation
 {
     public static void Derive(GraphIndex graph)
@@ -91,7 +91,9 @@ internal static class AssociationDerivation
             ];
     }
 
-    /// <summary>A worker above a group must be one worker: its label value may not lead to two groups further up.</summary>
+    /// <summary>
+    /// Reports a label value that leads to two groups on the next level up. Each group must have a single worker above it.
+    /// </summary>
     private static void RefuseTwoParents(GraphIndex graph, RoleDraft role, List<ChannelDraft> labelled, IReadOnlyCollection<string[]> kinds)
     {
         for (var at = 0; at < labelled.Count; at++)
@@ -154,7 +156,7 @@ internal static class AssociationDerivation
             return null;
         }
 
-        // A dataset that does not exist has no label either; any group will do to have it reported.
+        // An unknown dataset has no label. It goes into any group, so that a later check reports it.
         var fallback = labels.ValuesOf(key).FirstOrDefault(GroupName.Default.Value);
         return
         [

@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>What each channel must say for itself: two known roles, function tags for both, words that exist.</summary>
+/// <summary>Checks that each channel has two known roles, function tags for both, and only known names.</summary>
 internal static class ChannelChecks
 {
     public static void Check(GraphIndex graph)
@@ -47,7 +47,7 @@ internal static class ChannelChecks
         }
     }
 
-    // A middle aggregator that made deltas of its own could not make the same ones again after a restart; handing on those from above it can.
+    // After a restart, a middle aggregator could not reproduce deltas of its own. It can only pass on the deltas from above.
     private static void CheckDelta(GraphIndex graph, ChannelDraft channel)
     {
         foreach (var above in graph.Channels.Where(other => other.DownCodec != channel.DownCodec))
@@ -103,7 +103,7 @@ internal static class ChannelChecks
                 );
             }
 
-            // A program of the user's own may speak tags of its own.
+            // A custom program may use its own tags.
             var isOwn = graph.Role(role.Value)?.Program is { } program && !Programs.BuiltIn.Contains(program.Value);
             foreach (var tag in tags.Where(tag => !isOwn && !FunctionTags.Known.Contains(tag.Value)))
             {

@@ -3,7 +3,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Finds features that exclude each other: one needs what the other breaks, on the same channel or in the whole job.</summary>
+/// <summary>
+/// Finds features that exclude each other, because one needs a trait that the other breaks, on one channel or in the whole job.
+/// </summary>
 internal static class Compatibility
 {
     private static readonly Dictionary<Traits, string> s_phrases = new()
@@ -26,7 +28,7 @@ internal static class Compatibility
         [Traits.Classes] = "labels that are classes",
     };
 
-    /// <summary>Reports each pair once, at the one that stands first in the list.</summary>
+    /// <summary>Reports each conflicting pair once, at the feature that comes first in the list.</summary>
     public static void Check(IReadOnlyList<Stand> stands, SpecProblems problems)
     {
         for (var first = 0; first < stands.Count; first++)

@@ -2,10 +2,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>What a coordinator must meet to decide anything.</summary>
+/// <summary>Checks that a coordinator is a single worker with a channel to each level.</summary>
 internal static class CoordinationChecks
 {
-    /// <summary>The tags of a channel to a role with the program <c>coordinator</c>, which its author need not write; null for another channel.</summary>
+    /// <summary>The default function tags of a channel to a role with the program <c>coordinator</c>; null for other channels.</summary>
     public static List<(LocatedName Role, IReadOnlyList<LocatedName> Tags)>? TagsOf(GraphIndex graph, ChannelDraft channel)
     {
         if (channel.Pair is not [var first, var second] || IsCoordinator(first) == IsCoordinator(second))

@@ -2,13 +2,13 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Who learns from which dataset: every dataset exists, belongs to one worker of the role, and leads to exactly one association.</summary>
+/// <summary>Checks that every dataset exists, belongs to one worker of its role, and leads to exactly one association.</summary>
 internal static class DatasetChecks
 {
     public static void Check(GraphIndex graph)
     {
         var job = graph.Job;
-        // A stored stream brings the rows of all its sites.
+        // A stored stream provides the rows of all its sites.
         if (job.Canoe.Stream is null && job.Roles.Count > 0 && job.Roles.TrueForAll(role => !role.IsDataConsumer))
         {
             graph.Problems.Add(job.Root, "no role consumes data; set isDataConsumer: true on the one that learns");
@@ -101,7 +101,7 @@ internal static class DatasetChecks
 
             if (kept.Count == 0 && groups[at].Datasets.Count > 0)
             {
-                groups.RemoveAt(at--); // All of its datasets belong to groups before it.
+                groups.RemoveAt(at--); // All of its datasets belong to earlier groups.
             }
             else
             {
@@ -135,7 +135,7 @@ internal static class DatasetChecks
     private static string Hint(GraphIndex graph, string name) => graph.Problems.Hint(name, graph.Job.Datasets.Keys.Select(id => id.Value));
 }
 
-/// <summary>From a dataset group's label to the association that names it on any channel.</summary>
+/// <summary>Finds the association that names a dataset group's label on any channel.</summary>
 internal sealed class AssociationLookup
 {
     private readonly Dictionary<string, (ResolvedAssociation First, bool IsAmbiguous)> _byLabel = new(StringComparer.Ordinal);

@@ -5,7 +5,9 @@ namespace FlameEdge.Topology.Checks;
 /// <summary>Groups that come from labels of the datasets, such as <c>region: north</c>.</summary>
 internal sealed class DatasetLabels(GraphIndex graph)
 {
-    /// <summary>The one group of data on board in a plan. The labels of such data are known only when its devices have joined.</summary>
+    /// <summary>
+    /// The placeholder group for data on board in a plan. The labels of such data are known only after their agents have joined.
+    /// </summary>
     public const string AnyGroup = "any";
 
     private readonly Dictionary<string, IReadOnlyList<LocatedName>> _byRole = new(StringComparer.Ordinal);
@@ -14,11 +16,13 @@ internal sealed class DatasetLabels(GraphIndex graph)
     private readonly HashSet<string> _reported = new(StringComparer.Ordinal);
     private IReadOnlyList<LocatedName>? _all;
 
-    /// <summary>Every dataset somebody learns from.</summary>
+    /// <summary>All datasets that a worker learns from.</summary>
     public IReadOnlyList<LocatedName> Datasets =>
         _all ??= [.. graph.Roles.Where(role => role.IsDataConsumer).SelectMany(DatasetsOf).DistinctBy(dataset => dataset.Value)];
 
-    /// <summary>The datasets given to a data consumer; where none are named, all but the evaluation's go to the only one.</summary>
+    /// <summary>
+    /// The datasets of a data consumer. If it names none and is the only consumer, it gets all datasets except the evaluation dataset.
+    /// </summary>
     public IReadOnlyList<LocatedName> DatasetsOf(RoleDraft role)
     {
         if (!_byRole.TryGetValue(role.Name.Value, out var datasets))
@@ -34,7 +38,10 @@ internal sealed class DatasetLabels(GraphIndex graph)
     public IEnumerable<string> ValuesOf(LocatedName label) =>
         Datasets.Select(dataset => ValueOf(dataset, label)).OfType<string>().Distinct(StringComparer.Ordinal);
 
-    /// <summary>The group a dataset's label stands for; null where the dataset is unknown, has no such label, or its value makes no name (reported once).</summary>
+    /// <summary>
+    /// The group for a dataset's label. Null if the dataset is unknown. Also null, and reported once, if the label is missing or its value
+    /// is not a usable name.
+    /// </summary>
     public string? ValueOf(LocatedName dataset, LocatedName label)
     {
         if (!graph.Job.Datasets.TryGetValue(new(dataset.Value), out var spec))

@@ -2,7 +2,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Roles and channels by name, and which stand where. Of two with the same name the first is kept and the second reported.</summary>
+/// <summary>
+/// Looks up roles and channels by name, and the channels of each role. If two have the same name, the first is kept and the second is
+/// reported.
+/// </summary>
 internal sealed class GraphIndex
 {
     private readonly Dictionary<string, RoleDraft> _roles = new(StringComparer.Ordinal);
@@ -44,7 +47,7 @@ internal sealed class GraphIndex
     public IReadOnlyList<ChannelDraft> ChannelsOf(RoleDraft role) =>
         [.. Channels.Where(channel => channel.Pair.Any(end => end.Value == role.Name.Value))];
 
-    /// <summary>The allowed groups of a channel. Asked for only after groups that come from labels are known.</summary>
+    /// <summary>The allowed groups of a channel. Call this only after the groups that come from labels are known.</summary>
     public HashSet<string> GroupsOf(ChannelDraft channel)
     {
         if (!_groups.TryGetValue(channel.Name.Value, out var allowed))

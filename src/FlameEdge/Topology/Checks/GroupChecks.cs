@@ -2,10 +2,8 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>
-/// Workers of a group must find somebody: both sides of a pair have members. A group nobody joins is only an allowed name, and a group of one among
-/// equals has nothing to exchange but works.
-/// </summary>
+/// <summary>Checks that each group of a channel has members on both sides.</summary>
+/// <remarks>A group without members is allowed. So is a group with a single peer, which has nothing to exchange but works.</remarks>
 internal static class GroupChecks
 {
     public static void Check(GraphIndex graph)
@@ -41,7 +39,7 @@ internal static class GroupChecks
         CheckQuorum(graph, members);
     }
 
-    // An aggregator for a group that has no trainer in this job would wait for ever; those of the other groups have work.
+    // An aggregator whose group has no trainer in this job would wait forever, so it is removed. The other aggregators stay.
     private static bool LeaveOutOne(
         GraphIndex graph,
         Dictionary<(string Channel, string Group, string Role), (int Count, SpecNode? Node)> members
@@ -103,7 +101,7 @@ internal static class GroupChecks
         Dictionary<(string Channel, string Group, string Role), (int Count, SpecNode? Node)> members
     )
     {
-        // How many datasets a pattern stands for is known on the fleet.
+        // The number of datasets that match a pattern is known only on the fleet.
         if (
             graph.Job is not { QuorumNode: { } node, Rounds.Quorum: { } quorum }
             || members.Count == 0

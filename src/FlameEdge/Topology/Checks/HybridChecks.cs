@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>What groups that sum around a ring need of the aggregator above them.</summary>
+/// <summary>Checks the channels of groups that sum around a ring and have an aggregator above them.</summary>
 internal static class HybridChecks
 {
     public static void Check(GraphIndex graph)

@@ -2,13 +2,15 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>From draft to specification: checks everything, reports all of it at once, and builds only what is sound.</summary>
+/// <summary>
+/// Turns a draft into a job specification. It runs all checks, reports all problems at once, and builds only a valid job.
+/// </summary>
 internal static class JobAssembly
 {
     /// <param name="draft">The job as bound.</param>
-    /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
-    /// <param name="problems">Takes what is found.</param>
-    /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
+    /// <param name="programs">The available programs, for a job that will run; null for a job that is only expanded.</param>
+    /// <param name="problems">Receives problems and notes.</param>
+    /// <param name="rolesHere">The roles whose workers run in this process, so their programs must be available; null for all.</param>
     public static JobSpec? Assemble(
         JobDraft draft,
         IReadOnlySet<string>? programs,
@@ -107,7 +109,7 @@ internal static class JobAssembly
             );
     }
 
-    // Of measured values the job itself tells how many a model gives, unless the data are on board of agents.
+    // For measured values, the job's labels give the number of model outputs, unless the data are on board of agents.
     private static ModelSpec? ModelOf(JobDraft draft) =>
         draft is { Model: { } model, Training.PredictsNumbers: true }
         && draft.Datasets.Values.Select(static dataset => dataset.Source?.Numbers.Count ?? 0).Distinct().ToArray() is [> 0 and var labels]
@@ -149,7 +151,7 @@ internal static class JobAssembly
             Selector = channel.SelectorSpec,
         };
 
-    /// <summary>Of Flame's own backends p2p is direct here too; the others run over MQTT.</summary>
+    /// <summary>Maps Flame's backends to ours. p2p becomes a direct TCP connection, and the others run over MQTT.</summary>
     private static string? BackendOf(LocatedName? backend) =>
         backend?.Value switch
         {

@@ -2,16 +2,16 @@ using System.Globalization;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads a job in our own format from its syntax tree, be it YAML or JSON (docs/job-file.md).</summary>
+/// <summary>Reads a job in FlameEdge's format from its YAML or JSON syntax tree (docs/job-file.md).</summary>
 public static class JobReader
 {
-    /// <summary>The job, or null where <paramref name="problems"/> holds the reasons. Overrides and parameters change <paramref name="root"/> in place.</summary>
+    /// <summary>Reads the job; null if it has problems. Overrides and parameters change <paramref name="root"/> in place.</summary>
     /// <param name="root">The file's tree.</param>
     /// <param name="folder">The folder that relative paths start from.</param>
-    /// <param name="overrides">Values that stand above the file's.</param>
-    /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
-    /// <param name="problems">Takes everything found.</param>
-    /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
+    /// <param name="overrides">Values that override those in the file.</param>
+    /// <param name="programs">The available programs, for a job that will run; null for a job that is only expanded.</param>
+    /// <param name="problems">Receives problems and notes.</param>
+    /// <param name="rolesHere">The roles whose workers run in this process, so their programs must be available; null for all.</param>
     public static JobSpec? Read(
         SpecNode root,
         string folder,
@@ -21,14 +21,16 @@ public static class JobReader
         IReadOnlySet<RoleName>? rolesHere = null
     ) => Read(root, folder, overrides, programs, new KindCatalog(), problems, rolesHere);
 
-    /// <summary>The same for a program that brings selectors, rules, optimizers, formats or engines of its own.</summary>
+    /// <summary>
+    /// Reads a job for a program with custom selectors, rules, optimizers, formats or engines; null if the job has problems.
+    /// </summary>
     /// <param name="root">The file's tree.</param>
     /// <param name="folder">The folder that relative paths start from.</param>
-    /// <param name="overrides">Values that stand above the file's.</param>
-    /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
-    /// <param name="kinds">The program's own kinds.</param>
-    /// <param name="problems">Takes everything found.</param>
-    /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
+    /// <param name="overrides">Values that override those in the file.</param>
+    /// <param name="programs">The available programs, for a job that will run; null for a job that is only expanded.</param>
+    /// <param name="kinds">The program's custom kinds.</param>
+    /// <param name="problems">Receives problems and notes.</param>
+    /// <param name="rolesHere">The roles whose workers run in this process, so their programs must be available; null for all.</param>
     public static JobSpec? Read(
         SpecNode root,
         string folder,

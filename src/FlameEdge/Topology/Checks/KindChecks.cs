@@ -2,12 +2,12 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Whether the kinds that no program has built in are there where they are needed.</summary>
+/// <summary>Checks that this program has the custom kinds that its roles need.</summary>
 internal static class KindChecks
 {
     /// <param name="job">The job.</param>
     /// <param name="rolesHere">The roles whose workers run here; null for all.</param>
-    /// <param name="problems">Takes what is missing.</param>
+    /// <param name="problems">Receives a problem for each missing kind.</param>
     public static void Check(JobSpec job, IReadOnlySet<RoleName>? rolesHere, SpecProblems problems)
     {
         foreach (var role in job.Graph.Roles.Where(role => rolesHere?.Contains(role.Name) != false))

@@ -2,10 +2,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Canoe on live data: what only stored rows have is refused, and all sites share one scale.</summary>
+/// <summary>Checks a Canoe job on live data. It rejects settings that need stored rows, and gives all sites the same scale.</summary>
 internal static class LiveChecks
 {
-    // What plays stored rows, or needs their end.
+    // Keys that replay stored rows, or need their end.
     private static readonly string[] s_stored =
     [
         "stream",
@@ -27,11 +27,11 @@ internal static class LiveChecks
             return;
         }
 
-        var root = (SpecMapping)job.Root; // Else it would say nothing.
-        var canoe = (SpecMapping)root["canoe"]!; // It says that it is live.
+        var root = (SpecMapping)job.Root; // A job with a canoe section is a mapping.
+        var canoe = (SpecMapping)root["canoe"]!; // not null: it holds the key 'live'
         foreach (var key in s_stored.Where(key => canoe[key] is not null))
         {
-            graph.Problems.Add(canoe[key]!, $"canoe: {key} is for stored rows; remove it, or live"); // It is there.
+            graph.Problems.Add(canoe[key]!, $"canoe: {key} is for stored rows; remove it, or live"); // not null: checked above
         }
 
         if (job.Evaluation is { } evaluation)

@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>What a job that learns measured values cannot have.</summary>
+/// <summary>Rejects settings that do not work in a job that learns measured values.</summary>
 internal static class NumberChecks
 {
     private static readonly string[] s_byClass = ["shards", "dirichlet"];
@@ -15,13 +15,13 @@ internal static class NumberChecks
             return;
         }
 
-        var root = (SpecMapping)job.Root; // Else it would say nothing.
+        var root = (SpecMapping)job.Root; // A job with the key 'predict' is a mapping.
         foreach (var (key, problem) in Problems(graph))
         {
             graph.Problems.Add(root[key] ?? root["predict"] ?? root, $"predict: number: {problem}");
         }
 
-        // An entry may make a dataset for each of many devices.
+        // One entry may create datasets for many devices, so equal problems are reported once.
         foreach (
             var group in job
                 .Datasets.Values.GroupBy(dataset => ProblemOf(dataset, job), StringComparer.Ordinal)

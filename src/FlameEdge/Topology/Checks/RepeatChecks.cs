@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Which jobs can start again by themselves: those with one aggregator that keeps the model.</summary>
+/// <summary>Checks that a repeating job has exactly one aggregator that keeps the model, and no privacy budget.</summary>
 internal static class RepeatChecks
 {
     public static void Check(GraphIndex graph, JobSpec job)

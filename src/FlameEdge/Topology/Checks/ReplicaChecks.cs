@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Which aggregators may share a group without a coordinator, and where.</summary>
+/// <summary>Checks aggregator replicas that share a group without a coordinator.</summary>
 internal static class ReplicaChecks
 {
     private static readonly HashSet<string> s_aggregators =
@@ -20,7 +20,7 @@ internal static class ReplicaChecks
         }
     }
 
-    /// <summary>Roles with several workers in a group, between the channel of their trainers and the one above.</summary>
+    /// <summary>The roles with several workers in a group, each with the channel to its trainers and the channel above it.</summary>
     public static IEnumerable<(RoleDraft Role, ChannelDraft Below, ChannelDraft Above)> Shared(GraphIndex graph)
     {
         foreach (var (role, below) in Replicated(graph))

@@ -1,6 +1,6 @@
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>What a ring among equals can sum: changes, weighted, as they are.</summary>
+/// <summary>Checks that a ring joins peers of one role and has no codec, because it sums the weighted changes exactly.</summary>
 internal static class RingChecks
 {
     public static void Check(GraphIndex graph)

@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Of several roles that learn from data, one may have none in this job: it is left out, with the channels that lead to it alone.</summary>
+/// <summary>Removes a data consumer that has no datasets, together with its channels, if other consumers have data.</summary>
 internal static class RolesWithoutData
 {
     public static void LeaveOut(JobDraft job, SpecProblems problems)
@@ -15,7 +15,7 @@ internal static class RolesWithoutData
                 || !OthersKeepOne(job, role, channels)
             )
             {
-                continue; // The checks say what is missing.
+                continue; // The later checks report what is missing.
             }
 
             job.Roles.Remove(role);
@@ -31,7 +31,7 @@ internal static class RolesWithoutData
                             Groups = [.. association.Groups.Where(entry => !names.Contains(entry.Channel.Value))],
                         }
                     ),
-                ]; // not null: asked just now
+                ]; // not null: checked above
             }
 
             problems.Note($"{role} learns from data but has no datasets; it is left out, and with it {string.Join(", ", channels)}");

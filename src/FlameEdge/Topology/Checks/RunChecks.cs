@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>What a job needs beyond a sound topology in order to run here: programs for its roles, and words that this version implements.</summary>
+/// <summary>Checks that a job can run here. Its roles need programs, and this version must implement its optimizer and selectors.</summary>
 internal static class RunChecks
 {
     public static void Check(GraphIndex graph, IReadOnlySet<string> programs, IReadOnlySet<RoleName>? rolesHere)
@@ -23,7 +23,7 @@ internal static class RunChecks
             }
         }
 
-        // Flame's jobs do not say which feature tells the groups of fedgft apart.
+        // Flame's jobs do not name the feature that separates the groups of fedgft.
         Implemented(
             graph,
             "optimizer",
@@ -36,7 +36,7 @@ internal static class RunChecks
                 .DistinctBy(channel => channel.Selector?.Node)
         )
         {
-            // Flame's own words, and those that do not say how many.
+            // These are selectors that only Flame has, or that lack a count.
             Implemented(graph, "selector", channel.Selector, [SelectorSpec.All, "default"]);
         }
     }

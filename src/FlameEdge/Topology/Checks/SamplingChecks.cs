@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Which roles can leave rows out.</summary>
+/// <summary>Checks that the job's data consumers can use a sampler.</summary>
 internal static class SamplingChecks
 {
     public static void Check(GraphIndex graph)

@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Where clients can be chosen.</summary>
+/// <summary>Checks that each selector is on a channel where it can choose clients.</summary>
 internal static class SelectionChecks
 {
     public static void Check(GraphIndex graph)
@@ -30,7 +30,7 @@ internal static class SelectionChecks
         }
     }
 
-    // What is drawn so is what privacy is counted by: each client itself, by whoever adds the noise.
+    // The privacy accounting assumes that the aggregator that adds the noise also draws each single client.
     private static void CheckPoisson(GraphIndex graph, ChannelDraft channel, List<RoleDraft> ends, SpecNode at)
     {
         if (graph.Job.Privacy is not { Kind: PrivacySpec.Server })

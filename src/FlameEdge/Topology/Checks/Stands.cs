@@ -2,13 +2,16 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>The features that a job asks for, each with what it needs and breaks. Where two exclude each other, the one that stands first here is where the fault is reported.</summary>
+/// <summary>
+/// Lists the features that a job uses, each with the traits that it needs and breaks. A conflict is reported at the feature that is listed
+/// first.
+/// </summary>
 internal static class Stands
 {
     private const Traits Judging = Traits.OwnUpdates | Traits.ReadableUpdates;
 
     /// <param name="graph">The job.</param>
-    /// <param name="isToRun">False for a job that is only expanded: replicas are then no matter of who runs them.</param>
+    /// <param name="isToRun">False for a job that is only expanded. Replicas then cause no conflicts.</param>
     public static IReadOnlyList<Stand> Of(GraphIndex graph, bool isToRun) =>
         [
             .. Samplers(graph),
@@ -107,7 +110,7 @@ internal static class Stands
             graph.ChannelsOf(role)
         );
 
-    // Sums of rings go up as one update where there is an aggregator above.
+    // If there is an aggregator above a ring, the ring's sum is sent to it as one update.
     private static IEnumerable<Stand> Rings(GraphIndex graph)
     {
         foreach (

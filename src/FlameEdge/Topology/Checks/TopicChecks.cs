@@ -1,9 +1,9 @@
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>The longest topic of a job, from the lengths of its names alone.</summary>
+/// <summary>Computes the length of a job's longest topic from the lengths of its names.</summary>
 public static class TopicLength
 {
-    /// <summary>Longest topic accepted, in bytes: some brokers refuse more.</summary>
+    /// <summary>The maximum length of a topic, in bytes. Some brokers refuse longer topics.</summary>
     public const int Limit = 256;
 
     private const string Prefix = "flameedge/data/";

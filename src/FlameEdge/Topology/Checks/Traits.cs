@@ -1,6 +1,9 @@
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>What holds in a job unless a feature breaks it. A feature says what it needs and what it breaks, and names no other feature.</summary>
+/// <summary>
+/// Properties that a job has unless a feature breaks them. Each feature declares the traits that it needs and breaks, and names no other
+/// feature.
+/// </summary>
 [Flags]
 internal enum Traits
 {
@@ -24,7 +27,7 @@ internal enum Traits
     /// <summary>An update is a change of the model and nothing else.</summary>
     PlainUpdates = 1 << 5,
 
-    /// <summary>A client tells nothing but its weighted change.</summary>
+    /// <summary>A client sends only its weighted change.</summary>
     SilentClients = 1 << 6,
 
     /// <summary>The next model is made of the plain mean.</summary>
@@ -33,22 +36,22 @@ internal enum Traits
     /// <summary>All tensors are shared.</summary>
     SharedTensors = 1 << 8,
 
-    /// <summary>Clients tell their losses.</summary>
+    /// <summary>Clients report their losses.</summary>
     KnownLosses = 1 << 9,
 
     /// <summary>A client trains on the same rows in each round.</summary>
     SameRows = 1 << 10,
 
-    /// <summary>Nobody else chooses who takes part.</summary>
+    /// <summary>No other feature chooses the workers of a round.</summary>
     OneChooser = 1 << 11,
 
-    /// <summary>All values of an update go up.</summary>
+    /// <summary>All values of an update are sent.</summary>
     AllValues = 1 << 12,
 
-    /// <summary>Updates go up without a codec.</summary>
+    /// <summary>Updates are sent without a codec.</summary>
     UncodedUpdates = 1 << 13,
 
-    /// <summary>All who were drawn are counted.</summary>
+    /// <summary>Every client that was drawn is counted.</summary>
     AllDrawn = 1 << 14,
 
     /// <summary>Labels are classes.</summary>

@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>What a job with boosted trees cannot have, besides the features that its traits exclude.</summary>
+/// <summary>Rejects settings that do not work with boosted trees, beyond the features that the traits exclude.</summary>
 internal static class TreeChecks
 {
     private const string Trees = "model: { kind: trees }";
@@ -11,7 +11,7 @@ internal static class TreeChecks
     private static readonly string[] s_training = ["learningRate", "huberDelta"];
     private static readonly string[] s_ofNetworks = ["activation", "freeze", "trainLast"];
 
-    /// <summary>What trees need of a job, and what they break.</summary>
+    /// <summary>The traits that trees need and break.</summary>
     public static Stand StandAt(SpecNode model) =>
         new(Trees, model, Needs, Traits.SilentClients | Traits.PlainUpdates) { Alternative = Network };
 

@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Checks;
 
-/// <summary>Gives a sound job with boosted trees a common scale and a codec down, unless its author chose them.</summary>
+/// <summary>Gives a valid job with boosted trees a common scale and a downward codec, unless its author chose them.</summary>
 internal static class TreeDefaults
 {
     public static void Apply(GraphIndex graph)

@@ -2,7 +2,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Flame;
 
-/// <summary>Reads <c>datasets.json</c>, dataset id to metadata, entry by entry: a million of them never stand in memory as a tree.</summary>
+/// <summary>
+/// Reads <c>datasets.json</c>, which maps dataset ids to metadata. It reads entry by entry, so a million entries are never in memory as one
+/// tree.
+/// </summary>
 internal static class FlameDatasets
 {
     private const string FileName = "datasets.json";
@@ -58,7 +61,7 @@ internal static class FlameDatasets
             problems.Add(metadata["id"]!, $"dataset '{key.Text}': its id says '{id}'; make both the same");
         }
 
-        // A safe id needs no record of what it was called before; a million of them would double the memory.
+        // A safe id needs no record of its original name. A million such records would double the memory.
         var safe = SafeName.IsSafe(key.Text) ? key.Text : naming.Loose(key, "dataset").Value;
         var agent = metadata.Scalar("computeId") is { Text.Length: > 0 } compute
             ? new AgentId(naming.Loose(compute, "agent").Value)

@@ -3,11 +3,14 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Flame;
 
-/// <summary>Reads a job as Flame keeps it: <c>schema.json</c>, <c>job.json</c> with the specifications it points to, and <c>datasets.json</c>, all unchanged.</summary>
+/// <summary>
+/// Reads a job folder in Flame's unchanged format: <c>schema.json</c>, <c>job.json</c> with the specifications that it names, and
+/// <c>datasets.json</c>.
+/// </summary>
 /// <seealso href="https://github.com/cisco-open/flame"/>
 public static class FlameFolder
 {
-    /// <summary>The file that tells such a folder from others.</summary>
+    /// <summary>The file that identifies a Flame job folder.</summary>
     public const string SchemaFile = "schema.json";
 
     private static readonly string[] s_files = ["schema", "job", "dataSpec", "modelSpec"];
@@ -15,12 +18,14 @@ public static class FlameFolder
     /// <summary>True for a folder that holds a Flame job.</summary>
     public static bool IsOne(string folder) => File.Exists(Path.Combine(folder, SchemaFile));
 
-    /// <summary>The job, or null where <paramref name="problems"/> holds the reasons.</summary>
+    /// <summary>Reads the job; null if it has problems.</summary>
     /// <param name="folder">The folder.</param>
-    /// <param name="overrides">Values that stand above the files': <c>job.backend</c>, <c>schema.roles.trainer.…</c>, <c>modelSpec.hyperparameters.rounds</c>.</param>
-    /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
-    /// <param name="problems">Takes everything found.</param>
-    /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
+    /// <param name="overrides">
+    /// Values that override those in the files: <c>job.backend</c>, <c>schema.roles.trainer.…</c>, <c>modelSpec.hyperparameters.rounds</c>.
+    /// </param>
+    /// <param name="programs">The available programs, for a job that will run; null for a job that is only expanded.</param>
+    /// <param name="problems">Receives problems and notes.</param>
+    /// <param name="rolesHere">The roles whose workers run in this process, so their programs must be available; null for all.</param>
     public static JobSpec? Read(
         string folder,
         IReadOnlyList<SpecOverride> overrides,
@@ -39,7 +44,7 @@ public static class FlameFolder
             : Part<SpecMapping>(job, "modelSpec", folder, "a mapping with hyperparameters", isNeeded: false, problems);
         if (schema is null || job is null || dataSpec is null || !problems.IsEmpty)
         {
-            // The table of datasets is worth a look even so: all problems at once.
+            // Read the datasets anyway, so that all problems are reported at once.
             FlameDatasets.Read(folder, problems);
             return null;
         }
@@ -59,7 +64,7 @@ public static class FlameFolder
         return JobAssembly.Assemble(draft, programs, problems, rolesHere);
     }
 
-    /// <summary>A specification that stands in the job itself, or in the file the job names.</summary>
+    /// <summary>Reads a specification that is either inline in the job, or in a file that the job names.</summary>
     private static T? Part<T>(SpecMapping job, string key, string folder, string wanted, bool isNeeded, SpecProblems problems)
         where T : SpecNode
     {

@@ -2,7 +2,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Flame;
 
-/// <summary>Flame's modelSpec in our terms: hyperparameters become training and round settings, and keep our defaults where they are silent.</summary>
+/// <summary>
+/// Translates Flame's modelSpec. Hyperparameters become training and round settings, and absent ones keep their defaults.
+/// </summary>
 internal sealed class FlameModelSpec
 {
     private static readonly string[] s_trainingKeys = ["learningRate", "weightDecay", "epochs", "batchSize"];
@@ -50,12 +52,12 @@ internal sealed class FlameModelSpec
 
     public LocatedName? Optimizer { get; }
 
-    /// <summary>Its settings by Flame's names for them; what it leaves open has the published default here.</summary>
+    /// <summary>The optimizer's settings, read by Flame's key names. An absent setting has its published default.</summary>
     public OptimizerSpec OptimizerSpec { get; } = new();
 
     public LocatedName? Selector { get; }
 
-    /// <summary>Those of Flame's selectors that say how many; everybody elsewhere.</summary>
+    /// <summary>Flame's selector if it gives a count; else the selector of all workers.</summary>
     public SelectorSpec SelectorSpec { get; } = SelectorSpec.Everybody;
 
     /// <summary>One epoch in batches of 16, as Flame's workers assume.</summary>
@@ -71,7 +73,7 @@ internal sealed class FlameModelSpec
             return null;
         }
 
-        // What stands under kwargs is free, comments included.
+        // kwargs may hold any keys, including comments.
         var fields = new Fields(node, key, FlameKeys.Choice, spec.Problems);
         return fields.Scalar("sort") is { Text.Length: > 0 } sort ? LocatedName.Of(sort) : null;
     }
@@ -95,7 +97,7 @@ internal sealed class FlameModelSpec
             ? value
             : null;
 
-    /// <summary>Hyperparameters are a free map; these keys are ours.</summary>
+    /// <summary>Keeps only the given keys, because hyperparameters may hold any keys.</summary>
     private static SpecMapping Only(SpecMapping node, params string[] keys) =>
         new(node.Position, node.Entries.Where(entry => keys.Contains(entry.Key.Text)));
 }

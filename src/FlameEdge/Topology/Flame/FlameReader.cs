@@ -2,7 +2,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Topology.Flame;
 
-/// <summary>Binds Flame's schema, job, dataSpec and modelSpec. Its names are free text, and become names that can be topic levels.</summary>
+/// <summary>
+/// Binds Flame's schema, job, dataSpec and modelSpec. Flame's names are free text, so they are converted to valid topic levels.
+/// </summary>
 internal sealed class FlameReader(SpecProblems problems)
 {
     private readonly Naming _naming = new(problems);

@@ -8,7 +8,7 @@ namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 /// <param name="Holder">The field of the message that held its value.</param>
 internal readonly record struct BornMetric(ulong? Alias, Types Type, Holders Holder)
 {
-    /// <summary>False if a metric in data has another alias, another data type, or another kind of value.</summary>
+    /// <summary>False if the metric of a data message has a different alias, data type or kind of value.</summary>
     public bool Fits(SparkplugMetric metric) =>
         metric.Alias == Alias
         && (metric.Type == Type || metric.Type == Types.Unknown || Type == Types.Unknown)

@@ -17,19 +17,19 @@ internal ref struct ProtobufReader(ReadOnlySpan<byte> message)
         Fixed32 = 5,
     }
 
-    /// <summary>The number of the present field, and how it is written.</summary>
+    /// <summary>The number and wire type of the current field.</summary>
     public (int Number, Wire Wire) Field { get; private set; }
 
-    /// <summary>Its bits, unless it is written as bytes.</summary>
+    /// <summary>The value of the current field, unless its wire type is bytes.</summary>
     public ulong Bits { get; private set; }
 
-    /// <summary>Its bytes, if it is written as bytes.</summary>
+    /// <summary>The value of the current field, if its wire type is bytes.</summary>
     public ReadOnlySpan<byte> Bytes { get; private set; }
 
-    /// <summary>True once the reader has met something that is no field.</summary>
+    /// <summary>True after the reader has met bytes that are not a valid field.</summary>
     public bool IsBroken { get; private set; }
 
-    /// <summary>Goes to the next field. False at the end, and where the message is broken.</summary>
+    /// <summary>Moves to the next field. Returns false at the end, or if the message is malformed.</summary>
     public bool Next()
     {
         if (_rest.IsEmpty || IsBroken)

@@ -7,10 +7,10 @@ namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 /// <summary>The payload of a Sparkplug B message. The numbers of its fields are those of the schema in Sparkplug 3.0.</summary>
 internal sealed class SparkplugMessage
 {
-    /// <summary>A birth lists all metrics of a controller, so it may be larger than other messages.</summary>
+    /// <summary>The maximum payload size. A birth lists all metrics of a machine controller, so it may be larger than other messages.</summary>
     public const int LargestBytes = 1 << 20;
 
-    /// <summary>Metrics of one message, with those in templates.</summary>
+    /// <summary>The maximum number of metrics in one message, including those in templates.</summary>
     public const int MostMetrics = 32_768;
 
     private const int DeepestTemplate = 8;
@@ -24,12 +24,12 @@ internal sealed class SparkplugMessage
     /// <summary>When it was sent, in milliseconds since 1970; 0 for unknown.</summary>
     public ulong Time { get; private set; }
 
-    /// <summary>Its number <c>seq</c>, which a node counts from 0 to 255 for itself and its devices together; null for none.</summary>
+    /// <summary>The sequence number <c>seq</c>; null for none. A node and its devices share one counter from 0 to 255.</summary>
     public ulong? Sequence { get; private set; }
 
     public List<SparkplugMetric> Metrics { get; } = [];
 
-    /// <summary>True if the metrics are packed into its body, as Eclipse Tahu can do it.</summary>
+    /// <summary>True if the metrics are compressed into the body, which Eclipse Tahu can do.</summary>
     public bool IsCompressed { get; private set; }
 
     /// <summary>Reads a payload; null if it is broken or beyond the limits.</summary>

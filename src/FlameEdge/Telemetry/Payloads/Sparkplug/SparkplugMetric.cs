@@ -62,7 +62,7 @@ internal sealed class SparkplugMetric
     /// <summary>The metrics within it, if it is an instance of a template; else null.</summary>
     public List<SparkplugMetric>? Members { get; set; }
 
-    /// <summary>True for a whole number that may be negative or very large, as long as its type is not known.</summary>
+    /// <summary>True for an integer that is either negative or very large, depending on its data type.</summary>
     public bool NeedsType =>
         Holder switch
         {
@@ -71,7 +71,7 @@ internal sealed class SparkplugMetric
             _ => false,
         };
 
-    /// <summary>Its value, or the samples of an array. NaN stands for a missing one; null for what is no number.</summary>
+    /// <summary>The value, or the samples of an array. A missing value is NaN. Returns null if the value is not a number.</summary>
     /// <param name="type">Its type, from the metric itself or from its birth.</param>
     public double[]? ValuesOf(Types type) =>
         Holder switch
@@ -114,7 +114,7 @@ internal sealed class SparkplugMetric
             _ => BinaryPrimitives.ReadDoubleLittleEndian(bytes),
         };
 
-    // Negative numbers travel in unsigned fields. Senders fill the upper bits with ones or with zeros, so only the type's own bits count.
+    // Negative numbers are sent in unsigned fields. Senders fill the upper bits with ones or zeros, so only the type's own bits count.
     private double WholeNumberOf(Types type) =>
         type switch
         {

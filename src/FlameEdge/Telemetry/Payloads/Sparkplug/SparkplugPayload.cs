@@ -20,7 +20,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
         Senders = new(_fields.OfType<string>(), _label);
     }
 
-    /// <summary>The nodes and devices that were heard, with their births.</summary>
+    /// <summary>The nodes and devices that have sent messages, with their births.</summary>
     public SparkplugSenders Senders { get; }
 
     /// <inheritdoc/>
@@ -89,7 +89,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
 
     private List<TelemetrySamples> ReadBirth(SparkplugTopic topic, ReadOnlySpan<byte> payload, PayloadFaults faults)
     {
-        // Also a birth that cannot be read ends the aliases of the earlier one.
+        // Even an unreadable birth invalidates the aliases of the earlier birth.
         var sender = Senders.Of(topic);
         foreach (var ended in topic.Device is null ? Senders.OfNode(topic) : [sender])
         {
@@ -121,7 +121,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
         return ReadMetrics(sender, birth, isBirth: true, faults);
     }
 
-    // Data names neither its birth nor its session. A birth that the agent has missed shows only if the data does not fit the known one.
+    // A data message names neither its birth nor its session. A missed birth shows only if the data does not fit the known birth.
     private List<TelemetrySamples> ReadData(SparkplugTopic topic, SparkplugMessage data, PayloadFaults faults)
     {
         var session = Senders.SessionOf(topic);
@@ -178,7 +178,7 @@ internal sealed class SparkplugPayload : IPayloadFormat
             faults.Warn("some aliases unknown", UnknownAlias(sender, unknown));
         }
 
-        // Data has only the metrics that have changed. If the birth lacked the fields, that was the fault.
+        // A data message has only the metrics that changed. If the birth lacked the fields, the fault was reported for the birth.
         if (parts.Count == 0 && !isBirth && sender.IsBorn)
         {
             if (sender.HasWanted)

@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
-/// <summary>What is known of one Sparkplug node or device. Of its birth, only the metrics that the dataset reads are kept.</summary>
+/// <summary>The state of one Sparkplug node or device. It keeps only those metrics of the birth that the dataset reads.</summary>
 /// <param name="topic">One of its topics.</param>
 /// <param name="wanted">The names that the dataset reads, and those of the templates around them.</param>
 internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> wanted)
@@ -27,7 +27,7 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
     /// <summary>True if its birth had an alias for a metric that the dataset reads.</summary>
     public bool HasAliases => _names.Count > 0;
 
-    /// <summary>Takes the aliases and types of a birth.</summary>
+    /// <summary>Stores the aliases and types of a birth message.</summary>
     public void Learn(SparkplugMessage birth)
     {
         Forget();
@@ -43,7 +43,7 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
         }
     }
 
-    /// <summary>Forgets the birth: its aliases may mean other metrics from here on.</summary>
+    /// <summary>Forgets the birth, because its aliases may now refer to other metrics.</summary>
     public void Forget()
     {
         _names.Clear();
@@ -53,18 +53,18 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
         Label = null;
     }
 
-    /// <summary>All metrics, also those in templates, as <c>template/member</c>. The name is null where it is not known.</summary>
+    /// <summary>All metrics, including template members as <c>template/member</c>. The name is null if it is unknown.</summary>
     public IEnumerable<(string? Name, SparkplugMetric Metric)> Named(List<SparkplugMetric> metrics) => Named(metrics, string.Empty);
 
     /// <summary>True for a metric without a name whose alias was in no birth that the agent has seen.</summary>
     public bool IsUnknown(SparkplugMetric metric) =>
         metric is { Name: null, Alias: { } alias } && (alias < _aliases.Least || alias > _aliases.Most);
 
-    /// <summary>The type of a metric, by itself or by its birth.</summary>
+    /// <summary>The metric's own type, or else the type from its birth.</summary>
     public SparkplugMetric.Types TypeOf(string name, SparkplugMetric metric) =>
         metric.Type == SparkplugMetric.Types.Unknown ? _born.GetValueOrDefault(name).Type : metric.Type;
 
-    /// <summary>The alias of a metric in data that cannot follow from the known birth; null if all fit.</summary>
+    /// <summary>The alias of the first metric that contradicts the known birth; null if all metrics fit.</summary>
     public ulong? Misfit(List<SparkplugMetric> metrics) =>
         IsBorn ? Named(metrics).FirstOrDefault(named => !Fits(named.Name, named.Metric)).Metric?.Alias : null;
 
@@ -85,7 +85,7 @@ internal sealed class SparkplugSender(SparkplugTopic topic, HashSet<string> want
         }
     }
 
-    /// <summary>Continues with a birth that was written, perhaps for other fields.</summary>
+    /// <summary>Restores a stored birth, which may have been written for other fields.</summary>
     public void Restore(BinaryReader reader)
     {
         (IsBorn, Label, _aliases) = (reader.ReadBoolean(), reader.ReadOptionalText(), (reader.ReadUInt64(), reader.ReadUInt64()));

@@ -1,21 +1,21 @@
 namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 
-/// <summary>The Sparkplug nodes and devices that one dataset has heard.</summary>
+/// <summary>The Sparkplug nodes and devices from which one dataset has received messages.</summary>
 /// <param name="fields">The names of the metrics that it reads.</param>
 /// <param name="label">The name of the metric with the class; null for none.</param>
 internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label)
 {
-    /// <summary>Nodes and devices that are remembered. A further one takes the place of the one that was heard longest ago.</summary>
+    /// <summary>The maximum number of nodes and devices. A further one replaces the sender that has been silent longest.</summary>
     public const int Most = 4096;
 
-    // Of the stored births. Those that were heard longest ago are left out.
+    // The size limit of the stored births. The senders that have been silent longest are left out.
     private const int MostBytes = 1 << 20;
 
     private readonly HashSet<string> _wanted = [.. fields.Append(label).OfType<string>().SelectMany(WithTemplates)];
     private readonly Dictionary<string, LinkedListNode<SparkplugSender>> _byName = new(StringComparer.Ordinal);
     private readonly LinkedList<SparkplugSender> _byAge = [];
 
-    /// <summary>The sender of a topic, which is new if it was not known.</summary>
+    /// <summary>Returns the sender of a topic, and creates it if it is unknown.</summary>
     public SparkplugSender Of(SparkplugTopic topic)
     {
         if (_byName.TryGetValue(topic.Name, out var known))
@@ -43,7 +43,7 @@ internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label
     public IEnumerable<SparkplugSender> OfNode(SparkplugTopic topic) =>
         _byAge.Where(sender => sender.Topic.Node == topic.Node && sender.Topic.Group == topic.Group);
 
-    /// <summary>Writes the births. The bytes stay the same until a birth or a class changes, unless it is the last time.</summary>
+    /// <summary>Writes the births. The bytes change only when a birth or a class changes, or in the last write before a stop.</summary>
     public void Write(BinaryWriter writer, bool isEnding)
     {
         writer.Write(label ?? string.Empty);
@@ -64,9 +64,8 @@ internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label
         stored.ForEach(sender => writer.Write(sender.Bytes));
     }
 
-    /// <summary>Continues with the births that were written.</summary>
-    /// <param name="reader">The bytes.</param>
-    /// <param name="report">Takes a line if the dataset has a field whose alias was not kept.</param>
+    /// <summary>Restores the stored births.</summary>
+    /// <param name="report">Receives a message if the dataset has a field whose alias was not stored.</param>
     public void Restore(BinaryReader reader, Action<string> report)
     {
         var isSameLabel = reader.ReadOptionalText() == label;
@@ -82,7 +81,7 @@ internal sealed class SparkplugSenders(IEnumerable<string> fields, string? label
                 sender.Label = null;
             }
 
-            // It may have the added field, so its aliases must count as unknown.
+            // The sender may have the added field, so its aliases must count as unknown.
             if (added is not null && !sender.HasWanted)
             {
                 sender.Forget();

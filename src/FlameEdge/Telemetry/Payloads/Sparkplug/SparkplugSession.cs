@@ -10,10 +10,12 @@ internal sealed class SparkplugSession
     /// <summary>True if messages since the node's last known birth are missing, or may be.</summary>
     public bool HasMissed { get; private set; }
 
-    /// <summary>True if there may be a newer birth. After a restart there always may: <c>seq</c> begins again with each birth.</summary>
+    /// <summary>
+    /// True if there may be a newer birth. This is always so after a restart, because <c>seq</c> starts again with each birth.
+    /// </summary>
     public bool IsInDoubt => HasMissed || _isRestored;
 
-    /// <summary>Takes the node's birth.</summary>
+    /// <summary>Starts a session with the node's birth message.</summary>
     public void Begin(SparkplugMessage birth)
     {
         _number = NumberOf(birth);
@@ -22,7 +24,7 @@ internal sealed class SparkplugSession
         _isRestored = false;
     }
 
-    /// <summary>Takes any other message of the node or its devices; null for one that cannot be read.</summary>
+    /// <summary>Checks the sequence number of any other message of the node or its devices. Pass null for an unreadable message.</summary>
     public void Count(SparkplugMessage? message)
     {
         if (message?.Sequence is { } sequence)
@@ -32,20 +34,22 @@ internal sealed class SparkplugSession
         }
     }
 
-    /// <summary>Takes the node's death. False for the last will of an earlier connection, which a broker may send after a birth.</summary>
+    /// <summary>
+    /// Handles the node's death. Returns false for the last will of an earlier connection, which a broker may send after a birth.
+    /// </summary>
     public bool TryEnd(SparkplugMessage? death)
     {
         var isOfThis = death is null || _number is null || IsInDoubt || (NumberOf(death) ?? _number) == _number;
 
-        // Whatever comes next, a birth was before it.
+        // Any later message must follow a new birth.
         HasMissed |= isOfThis;
         return isOfThis;
     }
 
-    /// <summary>Writes the last <c>seq</c>, but only at a stop: after a kill it would be an old one.</summary>
+    /// <summary>Writes the last <c>seq</c>, but only at a clean stop. After a kill, the stored number would be outdated.</summary>
     public void Write(BinaryWriter writer, bool isEnding) => writer.WriteOptional(isEnding && !HasMissed ? _sequence : null);
 
-    /// <summary>Continues from what was written.</summary>
+    /// <summary>Restores the stored sequence number.</summary>
     public void Restore(BinaryReader reader)
     {
         _sequence = reader.ReadOptional();

@@ -7,7 +7,7 @@ namespace FlameEdge.Telemetry.Payloads.Sparkplug;
 /// <param name="Device">Its device; null for the node itself.</param>
 internal sealed record SparkplugTopic(string Group, string Kind, string Node, string? Device)
 {
-    /// <summary>What all such topics begin with.</summary>
+    /// <summary>The prefix of all Sparkplug B topics.</summary>
     public const string Start = "spBv1.0/";
 
     /// <summary>The level of <see cref="Node"/>, counted from 0.</summary>
@@ -22,7 +22,7 @@ internal sealed record SparkplugTopic(string Group, string Kind, string Node, st
     /// <summary>The topic of this sender's data.</summary>
     public string Data => Device is null ? $"{Start}{Group}/NDATA/{Node}" : $"{Start}{Group}/DDATA/{Node}/{Device}";
 
-    /// <summary>Reads a topic; null for another one.</summary>
+    /// <summary>Parses a topic; null if it is not the topic of a Sparkplug B node or device.</summary>
     public static SparkplugTopic? Of(string topic) =>
         !topic.StartsWith(Start, StringComparison.Ordinal)
             ? null
