@@ -1,11 +1,11 @@
 namespace FlameEdge.Channels;
 
-/// <summary>A retained notice whose signature was valid when it arrived. It outlasts the certificate that it was signed with.</summary>
-/// <param name="Signer">Who signed it.</param>
+/// <summary>A retained notice whose signature was valid on arrival. It stays accepted after its certificate expires.</summary>
+/// <param name="Signer">The name of the signer.</param>
 /// <param name="Hash">The <see cref="NoticeSignature.Hash"/> of the whole message.</param>
 internal sealed record AcceptedSignature(string Signer, string Hash)
 {
-    /// <summary>The notice with its former signer if it is this very message, else as it is.</summary>
+    /// <summary>Returns the notice with the accepted signer if its hash matches. Returns any other notice unchanged.</summary>
     public Bulletin Recognize(Bulletin notice) =>
         notice.Signature is { } signature && signature.Hash == Hash
             ? notice with

@@ -1,6 +1,6 @@
 namespace FlameEdge.Channels;
 
-/// <summary>Gives a message's buffer back once, however often it is disposed.</summary>
+/// <summary>Releases a message's buffer once, even if it is disposed several times.</summary>
 internal sealed class BufferOwner(Action release) : IDisposable
 {
     private Action? _release = release;

@@ -2,10 +2,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Channels;
 
-/// <summary>What every bulletin board does the same way.</summary>
+/// <summary>Extension methods for every <c>IBulletin</c>.</summary>
 public static class BulletinReading
 {
-    /// <summary>The first notice that has a text, within <paramref name="bound"/>; null where none came.</summary>
+    /// <summary>Returns the first notice that is not empty, or null if none arrives within <paramref name="bound"/>.</summary>
     public static async Task<Bulletin?> FirstAsync(
         this IBulletin bulletin,
         BulletinTopic topic,

@@ -3,34 +3,45 @@ using FlameEdge.Topology;
 namespace FlameEdge.Channels;
 
 /// <summary>Posts and reads the JSON messages of agents, controllers and operators.</summary>
-/// <remarks>Thread-safe. The writer of a retained notice holds the original: a transport repeats it after every reconnect, because brokers lose them.</remarks>
+/// <remarks>Thread-safe. Brokers can lose retained notices, so the writer's transport publishes them again after every reconnect.</remarks>
 public interface IBulletin
 {
-    /// <summary>Posts <paramref name="json"/> under <paramref name="topic"/>; it replaces what this topic held where its kind is retained.</summary>
-    /// <exception cref="ArgumentException">A retained notice exceeds <see cref="BulletinTopic.MaximumRetainedBytes"/>, or an agent's configuration <see cref="BulletinTopic.MaximumConfigBytes"/>.</exception>
+    /// <summary>
+    /// Publishes <paramref name="json"/> on <paramref name="topic"/>. If the topic is retained, this replaces its retained notice.
+    /// </summary>
+    /// <exception cref="ArgumentException">
+    /// A retained notice exceeds <see cref="BulletinTopic.MaximumRetainedBytes"/>, or an agent's configuration
+    /// <see cref="BulletinTopic.MaximumConfigBytes"/>.
+    /// </exception>
     /// <exception cref="InvalidOperationException">The topic names no agent.</exception>
     Task PostAsync(BulletinTopic topic, ReadOnlyMemory<byte> json, CancellationToken cancellationToken);
 
-    /// <summary>Takes a retained notice down.</summary>
+    /// <summary>Deletes a retained notice.</summary>
     Task ClearAsync(BulletinTopic topic, CancellationToken cancellationToken);
 
-    /// <summary>The notices of a topic, the retained ones first, then as they are posted, until cancelled. A reader that falls far behind loses the oldest.</summary>
+    /// <summary>
+    /// Returns the retained notices of a topic, then each new one, until cancelled. A reader that falls far behind loses the oldest.
+    /// </summary>
     IAsyncEnumerable<Bulletin> WatchAsync(BulletinTopic topic, CancellationToken cancellationToken);
 
-    /// <summary>The first notice of a topic, retained or posted within <paramref name="bound"/>; null where none came.</summary>
+    /// <summary>
+    /// Returns the first notice of a topic, retained or new. Returns null if none arrives within <paramref name="bound"/>.
+    /// </summary>
     Task<Bulletin?> ReadAsync(BulletinTopic topic, TimeSpan bound, CancellationToken cancellationToken);
 }
 
-/// <summary>A notice.</summary>
-/// <param name="Topic">Where it stands; its agent is always named.</param>
-/// <param name="Json">The text, UTF-8; empty where a retained notice was taken down.</param>
+/// <summary>A notice: a JSON message of an agent, controller or operator.</summary>
+/// <param name="Topic">The topic. It always names an agent.</param>
+/// <param name="Json">The text in UTF-8. Empty if a retained notice was deleted.</param>
 public sealed record Bulletin(BulletinTopic Topic, ReadOnlyMemory<byte> Json)
 {
-    /// <summary>What its signature says; null where it has none. <see cref="Json"/> is the text without it.</summary>
+    /// <summary>
+    /// The result of checking the signature, or null if the notice is unsigned. <see cref="Json"/> does not include the signature.
+    /// </summary>
     public NoticeSignature? Signature { get; init; }
 }
 
-/// <summary>What a notice is about; all but events, metrics and wishes are retained.</summary>
+/// <summary>The subject of a notice. All kinds are retained except <c>Event</c>, <c>Metrics</c> and <c>Desired</c>.</summary>
 public enum BulletinKind
 {
     /// <summary>A job's specification: a readable summary with size and hash of the whole.</summary>
@@ -39,78 +50,82 @@ public enum BulletinKind
     /// <summary>The state of a job, or of an agent.</summary>
     State,
 
-    /// <summary>The round a job is in.</summary>
+    /// <summary>The current round of a job.</summary>
     Round,
 
-    /// <summary>Something that happened, once.</summary>
+    /// <summary>A single event.</summary>
     Event,
 
-    /// <summary>What an agent is: device class, programs, hardware.</summary>
+    /// <summary>The description of an agent: device class, programs and hardware.</summary>
     Birth,
 
-    /// <summary>Figures of an agent.</summary>
+    /// <summary>The metrics of an agent.</summary>
     Metrics,
 
-    /// <summary>What an agent should do.</summary>
+    /// <summary>The work that is assigned to an agent.</summary>
     Task,
 
-    /// <summary>What an agent should be.</summary>
+    /// <summary>The remote configuration of an agent.</summary>
     Config,
 
-    /// <summary>What an operator wants of a job.</summary>
+    /// <summary>An operator's request concerning a job.</summary>
     Desired,
 
-    /// <summary>An agent's life sign: session, connection, online or lost. Written by the transport alone.</summary>
+    /// <summary>An agent's connection status: session, connection number, online or lost. Only the transport writes it.</summary>
     Alive,
 }
 
-/// <summary>A place on the bulletin board: a job's or the fleet's, of one agent or, for watching, of all.</summary>
+/// <summary>The topic of a notice about a job or the fleet. It names one agent, or all agents for watching.</summary>
 /// <param name="Job">The job; null for the fleet.</param>
-/// <param name="Agent">Who says it (for <see cref="BulletinKind.Task"/> and <see cref="BulletinKind.Config"/>: to whom it is said); null watches all.</param>
-/// <param name="Kind">What it is about.</param>
+/// <param name="Agent">
+/// The sender, or the receiver for <see cref="BulletinKind.Task"/> and <see cref="BulletinKind.Config"/>. Null watches all agents.
+/// </param>
+/// <param name="Kind">The subject of the notice.</param>
 public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, BulletinKind Kind)
 {
-    /// <summary>A retained notice is a summary, not a store: brokers bound and copy them.</summary>
+    /// <summary>The size limit of a retained notice. It holds only a summary, because brokers limit and copy retained messages.</summary>
     public const int MaximumRetainedBytes = 4096;
 
-    /// <summary>Most bytes that a retained notice is written with: its time is added when it is posted.</summary>
+    /// <summary>The size limit for the writer of a retained notice. It leaves room for the time, which is added on publishing.</summary>
     internal const int MaximumWrittenBytes = MaximumRetainedBytes - NoticeTime.MostBytes;
 
-    /// <summary>Most bytes of an agent's configuration, which is the one retained notice that is no summary.</summary>
+    /// <summary>The size limit of an agent's configuration, which is the only retained notice that is not a summary.</summary>
     public const int MaximumConfigBytes = 64 << 10;
 
-    /// <summary>The most agents that a controller takes.</summary>
+    /// <summary>The maximum number of agents that a controller accepts.</summary>
     internal const int MostAgents = 20_000;
 
     private const int FewNotices = 4096;
     private static readonly JobId s_anyJobName = new("+");
 
-    /// <summary>True where the last notice stays for those who come later.</summary>
+    /// <summary>True if the broker stores the last notice for later subscribers.</summary>
     public bool IsRetained => Kind is not (BulletinKind.Event or BulletinKind.Metrics or BulletinKind.Desired);
 
-    /// <summary>A job's notice said by one agent.</summary>
+    /// <summary>The topic on which one agent publishes a notice about a job.</summary>
     public static BulletinTopic OfJob(JobId job, AgentId agent, BulletinKind kind) => new(job, agent, Checked(kind, ofJob: true));
 
-    /// <summary>A job's notices, whoever says them; for watching.</summary>
+    /// <summary>Matches a job's notices from any agent. For watching only.</summary>
     public static BulletinTopic AnyOfJob(JobId job, BulletinKind kind) => new(job, null, Checked(kind, ofJob: true));
 
-    /// <summary>A kind of notice of whatever job, whoever says it; for watching.</summary>
+    /// <summary>Matches one kind of notice for any job and from any agent. For watching only.</summary>
     public static BulletinTopic AnyJob(BulletinKind kind) => new(s_anyJobName, null, Checked(kind, ofJob: true));
 
-    /// <summary>An agent's notice.</summary>
+    /// <summary>The topic of one agent's notice that belongs to no job.</summary>
     public static BulletinTopic OfFleet(AgentId agent, BulletinKind kind) => new(null, agent, Checked(kind, ofJob: false));
 
-    /// <summary>Everybody's notices of a kind; for watching.</summary>
+    /// <summary>Matches one kind of fleet notice from any agent. For watching only.</summary>
     public static BulletinTopic AnyOfFleet(BulletinKind kind) => new(null, null, Checked(kind, ofJob: false));
 
-    /// <summary>True where a notice of <paramref name="other"/> is seen by who watches this topic.</summary>
+    /// <summary>True if a watcher of this topic receives the notices of <paramref name="other"/>.</summary>
     public bool Covers(BulletinTopic other) =>
         Kind == other.Kind && (Job == s_anyJobName ? other.Job is not null : Job == other.Job) && (Agent is null || Agent == other.Agent);
 
-    /// <summary>How many notices wait for a watcher before it loses the oldest. All agents' retained notices arrive at once.</summary>
+    /// <summary>
+    /// The capacity of a watcher's queue, which drops the oldest notice when full. The retained notices of all agents arrive at once.
+    /// </summary>
     internal int MostWaiting => Agent is null ? 2 * MostAgents : FewNotices;
 
-    /// <summary>Most bytes of a retained notice here.</summary>
+    /// <summary>The size limit of a retained notice on this topic.</summary>
     internal int MostBytes => Kind == BulletinKind.Config ? MaximumConfigBytes : MaximumRetainedBytes;
 
     internal void RequirePostable(ReadOnlyMemory<byte> json)

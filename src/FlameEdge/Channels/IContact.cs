@@ -1,18 +1,18 @@
 namespace FlameEdge.Channels;
 
-/// <summary>Whether the broker is there, for who must stop when it is not.</summary>
+/// <summary>The state of the connection to the broker, for components that must stop without it.</summary>
 public interface IContact
 {
     /// <summary>True while connected, as far as this side knows.</summary>
     bool IsConnected { get; }
 
-    /// <summary>Time since the last word of the broker: a message, or the acknowledgement of one of ours. Who needs to know soon must speak often.</summary>
+    /// <summary>The time since the last message or acknowledgement from the broker. To detect a loss quickly, publish often.</summary>
     TimeSpan Silence { get; }
 
-    /// <summary>The last time the connection was lost; null for never.</summary>
+    /// <summary>The last loss of the connection, or null if it was never lost.</summary>
     ConnectionLoss? LastLoss => null;
 
-    /// <summary>What a person must do so that the connection lasts; null for nothing.</summary>
+    /// <summary>The action that a person must take to keep the connection, or null if none is needed.</summary>
     string? Alert => null;
 
     /// <summary>Why workers cannot exchange models although the broker is connected; null if they can.</summary>

@@ -1,10 +1,13 @@
 namespace FlameEdge.Channels;
 
-/// <summary>A capability of backends: they know which run of a worker was last seen, where the worker's own disk may have forgotten it.</summary>
+/// <summary>A backend that can look up the last run of a worker, in case the worker's own disk has lost that number.</summary>
 public interface IIncarnationMemory
 {
-    /// <summary>The newest run of a worker that is still posted on any of its <paramref name="ends"/>; 0 where there is none, or where nobody answers within the backend's bound.</summary>
-    /// <param name="ends">Ends of one worker, all on this backend; one at least.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <summary>
+    /// Returns the newest incarnation of a worker that is still published on any of its <paramref name="ends"/>. Returns 0 if there is
+    /// none, or after the backend's timeout.
+    /// </summary>
+    /// <param name="ends">One or more endpoints of the same worker, all on this backend.</param>
+    /// <param name="cancellationToken">Cancels the lookup.</param>
     ValueTask<long> SeenIncarnationAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken);
 }

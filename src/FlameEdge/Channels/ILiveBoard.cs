@@ -2,56 +2,60 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels;
 
-/// <summary>Posts what agents find in live data, and reads the answers and commands of people.</summary>
-/// <remarks>Thread-safe. What is retained is repeated after every reconnect, because brokers lose it.</remarks>
+/// <summary>Publishes the results of monitors, and reads people's answers and commands.</summary>
+/// <remarks>Thread-safe. Brokers can lose retained messages, so these are published again after every reconnect.</remarks>
 public interface ILiveBoard
 {
-    /// <summary>Posts <paramref name="payload"/>; it replaces what this topic held where its kind is retained.</summary>
-    /// <exception cref="ArgumentException">A retained payload exceeds <see cref="BulletinTopic.MaximumRetainedBytes"/>,
-    /// or 60 000 bytes for an announcement or a list of devices.</exception>
+    /// <summary>Publishes <paramref name="payload"/>. If the topic is retained, this replaces its retained message.</summary>
+    /// <exception cref="ArgumentException">
+    /// A retained payload exceeds <see cref="BulletinTopic.MaximumRetainedBytes"/>, or 60 000 bytes for an announcement or a list of
+    /// devices.
+    /// </exception>
     Task PostAsync(LiveTopic topic, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken);
 
-    /// <summary>Takes a retained message down.</summary>
+    /// <summary>Deletes a retained message.</summary>
     Task ClearAsync(LiveTopic topic, CancellationToken cancellationToken);
 
-    /// <summary>Messages of some kinds, of one agent's devices or of all, until cancelled. A reader that falls far behind loses the oldest.</summary>
+    /// <summary>
+    /// Returns the messages of the given kinds, for one agent or for all, until cancelled. A reader that falls far behind loses the oldest.
+    /// </summary>
     IAsyncEnumerable<LiveMessage> WatchAsync(AgentId? agent, IReadOnlyList<LiveKind> kinds, CancellationToken cancellationToken);
 
-    /// <summary>The topic as it is written, for payloads that name topics.</summary>
+    /// <summary>Returns the topic as text, for payloads that name topics.</summary>
     string TextOf(LiveTopic topic);
 
-    /// <summary>The topic of an agent's life sign as it is written.</summary>
+    /// <summary>Returns the topic of an agent's connection status as text.</summary>
     string AliveTextOf(AgentId agent);
 }
 
-/// <summary>What a message about live data is.</summary>
+/// <summary>The type of a message about live data.</summary>
 public enum LiveKind
 {
-    /// <summary>What a device shows; retained.</summary>
+    /// <summary>The current state of a device. Retained.</summary>
     State,
 
-    /// <summary>Why a device needs attention; retained while it lasts.</summary>
+    /// <summary>The reason why a device needs attention. Retained while the alarm lasts.</summary>
     Alarm,
 
-    /// <summary>What people are asked about a device; retained while it is open.</summary>
+    /// <summary>A question to people about a device. Retained while it is open.</summary>
     Question,
 
-    /// <summary>What people say a device showed.</summary>
+    /// <summary>A person's label for the state of a device.</summary>
     Answer,
 
-    /// <summary>What people want done, such as <c>pause 8h</c>.</summary>
+    /// <summary>A person's command, such as <c>pause 8h</c>.</summary>
     Command,
 
-    /// <summary>A part of a device's history, for who asked for it.</summary>
+    /// <summary>A part of a device's history, sent on request.</summary>
     History,
 
     /// <summary>Which model classifies a dataset's devices; retained.</summary>
     Model,
 
-    /// <summary>What Home Assistant needs to know of a device; retained, on its own topic.</summary>
+    /// <summary>The announcement of a device to Home Assistant. Retained, on Home Assistant's own topic.</summary>
     Discovery,
 
-    /// <summary>Home Assistant's own life sign, which belongs to no agent.</summary>
+    /// <summary>Home Assistant's own status message, which belongs to no agent.</summary>
     HomeAssistant,
 
     /// <summary>Why an answer or a command had no effect.</summary>
@@ -64,29 +68,29 @@ public enum LiveKind
     Pong,
 }
 
-/// <summary>A place for messages about live data.</summary>
-/// <param name="Agent">Whose monitor it is.</param>
+/// <summary>The topic of a message about live data.</summary>
+/// <param name="Agent">The agent that runs the monitor.</param>
 /// <param name="Dataset">The telemetry dataset.</param>
-/// <param name="Device">The device as a topic's level; <c>all</c> for all together; empty for <see cref="LiveKind.Model"/>.</param>
-/// <param name="Kind">What it is.</param>
+/// <param name="Device">The device's name as a topic level; <c>all</c> for all devices; empty for <see cref="LiveKind.Model"/>.</param>
+/// <param name="Kind">The type of the message.</param>
 public readonly record struct LiveTopic(AgentId Agent, string Dataset, string Device, LiveKind Kind)
 {
-    /// <summary>The device that stands for all of a dataset.</summary>
+    /// <summary>The name that addresses all devices of a dataset.</summary>
     public const string All = "all";
 
     /// <summary>Home Assistant's own default for the first level of announcements.</summary>
     internal const string DefaultDiscoveryPrefix = "homeassistant";
 
-    /// <summary>The bytes of an announcement or a list of devices. Azure Event Grid retains at most 64 KB.</summary>
+    /// <summary>The size limit of an announcement or a list of devices. Azure Event Grid retains at most 64 KB.</summary>
     internal const int LongestListBytes = 60_000;
 
     private readonly string? _discoveryPrefix;
 
-    /// <summary>True where the last message stays for those who come later.</summary>
+    /// <summary>True if the broker stores the last message for later subscribers.</summary>
     public bool IsRetained =>
         Kind is LiveKind.State or LiveKind.Alarm or LiveKind.Question or LiveKind.Model or LiveKind.Discovery or LiveKind.Devices;
 
-    /// <summary>How the topic of an announcement begins.</summary>
+    /// <summary>The prefix of an announcement's topic.</summary>
     internal string DiscoveryPrefix
     {
         get => _discoveryPrefix ?? DefaultDiscoveryPrefix;
@@ -107,16 +111,18 @@ public readonly record struct LiveTopic(AgentId Agent, string Dataset, string De
 }
 
 /// <summary>A message about live data.</summary>
-/// <param name="Topic">Where it stands.</param>
-/// <param name="Payload">Its bytes; empty where a retained message was taken down.</param>
+/// <param name="Topic">The topic of the message.</param>
+/// <param name="Payload">The bytes. Empty if a retained message was deleted.</param>
 public sealed record LiveMessage(LiveTopic Topic, ReadOnlyMemory<byte> Payload)
 {
-    /// <summary>True where the broker had kept it.</summary>
+    /// <summary>True if the broker delivered it as a retained message.</summary>
     public bool IsRetained { get; init; }
 
     /// <summary>True for an answer or a command that was sent before the agent's monitors listened.</summary>
     internal bool IsLate { get; init; }
 
-    /// <summary>Call it when this request and all before it have taken effect on disk. Else the next start gets them again.</summary>
+    /// <summary>
+    /// Call this once the effects of this request and all earlier ones are on disk. Otherwise they are delivered again at the next start.
+    /// </summary>
     internal Action? Confirm { get; init; }
 }

@@ -2,9 +2,11 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels;
 
-/// <summary>A channel whose members may be placed anew while it is open.</summary>
+/// <summary>A channel whose placement of workers can change while it is open.</summary>
 public interface IPlacedChannel
 {
-    /// <summary>From now on exactly these workers are met, each from its device only. Who is gone from the list, or has moved, has left.</summary>
+    /// <summary>
+    /// Replaces the accepted peers and their agents. A worker that is missing from the list, or has moved, counts as having left.
+    /// </summary>
     Task PlaceAsync(IReadOnlyDictionary<WorkerId, AgentId> placement, CancellationToken cancellationToken);
 }

@@ -3,9 +3,11 @@ using System.Threading.Channels;
 
 namespace FlameEdge.Channels;
 
-/// <summary>What waits for a role to read it.</summary>
-/// <remarks>Messages need a slot, so a role that stops reading stops its senders instead of eating memory; arrivals and departures
-/// always get in, because a role that misses one waits for the dead.</remarks>
+/// <summary>The queue of channel events that a role has not read yet.</summary>
+/// <remarks>
+/// Each message needs a slot, so a role that stops reading blocks its senders and memory stays limited. Arrivals and departures need no
+/// slot, because a role that missed one would wait for a peer that has gone.
+/// </remarks>
 internal sealed class Mailbox(int capacity, Action<long>? taken = null) : IDisposable
 {
     private readonly Channel<Entry> _entries = Channel.CreateUnbounded<Entry>();
@@ -23,13 +25,16 @@ internal sealed class Mailbox(int capacity, Action<long>? taken = null) : IDispo
     /// <summary>Delivers a message into a reserved slot.</summary>
     public void Deliver(MessageArrived message) => Put(new Entry(message, HoldsSlot: true, Bytes: 0));
 
-    /// <summary>Delivers a message whose <paramref name="bytes"/> somebody else bounds, who is told when the role has taken it.</summary>
+    /// <summary>
+    /// Delivers a message without a slot. The caller limits the <paramref name="bytes"/> and gets a callback when the role has taken the
+    /// message.
+    /// </summary>
     public void Deliver(MessageArrived message, long bytes) => Put(new Entry(message, HoldsSlot: false, bytes));
 
     /// <summary>Delivers an arrival or a departure.</summary>
     public void Announce(ChannelEvent presence) => Put(new Entry(presence, HoldsSlot: false, Bytes: 0));
 
-    /// <summary>Everything in order of arrival, until the mailbox is disposed.</summary>
+    /// <summary>Returns the events in order of arrival, until the mailbox is disposed.</summary>
     public async IAsyncEnumerable<ChannelEvent> ReadAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await foreach (var entry in _entries.Reader.ReadAllAsync(cancellationToken))
@@ -39,7 +44,7 @@ internal sealed class Mailbox(int capacity, Action<long>? taken = null) : IDispo
         }
     }
 
-    /// <summary>Ends the stream; what nobody has read gives its buffers back.</summary>
+    /// <summary>Ends the stream and releases the buffers of unread messages.</summary>
     public void Dispose()
     {
         _entries.Writer.TryComplete();

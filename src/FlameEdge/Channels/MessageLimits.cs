@@ -1,12 +1,12 @@
 namespace FlameEdge.Channels;
 
-/// <summary>Bounds that hold on every backend.</summary>
+/// <summary>Limits that apply to every backend.</summary>
 public static class MessageLimits
 {
-    /// <summary>The longest head: a head is read whole before anything is decided about the body.</summary>
+    /// <summary>The size limit of a head. A receiver reads the whole head before it decides about the body.</summary>
     public const int HeadBytes = 16 * 1024;
 
-    /// <summary>Refuses a message no backend would carry.</summary>
+    /// <summary>Throws if the message exceeds these limits.</summary>
     /// <exception cref="ArgumentException">The head is too long.</exception>
     public static void Require(Message message)
     {

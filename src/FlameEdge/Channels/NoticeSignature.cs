@@ -1,12 +1,14 @@
 namespace FlameEdge.Channels;
 
-/// <summary>What the signature of a notice says, as the transport has checked it.</summary>
-/// <param name="Signer">Who signed it: the common name of a certificate of this fleet's authority; null where the signature does not hold.</param>
-/// <param name="Number">Rises with every notice of a signer, so that an old one that is sent again is recognised.</param>
+/// <summary>The result of the transport's check of a notice's signature.</summary>
+/// <param name="Signer">
+/// The common name of the signer's certificate, issued by this fleet's authority. Null if the signature is invalid.
+/// </param>
+/// <param name="Number">Increases with every notice of a signer, so that a replayed notice is recognised.</param>
 /// <param name="Hash">SHA-256 of the whole message, lower-case hex.</param>
-/// <param name="Fault">Why it does not hold; null where it does.</param>
+/// <param name="Fault">The reason why the signature is invalid, or null if it is valid.</param>
 public sealed record NoticeSignature(string? Signer, long Number, string Hash, string? Fault)
 {
-    /// <summary>What a signature adds to a notice at most, for a name of the greatest length.</summary>
+    /// <summary>The maximum number of bytes that a signature adds to a notice, with the longest possible name.</summary>
     public const int MostBytes = 850;
 }

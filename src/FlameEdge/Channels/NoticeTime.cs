@@ -4,18 +4,20 @@ using System.Text.Json;
 
 namespace FlameEdge.Channels;
 
-/// <summary>Writes into a notice when it was posted. Whoever reads a retained one long afterwards can tell how old it is.</summary>
+/// <summary>Adds the time of publishing to a notice, so that a later reader of a retained notice knows its age.</summary>
 internal static class NoticeTime
 {
-    /// <summary>Most bytes that it adds.</summary>
+    /// <summary>The maximum number of bytes that the time adds.</summary>
     public const int MostBytes = 40;
 
     private const string Key = "time";
 
-    /// <summary>The notice with its time in UTC; unchanged where it has one, where there is no room, or where others than our programs read it by its keys.</summary>
+    /// <summary>
+    /// Returns the notice with its time in UTC. Leaves it unchanged if it has a time, has no room, or is of a kind whose keys others read.
+    /// </summary>
     public static ReadOnlyMemory<byte> AddTo(BulletinTopic topic, ReadOnlyMemory<byte> json, DateTimeOffset now)
     {
-        // Devices report each unknown key of a configuration, and a request may be a whole job file.
+        // Agents report each unknown key of a configuration, and a request may be a whole job file.
         if (
             topic.Kind is BulletinKind.Config or BulletinKind.Desired
             || (topic.IsRetained && json.Length > topic.MostBytes - MostBytes)
@@ -34,7 +36,7 @@ internal static class NoticeTime
         return (byte[])[.. json.Span[..end], .. time];
     }
 
-    // Where its last brace is; null where it is no object, or has a time.
+    // Finds the closing brace. Returns null if the JSON is not an object or already has a time.
     private static (int End, bool IsEmpty)? EndOf(ReadOnlySpan<byte> json)
     {
         var reader = new Utf8JsonReader(json);
@@ -59,7 +61,8 @@ internal static class NoticeTime
 
             return ((int)reader.TokenStartIndex, isEmpty);
         }
-        catch (Exception error) when (error is JsonException or InvalidOperationException) // The second for half a character in a key.
+        // InvalidOperationException means that a key holds half of a surrogate pair.
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
             return null;
         }

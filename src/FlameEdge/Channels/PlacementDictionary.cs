@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels;
 
-/// <summary>Who may be met and on which device, replaced as a whole while others read it.</summary>
+/// <summary>Maps the accepted peers to their agents. The whole map can be replaced while other threads read it.</summary>
 public sealed class PlacementDictionary(IReadOnlyDictionary<WorkerId, AgentId> placement) : IReadOnlyDictionary<WorkerId, AgentId>
 {
     private volatile IReadOnlyDictionary<WorkerId, AgentId> _current = placement;
@@ -21,7 +21,7 @@ public sealed class PlacementDictionary(IReadOnlyDictionary<WorkerId, AgentId> p
     /// <inheritdoc/>
     public AgentId this[WorkerId key] => _current[key];
 
-    /// <summary>Takes the new placement; the workers that are gone from it or have moved.</summary>
+    /// <summary>Replaces the placement. Returns the workers that were removed or have moved.</summary>
     public IReadOnlyList<WorkerId> Replace(IReadOnlyDictionary<WorkerId, AgentId> placement)
     {
         var former = _current;

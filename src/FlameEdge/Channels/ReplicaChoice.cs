@@ -12,7 +12,7 @@ public sealed record ReplicaChoice(
 {
     private const int LongestName = 64;
 
-    /// <summary>True where it can be one; a note comes from outside.</summary>
+    /// <summary>True if all names have a valid length. The value comes from the network, so it must be checked.</summary>
     [JsonIgnore]
     public bool IsUsable => IsName(With) && (Given is null || (IsName(Given.To) && IsName(Given.Run)));
 

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Channels;
 
-/// <summary>Times as notices have them: UTC, to the second, such as <c>2026-03-01T12:00:05Z</c>.</summary>
+/// <summary>Converts the times in notices: UTC, to the second, such as <c>2026-03-01T12:00:05Z</c>.</summary>
 internal sealed class UtcSeconds : JsonConverter<DateTimeOffset>
 {
     /// <summary>The format of a time in UTC.</summary>

@@ -17,7 +17,7 @@ internal sealed class WantedPeers(Action<Exception> onFailure) : IAsyncDisposabl
     /// <summary>True once all planned workers are watched.</summary>
     public bool AreAll { get; private set; }
 
-    /// <summary>Takes the plan's workers for the channel, which then watches the wanted ones.</summary>
+    /// <summary>Sets the planned workers of the channel. The channel then watches only the wanted ones.</summary>
     public Task PlaceAsync(IPlacedChannel channel, IReadOnlyDictionary<WorkerId, AgentId> planned, CancellationToken cancellationToken)
     {
         lock (_gate)
@@ -30,9 +30,11 @@ internal sealed class WantedPeers(Action<Exception> onFailure) : IAsyncDisposabl
         return WatchAsync(cancellationToken);
     }
 
-    /// <summary>Watches a worker soon. False if the plan does not have it, or has it on another device.</summary>
-    /// <param name="worker">The worker.</param>
-    /// <param name="agent">The device that its packet came from; null if it has sent none.</param>
+    /// <summary>
+    /// Starts to watch a worker in the background. Returns false if the plan lacks the worker or puts it on another agent.
+    /// </summary>
+    /// <param name="worker">The worker to watch.</param>
+    /// <param name="agent">The agent that its packet came from; null if it has sent none.</param>
     public bool Add(WorkerId worker, AgentId? agent = null)
     {
         lock (_gate)

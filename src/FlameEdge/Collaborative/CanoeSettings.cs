@@ -2,25 +2,31 @@ using FlameEdge.Collaborative.Significance;
 
 namespace FlameEdge.Collaborative;
 
-/// <summary>How a site of a Canoe job learns, asks and helps. The defaults are those for common data; <see cref="ForImages"/> and its siblings are the other presets of docs/reference/job-file.md.</summary>
+/// <summary>
+/// The settings with which a Canoe site learns, asks and helps. The defaults suit common data. <see cref="ForImages"/> and the like are the
+/// other presets of docs/reference/job-file.md.
+/// </summary>
 public sealed record CanoeSettings
 {
-    /// <summary>Step length for the whole life of the node, before any change too: what is learned slowly takes help well.</summary>
+    /// <summary>The site's usual learning rate, also before any drift. A network that learns slowly makes better use of help.</summary>
     public float LearningRate { get; init; } = 0.02f;
 
-    /// <summary>Step length for <see cref="AloneBatches"/> batches after a new label while no specialist is at work: who gets no help must not stay slow.</summary>
+    /// <summary>
+    /// The learning rate for <see cref="AloneBatches"/> batches after a new label, while no specialist is active. It lets a site without
+    /// help learn faster.
+    /// </summary>
     public float AloneRate { get; init; } = 0.05f;
 
-    /// <summary>How long the node may be in a hurry.</summary>
+    /// <summary>The number of batches after a new label in which the site may use <c>AloneRate</c>.</summary>
     public int AloneBatches { get; init; } = 60;
 
-    /// <summary>Step length of the specialists.</summary>
+    /// <summary>The learning rate of the specialists.</summary>
     public float SpecialistRate { get; init; } = 0.02f;
 
     /// <summary>Rows of each class kept for replay.</summary>
     public int ReplayPerClass { get; init; } = 20;
 
-    /// <summary>Rows of a class from which those for replay are drawn: its last so many.</summary>
+    /// <summary>Replay rows are drawn from this many of the most recent rows of a class.</summary>
     internal int ReplayAmong { get; init; } = int.MaxValue;
 
     /// <summary>True for a site on live data: its first class is the healthy one, and its labels are few.</summary>
@@ -29,28 +35,34 @@ public sealed record CanoeSettings
     /// <summary>Replayed rows in each step.</summary>
     public int ReplayedRows { get; init; } = 16;
 
-    /// <summary>n₀: local examples at which the own logit of a helped class is trusted wholly.</summary>
+    /// <summary>n₀: the number of local examples at which the site fully trusts its own logit for a helped class.</summary>
     public int HandOverExamples { get; init; } = 100;
 
-    /// <summary>Mini-batches that fit an arrived specialist to the rows here.</summary>
+    /// <summary>The number of mini-batches that fit a received specialist to the local rows.</summary>
     public int HardeningSteps { get; init; } = 40;
 
-    /// <summary>False for an experiment: everything that arrives is used.</summary>
+    /// <summary>True to test received knowledge before use. False, for experiments, accepts it untested.</summary>
     public bool IsGated { get; init; } = true;
 
     /// <summary>Edge of the squares over which an image is averaged before a specialist sees it; 1 for none.</summary>
     public int AveragingFactor { get; init; } = 1;
 
-    /// <summary>True to keep beside it the learner that the site would be if nobody ever helped, and to say what both together make of a row: help then costs nothing where it is no good. Twice the steps and twice the parameters of the own network.</summary>
+    /// <summary>
+    /// True to also train a twin without help, and to combine both predictions. Useless help then costs no accuracy. This doubles the steps
+    /// and parameters of the site's own network.
+    /// </summary>
     public bool KeepsTwin { get; init; } = true;
 
     /// <summary>True to ask also for known classes whose recall has fallen below one half, while a new class is open.</summary>
     public bool AsksForDipped { get; init; }
 
-    /// <summary>True to ask anew for classes that have a specialist and whose recall has fallen below one half: their look has changed. Who sent it answers with what has changed since.</summary>
+    /// <summary>
+    /// True to ask again for classes that have a specialist but a recall below one half, because their data have changed. The original
+    /// helper sends only the changes.
+    /// </summary>
     public bool AsksToRefresh { get; init; }
 
-    /// <summary>Rise of the error on known classes at which a helper's whole model is asked for; 0 for never.</summary>
+    /// <summary>The rise of the error on known classes at which the site asks for a helper's whole model; 0 for never.</summary>
     public double BorrowAtRise { get; init; }
 
     /// <summary>Batches for which a new class is kept out of the own network's loss while help is on its way; 0 for none.</summary>
@@ -59,26 +71,29 @@ public sealed record CanoeSettings
     /// <summary>Batches after which an unanswered request is given up and the next helper asked.</summary>
     public int RequestTimeoutBatches { get; init; } = 10;
 
-    /// <summary>Specialists kept for classes that may return.</summary>
+    /// <summary>The number of retired specialists that are kept for classes that may return.</summary>
     public int ColdSpecialists { get; init; } = 64;
 
-    /// <summary>How this site cuts knowledge for others.</summary>
+    /// <summary>The settings for extracting knowledge for other sites.</summary>
     public ExtractionSettings Extraction { get; init; } = new();
 
-    /// <summary>False for a site that asks nobody: the isolated learner.</summary>
+    /// <summary>False for an isolated site, which never asks for help.</summary>
     public bool Collaborates { get; init; } = true;
 
-    /// <summary>Images of 28 × 28 and more: 2 × 2 averaging.</summary>
+    /// <summary>The preset for images of 28 × 28 pixels and more. It uses 2 × 2 averaging.</summary>
     public static CanoeSettings ForImages { get; } = new() { AveragingFactor = 2 };
 
-    /// <summary>Features of body-worn or machine sensors, sites alike: aligned deltas where the lineage is one, few examples per helper.</summary>
+    /// <summary>
+    /// The preset for features of body-worn or machine sensors at similar sites. It uses aligned deltas within a lineage, and few examples
+    /// per helper.
+    /// </summary>
     public static CanoeSettings ForSensors { get; } =
         new()
         {
             Extraction = new() { AlignedDeltas = 128, Examples = 80 },
         };
 
-    /// <summary>Few inputs, ordered or overlapping classes: more units, a slower hand-over.</summary>
+    /// <summary>The preset for few inputs and ordered or overlapping classes. It uses more units and a slower hand-over.</summary>
     public static CanoeSettings ForFewInputs { get; } =
         new()
         {
@@ -87,7 +102,9 @@ public sealed record CanoeSettings
             Extraction = new() { Units = [16, 8] },
         };
 
-    /// <summary>Everything shifts, not one class: dipped classes are asked for too, and a whole model may be borrowed.</summary>
+    /// <summary>
+    /// The preset for drift in all classes. The site also asks for classes whose recall has fallen, and may borrow a whole model.
+    /// </summary>
     public static CanoeSettings ForBroadDrift { get; } =
         new()
         {

@@ -4,13 +4,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative;
 
-/// <summary>What a job's <c>canoe</c> section means: the preset, with what the job says above it.</summary>
+/// <summary>Turns a job's <c>canoe</c> section into settings. The job's own values override those of the preset.</summary>
 public static class CanoeTerms
 {
-    // A live site replays rows from the last ones of a class: a season ago it looked different.
+    // A live site replays only recent rows of a class, because its data change with the seasons.
     private const int LiveReplayAmong = 40;
 
-    /// <summary>How a site learns, asks and helps.</summary>
+    /// <summary>Returns the settings with which a site learns, asks and helps.</summary>
     public static CanoeSettings SettingsOf(CanoeSpec spec)
     {
         var basis = Preset(spec.Preset);
@@ -56,7 +56,7 @@ public static class CanoeTerms
     /// <summary>True if the sites cut and use relative specialists.</summary>
     internal static bool IsRelative(CanoeSpec spec) => spec.IsLive && Number(spec, "relative", 1) != 0;
 
-    /// <summary>Who may help whom.</summary>
+    /// <summary>Returns the directory's rules for which site may help which.</summary>
     public static DirectorySettings DirectoryOf(CanoeSpec spec)
     {
         var basis = new DirectorySettings();

@@ -2,10 +2,13 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Drift;
 
-/// <summary>Decides which classes a site asks for, and remembers whom it asked: one request per class in fifty batches, and the next helper at once where one was no good (our design).</summary>
+/// <summary>
+/// Decides which classes a site asks for, and records the helpers that it tried (our design). A class is requested once in fifty batches,
+/// or at once from the next helper if help was rejected.
+/// </summary>
 public sealed class DemandBook(CanoeSettings settings, int classCount) : IRemembered
 {
-    /// <summary>A class of which fewer rows are stored is new here.</summary>
+    /// <summary>A class with fewer stored rows than this counts as new.</summary>
     public const int KnownFrom = 12;
 
     private const int Hysteresis = 50;
@@ -29,13 +32,15 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     /// <summary>True within <see cref="CanoeSettings.AloneBatches"/> batches after a new label.</summary>
     public bool IsHurried => _batch - _appeared.Max() < settings.AloneBatches;
 
-    /// <summary>True where no label was new and no alarm sounded for <see cref="CanoeSettings.AloneBatches"/> batches.</summary>
+    /// <summary>True if there was no new label and no alarm for <see cref="CanoeSettings.AloneBatches"/> batches.</summary>
     public bool IsSettled => _batch - Math.Max(_appeared.Max(), _alarm) >= settings.AloneBatches;
 
     /// <summary>True for a class that was new within <see cref="CanoeSettings.AloneBatches"/> batches.</summary>
     public bool IsOpen(int label) => _batch - _appeared[label] < settings.AloneBatches;
 
-    /// <summary>New classes that are not learned for a while, because help for them is on its way. One helper may have been no good; after the second there is no more waiting.</summary>
+    /// <summary>
+    /// New classes that are not learned for a while, because help is expected. The wait ends once the help of two helpers was rejected.
+    /// </summary>
     public IReadOnlySet<int> Frozen =>
         _pending.Keys.Where(label => _refused[label] <= 1 && _batch - _appeared[label] < settings.FreezeBatches).ToHashSet();
 
@@ -45,10 +50,12 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
     /// <summary>Helpers that have been asked for a class.</summary>
     public IReadOnlyCollection<string> Tried(int label) => _tried[label];
 
-    /// <summary>Helpers that were no good for some class.</summary>
+    /// <summary>The helpers whose help for any class was rejected.</summary>
     internal IEnumerable<string> AllTried => _tried.SelectMany(static helpers => helpers).Distinct(StringComparer.Ordinal);
 
-    /// <summary>Begins a batch; says which classes are new in it. <paramref name="storedBefore"/>: rows stored of each class until now.</summary>
+    /// <summary>
+    /// Begins a batch and records its new classes. <paramref name="storedBefore"/> returns the number of rows stored for a class so far.
+    /// </summary>
     public void Begin(ReadOnlySpan<int> labels, Func<int, long> storedBefore, bool alarm)
     {
         _batch++;
@@ -98,7 +105,10 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
         return wanted;
     }
 
-    /// <summary>Classes to ask for where no labels say what is new: those of which next to nothing is stored, once in fifty batches.</summary>
+    /// <summary>
+    /// Returns the classes to ask for if no labels show what is new. These are classes with almost no stored rows, each once in fifty
+    /// batches.
+    /// </summary>
     public IReadOnlyList<int> AskUnseen(Func<int, long> stored)
     {
         int[] unseen =
@@ -135,7 +145,10 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
         return stale;
     }
 
-    /// <summary>True where a whole model should be asked for: the known classes have become harder, close to an alarm, and not for the second time in 500 batches.</summary>
+    /// <summary>
+    /// True if the site should ask for a whole model. The error on known classes must have risen soon after an alarm. True at most once in
+    /// 500 batches.
+    /// </summary>
     public bool AskModel(bool isBroad)
     {
         if (!isBroad || _batch - _alarm > Window || _batch - _borrowed < BorrowEvery)
@@ -147,21 +160,25 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
         return true;
     }
 
-    /// <summary>Help for a class has come.</summary>
+    /// <summary>Ends the request for a class, because help has arrived.</summary>
     public void Close(int label)
     {
         _pending.Remove(label);
         _unhelped.Remove(label);
     }
 
-    /// <summary>Nobody has help for a class now; whoever keeps standing requests may have some later.</summary>
+    /// <summary>
+    /// Ends the request for a class, because no site can help now. A directory that keeps open requests may find help later.
+    /// </summary>
     public void GiveUp(int label)
     {
         _pending.Remove(label);
         _unhelped.Add(label);
     }
 
-    /// <summary>Help for a class was no good: the next helper is asked at once, this one no more.</summary>
+    /// <summary>
+    /// Records that a helper's knowledge of a class was rejected. The next helper is asked at once, and this one is not asked again.
+    /// </summary>
     public void Retry(int label, string helper)
     {
         _pending.Remove(label);
@@ -206,7 +223,7 @@ public sealed class DemandBook(CanoeSettings settings, int classCount) : IRememb
         writer.Long(_borrowed);
     }
 
-    // Whom it was waiting for knows nothing of the new life: what was pending or stood unanswered is asked again.
+    // Helpers do not know about the restart, so pending and unanswered requests are sent again.
     void IRemembered.Read(SnapshotReader reader)
     {
         SnapshotReader.Require(reader.Whole() == classCount, "it has other classes");

@@ -5,7 +5,7 @@ using FlameEdge.Collaborative.Streams;
 
 namespace FlameEdge.Collaborative;
 
-/// <summary>A site as its role sees it, whatever it predicts: it learns, and tells and gives others what it knows.</summary>
+/// <summary>The role's view of a site, for classes or values. A site learns, reports its knowledge and gives it to other sites.</summary>
 internal interface ISite : ITarget, IRevoking, IRemembered
 {
     /// <summary>The site's name.</summary>
@@ -14,52 +14,54 @@ internal interface ISite : ITarget, IRevoking, IRemembered
     /// <summary>Batches learned.</summary>
     long Batches { get; }
 
-    /// <summary>False while it asks nobody.</summary>
+    /// <summary>False while the site must not ask for help.</summary>
     bool IsAsking { set; }
 
     /// <summary>Predicts, judges, installs, asks and learns.</summary>
     SiteStep Learn(Batch batch);
 
-    /// <summary>How good it is on rows it does not learn.</summary>
+    /// <summary>Scores the site on held-out rows.</summary>
     SiteScore Score(TestRows rows);
 
-    /// <summary>What it tells the directory.</summary>
+    /// <summary>Returns the record that the site sends to the directory.</summary>
     SiteRecord Record();
 
-    /// <summary>What it can send for a request; null where it knows too little.</summary>
+    /// <summary>Returns the packet for a request, or null if the site knows too little.</summary>
     byte[]? Help(KnowledgeRequest request);
 }
 
-/// <summary>The side of a site that is helped.</summary>
+/// <summary>The part of a site that receives help.</summary>
 internal interface ITarget
 {
     /// <summary>Specialists at work, by label or region.</summary>
     IEnumerable<(int Label, PacketOrigin Origin)> Specialists { get; }
 
-    /// <summary>Takes a packet; it is looked at in the next batch.</summary>
+    /// <summary>Queues a packet for the next batch.</summary>
     void Deliver(ReadOnlySpan<byte> packet, string helper);
 
-    /// <summary>Nobody can help with this now.</summary>
+    /// <summary>Records that no site can help with this label now.</summary>
     void Decline(ulong labelId);
 
-    /// <summary>What a helper sent for this is of no use: the next is asked at once.</summary>
+    /// <summary>Rejects a helper's packet for this label. The next helper is asked at once.</summary>
     void Pass(ulong labelId, string helper);
 }
 
-/// <summary>The side of a site that takes back what it believed.</summary>
+/// <summary>The part of a site that removes the knowledge of revoked models.</summary>
 internal interface IRevoking
 {
-    /// <summary>Models that are no longer believed.</summary>
+    /// <summary>The hashes of the revoked models.</summary>
     IReadOnlyCollection<ulong> Revoked { get; }
 
-    /// <summary>True where something that came from <paramref name="helper"/> goes back to a model.</summary>
+    /// <summary>True if knowledge received from <paramref name="helper"/> was extracted from this model.</summary>
     bool Descends(ulong modelHash, string helper);
 
-    /// <summary>Removes what was cut from a model, and takes no more of it.</summary>
+    /// <summary>Removes the knowledge that was extracted from a model, and accepts no more of it.</summary>
     void Revoke(ulong modelHash);
 }
 
-/// <summary>How good a site is: one of the two.</summary>
-/// <param name="Accuracy">Of classes: mean recall over those that count, in [0, 1].</param>
-/// <param name="Error">Of values: mean over the regions present of the mean absolute error, in the unit in which they are learned.</param>
+/// <summary>The score of a site. Only one of the two values is set.</summary>
+/// <param name="Accuracy">For classes: the mean recall over the scored classes, in [0, 1].</param>
+/// <param name="Error">
+/// For values: the mean absolute error, averaged over the regions present, in the unit in which the values are learned.
+/// </param>
 internal readonly record struct SiteScore(double? Accuracy, double? Error);

@@ -8,7 +8,9 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Boosting;
 
-/// <summary>The life of specialists in a target: arrival, gate, hardening, work, second test, eviction, retirement, return (our design).</summary>
+/// <summary>
+/// Manages the specialists that a site receives: arrival, gate, hardening, use, second test, eviction, retirement and return (our design).
+/// </summary>
 /// <remarks>Installing is idempotent: a packet that came twice changes nothing.</remarks>
 public sealed class Intake(
     SiteSetup setup,
@@ -32,10 +34,10 @@ public sealed class Intake(
     private readonly OrderedDictionary<int, Stage> _cold = [];
     private readonly long[] _arrivals = new long[setup.Classes.Count];
 
-    /// <summary>Models that are no longer believed, nor anything cut from them.</summary>
+    /// <summary>The hashes of revoked models. Knowledge extracted from them is refused.</summary>
     public HashSet<ulong> Revoked { get; } = [];
 
-    /// <summary>Believes a model no longer: what was cut from it and is at work goes with the next batch, what lies cold at once.</summary>
+    /// <summary>Revokes a model. Its retired specialists are removed at once, and its active ones with the next batch.</summary>
     public void Revoke(ulong modelHash)
     {
         Revoked.Add(modelHash);
@@ -45,11 +47,11 @@ public sealed class Intake(
         }
     }
 
-    /// <summary>Classes whose packets wait in the shadow for rows that can test them.</summary>
+    /// <summary>The classes whose packets wait, unused, for rows that can test them.</summary>
     public IEnumerable<int> Waiting => _waiting.Select(arrival => Array.IndexOf(_labelIds, arrival.Knowledge.LabelId));
 
-    /// <summary>Takes a packet; it is looked at in the next batch.</summary>
-    /// <exception cref="PayloadException">The bytes are no packet.</exception>
+    /// <summary>Queues a packet for the next batch.</summary>
+    /// <exception cref="PayloadException">The bytes are not a knowledge packet.</exception>
     public void Deliver(ReadOnlySpan<byte> bytes, string helper)
     {
         var content = PacketWriter.ContentHash(bytes);
@@ -80,10 +82,10 @@ public sealed class Intake(
         }
     }
 
-    /// <summary>True where a class has so many local rows since help came that it needs no more.</summary>
+    /// <summary>True if a class has had enough local rows since help came, and needs no more help.</summary>
     public bool IsHandedOver(int label) => _arrivals[label] >= settings.HandOverExamples;
 
-    /// <summary>Installs what has arrived and passes the gate; says what was decided.</summary>
+    /// <summary>Installs the received specialists that pass the gate, and returns the verdicts.</summary>
     public IReadOnlyList<Verdict> Install()
     {
         List<Verdict> verdicts = [];
@@ -112,7 +114,7 @@ public sealed class Intake(
         return verdicts;
     }
 
-    /// <summary>Judges the stages by the batch last combined, and evicts what harms.</summary>
+    /// <summary>Rates the stages on the last combined batch, and evicts the harmful ones.</summary>
     public IReadOnlyList<Verdict> Review(ReadOnlySpan<float> own, ReadOnlySpan<float> combined, ReadOnlySpan<int> labels)
     {
         List<Verdict> verdicts = [];
@@ -141,7 +143,9 @@ public sealed class Intake(
         return verdicts;
     }
 
-    /// <summary>True where a stage, at work, cold or still waiting, came from <paramref name="helper"/> and goes back to a model.</summary>
+    /// <summary>
+    /// True if an active, retired or waiting stage came from <paramref name="helper"/> and was extracted from this model.
+    /// </summary>
     public bool Descends(ulong modelHash, string helper) =>
         ensemble
             .Stages.Concat(_cold.Values)
@@ -149,7 +153,9 @@ public sealed class Intake(
             .Concat(_waiting.Select(arrival => arrival.Origin))
             .Any(origin => origin.ModelHash == modelHash && origin.Helper == helper);
 
-    /// <summary>Lets go of stages that the own network no longer needs: by evidence, never by time. Gives back those.</summary>
+    /// <summary>
+    /// Retires and returns the stages that the site's own network no longer needs. Measured results decide this, never age.
+    /// </summary>
     public IReadOnlyList<Stage> Retire()
     {
         List<Stage> retired = [];
@@ -174,7 +180,7 @@ public sealed class Intake(
         return retired;
     }
 
-    /// <summary>Brings back the specialist of a class that has returned; false where none is kept.</summary>
+    /// <summary>Reactivates the retired specialist of a class that has returned. Returns false if there is none.</summary>
     public bool Recall(int label)
     {
         if (ensemble.Serves(label) || !_cold.Remove(label, out var stage))
@@ -327,7 +333,7 @@ public sealed class Intake(
 
     private Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper)
     {
-        // A clock that runs ahead, or a sender's wish, makes nothing last longer.
+        // Limit the lifetime, even if the sender's clock runs ahead or the sender asks for more.
         var longest = clock.GetUtcNow() + s_longestLife;
         var origin = new PacketOrigin(
             helper,
@@ -422,7 +428,7 @@ public sealed class Intake(
         var packet = PacketReader.Read(bytes).Knowledge;
         var knowledge = packet?.Classes.FirstOrDefault(knowledge => knowledge.LabelId == label);
         SnapshotReader.Require(knowledge is not null, "a packet lacks its class");
-        return ArrivalOf(packet!, knowledge!, bytes, helper); // Just looked at.
+        return ArrivalOf(packet!, knowledge!, bytes, helper); // Require has checked both for null.
     }
 
     private Stage ReadStage(SnapshotReader reader)

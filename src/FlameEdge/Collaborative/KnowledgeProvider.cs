@@ -9,10 +9,10 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative;
 
-/// <summary>The helper in a site: keeps distinct rows, says what it knows, and cuts it out when asked.</summary>
+/// <summary>The part of a site that helps others. It stores distinct rows, reports its knowledge, and extracts it on request.</summary>
 internal sealed class KnowledgeProvider : IRemembered
 {
-    // A popular class is extracted once for as many askers as come while so many rows are learned.
+    // The extracted knowledge of a class is reused for all requests until this many more rows are learned.
     private const int CacheRows = 320;
     private const int MostSent = 256;
     private const int MostCached = 64;
@@ -53,7 +53,7 @@ internal sealed class KnowledgeProvider : IRemembered
         _rows++;
     }
 
-    /// <summary>Passes on nothing any more that was cut from a model.</summary>
+    /// <summary>Stops passing on knowledge that was extracted from a model.</summary>
     public void Revoke(ulong modelHash)
     {
         _revoked.Add(modelHash);
@@ -68,7 +68,7 @@ internal sealed class KnowledgeProvider : IRemembered
         }
     }
 
-    /// <summary>What the site tells of itself.</summary>
+    /// <summary>Returns the site's record for the directory.</summary>
     public SiteRecord Record(long batches, Func<int, double> count, Func<int, double> recall) =>
         new()
         {
@@ -80,7 +80,7 @@ internal sealed class KnowledgeProvider : IRemembered
             Classes = [.. _examples.Classes.Select(label => ClassRecord.Of(_labelIds[label], count(label), recall(label)))],
         };
 
-    /// <summary>The packet for a request; null where nothing of it is known well enough.</summary>
+    /// <summary>Returns the packet for a request, or null if no requested class is known well enough.</summary>
     public byte[]? Answer(KnowledgeRequest request)
     {
         if (_ensemble.Model.Layers.Count == 0 || !ClassKnowledge.CanHold(_ensemble.Model))
@@ -121,7 +121,7 @@ internal sealed class KnowledgeProvider : IRemembered
             );
     }
 
-    // Where the target has all it asks for as it was sent from here, only what has changed since is sent.
+    // If the target still has all requested classes as this site sent them, only the changes are sent.
     private RefreshPacket? Refreshed(KnowledgeRequest request, InputAveraging averaging)
     {
         if (
@@ -203,7 +203,7 @@ internal sealed class KnowledgeProvider : IRemembered
         writer.Long(_rows);
     }
 
-    // What was cut for others is not kept: it is cut again from a network that has come back.
+    // Extracted knowledge is not saved. It is extracted again from the restored network.
     void IRemembered.Read(SnapshotReader reader)
     {
         ((IRemembered)_examples).Read(reader);
@@ -249,7 +249,7 @@ internal sealed class KnowledgeProvider : IRemembered
 
         if (knowledge is not null)
         {
-            // Whoever asks decides on factor and budget: what it can make us remember is bounded.
+            // The requester chooses factor and budget, so the cache needs a limit.
             if (_cache.Count >= MostCached)
             {
                 _cache.Clear();

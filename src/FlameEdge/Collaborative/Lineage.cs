@@ -5,7 +5,10 @@ using FlameEdge.Collaborative.Significance;
 
 namespace FlameEdge.Collaborative.Boosting;
 
-/// <summary>The parameters a site's network began with: where they are a helper's too, its hidden units mean the same, and deltas can be written in (§4.7, our design).</summary>
+/// <summary>
+/// The initial parameters of a site's network. If a helper began with the same ones, their hidden units correspond and its deltas can be
+/// applied (§4.7, our design).
+/// </summary>
 public sealed class Lineage
 {
     private const double MostRise = 0.05;
@@ -19,13 +22,16 @@ public sealed class Lineage
         Id = (uint)PacketWriter.ContentHash(System.Runtime.InteropServices.MemoryMarshal.AsBytes(model.Parameters));
     }
 
-    /// <summary>Short hash of those parameters.</summary>
+    /// <summary>A short hash of the initial parameters.</summary>
     public uint Id { get; }
 
-    /// <summary>The parameters.</summary>
+    /// <summary>The initial parameters.</summary>
     public ReadOnlySpan<float> Ancestor => _ancestor;
 
-    /// <summary>Writes deltas into <paramref name="model"/> where its loss on the classes it knew before (<paramref name="isBase"/>) rises by no more than 0.05 nats and on the class falls; keeps what it overwrote.</summary>
+    /// <summary>
+    /// Applies deltas to <paramref name="model"/> if its loss on the class falls, and its loss on earlier classes
+    /// (<paramref name="isBase"/>) rises by at most 0.05 nats. Saves the overwritten values.
+    /// </summary>
     public bool Accept(
         AlignedDelta aligned,
         ISiteModel model,
@@ -55,7 +61,7 @@ public sealed class Lineage
         return true;
     }
 
-    /// <summary>Takes back what came with <paramref name="stage"/>, where anything did.</summary>
+    /// <summary>Undoes the deltas that came with <paramref name="stage"/>, if any.</summary>
     public void Undo(ISiteModel model, Stage stage)
     {
         if (!_overwritten.Remove(stage, out var overwritten))
@@ -72,13 +78,15 @@ public sealed class Lineage
         model.Load(parameters);
     }
 
-    /// <summary>Forgets what could be taken back; after so many batches the network has moved on.</summary>
+    /// <summary>Discards the overwritten values, once the network has changed too much for an undo.</summary>
     public void Settle(Stage stage) => _overwritten.Remove(stage);
 
-    /// <summary>What could be taken back with <paramref name="stage"/>: places and values; empty where nothing came with it.</summary>
+    /// <summary>
+    /// Returns the indices and old values that the deltas of <paramref name="stage"/> overwrote. Empty if it had no deltas.
+    /// </summary>
     internal (int[] Places, float[] Values) Overwritten(Stage stage) => _overwritten.GetValueOrDefault(stage, ([], []));
 
-    /// <summary>Remembers again what could be taken back.</summary>
+    /// <summary>Restores the overwritten values from a snapshot.</summary>
     internal void Remember(Stage stage, int[] places, float[] values)
     {
         if (places.Length > 0)

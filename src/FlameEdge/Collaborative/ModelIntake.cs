@@ -13,7 +13,7 @@ namespace FlameEdge.Collaborative;
 /// <param name="hasTwin">True if an <see cref="UnaidedLearner"/> keeps what the site has learned alone.</param>
 internal sealed class ModelIntake(SiteSetup setup, Ensemble ensemble, RecentBatches recent, Func<ulong, bool> isRevoked, bool hasTwin)
 {
-    // In nats a row.
+    // In nats per row.
     private const float LeastGain = 0.05f;
 
     private readonly ISiteModel _model = ensemble.Model;

@@ -4,7 +4,9 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative;
 
-/// <summary>Puts refreshes into the specialists that they change, where these are still as their helper knows them and are no worse for it (our design).</summary>
+/// <summary>
+/// Applies refreshes to specialists (our design). The specialist must match the helper's last version, and the result must pass the gate.
+/// </summary>
 internal sealed class RefreshIntake(
     SiteSetup setup,
     CanoeSettings settings,
@@ -18,7 +20,7 @@ internal sealed class RefreshIntake(
     private readonly ulong[] _labelIds = setup.LabelIds;
     private readonly Queue<(RefreshPacket Packet, string Helper, ulong Content)> _waiting = [];
 
-    /// <summary>Takes a refresh; it is looked at in the next batch. More than 16 at a time push out the oldest.</summary>
+    /// <summary>Queues a refresh for the next batch. If more than 16 wait, the oldest is dropped.</summary>
     public void Deliver(RefreshPacket packet, string helper, ulong content)
     {
         _waiting.Enqueue((packet, helper, content));
@@ -29,7 +31,7 @@ internal sealed class RefreshIntake(
         }
     }
 
-    /// <summary>Hash of what is held of a class as it was sent; 0 for nothing.</summary>
+    /// <summary>Returns the hash of a class's specialist as it was received, or 0 if there is none.</summary>
     public ulong Held(int label) => ensemble.Of(label).FirstOrDefault() is { } stage ? SentKnowledge.HashOf(stage.Arrived.Parameters) : 0;
 
     /// <summary>Judges what has arrived.</summary>
@@ -78,7 +80,7 @@ internal sealed class RefreshIntake(
             return Refusal.BrokenChain;
         }
 
-        // What was cut from a revoked model stays of it, however often it is refreshed.
+        // Knowledge from a revoked model stays revoked, however often it is refreshed.
         if (isRevoked(held.Origin.ModelHash) || isRevoked(packet.ModelHash))
         {
             return Refusal.Revoked;

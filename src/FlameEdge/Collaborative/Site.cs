@@ -10,8 +10,12 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative;
 
-/// <summary>A site of a Canoe job: learns batch by batch, asks when its data changes, uses what comes, and helps others. Target and helper at once.</summary>
-/// <remarks>Not thread-safe; sends and waits for nothing itself. The same seed, rows and packets give the same decisions on the same machine.</remarks>
+/// <summary>
+/// A site of a Canoe job. It learns batch by batch, asks for help when its data change, uses that help, and helps other sites.
+/// </summary>
+/// <remarks>
+/// Not thread-safe. It does no network input or output itself. The same seed, rows and packets give the same decisions on the same machine.
+/// </remarks>
 public sealed class Site : ISite
 {
     private readonly SiteSetup _setup;
@@ -30,7 +34,7 @@ public sealed class Site : ISite
     private readonly SiteSnapshot _snapshot;
     private readonly UnaidedLearner? _twin;
 
-    /// <summary>A site with its own network, which has not learned yet. <paramref name="trigger"/>: the error trigger where null.</summary>
+    /// <summary>Creates a site with an untrained network. If <paramref name="trigger"/> is null, the error trigger detects drift.</summary>
     public Site(SiteSetup setup, ISiteModel model, CanoeSettings settings, TimeProvider clock, IDriftDetector? trigger = null)
     {
         if (model.ClassCount != setup.Classes.Count || model.FeatureCount != setup.RowSize)
@@ -66,13 +70,15 @@ public sealed class Site : ISite
     /// <summary>The site's name.</summary>
     public string Name => _setup.Name;
 
-    /// <summary>False while it asks nobody, as before a fleet is there.</summary>
+    /// <summary>False while the site must not ask for help, for example before other sites have joined.</summary>
     public bool IsAsking { get; set; } = true;
 
     /// <summary>The additive model.</summary>
     public Ensemble Ensemble => _ensemble;
 
-    /// <summary>The share of the helped model in what the site says, in (0, 1]; the rest is said by the learner that it would be without help. 1 while nothing has changed.</summary>
+    /// <summary>
+    /// The weight of the helped model in the site's predictions, in (0, 1]. The twin has the rest. It is 1 while the data have not changed.
+    /// </summary>
     public double HelpedShare => _twin is null || (_demand.IsSettled && _ensemble.Stages.Count == 0) ? 1 : _twin.HelpedShare;
 
     /// <summary>Batches learned.</summary>
@@ -80,7 +86,10 @@ public sealed class Site : ISite
 
     private bool MayAsk => IsAsking && _settings.Collaborates;
 
-    /// <summary>Predicts, judges, installs, asks and learns: one batch, samples [rows, features] with a label each.</summary>
+    /// <summary>
+    /// Learns one batch of samples [rows, features] with a label each. It also tests and installs received help, and decides what to ask
+    /// for.
+    /// </summary>
     public SiteStep Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels)
     {
         Batches++;
@@ -115,19 +124,19 @@ public sealed class Site : ISite
         return new SiteStep(alarm, asked, verdicts) { Retired = retired, Recalled = recalled };
     }
 
-    /// <summary>True for a class of which it has had a label.</summary>
+    /// <summary>True if the site has had a label of this class.</summary>
     internal bool Knows(int label) => _replay.Seen(label) > 0;
 
-    /// <summary>How many labelled rows of a class it has had.</summary>
+    /// <summary>The number of labelled rows of a class that the site has had.</summary>
     internal long RowsOf(int label) => _replay.Seen(label);
 
     /// <summary>Classes whose packets wait for rows that can test them.</summary>
     internal IEnumerable<int> Untested => _intake.Waiting;
 
-    /// <summary>The number of classes of which it has had a label.</summary>
+    /// <summary>The number of classes of which the site has had a label.</summary>
     internal int KnownClasses => _replay.Classes.Count();
 
-    /// <summary>Learns stored rows alone, for so many steps.</summary>
+    /// <summary>Trains on stored rows only, for the given number of steps.</summary>
     internal void Repeat(int steps) => _training.Repeat(steps);
 
     /// <summary>Helpers whose specialists were of no use here.</summary>
@@ -140,14 +149,17 @@ public sealed class Site : ISite
     internal KnowledgeRequest Request(IReadOnlyList<ClassDemand> classes, IReadOnlyList<string> excluded) =>
         _requests.For(classes, excluded);
 
-    /// <summary>Watches a batch without labels, samples [rows, features]. Where predictions are spread as they never were, it asks for the classes of which it has next to no row; what comes waits in the shadow until labels arrive.</summary>
+    /// <summary>
+    /// Watches unlabelled samples [rows, features]. If the mix of predicted classes has changed, it asks for the classes of which it has
+    /// almost no rows. Received help stays unused until labels arrive.
+    /// </summary>
     public SiteStep Observe(ReadOnlyMemory<float> samples)
     {
         var alarm = _watch.AddUnlabelled(Predict(samples));
         return new SiteStep(alarm, alarm && MayAsk ? _requests.AskUnseen() : [], []);
     }
 
-    /// <summary>Logits [rows, classes] of samples [rows, features]: of the helped model, and of the learner without help beside it.</summary>
+    /// <summary>Returns the logits [rows, classes] for samples [rows, features], combined from the helped model and the twin.</summary>
     public float[] Predict(ReadOnlyMemory<float> samples)
     {
         var rows = Rows(samples);
@@ -160,8 +172,8 @@ public sealed class Site : ISite
         return logits;
     }
 
-    /// <summary>Takes a packet from <paramref name="helper"/>; it is looked at in the next batch.</summary>
-    /// <exception cref="PayloadException">The bytes are no packet.</exception>
+    /// <summary>Queues a packet from <paramref name="helper"/> for the next batch.</summary>
+    /// <exception cref="PayloadException">The bytes are not a packet.</exception>
     public void Deliver(ReadOnlySpan<byte> packet, string helper)
     {
         switch (PacketReader.Read(packet))
@@ -178,7 +190,7 @@ public sealed class Site : ISite
         }
     }
 
-    /// <summary>Nobody can help with a class now: the site goes on alone.</summary>
+    /// <summary>Records that no site can help with a class now. This site continues to learn it alone.</summary>
     public void Decline(ulong labelId)
     {
         if (Array.IndexOf(_setup.LabelIds, labelId) is var label and >= 0)
@@ -187,7 +199,7 @@ public sealed class Site : ISite
         }
     }
 
-    /// <summary>What <paramref name="helper"/> sent for a class is of no use: the next helper is asked at once.</summary>
+    /// <summary>Rejects the packet of <paramref name="helper"/> for a class. The next helper is asked at once.</summary>
     public void Pass(ulong labelId, string helper)
     {
         if (Array.IndexOf(_setup.LabelIds, labelId) is var label and >= 0)
@@ -196,23 +208,23 @@ public sealed class Site : ISite
         }
     }
 
-    /// <summary>True where something that came from <paramref name="helper"/> goes back to a model.</summary>
+    /// <summary>True if knowledge received from <paramref name="helper"/> was extracted from this model.</summary>
     public bool Descends(ulong modelHash, string helper) => _intake.Descends(modelHash, helper);
 
-    /// <summary>Removes what was cut from a model, whoever passed it on, and takes no more of it.</summary>
+    /// <summary>Removes the knowledge that was extracted from a model, from whichever site it came, and accepts no more of it.</summary>
     public void Revoke(ulong modelHash)
     {
         _intake.Revoke(modelHash);
         _provider.Revoke(modelHash);
     }
 
-    /// <summary>Models that are no longer believed.</summary>
+    /// <summary>The hashes of the revoked models.</summary>
     public IReadOnlyCollection<ulong> Revoked => _intake.Revoked;
 
-    /// <summary>What this site can send for a request; null where it knows too little.</summary>
+    /// <summary>Returns the packet for a request, or null if this site knows too little.</summary>
     public byte[]? Help(KnowledgeRequest request) => _provider.Answer(request);
 
-    /// <summary>What this site tells the directory.</summary>
+    /// <summary>Returns the record that this site sends to the directory.</summary>
     public SiteRecord Record() => _provider.Record(Batches, label => _replay.Seen(label), label => _watch.Recall[label]);
 
     IEnumerable<(int Label, PacketOrigin Origin)> ITarget.Specialists => _ensemble.Stages.Select(stage => (stage.Label, stage.Origin));

@@ -4,7 +4,7 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative;
 
-/// <summary>Who a site is and what its rows mean.</summary>
+/// <summary>The identity of a site and the format of its rows.</summary>
 public sealed record SiteSetup
 {
     /// <summary>The site's name in the job.</summary>
@@ -16,33 +16,40 @@ public sealed record SiteSetup
     /// <summary>Dimensions of one sample: [features], or [channels, height, width].</summary>
     public required IReadOnlyList<int> SampleShape { get; init; }
 
-    /// <summary>What features, order and normalisation are called; equal at sites whose rows mean the same.</summary>
+    /// <summary>
+    /// A name for the features, their order and their normalisation. It is equal at sites whose rows have the same meaning.
+    /// </summary>
     public required string Inputs { get; init; }
 
-    /// <summary>The frozen lower part that this site shares with others: everything in it then works on features, not on samples. Null for none.</summary>
+    /// <summary>
+    /// The frozen lower layers that this site shares with others, or null. With a backbone, the site works on its features and not on
+    /// samples.
+    /// </summary>
     public IBackbone? Backbone { get; init; }
 
-    /// <summary>Start of everything random here.</summary>
+    /// <summary>The seed of all random numbers of this site.</summary>
     public ulong Seed { get; init; }
 
-    /// <summary>What packets call the classes. All parts of a site share this array, for a live site names its spare ones later.</summary>
+    /// <summary>
+    /// The ids of the classes in packets. All parts of a site share this array, because a live site names its spare classes later.
+    /// </summary>
     internal ulong[] LabelIds
     {
         get => field ??= [.. Classes.Select(LabelId)];
         init;
     }
 
-    /// <summary>Values of a row as specialists see it.</summary>
+    /// <summary>The number of values in a row, as specialists see it.</summary>
     public int RowSize => Backbone?.FeatureCount ?? SampleShape.Aggregate(1, (product, size) => product * size);
 
     /// <summary>Hash of <see cref="Inputs"/>, <see cref="SampleShape"/> and the backbone.</summary>
     public ulong InputContract =>
         LabelId($"{Inputs}|{string.Join(',', SampleShape)}{(Backbone is null ? "" : $"|{Backbone.ContentHash:x16}")}");
 
-    /// <summary>Where specialists of this site begin: 0 at samples, else a short hash of the backbone, never 0.</summary>
+    /// <summary>Identifies the input of this site's specialists: 0 for samples, otherwise a non-zero short hash of the backbone.</summary>
     public ushort Cut => Backbone is null ? (ushort)0 : (ushort)(1 + (Backbone.ContentHash % ushort.MaxValue));
 
-    /// <summary>What packets call a label: a hash of its name.</summary>
+    /// <summary>Returns a label's id in packets, which is a hash of its name.</summary>
     public static ulong LabelId(string name) => XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(name));
 
     /// <summary>Averaging of this site's rows over squares of edge <paramref name="factor"/>; plain features are never averaged.</summary>

@@ -15,7 +15,7 @@ internal sealed class SiteSnapshot(
     UnaidedLearner? twin
 )
 {
-    /// <summary>Writes the site after so many batches.</summary>
+    /// <summary>Writes the site's state and the number of batches that it has learned.</summary>
     public void Write(SnapshotWriter writer, long batches)
     {
         writer.Hash(setup.InputContract);

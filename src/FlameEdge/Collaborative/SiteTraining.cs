@@ -49,7 +49,7 @@ internal sealed class SiteTraining(CanoeSettings settings, Ensemble ensemble, Ex
         }
     }
 
-    /// <summary>Learns stored rows alone, for so many steps.</summary>
+    /// <summary>Trains on stored rows only, for the given number of steps.</summary>
     public void Repeat(int steps)
     {
         var labels = new int[2 * settings.ReplayedRows];

@@ -7,12 +7,17 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative;
 
-/// <summary>The learner that a site would be if nobody ever helped: the same start and rows, at the rate that is best alone. The site says what both make of a row, each believed by how well it did lately.</summary>
+/// <summary>
+/// A site's twin: a network with the same start and rows that gets no help, trained at the best rate for learning alone. The site mixes
+/// both predictions, weighted by their recent results.
+/// </summary>
 /// <remarks>
-/// Waiting for help, learning slowly for its sake and a specialist that harms for a few batches cost the site what the isolated learner has meanwhile; with it beside, they cost a share of that.
-/// Mixing by decayed likelihoods is dynamic model averaging with forgetting. Weights and temper are our design. Not thread-safe.
+/// A site can fall behind an isolated learner while it waits for help, learns slowly or uses a harmful specialist. The twin reduces that
+/// loss. Mixing by decayed likelihoods is dynamic model averaging with forgetting. The weights and the tempering are our design. Not
+/// thread-safe.
 /// </remarks>
-/// <seealso href="https://doi.org/10.1198/TECH.2009.08104">Raftery, Kárný and Ettler 2010, Online prediction under model uncertainty via dynamic model averaging</seealso>
+/// <seealso href="https://doi.org/10.1198/TECH.2009.08104">Raftery, Kárný and Ettler 2010, Online prediction under model uncertainty via
+/// dynamic model averaging</seealso>
 internal sealed class UnaidedLearner : IRemembered
 {
     private const double Forgetting = 0.9;
@@ -20,7 +25,7 @@ internal sealed class UnaidedLearner : IRemembered
     // Rows of a batch resemble each other: as evidence they count for a tenth of what independent ones would.
     private const double Temper = 0.1;
 
-    // A specialist that has just passed the gate is believed before it could earn it, in nats.
+    // The initial lead, in nats, for a specialist that has just passed the gate.
     private const double Head = 15;
     private const double MostWeight = 3;
     private readonly DenseNetwork _network;
@@ -39,7 +44,9 @@ internal sealed class UnaidedLearner : IRemembered
         _seen = new double[network.ClassCount];
     }
 
-    /// <summary>The twin of a network that has not learned here yet; null where none is wanted, or the network is no chain of dense layers.</summary>
+    /// <summary>
+    /// Creates the twin of an untrained network. Returns null if no twin is wanted, or if the network is not a chain of dense layers.
+    /// </summary>
     public static UnaidedLearner? Of(ISiteModel model, CanoeSettings settings, ulong seed)
     {
         if (!settings.KeepsTwin || !settings.Collaborates || !IsDense(model))
@@ -59,10 +66,13 @@ internal sealed class UnaidedLearner : IRemembered
     /// <summary>Begins anew from these parameters.</summary>
     public void Begin(ReadOnlySpan<float> parameters) => _network.Load(parameters);
 
-    /// <summary>The share of the helped model in what the site says, in (0, 1).</summary>
+    /// <summary>The weight of the helped model in the site's predictions, in (0, 1).</summary>
     public double HelpedShare => 1 / (1 + Math.Exp(-Temper * _lead));
 
-    /// <summary>Compares both on a batch that neither has learned. Every class counts alike, as in macro accuracy, a rare one up to three times.</summary>
+    /// <summary>
+    /// Compares the twin and the helped model on a batch that neither has learned. Classes count equally, as in macro accuracy, but a row
+    /// counts at most three times.
+    /// </summary>
     /// <param name="samples">[rows, features].</param>
     /// <param name="labels">[rows].</param>
     /// <param name="combined">Logits of the helped model, [rows, classes].</param>
@@ -88,10 +98,10 @@ internal sealed class UnaidedLearner : IRemembered
         }
     }
 
-    /// <summary>Help has just passed the gate, or come back.</summary>
+    /// <summary>Favours the helped model, after a specialist was accepted or reactivated.</summary>
     public void Credit() => _lead = Math.Max(_lead, Head);
 
-    /// <summary>Help that was in use has been evicted.</summary>
+    /// <summary>Favours the twin, after a specialist was evicted.</summary>
     public void Discredit() => _lead = Math.Min(_lead, -Head);
 
     /// <summary>Learns a batch with as many replayed rows as the site.</summary>
@@ -105,7 +115,7 @@ internal sealed class UnaidedLearner : IRemembered
         _alone.Learn(rows, all, FrozenSet<int>.Empty);
     }
 
-    /// <summary>Makes of the helped model's logits [rows, classes] the logarithm of what both say together.</summary>
+    /// <summary>Replaces the helped model's logits [rows, classes] with the logarithm of the mixed probabilities of both models.</summary>
     public void Join(ReadOnlyMemory<float> samples, Span<float> combined)
     {
         var classes = _network.ClassCount;
@@ -122,7 +132,7 @@ internal sealed class UnaidedLearner : IRemembered
             TensorPrimitives.MultiplyAdd(alone, 1 - helped, said, said);
             foreach (ref var value in said)
             {
-                value = MathF.Log(Math.Max(value, float.Epsilon)); // A logarithm of 0 is no logit.
+                value = MathF.Log(Math.Max(value, float.Epsilon)); // The logarithm of 0 would be infinite.
             }
         }
     }

@@ -7,9 +7,9 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Channels.InMemory;
 
-/// <summary>A bulletin board within one process; it keeps what is retained and, for tests, everything ever posted.</summary>
-/// <param name="timeProvider">The clock that bounds <see cref="ReadAsync"/>.</param>
-/// <param name="isRecording">Keeps every notice in <see cref="Posted"/>; for tests, it grows.</param>
+/// <summary>A bulletin board within one process. It stores retained notices and, for tests, can record all notices.</summary>
+/// <param name="timeProvider">The clock for the timeout of <see cref="ReadAsync"/>.</param>
+/// <param name="isRecording">True to keep every notice in <see cref="Posted"/>. For tests only, because the list has no limit.</param>
 public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRecording = false) : IBulletin
 {
     private readonly Lock _gate = new();
@@ -47,7 +47,7 @@ public sealed class MemoryBulletin(TimeProvider? timeProvider = null, bool isRec
         return Task.CompletedTask;
     }
 
-    /// <summary>Posts an agent's life sign, as a transport would.</summary>
+    /// <summary>Posts an agent's connection status, as a transport would.</summary>
     public void Alive(AgentId agent, AliveNote note)
     {
         var topic = BulletinTopic.OfFleet(agent, BulletinKind.Alive);

@@ -146,7 +146,9 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
         _mailbox.Dispose();
     }
 
-    /// <summary>Another run of this worker has taken over: nothing more is sent or received here, and nobody is told that it left.</summary>
+    /// <summary>
+    /// Stops this end because another run of the worker has taken over. It sends and receives nothing more, and peers see no departure.
+    /// </summary>
     internal void Fence()
     {
         lock (_gate)
@@ -158,7 +160,7 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
         }
     }
 
-    /// <summary>Learns that a worker is there, if the plan lets the two meet.</summary>
+    /// <summary>Adds a worker to the peers, if the plan lets the two meet.</summary>
     internal void Meet(MemoryChannel other)
     {
         lock (_gate)
@@ -179,7 +181,7 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
         }
     }
 
-    /// <summary>Learns that a worker has left.</summary>
+    /// <summary>Removes a worker that has left from the peers.</summary>
     internal void Part(MemoryChannel other)
     {
         lock (_gate)
@@ -296,7 +298,7 @@ internal sealed class MemoryChannel : IChannel, IPlacedChannel, IMeteredChannel
 
     private sealed record Presence(Peer Peer, MemoryChannel Channel, CancellationToken Present);
 
-    /// <summary>One copy of a message for all who get it; the last to dispose gives the buffer back.</summary>
+    /// <summary>One copy of a message for all receivers. The last one to dispose it releases the buffer.</summary>
     private sealed class SharedCopy
     {
         private readonly byte[] _buffer;

@@ -1,7 +1,7 @@
 namespace FlameEdge.Channels.InMemory;
 
-/// <summary>Channels within one process: what tests and the smallest runs use. Backends that share a hub meet.</summary>
-/// <param name="hub">Where they meet.</param>
+/// <summary>Channels within one process, for tests and the smallest runs.</summary>
+/// <param name="hub">Connects all backends that share it.</param>
 /// <param name="mailboxCapacity">Messages a role may leave unread before its senders wait.</param>
 public sealed class MemoryChannelBackend(MemoryHub hub, int mailboxCapacity = 4096) : IChannelBackend
 {
@@ -23,7 +23,7 @@ public sealed class MemoryChannelBackend(MemoryHub hub, int mailboxCapacity = 40
         return ValueTask.FromResult<IChannel>(channel);
     }
 
-    /// <summary>Disposes the channels it opened: their peers see them leave.</summary>
+    /// <summary>Disposes the channels that it opened. Their peers see them leave.</summary>
     public async ValueTask DisposeAsync()
     {
         MemoryChannel[] channels;

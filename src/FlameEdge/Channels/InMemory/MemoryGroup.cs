@@ -26,7 +26,9 @@ internal sealed class MemoryGroup
         }
     }
 
-    /// <summary>Those whom a worker may meet. One of many trainers does not look at the others.</summary>
+    /// <summary>
+    /// Returns the members that a worker may meet. Members of its own role are skipped, except on a channel among equals.
+    /// </summary>
     public IEnumerable<MemoryChannel> Opposite(MemoryChannel member) =>
         _byRole
             .Where(side => side.Key != member.Endpoint.Role || side.Key == member.Endpoint.OtherRole)

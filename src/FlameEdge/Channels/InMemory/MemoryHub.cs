@@ -3,13 +3,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.InMemory;
 
-/// <summary>Where the in-memory channels of a process meet. Thread-safe.</summary>
+/// <summary>Connects the in-memory channels of a process. Thread-safe.</summary>
 public sealed class MemoryHub
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<(JobId Job, ChannelName Channel, GroupName Group), MemoryGroup> _groups = [];
 
-    /// <summary>Puts a worker into its group, in place of an older run of it, and introduces everybody.</summary>
+    /// <summary>Adds a worker to its group, in place of any older run. The worker and its peers then see each other.</summary>
     internal void Join(MemoryChannel newcomer)
     {
         lock (_gate)
@@ -39,7 +39,7 @@ public sealed class MemoryHub
         }
     }
 
-    /// <summary>Shows a member of its group, whose placement has changed, who is there.</summary>
+    /// <summary>Announces the present peers to a member whose placement has changed.</summary>
     internal void Introduce(MemoryChannel member)
     {
         lock (_gate)
@@ -57,7 +57,7 @@ public sealed class MemoryHub
         }
     }
 
-    /// <summary>Takes a worker out of its group, unless a newer run of it stands there.</summary>
+    /// <summary>Removes a worker from its group, unless a newer run has replaced it.</summary>
     internal void Leave(MemoryChannel leaver)
     {
         lock (_gate)

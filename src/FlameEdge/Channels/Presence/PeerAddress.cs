@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Channels.Presence;
 
-/// <summary>Where an agent accepts connections of other agents.</summary>
+/// <summary>The address at which an agent accepts connections from other agents.</summary>
 /// <param name="Host">Host name or address.</param>
 /// <param name="Port">Port.</param>
 /// <param name="Fingerprint">SHA-256 of its certificate. Missing if the fleet's own authority issued the certificate.</param>
@@ -15,7 +15,9 @@ public sealed record PeerAddress(
     private const int LongestHost = 255;
     private const int FingerprintDigits = 64;
 
-    /// <summary>True where it can be one; a note comes from outside.</summary>
+    /// <summary>
+    /// True if host, port and fingerprint are within their limits. The value comes from the network, so it must be checked.
+    /// </summary>
     [JsonIgnore]
     public bool IsUsable =>
         Host is { Length: > 0 and <= LongestHost }

@@ -19,16 +19,16 @@ public sealed record AliveNote(string Session, int Connection, string State)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Run { get; init; }
 
-    /// <summary>True where this note still says something once <paramref name="known"/> has been read; notes may come late and repeat.</summary>
+    /// <summary>True if this note still applies after <paramref name="known"/> has been read. Notes can arrive late or twice.</summary>
     public bool IsNewsAfter(AliveNote known)
     {
         if (Session != known.Session)
         {
-            // The will of a run that has been replaced comes late and says nothing about the present one.
+            // The last will of a replaced run arrives late and does not apply to the current run.
             return State == Online;
         }
 
-        // What a connection was lost with is its last word.
+        // Once a connection is lost, no note of that connection makes it online again.
         return Connection > known.Connection || (Connection == known.Connection && (this == known || State != Online));
     }
 }
@@ -39,7 +39,7 @@ public sealed record AliveNote(string Session, int Connection, string State)
 /// <param name="Samples">Number of rows that it learns from.</param>
 public sealed record HereNote(string Session, long Incarnation, long Samples)
 {
-    /// <summary>Where its agent accepts connections of other agents.</summary>
+    /// <summary>The address at which its agent accepts connections from other agents.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public PeerAddress? Peer { get; init; }
 
@@ -52,24 +52,24 @@ public sealed record HereNote(string Session, long Incarnation, long Samples)
     public string? Data { get; init; }
 }
 
-/// <summary>Notes as JSON.</summary>
+/// <summary>Reads and writes presence notes as JSON.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(AliveNote))]
 [JsonSerializable(typeof(HereNote))]
 [JsonSerializable(typeof(GivenUpdate))]
 public sealed partial class PresenceJson : JsonSerializerContext
 {
-    // A note is a few dozen bytes; what is longer is not one.
+    // A valid note has a few dozen bytes, so much longer input is rejected.
     private const int MaximumBytes = 1024;
 
-    // Rows of a million workers are added up in 64 bits. No device has so many.
+    // The rows of a million workers must add up within 64 bits. No real worker has so many.
     private const long MostSamples = 1L << 43;
 
-    /// <summary>The note in <paramref name="json"/>; null where it is none.</summary>
+    /// <summary>Parses an agent's connection status from <paramref name="json"/>. Returns null if it is invalid.</summary>
     public static AliveNote? ReadAlive(ReadOnlySpan<byte> json) =>
         Read(json, Default.AliveNote) is { Session: not null, State: not null, Connection: >= 0 } note ? note : null;
 
-    /// <summary>The note in <paramref name="json"/>; null where it is none.</summary>
+    /// <summary>Parses a worker's presence note from <paramref name="json"/>. Returns null if it is invalid.</summary>
     public static HereNote? ReadHere(ReadOnlySpan<byte> json) =>
         Read(json, Default.HereNote) is { Session: not null, Incarnation: > 0, Samples: >= 0 and <= MostSamples } note
             ? note with
@@ -79,11 +79,11 @@ public sealed partial class PresenceJson : JsonSerializerContext
             }
             : null;
 
-    /// <summary>Whom an update was given to, as it was written down; null where it is none.</summary>
+    /// <summary>Parses the stored record of which aggregator received an update. Returns null if it is invalid.</summary>
     public static GivenUpdate? ReadGiven(ReadOnlySpan<byte> json) =>
         Read(json, Default.GivenUpdate) is { To: not null, Run: not null } given ? given : null;
 
-    /// <summary>Whom an update was given to, to be written down.</summary>
+    /// <summary>Serializes the record of which aggregator received an update.</summary>
     public static byte[] Write(GivenUpdate given) => JsonSerializer.SerializeToUtf8Bytes(given, Default.GivenUpdate);
 
     private static T? Read<T>(ReadOnlySpan<byte> json, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type)

@@ -1,11 +1,17 @@
 namespace FlameEdge.Channels.Presence;
 
-/// <summary>How long doubt lasts before a peer is taken to have left.</summary>
+/// <summary>The grace periods after which a missing peer counts as having left.</summary>
 public sealed class PresenceOptions
 {
-    /// <summary>How long a lost agent may take to come back before its workers have left; covers a quick restart, and the up to 7 s that agents wait after the broker has ended their connections.</summary>
+    /// <summary>
+    /// How long a lost agent may take to return before its workers count as having left. This covers a quick restart, and the up to 7 s
+    /// that agents wait after the broker disconnects them.
+    /// </summary>
     public TimeSpan LostGrace { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long, after this process itself reconnected, a peer may take to show up again; covers a broker that restarted empty.</summary>
+    /// <summary>
+    /// How long a peer may take to appear again after this process has reconnected. This covers a broker that restarted without its
+    /// retained messages.
+    /// </summary>
     public TimeSpan ReturnGrace { get; set; } = TimeSpan.FromSeconds(30);
 }

@@ -2,10 +2,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.Presence;
 
-/// <summary>Works out who is on a channel from what agents and workers have posted. Thread-safe; it knows neither network nor clock.</summary>
-/// <remarks>A worker is there while its note names the session its agent is online with. A cleared note is a departure at once; a lost or
-/// exchanged session is doubt, which ends with a departure unless the same or a newer run shows up in time. A newer run that shows up while the
-/// older counts as present is an arrival without a departure.</remarks>
+/// <summary>
+/// Determines which workers are on a channel, from the notes of agents and workers. Thread-safe. It uses no network and no clock of its
+/// own.
+/// </summary>
+/// <remarks>
+/// A worker is present while its note names the session with which its agent is online. A deleted note is an immediate departure. A lost or
+/// changed session starts a grace period, which ends with a departure unless the same or a newer run appears. If a newer run appears while
+/// the older one counts as present, there is an arrival without a departure.
+/// </remarks>
 public sealed class PresenceTable(
     ChannelEndpoint endpoint,
     PresenceOptions options,
@@ -19,7 +24,9 @@ public sealed class PresenceTable(
     private readonly Dictionary<WorkerId, Entry> _workers = [];
     private bool _isClosed;
 
-    /// <summary>A worker's note, or null where it was cleared. Ignored where the plan does not put this worker on this agent.</summary>
+    /// <summary>
+    /// Records a worker's note; null means that it was deleted. Ignored if the plan does not put this worker on this agent.
+    /// </summary>
     public void Here(AgentId agent, WorkerId worker, HereNote? note)
     {
         lock (_gate)
@@ -37,14 +44,14 @@ public sealed class PresenceTable(
 
             entry.Note = note;
 
-            // Who took leave may come back with an empty disk: what it was is no measure of what it will be.
+            // A worker that has left may return with an empty disk and a lower incarnation.
             entry.Newest = note?.Incarnation ?? 0;
             entry.IsHereConfirmed = true;
             Review(worker, entry);
         }
     }
 
-    /// <summary>An agent's note.</summary>
+    /// <summary>Records an agent's connection status.</summary>
     public void Alive(AgentId agent, AliveNote note)
     {
         lock (_gate)
@@ -66,7 +73,9 @@ public sealed class PresenceTable(
         }
     }
 
-    /// <summary>This process has a new connection: who is not seen again in time has left meanwhile.</summary>
+    /// <summary>
+    /// Starts the grace period after this process has reconnected. Peers that do not appear again in time count as having left.
+    /// </summary>
     public void Reconnected()
     {
         lock (_gate)
@@ -82,7 +91,7 @@ public sealed class PresenceTable(
         }
     }
 
-    /// <summary>These workers are no longer where they were, or not in the plan any more: whoever of them is present has left.</summary>
+    /// <summary>Removes workers that have moved or are no longer in the plan. Reports a departure for each one that was present.</summary>
     public void Moved(IEnumerable<WorkerId> gone)
     {
         lock (_gate)
@@ -103,7 +112,7 @@ public sealed class PresenceTable(
         }
     }
 
-    /// <summary>What a worker that is present has posted; null for one that is not.</summary>
+    /// <summary>Returns a worker's note, or null if the worker is not present.</summary>
     public HereNote? NoteOf(WorkerId worker)
     {
         lock (_gate)
@@ -112,7 +121,7 @@ public sealed class PresenceTable(
         }
     }
 
-    /// <summary>What the workers of an agent that are present have posted.</summary>
+    /// <summary>Returns the notes of an agent's workers that are present.</summary>
     public IReadOnlyList<HereNote> NotesOf(AgentId agent)
     {
         lock (_gate)
@@ -127,7 +136,7 @@ public sealed class PresenceTable(
         }
     }
 
-    /// <summary>Forgets everybody; this worker leaves. Departures are not told.</summary>
+    /// <summary>Forgets all peers when this worker leaves. Reports no departures.</summary>
     public void Clear()
     {
         lock (_gate)
@@ -247,7 +256,7 @@ public sealed class PresenceTable(
 
         public void Begin(ITimer timer) => Doubt = timer;
 
-        /// <summary>Tells one doubt from the next: a timer may fire while it is being put off.</summary>
+        /// <summary>Identifies the current grace period, because a timer may fire while it is being cancelled.</summary>
         public int DoubtCount { get; private set; }
 
         public void EndDoubt()

@@ -3,10 +3,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>Where a body is put together. Disposing gives the room back.</summary>
+/// <summary>The buffer in which a message body is assembled. Disposing releases its space.</summary>
 internal abstract class AssemblyBuffer : IDisposable
 {
-    /// <summary>Puts bytes at their place; chunks come in any order.</summary>
+    /// <summary>Writes bytes at their offset. Chunks arrive in any order.</summary>
     public abstract void Write(long offset, ReadOnlySpan<byte> bytes);
 
     /// <summary>Reads back what was written.</summary>
@@ -18,16 +18,19 @@ internal abstract class AssemblyBuffer : IDisposable
     /// <inheritdoc/>
     public abstract void Dispose();
 
-    /// <summary>Gives the room back but keeps what is in a file, for a sender that comes back with the same content.</summary>
+    /// <summary>Releases the buffer but keeps its file, if any, so that a sender can resume with the same content.</summary>
     public virtual void Suspend() => Dispose();
 
-    /// <summary>The next bytes in order, told once; a buffer whose content will be stored makes its hash of them.</summary>
+    /// <summary>Receives each byte of the body once, in order. A buffer whose content will be stored hashes these bytes.</summary>
     public virtual void Follow(ReadOnlySpan<byte> bytes) { }
 
-    /// <summary>What was followed is void: the body comes once more.</summary>
+    /// <summary>Discards the hash so far, because the body will be sent again.</summary>
     public virtual void StartOver() { }
 
-    /// <summary>A buffer for an offered body: a file where there is a folder, and the body is large for such a receiver; else pooled memory.</summary>
+    /// <summary>
+    /// Creates a buffer for an offered body. Uses a file if a folder is set and the body exceeds the receiver's threshold, otherwise pooled
+    /// memory.
+    /// </summary>
     /// <exception cref="IOException">The folder cannot be written.</exception>
     public static AssemblyBuffer For(ChannelEndpoint end, WorkerId from, PacketHeader offer, ChunkMap here, TransferOptions options) =>
         options.AssemblyFolder is { } folder && offer.BodyBytes > (end.IsLeaf ? options.LeafFileAboveBytes : options.FileAboveBytes)

@@ -4,13 +4,13 @@ using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>Which chunks of a body its file holds, in a small file beside it: whoever comes back after a kill asks for the others alone.</summary>
+/// <summary>Lists the chunks that a body's file holds, in a small second file. After a kill, only the others are requested.</summary>
 /// <remarks>
 /// <code>
 ///  0 magic "FEAJ"    4 version 1    8 body bytes    16 chunk bytes    20 chunk count    24 XXH128 of the content    40 XXH3 of bytes 0..40
 /// 48 for every chunk, in the order of arrival: its index, and the low half of XXH3 of content hash and index
 /// </code>
-/// A record follows its chunk. It is not flushed: what a power cut tears does not match the content's hash in the end, and is sent anew.
+/// A record is written after its chunk and is not flushed. Data damaged by a power cut fail the final hash check and are sent again.
 /// </remarks>
 internal sealed class AssemblyJournal : IDisposable
 {
@@ -28,7 +28,8 @@ internal sealed class AssemblyJournal : IDisposable
         _offer = offer;
     }
 
-    /// <summary>Opens or begins the journal of an offer. What is torn, or about another content, is thrown away, and <paramref name="here"/> stays empty.</summary>
+    /// <summary>Opens or begins the journal of an offer. A damaged journal, or one for other content, is reset,
+    /// and <paramref name="here"/> stays empty.</summary>
     /// <exception cref="IOException">The folder cannot be written.</exception>
     public static AssemblyJournal Open(string path, PacketHeader offer, ChunkMap here)
     {
@@ -64,7 +65,7 @@ internal sealed class AssemblyJournal : IDisposable
 
     private bool TryRead(ChunkMap here)
     {
-        // Every chunk is noted once: a longer file is none of ours, and is not read.
+        // Each chunk is recorded once, so a longer file is not a valid journal and is not read.
         var length = RandomAccess.GetLength(_file);
         if (length < HeadBytes || length > HeadBytes + (long)RecordBytes * _offer.ChunkCount || (length - HeadBytes) % RecordBytes != 0)
         {

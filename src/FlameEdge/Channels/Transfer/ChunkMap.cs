@@ -16,7 +16,7 @@ internal sealed class ChunkMap(int size)
     /// <summary>Whether <paramref name="index"/> is in the set.</summary>
     public bool Has(int index) => (_words[index >> 6] & (1UL << index)) != 0;
 
-    /// <summary>Puts <paramref name="index"/> in; false if it was there.</summary>
+    /// <summary>Adds <paramref name="index"/>. Returns false if it was already in the set.</summary>
     public bool Add(int index)
     {
         if (Has(index))
@@ -29,7 +29,7 @@ internal sealed class ChunkMap(int size)
         return true;
     }
 
-    /// <summary>Takes <paramref name="index"/> out; false if it was not there.</summary>
+    /// <summary>Removes <paramref name="index"/>. Returns false if it was not in the set.</summary>
     public bool Remove(int index)
     {
         if (!Has(index))
@@ -42,14 +42,13 @@ internal sealed class ChunkMap(int size)
         return true;
     }
 
-    /// <summary>Takes everything out.</summary>
     public void Clear()
     {
         Array.Clear(_words);
         Count = 0;
     }
 
-    /// <summary>The lowest index in the set from <paramref name="start"/> on; -1 where there is none.</summary>
+    /// <summary>Returns the lowest index in the set from <paramref name="start"/> on, or -1 if there is none.</summary>
     public int NextFrom(int start)
     {
         for (var word = start >> 6; word < _words.Length; word++)

@@ -40,8 +40,11 @@ internal static class ChunkRequest
         return bytes[..last];
     }
 
-    /// <summary>Reads a request about a message of <paramref name="chunkCount"/> chunks and tells <paramref name="missing"/> each lost index.</summary>
-    /// <exception cref="PayloadException">It is truncated or speaks of chunks that do not exist.</exception>
+    /// <summary>
+    /// Reads a request about a message of <paramref name="chunkCount"/> chunks. Calls <paramref name="missing"/> for each lost index and
+    /// returns the credit.
+    /// </summary>
+    /// <exception cref="PayloadException">The request is truncated or names chunks that do not exist.</exception>
     public static int Read(ReadOnlySpan<byte> payload, int chunkCount, Action<int> missing)
     {
         if (payload.Length < FixedBytes || payload.Length % 8 != 0 || payload.Length > FixedBytes + MaximumBits / 8)
@@ -56,7 +59,7 @@ internal static class ChunkRequest
             throw new PayloadException($"a request for chunks from {first} up to {credit} of {chunkCount} is out of range");
         }
 
-        // Checked whole before anything is told, so that a hostile tail has no effect at all.
+        // Validate the whole bitmap before the first callback, so that a request with an invalid end has no effect.
         Visit(payload[FixedBytes..], first, chunkCount, static _ => { });
         Visit(payload[FixedBytes..], first, chunkCount, missing);
         return credit;

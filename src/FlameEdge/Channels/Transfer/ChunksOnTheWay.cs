@@ -4,17 +4,17 @@ namespace FlameEdge.Channels.Transfer;
 
 /// <summary>The chunks of a message that are not sent again when a receiver reports them lost. Not thread-safe.</summary>
 /// <remarks>
-/// On a slow line a receiver reports a chunk before the chunk arrives, and the report can cross it.
-/// So a chunk that was slow to leave counts for the same time again. If it is really lost, the receiver repeats its report.
+/// On a slow link, a receiver can report a chunk as lost while it is still in transit. So a chunk that was slow to leave counts as in
+/// transit for the same time again. If it is really lost, the receiver repeats its report.
 /// </remarks>
-/// <param name="stallAfter">Time after which receivers report a chunk.</param>
-/// <param name="time">The clock.</param>
+/// <param name="stallAfter">The time after which receivers report a chunk as lost.</param>
+/// <param name="time">Measures how long a chunk takes to leave.</param>
 internal sealed class ChunksOnTheWay(TimeSpan stallAfter, TimeProvider time)
 {
     private readonly List<(int Index, WorkerId? To, long Since)> _leaving = [];
     private readonly List<(int Index, WorkerId? To, long Since, TimeSpan Took)> _slow = [];
 
-    /// <summary>A chunk is handed to the line, for one worker or, without one, for all.</summary>
+    /// <summary>Records that a chunk is being sent to one worker or, if the worker is null, to all.</summary>
     public void Add(int index, WorkerId? to) => _leaving.Add((index, to, time.GetTimestamp()));
 
     /// <summary>A chunk has left this process.</summary>

@@ -3,7 +3,7 @@ using System.IO.Hashing;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>What identifies a message's content end to end.</summary>
+/// <summary>The hash that identifies a message's content from sender to receiver.</summary>
 internal static class ContentHash
 {
     /// <summary>XXH128 of head, then body.</summary>

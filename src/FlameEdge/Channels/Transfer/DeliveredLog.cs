@@ -1,18 +1,20 @@
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>Which messages of one sender the role has been given, so that no repeat reaches it twice.</summary>
-/// <remarks>The sender's floor lets old entries go. A sender whose floor stands still (a broadcast somebody never finished) is cut at
-/// <see cref="Capacity"/>: what is older than the cut is treated as settled, so it may time out but is never delivered twice.</remarks>
+/// <summary>Records which messages of one sender the role has received, so that no message is delivered twice.</summary>
+/// <remarks>
+/// Entries below the sender's floor are removed. If the floor does not advance (a broadcast that a receiver never finished), the log is cut
+/// at <see cref="Capacity"/>. Older messages then count as settled: they may time out but are never delivered twice.
+/// </remarks>
 internal sealed class DeliveredLog
 {
-    /// <summary>The most entries kept.</summary>
+    /// <summary>The maximum number of entries.</summary>
     public const int Capacity = 64 * 1024;
 
     private readonly SortedSet<ulong> _delivered = [];
     private long _incarnation = -1;
     private ulong _floor;
 
-    /// <summary>Starts afresh for another run of the sender and forgets what it will not repeat.</summary>
+    /// <summary>Resets the log for a new run of the sender, and removes the entries that the sender will not repeat.</summary>
     public void Follow(long senderIncarnation, ulong senderFloor)
     {
         if (_incarnation != senderIncarnation)

@@ -6,14 +6,19 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>A worker's end of the transfer protocol: whole messages over a port that may lose, repeat and reorder packets, each delivered exactly once.</summary>
-/// <remarks>It knows neither network nor clock but by its port and time provider, so it is tested without either. Who is present is told to it.
-/// Thread-safe. Order is kept for sends that are awaited one after the other; nothing is promised between messages under way together.</remarks>
+/// <summary>
+/// A worker's end of the transfer protocol. It delivers each whole message exactly once, over a port that may lose, repeat and reorder
+/// packets.
+/// </summary>
+/// <remarks>
+/// Thread-safe. It uses only its port and time provider, so tests need no network or real clock. The caller reports arrivals and
+/// departures. Sends that are awaited one after the other keep their order; concurrent sends may not.
+/// </remarks>
 public sealed partial class Exchange : IAsyncDisposable
 {
     private static readonly TimeSpan s_tickPeriod = TimeSpan.FromMilliseconds(50);
 
-    // What a packet of QuickPacketBytes takes at most.
+    // The longest time that a packet of QuickPacketBytes takes.
     private static readonly TimeSpan s_quickPacket = TimeSpan.FromSeconds(4);
 
     private readonly Lock _gate = new();
@@ -38,12 +43,14 @@ public sealed partial class Exchange : IAsyncDisposable
     private bool _isTicking;
     private bool _isDisposed;
 
-    /// <param name="endpoint">Who stands here.</param>
-    /// <param name="port">What carries the packets.</param>
-    /// <param name="options">How messages are cut, paced and bounded.</param>
-    /// <param name="nextMessageId">Counts messages; unique for a process, because all its channels share an incarnation.</param>
-    /// <param name="time">The clock.</param>
-    /// <param name="logger">Hears, once per cause, about packets that were not believed.</param>
+    /// <param name="endpoint">This worker and its possible peers.</param>
+    /// <param name="port">Carries the packets.</param>
+    /// <param name="options">Chunk size, pacing and limits.</param>
+    /// <param name="nextMessageId">
+    /// Returns the next message id. Ids are unique in a process, because all its channels share an incarnation.
+    /// </param>
+    /// <param name="time">The clock for repeats and timeouts.</param>
+    /// <param name="logger">Logs dropped packets, once for each cause.</param>
     public Exchange(
         ChannelEndpoint endpoint,
         IPacketPort port,
@@ -82,16 +89,18 @@ public sealed partial class Exchange : IAsyncDisposable
         _timer = time.CreateTimer(_ => Tick(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
-    /// <summary>Who stands here.</summary>
+    /// <summary>This worker and its possible peers.</summary>
     public ChannelEndpoint Endpoint { get; }
 
-    /// <summary>Told of packets from workers (or runs of them) that the plan knows and nobody has seen arrive; must be quick.</summary>
+    /// <summary>
+    /// Called for a packet from a planned worker, or a run of it, whose arrival has not been seen. It must return quickly.
+    /// </summary>
     public Action? Unseen { get; init; }
 
-    /// <summary>The same, with the worker and its incarnation.</summary>
+    /// <summary>Like <c>Unseen</c>, but with the worker and its incarnation.</summary>
     internal Action<WorkerId, long>? UnseenRun { get; init; }
 
-    /// <summary>Who is present, sorted by worker.</summary>
+    /// <summary>The peers that are present, sorted by name.</summary>
     public IReadOnlyList<Peer> Peers
     {
         get
@@ -103,10 +112,10 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    /// <summary>Bytes of packets sent and believed.</summary>
+    /// <summary>The bytes of the packets that were sent and accepted.</summary>
     public ChannelTraffic Traffic => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
-    /// <summary>Packets that were not believed.</summary>
+    /// <summary>The number of dropped packets, by reason.</summary>
     public ChannelDrops Drops
     {
         get
@@ -118,7 +127,7 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    /// <summary>The most bytes that were ever being assembled or waiting for the role.</summary>
+    /// <summary>The peak number of bytes that were being assembled or waiting for the role.</summary>
     public long PeakAssemblyBytes
     {
         get
@@ -178,7 +187,7 @@ public sealed partial class Exchange : IAsyncDisposable
     /// <inheritdoc cref="IChannel.ReceiveAsync"/>
     public IAsyncEnumerable<ChannelEvent> ReceiveAsync(CancellationToken cancellationToken) => _mailbox.ReadAsync(cancellationToken);
 
-    /// <summary>A worker is there, is there again, or runs anew.</summary>
+    /// <summary>Records that a worker has joined, returned or restarted.</summary>
     public void Arrived(Peer peer)
     {
         lock (_gate)
@@ -193,7 +202,7 @@ public sealed partial class Exchange : IAsyncDisposable
             _mailbox.Announce(new PeerJoined(peer));
             if (known?.Incarnation != peer.Incarnation)
             {
-                // Who only tells something else of itself has not been away: nothing on the way is lost.
+                // If only its card changed, the peer has not been away, and no packet in transit is lost.
                 _inbox.Arrived(peer);
                 _outbox.Arrived(peer);
             }
@@ -202,7 +211,7 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    /// <summary>A worker has left.</summary>
+    /// <summary>Records that a worker has left.</summary>
     public void Departed(WorkerId worker)
     {
         lock (_gate)
@@ -215,7 +224,7 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    /// <summary>This worker leaves: what it was sending fails, what it was assembling is dropped, nobody is present any more.</summary>
+    /// <summary>Leaves the channel. Running sends fail, partial messages are dropped, and all peers are forgotten.</summary>
     public void Leave()
     {
         lock (_gate)
@@ -226,7 +235,7 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    /// <summary>The connection is new: everything that was on its way is asked for, and told, again.</summary>
+    /// <summary>Requests and offers all unfinished messages again after a reconnect.</summary>
     public void Reconnected()
     {
         lock (_gate)
@@ -240,8 +249,8 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    /// <summary>Takes a packet in. Never throws for what it reads: bad packets are counted, reported once and dropped.</summary>
-    /// <param name="agent">The device that published it, as the broker vouches.</param>
+    /// <summary>Processes a received packet. A bad packet never causes an exception: it is counted, logged once and dropped.</summary>
+    /// <param name="agent">The agent that published it, as authenticated by the broker.</param>
     /// <param name="from">The worker it claims to come from.</param>
     /// <param name="packet">Its bytes; not kept.</param>
     public void Take(AgentId agent, WorkerId from, ReadOnlySequence<byte> packet)
@@ -311,7 +320,7 @@ public sealed partial class Exchange : IAsyncDisposable
             );
         }
 
-        // A message of one packet is not told again while it may still be on its way.
+        // A message of one packet is not repeated while it may still be in transit.
         var whole = message.Head.Length + message.Body.Length;
         var onItsWay =
             _port.Pace + (s_quickPacket * ((double)(whole <= chunkBytes ? whole : message.Head.Length) / _port.QuickPacketBytes));
@@ -333,7 +342,7 @@ public sealed partial class Exchange : IAsyncDisposable
         return outgoing;
     }
 
-    // Under a new id, because a receiver keeps the size of chunks for each id. None of them can have the whole former message.
+    // Uses a new id, because a receiver keeps one chunk size for each id. No receiver can have the whole former message.
     private void SendInSmallerChunks(Outgoing former)
     {
         if (former.IsSuperseded)
@@ -356,7 +365,7 @@ public sealed partial class Exchange : IAsyncDisposable
     private int MostChunkBytes =>
         Math.Clamp(_options.ChunkBytes, 1, Math.Min(PacketHeader.MaximumChunkBytes, _port.MaximumPacketBytes - PacketHeader.Size));
 
-    // A message of one packet has no last chunk to hold back: it waits as a whole.
+    // A message of one packet has no last chunk to hold back, so the whole message waits.
     private Task ReadyAsync(Message message, CancellationToken cancellationToken) =>
         message.Until is { } until && message.Head.Length + message.Body.Length <= MostChunkBytes
             ? until.WaitAsync(cancellationToken)
@@ -483,7 +492,7 @@ public sealed partial class Exchange : IAsyncDisposable
         }
     }
 
-    /// <summary>An idle channel has no timer: fifty of them cost nothing.</summary>
+    /// <summary>Starts the timer if there is work. The timer of an idle channel is stopped, so idle channels cost no CPU time.</summary>
     private void KeepTicking()
     {
         if (!_isTicking && (_outbox.HasWork || _inbox.HasWork))

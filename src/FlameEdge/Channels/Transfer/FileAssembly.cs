@@ -8,11 +8,15 @@ using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>A body in a file, with a journal of what is in it: after a kill, or when its sender comes back, it goes on where it stood.</summary>
-/// <remarks>Written by calls, because a full disk must be an error and not the fault signal a mapping would raise; mapped only to be read.</remarks>
+/// <summary>
+/// Assembles a body in a file, with a journal of its chunks. The transfer can resume after a kill, or when the sender returns.
+/// </summary>
+/// <remarks>
+/// The file is mapped only for reading. With a mapped write, a full disk would raise a fault signal and not an exception.
+/// </remarks>
 internal sealed class FileAssembly : AssemblyBuffer
 {
-    // Partial bodies that wait for their senders: no more than these, and none longer than this.
+    // At most MostKept partial bodies wait for their senders, each for at most s_keptFor.
     private const int MostKept = 16;
     private const string BodyEnding = ".body";
     private const string JournalEnding = ".journal";
@@ -27,11 +31,11 @@ internal sealed class FileAssembly : AssemblyBuffer
     private long _hashedBytes;
     private bool _isDisposed;
 
-    /// <param name="folder">Where it lies.</param>
-    /// <param name="end">Who receives it.</param>
-    /// <param name="from">Who sends it.</param>
-    /// <param name="offer">What it is.</param>
-    /// <param name="here">Told the chunks that are there already.</param>
+    /// <param name="folder">The folder for the body and its journal.</param>
+    /// <param name="end">The receiver.</param>
+    /// <param name="from">The sender.</param>
+    /// <param name="offer">The header that describes the body.</param>
+    /// <param name="here">Is filled with the chunks that the file already has.</param>
     public FileAssembly(string folder, ChannelEndpoint end, WorkerId from, PacketHeader offer, ChunkMap here)
     {
         _offer = offer;
@@ -125,7 +129,7 @@ internal sealed class FileAssembly : AssemblyBuffer
         }
     }
 
-    // The same content from the same worker to the same end is the same file, whatever run or message it comes in.
+    // The name depends on content, sender and receiver, but not on the run or the message id.
     private static string NameOf(ChannelEndpoint end, WorkerId from, PacketHeader offer)
     {
         var what = string.Create(
@@ -135,7 +139,9 @@ internal sealed class FileAssembly : AssemblyBuffer
         return XxHash128.HashToUInt128(Encoding.UTF8.GetBytes(what)).ToString("x32", CultureInfo.InvariantCulture);
     }
 
-    /// <summary>Deletes what nobody has touched for long, and the oldest of what is too many; what is open keeps its content without a name.</summary>
+    /// <summary>
+    /// Deletes partial bodies that are too old, and the oldest ones if there are too many. An open file stays usable after it is deleted.
+    /// </summary>
     private static void Sweep(string folder, string kept)
     {
         var now = TimeProvider.System.GetUtcNow().UtcDateTime;
@@ -161,7 +167,7 @@ internal sealed class FileAssembly : AssemblyBuffer
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // It costs room until the next sweep.
+            // The files use disk space until the next sweep.
         }
     }
 }

@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>What carries packets for an <see cref="Exchange"/>. It may lose, repeat and reorder them.</summary>
+/// <summary>Carries packets for an <see cref="Exchange"/>. It may lose, repeat and reorder them.</summary>
 public interface IPacketPort
 {
     /// <summary>The largest packet it carries now, in bytes.</summary>
@@ -15,19 +15,24 @@ public interface IPacketPort
     /// <summary>The largest packet that it carries within a few seconds at its present speed.</summary>
     int QuickPacketBytes => int.MaxValue;
 
-    /// <summary>From the request for a packet to its end, as it usually is on this line; zero where it is not known.</summary>
+    /// <summary>The usual time from requesting a packet to receiving all of it on this link. Zero if unknown.</summary>
     TimeSpan Pace => TimeSpan.Zero;
 
-    /// <summary>True while a packet of bulk is half-way here: what was asked for waits behind it.</summary>
+    /// <summary>True while a bulk packet is partly received. Requested chunks wait behind it.</summary>
     bool IsReceiving => false;
 
-    /// <summary>Packets and bytes of bulk that may be on their way here at once before what carries them drops some.</summary>
+    /// <summary>The bulk packets and bytes that may be in transit to this port at once, before the transport drops some.</summary>
     (int Packets, long Bytes) Room => (int.MaxValue, long.MaxValue);
 
-    /// <summary>Time since anything at all came by the way that bulk comes, a part of a packet included: on a slow line what was asked for is late rather than lost.</summary>
+    /// <summary>
+    /// The time since any bytes arrived on the bulk path, even a part of a packet. On a slow link, requested chunks are more likely late
+    /// than lost.
+    /// </summary>
     TimeSpan Silence => TimeSpan.MaxValue;
 
-    /// <summary>Carries a packet to a worker, or to everybody of the other role where <paramref name="to"/> is null. Completes when the
-    /// packet is on its way and its memory no longer needed; a lost packet is no error.</summary>
+    /// <summary>
+    /// Sends a packet to a worker, or to all workers of the other role if <paramref name="to"/> is null. Completes when the packet's memory
+    /// is no longer needed. A lost packet is not an error.
+    /// </summary>
     ValueTask SendAsync(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk, CancellationToken cancellationToken);
 }

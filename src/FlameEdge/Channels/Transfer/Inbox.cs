@@ -4,7 +4,9 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>The messages on their way to a worker: admitted a few at a time, put together, checked, delivered once. Its exchange's lock guards it.</summary>
+/// <summary>
+/// Admits a worker's incoming messages a few at a time, assembles and checks them, and delivers each once. The exchange's lock guards it.
+/// </summary>
 internal sealed class Inbox(
     ChannelEndpoint end,
     IPacketPort port,
@@ -15,27 +17,27 @@ internal sealed class Inbox(
     Action<WorkerId, PacketHeader, byte[]> answer
 )
 {
-    // A sender whose chunks have paused keeps its bytes but not its turn.
+    // After this pause, a transfer keeps its buffer but no longer counts against MaximumAssemblies.
     private static readonly TimeSpan s_turnTimeout = TimeSpan.FromSeconds(5);
 
-    // Offers beyond are still told to hold; their senders repeat them.
+    // Further offers are not queued but still get the answer Hold. Their senders repeat them.
     private const int WaitingCapacity = 256;
 
     private readonly Dictionary<(WorkerId From, ulong MessageId), Incoming> _assembling = [];
     private readonly LinkedList<Waiting> _waiting = [];
     private readonly Dictionary<WorkerId, DeliveredLog> _delivered = [];
 
-    // What the way from a sender carried last: its next message begins with it. Forgotten with the connection, which may be another way.
+    // The last window size for each sender, with which its next message starts. Cleared on reconnect, because the route may differ.
     private readonly Dictionary<WorkerId, int> _windows = [];
     private long _heldBytes;
 
-    /// <summary>The most bytes ever being assembled or waiting for the role.</summary>
+    /// <summary>The peak number of bytes that were being assembled or waiting for the role.</summary>
     public long PeakBytes { get; private set; }
 
-    /// <summary>Something is being assembled or waits for room.</summary>
+    /// <summary>True if a message is being assembled or waits for room.</summary>
     public bool HasWork => _assembling.Count > 0 || _waiting.Count > 0;
 
-    /// <summary>A message in one packet.</summary>
+    /// <summary>Handles a message that fits in one packet.</summary>
     public void TakeWhole(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
     {
         var log = LogOf(from, header);
@@ -59,7 +61,7 @@ internal sealed class Inbox(
         Answer(from, header, PacketKind.Receipt);
     }
 
-    /// <summary>A message too long for one packet is offered, perhaps again.</summary>
+    /// <summary>Handles a new or repeated offer of a message that is too long for one packet.</summary>
     public void TakeOffer(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
     {
         var log = LogOf(from, header);
@@ -102,7 +104,7 @@ internal sealed class Inbox(
         }
     }
 
-    /// <summary>A piece of a body.</summary>
+    /// <summary>Handles a chunk of a body.</summary>
     public void TakeChunk(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
     {
         if (!_assembling.TryGetValue((from, header.MessageId), out var incoming) || incoming.Offer.Incarnation != header.Incarnation)
@@ -138,7 +140,7 @@ internal sealed class Inbox(
         }
     }
 
-    /// <summary>A sender no longer offers a message.</summary>
+    /// <summary>Drops a message that its sender no longer offers.</summary>
     public void TakeGone(WorkerId from, ulong messageId)
     {
         if (_assembling.TryGetValue((from, messageId), out var incoming))
@@ -150,7 +152,7 @@ internal sealed class Inbox(
         Admit();
     }
 
-    /// <summary>A worker is there: a partial message of the same run goes on, one of another run is void.</summary>
+    /// <summary>Handles a worker's arrival. Partial messages of the same run resume; those of another run are dropped.</summary>
     public void Arrived(Peer peer)
     {
         foreach (var incoming in _assembling.Values.Where(incoming => incoming.From == peer.Worker).ToArray())
@@ -168,7 +170,9 @@ internal sealed class Inbox(
         Admit();
     }
 
-    /// <summary>Asks again where nothing comes, frees what was given up, admits whom there is room for.</summary>
+    /// <summary>
+    /// Repeats the requests of stalled transfers, frees those that timed out, and admits waiting offers if there is room.
+    /// </summary>
     public void Tick()
     {
         foreach (var incoming in _assembling.Values.ToArray())
@@ -186,7 +190,7 @@ internal sealed class Inbox(
         Admit();
     }
 
-    /// <summary>The connection is new: what was on its way may be lost.</summary>
+    /// <summary>Repeats all requests after a reconnect, because chunks in transit may be lost.</summary>
     public void Reconnected()
     {
         _windows.Clear();
@@ -196,14 +200,14 @@ internal sealed class Inbox(
         }
     }
 
-    /// <summary>The role has taken a message of so many bytes.</summary>
+    /// <summary>Frees the room of a message that the role has taken.</summary>
     public void Taken(long bytes)
     {
         _heldBytes -= bytes;
         Admit();
     }
 
-    /// <summary>Drops everything partial, but for what another run may go on with; what was delivered stays known.</summary>
+    /// <summary>Drops all partial messages but keeps their files, which another run may resume. Delivered messages stay recorded.</summary>
     public void Close()
     {
         foreach (var incoming in _assembling.Values.ToArray())
@@ -350,7 +354,7 @@ internal sealed class Inbox(
         }
     }
 
-    /// <summary>A newer broadcast of a kind makes partial older ones worthless.</summary>
+    /// <summary>Drops partial broadcasts that a newer broadcast of the same kind replaces.</summary>
     private void DropSuperseded(WorkerId from, PacketHeader header)
     {
         if ((header.Flags & PacketHeader.BroadcastFlag) == 0)
@@ -402,7 +406,7 @@ internal sealed class Inbox(
             _waiting.RemoveFirst();
             if (!isVoid)
             {
-                // By now a broadcast's stream may have passed.
+                // The chunks of a broadcast may have been sent while the offer waited.
                 Start(from, offer, head, (offer.Flags & PacketHeader.BroadcastFlag) != 0);
             }
         }

@@ -4,15 +4,17 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>A message being put together. Not thread-safe: its exchange's lock guards it.</summary>
-/// <remarks>It asks for a window of chunks and refills it half-way. The window grows with every chunk that arrives and halves at a stall, and never
-/// exceeds what the link has shown to carry in a second.</remarks>
+/// <summary>A message that is being assembled. Not thread-safe: the exchange's lock guards it.</summary>
+/// <remarks>
+/// The receiver requests a window of chunks and refills it when half have arrived. The window grows with every chunk and halves at a stall.
+/// It never exceeds the measured number of chunks per second.
+/// </remarks>
 internal sealed class Incoming : IDisposable
 {
-    /// <summary>Chunks first asked for from a sender that is not known yet.</summary>
+    /// <summary>The initial window, in chunks, for an unknown sender.</summary>
     public const int FirstWindow = 4;
 
-    // With one at a time a slow line would be idle while the next is asked for.
+    // With a window of one chunk, a slow link would be idle during each request.
     private const int LeastWindow = 2;
     private const int MaximumStallFactor = 10;
 
@@ -30,7 +32,7 @@ internal sealed class Incoming : IDisposable
     private readonly ChunkMap _awaited;
     private readonly ChunkMap _listed;
 
-    // Of what is awaited alone, which a window bounds: an offer may speak of millions of chunks.
+    // Holds only awaited chunks, so the window limits its size. An offer may have millions of chunks.
     private readonly Dictionary<int, int> _askedIn = [];
     private XxHash128 _hash = new();
     private int _hashedCount;
@@ -81,23 +83,26 @@ internal sealed class Incoming : IDisposable
 
     public byte[] Head { get; }
 
-    /// <summary>The stream has passed or was broken: every request also lists what it is for.</summary>
+    /// <summary>True if the stream of chunks has passed or was interrupted. Every request then lists the chunks that it needs.</summary>
     public bool IsRepair { get; private set; }
 
-    /// <summary>Chunks asked for at once; where the next message of this sender may begin.</summary>
+    /// <summary>The number of chunks requested at once. The next message of this sender may start with it.</summary>
     public int Window => _window;
 
     /// <summary>When a chunk last arrived (a timestamp).</summary>
     public long ProgressAt { get; private set; }
 
-    /// <summary>When the missing were last asked for (a timestamp).</summary>
+    /// <summary>When the missing chunks were last requested (a timestamp).</summary>
     public long AskedAt { get; private set; }
 
-    /// <summary>All of it is here; of a body that was kept in a file, perhaps from the start.</summary>
+    /// <summary>True if all chunks are here. A body that was kept in a file may be complete from the start.</summary>
     public bool IsComplete => _here.Count == Offer.ChunkCount;
 
-    /// <summary>Nothing has come for so long that what was asked for is taken for lost. Where other bytes do come, and no later chunk has overtaken it, it is more likely to wait in their line.</summary>
-    /// <param name="port">The way it would come.</param>
+    /// <summary>
+    /// True if no chunk has arrived for so long that the requested ones count as lost. The timeout is longer while other bytes arrive and
+    /// no later chunk has overtaken, because the chunks are then probably queued.
+    /// </summary>
+    /// <param name="port">The port on which the chunks arrive.</param>
     public bool IsStalled(IPacketPort port)
     {
         var isInLine = (port.IsReceiving || port.Silence < _options.StallAfter) && !IsOvertaken;
@@ -107,7 +112,7 @@ internal sealed class Incoming : IDisposable
             >= (port.IsReceiving && isInLine ? Max(patience, s_longestPacket) : patience);
     }
 
-    // A stream keeps its order: what is missing before what has come was dropped.
+    // Chunks arrive in order, so a missing chunk before a received one was dropped.
     private bool IsOvertaken => _awaited.Count > 0 && _awaited.NextFrom(0) < _furthest;
 
     public Message Message =>
@@ -119,14 +124,14 @@ internal sealed class Incoming : IDisposable
             Body = _buffer.ToSequence(),
         };
 
-    /// <summary>Whether an offer is about this very content.</summary>
+    /// <summary>True if an offer has the same content and the same chunks.</summary>
     public bool Matches(PacketHeader offer) =>
         offer.ContentHash == Offer.ContentHash
         && offer.BodyBytes == Offer.BodyBytes
         && offer.ChunkBytes == Offer.ChunkBytes
         && offer.ChunkCount == Offer.ChunkCount;
 
-    /// <summary>Takes a chunk in; false if it was here already.</summary>
+    /// <summary>Stores a chunk. Returns false if it is a duplicate.</summary>
     /// <exception cref="IOException">The assembly folder cannot be written.</exception>
     public bool Take(int index, ReadOnlySpan<byte> bytes, int windowLimit)
     {
@@ -175,7 +180,7 @@ internal sealed class Incoming : IDisposable
         return _nextToAsk > from;
     }
 
-    /// <summary>Takes what was asked for as lost: asks again, for less, and waits longer.</summary>
+    /// <summary>Treats the requested chunks as lost, halves the window and doubles the timeout.</summary>
     public void Stall()
     {
         IsRepair = true;
@@ -186,7 +191,10 @@ internal sealed class Incoming : IDisposable
         Refill();
     }
 
-    /// <summary>The payload of the request to make now. What was asked for before is asked for again only where it is taken for lost, or later ones have come: the rest is under way and would come twice.</summary>
+    /// <summary>
+    /// Builds the payload of the next request. A chunk is requested again only if it counts as lost or later ones have arrived. The others
+    /// are in transit and would arrive twice.
+    /// </summary>
     public byte[] ToRequest()
     {
         AskedAt = _time.GetTimestamp();
@@ -227,10 +235,10 @@ internal sealed class Incoming : IDisposable
 
     public void Dispose() => _buffer.Dispose();
 
-    /// <summary>Gives its room back, but not what lies in a file.</summary>
+    /// <summary>Releases the buffer but keeps its file, if any.</summary>
     public void Suspend() => _buffer.Suspend();
 
-    /// <summary>Hashes in order while the bytes are in the cache; what came early is read back.</summary>
+    /// <summary>Hashes chunks in order, while their bytes are in the cache. Chunks that arrived early are read back.</summary>
     private void HashOn(int index, ReadOnlySpan<byte> bytes)
     {
         if (index != _hashedCount)
@@ -243,7 +251,7 @@ internal sealed class Incoming : IDisposable
         HashHere();
     }
 
-    /// <summary>Goes on with what is here already.</summary>
+    /// <summary>Hashes the following chunks that have already arrived.</summary>
     private void HashHere()
     {
         if (_hashedCount >= Offer.ChunkCount || !_here.Has(_hashedCount))

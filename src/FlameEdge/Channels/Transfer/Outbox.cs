@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>The messages a worker is sending, and what their receivers have said about them. Its exchange's lock guards it.</summary>
+/// <summary>The messages that a worker is sending, with the answers of their receivers. The exchange's lock guards it.</summary>
 internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, TimeProvider time, Action<Outbound> post, Action wake)
 {
     // A message of one packet above this size travels with the bulk, so that answers never wait behind it.
@@ -25,19 +25,22 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
     /// <summary>The lowest id that may still be repeated.</summary>
     public ulong Floor => _outgoing.Count == 0 ? _nextFloor : _outgoing.Keys.Min();
 
-    /// <summary>Silence after which a new message is told again: where answers have lately been slow, because a thousand others answer too, to repeat would only make them slower.</summary>
+    /// <summary>
+    /// The timeout after which a new message is repeated. It grows if recent answers were slow, as with a thousand peers, because repeats
+    /// would slow them further.
+    /// </summary>
     public TimeSpan RepeatAfter =>
         _answerTime * 2 < options.RepeatAfter ? options.RepeatAfter
         : _answerTime * 2 < options.RepeatAtMost ? _answerTime * 2
         : options.RepeatAtMost;
 
-    /// <summary>Somebody present still lacks something.</summary>
+    /// <summary>True if a present peer still lacks a message.</summary>
     public bool HasWork => _turns.Exists(message => message.IsOpen);
 
     /// <summary>True if a message travels in chunks.</summary>
     public bool HasChunks => _turns.Exists(static message => message.ChunkCount > 0);
 
-    /// <summary>Begins a message: tells its targets, and supersedes an older broadcast of its kind.</summary>
+    /// <summary>Sends or offers a message to its targets. A broadcast replaces an older one of the same kind.</summary>
     public void Begin(Outgoing message)
     {
         if (message.IsBroadcast)
@@ -58,7 +61,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         Review(message);
     }
 
-    /// <summary>Gives a message up; its receivers hear so when they ask.</summary>
+    /// <summary>Abandons a message. Receivers that ask for it get the answer Gone.</summary>
     public void Abandon(Outgoing message) => Remove(_turns.Find(other => other.Completion == message.Completion) ?? message);
 
     /// <summary>Removes and returns the messages that cannot arrive, because their packets have this size or more.</summary>
@@ -69,7 +72,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         return stuck;
     }
 
-    /// <summary>A worker is there: what it still lacks is offered again to the same run, and lost to any other.</summary>
+    /// <summary>Handles a worker's arrival. Unfinished messages are offered again to the same run, but not to another run.</summary>
     public void Arrived(Peer peer)
     {
         foreach (var message in _turns.ToArray())
@@ -113,7 +116,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         wake();
     }
 
-    /// <summary>Takes a receiver's answer in.</summary>
+    /// <summary>Handles a receiver's answer.</summary>
     public void Answered(WorkerId from, PacketHeader header, ReadOnlySpan<byte> payload)
     {
         if (!_outgoing.TryGetValue(header.MessageId, out var message))
@@ -156,7 +159,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         wake();
     }
 
-    /// <summary>Repeats what has met silence and gives up what was silent too long.</summary>
+    /// <summary>Repeats unanswered messages, and gives up those that have timed out.</summary>
     public void Tick()
     {
         var now = time.GetTimestamp();
@@ -170,7 +173,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         wake();
     }
 
-    /// <summary>The connection is new: what was on its way may be lost.</summary>
+    /// <summary>Repeats all unfinished messages after a reconnect, because packets in transit may be lost.</summary>
     public void Reconnected()
     {
         foreach (var message in _turns)
@@ -197,7 +200,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         return null;
     }
 
-    /// <summary>Fails everything: this worker leaves.</summary>
+    /// <summary>Fails all messages when this worker leaves.</summary>
     public void Close(string reason)
     {
         foreach (var message in _turns)
@@ -212,8 +215,8 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
         _turns.Clear();
     }
 
-    // The slowest of late: a small message's way there and back. Where it was told twice nobody knows which time is answered; to count from the first is the patient
-    // way, and without those answers whoever is too impatient would never learn it.
+    // Keeps the slowest recent round trip of a small message. The answer to a repeated message may belong to any copy, so the time counts
+    // from the first. If such answers were ignored, a timeout that is too short would never grow.
     private void NoteAnswer(Outgoing message, Target target)
     {
         if (message.ChunkCount != 0 || target.IsHeld)
@@ -236,7 +239,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
             return target;
         }
 
-        // A newcomer whose arrival this sender had not seen heard a broadcast too: it is served, though nobody waits for it.
+        // A new peer whose arrival was not seen may have received a broadcast too. It is served, but the send does not wait for it.
         target = new Target(new Peer(from, incarnation, new PeerCard(0)), time.GetTimestamp(), options.RepeatAfter);
         if (message.IsBroadcast)
         {
@@ -248,7 +251,7 @@ internal sealed class Outbox(ChannelEndpoint endpoint, TransferOptions options, 
 
     private void Remind(Outgoing message, List<Target> due)
     {
-        // To tell everybody once more is dear where few are due.
+        // A repeated broadcast is expensive if only a few receivers need it.
         var isForAll = message.IsBroadcast && due.Count > 1 && due.Count > message.Targets.Count / 2;
         foreach (var target in due)
         {

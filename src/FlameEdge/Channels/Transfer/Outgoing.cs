@@ -4,8 +4,10 @@ using FlameEdge.Topology;
 namespace FlameEdge.Channels.Transfer;
 
 /// <summary>A message on its way to one worker or to all of a role. Not thread-safe: its exchange's lock guards it.</summary>
-/// <remarks>The body is streamed once, as far as the credit of the quorum-th fastest receiver goes. What a receiver then reports lost is sent
-/// again: to all where several lost the same chunk, else to it alone.</remarks>
+/// <remarks>
+/// The body is streamed once, up to the credit of the quorum-th fastest receiver. A chunk that is reported lost is sent again: to all if
+/// several receivers lost it, otherwise to that receiver.
+/// </remarks>
 internal sealed class Outgoing
 {
     // Reports of the same loss arrive close together; gathering them turns many repairs into one.
@@ -59,14 +61,14 @@ internal sealed class Outgoing
 
     public int ChunkBytes { get; }
 
-    /// <summary>0 where the message is one packet.</summary>
+    /// <summary>The number of chunks, or 0 if the message is one packet.</summary>
     public int ChunkCount { get; }
 
     public UInt128 Hash { get; }
 
     public Dictionary<WorkerId, Target> Targets { get; }
 
-    /// <summary>Completes when enough receivers hold the message; fails for a single receiver that will not.</summary>
+    /// <summary>Completes when enough receivers have the message. Fails if the only receiver cannot get it.</summary>
     public TaskCompletionSource Completion { get; set; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Size of its largest packet.</summary>
@@ -76,25 +78,25 @@ internal sealed class Outgoing
     /// <summary>A newer broadcast of the same kind has begun.</summary>
     public bool IsSuperseded { get; set; }
 
-    /// <summary>The last chunk may go too.</summary>
+    /// <summary>True if the last chunk may be sent too.</summary>
     public bool IsReleased => Message.Until is null or { IsCompletedSuccessfully: true };
 
     public int HeldCount => Targets.Values.Count(target => target.IsHeld);
 
-    /// <summary>Everybody holds it or never will: nothing is left to repair.</summary>
+    /// <summary>True if every receiver has the message or has refused it.</summary>
     public bool IsSettled => Targets.Values.All(target => target.IsHeld || target.Refused is not null);
 
-    /// <summary>Somebody present still lacks it.</summary>
+    /// <summary>True if a present receiver still lacks the message.</summary>
     public bool IsOpen => Targets.Values.Any(target => target.IsOpen);
 
-    /// <summary>A receiver's credit or standing has changed.</summary>
+    /// <summary>Marks the pace as outdated after a receiver's credit or state has changed.</summary>
     public void Repace() => _isPaceStale = true;
 
-    /// <summary>Notes what a receiver asks for.</summary>
-    /// <param name="target">Who.</param>
+    /// <summary>Records a receiver's request.</summary>
+    /// <param name="target">The receiver.</param>
     /// <param name="credit">Chunks below this index may be sent to it.</param>
-    /// <param name="isRepair">It says which of them it lacks.</param>
-    /// <param name="lost">These.</param>
+    /// <param name="isRepair">True if the request lists the missing chunks.</param>
+    /// <param name="lost">The indices of the missing chunks.</param>
     public void Request(Target target, int credit, bool isRepair, IEnumerable<int> lost)
     {
         target.Advanced(_time.GetTimestamp());
@@ -106,7 +108,7 @@ internal sealed class Outgoing
 
         if (isRepair && !IsBroadcast)
         {
-            // All it lacks: the rest of a stream that is its alone need not be sent, because a former run of it has that.
+            // The list is complete, so the only receiver has the other chunks below its credit, from a former run. Skip them.
             _cursor = Math.Max(_cursor, credit);
         }
 
@@ -143,14 +145,14 @@ internal sealed class Outgoing
     /// <summary>A chunk has left this process.</summary>
     public void Sent(int index, Target? to) => _onTheWay.Sent(index, to?.Worker);
 
-    /// <summary>The bytes of a chunk, where they lie.</summary>
+    /// <summary>Returns the bytes of a chunk without copying them.</summary>
     public ReadOnlySequence<byte> Chunk(int index)
     {
         var offset = (long)index * ChunkBytes;
         return Message.Body.Slice(offset, Math.Min(ChunkBytes, Message.Body.Length - offset));
     }
 
-    /// <summary>Those who are due to be told again.</summary>
+    /// <summary>Returns the receivers for which a repeat is due.</summary>
     public List<Target> Due(long now) =>
         [
             .. Targets.Values.Where(target =>
@@ -201,7 +203,7 @@ internal sealed class Outgoing
         return count;
     }
 
-    /// <summary>How far the stream may go: the credit of the quorum-th fastest of those who answer.</summary>
+    /// <summary>Returns how far the stream may go: the credit of the quorum-th fastest receiver that answers.</summary>
     private int Pace()
     {
         if (!_isPaceStale)

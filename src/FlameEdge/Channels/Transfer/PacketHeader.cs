@@ -6,17 +6,18 @@ using FlameEdge.Files;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>The fixed little-endian head of every packet; 96 bytes, then the payload its kind calls for.</summary>
+/// <summary>The little-endian header of every packet. It has 96 bytes, and the payload follows it.</summary>
 /// <remarks>
 /// <code>
 ///  0 magic "FECH"        4 version 1          5 packet kind      6 message kind   7 flags
-///  8 incarnation of who publishes            16 incarnation addressed, 0 = anybody
+///  8 incarnation of the publisher            16 incarnation addressed, 0 = any
 /// 24 message id, unique per incarnation      32 floor: messages below this id are settled
 /// 40 sequence            44 round            48 chunk index     52 chunk count
 /// 56 chunk bytes         60 head bytes       64 body bytes
 /// 72 XXH128 of head and body                 88 XXH3 of bytes 0..88 and the payload
 /// </code>
-/// The MQTT topic names the sender, so no name stands here. <see cref="Read"/> checks every length against every other before anybody allocates by it.
+/// The MQTT topic names the sender, so the header has no name.
+/// <see cref="Read"/> checks all lengths against each other before any memory is allocated for them.
 /// </remarks>
 public readonly record struct PacketHeader
 {
@@ -29,7 +30,7 @@ public readonly record struct PacketHeader
     /// <summary>The most chunks of one message; their bitmap is 2 MiB.</summary>
     public const int MaximumChunkCount = 1 << 24;
 
-    /// <summary>Flag of a message that goes to everybody of a role.</summary>
+    /// <summary>The flag of a message that goes to all workers of a role.</summary>
     public const byte BroadcastFlag = 1;
 
     /// <summary>Flag of a request that also lists what got lost.</summary>
@@ -39,10 +40,10 @@ public readonly record struct PacketHeader
     private const byte Version = 1;
     private const int ChecksumOffset = 88;
 
-    /// <summary>What the packet does.</summary>
+    /// <summary>The type of the packet.</summary>
     public required PacketKind Kind { get; init; }
 
-    /// <summary>What the message is about.</summary>
+    /// <summary>The type of the message.</summary>
     public MessageKind MessageKind { get; init; }
 
     /// <summary>Meaning by kind: <see cref="BroadcastFlag"/>, <see cref="RepairFlag"/> or a <see cref="RefusalReason"/>.</summary>
@@ -51,25 +52,25 @@ public readonly record struct PacketHeader
     /// <summary>The run of the worker that publishes this packet.</summary>
     public required long Incarnation { get; init; }
 
-    /// <summary>The run of the worker it is meant for; 0 for whoever listens.</summary>
+    /// <summary>The run of the worker that the packet is for; 0 for any.</summary>
     public long ToIncarnation { get; init; }
 
-    /// <summary>The message it is part of, or answers; counted by that message's sender.</summary>
+    /// <summary>The id of the message that the packet belongs to or answers. The sender of that message assigns it.</summary>
     public required ulong MessageId { get; init; }
 
     /// <summary>The publisher repeats no message of its own below this id, so a receiver may forget them.</summary>
     public ulong Floor { get; init; }
 
-    /// <summary>Counts a receiver's answers to one message: an older one that arrives later is ignored.</summary>
+    /// <summary>Numbers a receiver's answers to one message, so that an older answer that arrives late is ignored.</summary>
     public uint Sequence { get; init; }
 
     /// <summary>The message's round.</summary>
     public int Round { get; init; }
 
-    /// <summary>Which chunk, from 0.</summary>
+    /// <summary>The index of the chunk, from 0.</summary>
     public int ChunkIndex { get; init; }
 
-    /// <summary>How many chunks; 0 where the message is one packet.</summary>
+    /// <summary>The number of chunks, or 0 if the message is one packet.</summary>
     public int ChunkCount { get; init; }
 
     /// <summary>Bytes of every chunk but the last.</summary>
@@ -90,7 +91,7 @@ public readonly record struct PacketHeader
     /// <summary>How many chunks of <paramref name="chunkBytes"/> a body needs.</summary>
     public static long CountOf(long bodyBytes, int chunkBytes) => (bodyBytes + chunkBytes - 1) / chunkBytes;
 
-    /// <summary>The packet: this header, its checksum, and the payload as it stands.</summary>
+    /// <summary>Builds the packet from this header, its checksum and the payload, which is not copied.</summary>
     public ReadOnlySequence<byte> ToPacket(ReadOnlySequence<byte> payload)
     {
         var bytes = new byte[Size];
@@ -106,8 +107,8 @@ public readonly record struct PacketHeader
         return payload.IsEmpty ? new ReadOnlySequence<byte>(bytes) : BufferSegment.Concat(bytes, payload);
     }
 
-    /// <summary>Reads a packet; everything that can be said about it without knowing its sender has been checked.</summary>
-    /// <exception cref="PayloadException">It is truncated, damaged or contradicts itself.</exception>
+    /// <summary>Reads a packet and makes all checks that do not depend on its sender.</summary>
+    /// <exception cref="PayloadException">The packet is truncated, damaged or inconsistent.</exception>
     public static PacketHeader Read(ReadOnlySpan<byte> packet, out ReadOnlySpan<byte> payload)
     {
         if (packet.Length < Size)

@@ -15,23 +15,25 @@ public enum PacketKind : byte
     /// <summary>Receiver to sender: how far it may send, and what is missing (<see cref="ChunkRequest"/>).</summary>
     Request = 4,
 
-    /// <summary>Receiver to sender: the whole message is here.</summary>
+    /// <summary>Receiver to sender: the whole message has arrived.</summary>
     Receipt = 5,
 
-    /// <summary>Receiver to sender: I know of it and have no room yet; keep it.</summary>
+    /// <summary>Receiver to sender: there is no room yet, so keep the message.</summary>
     Hold = 6,
 
-    /// <summary>Receiver to sender: I will never take it; <see cref="PacketHeader.Flags"/> is a <see cref="RefusalReason"/>.</summary>
+    /// <summary>
+    /// Receiver to sender: the message is refused for good. <see cref="PacketHeader.Flags"/> is a <see cref="RefusalReason"/>.
+    /// </summary>
     Refusal = 7,
 
-    /// <summary>Sender to receiver: the message you ask for is no longer offered.</summary>
+    /// <summary>Sender to receiver: the requested message is no longer offered.</summary>
     Gone = 8,
 }
 
 /// <summary>Why a receiver will never take a message.</summary>
 public enum RefusalReason : byte
 {
-    /// <summary>It exceeds the receiver's bound on assembled bytes.</summary>
+    /// <summary>The message exceeds the receiver's limit on assembled bytes.</summary>
     TooLarge = 1,
 
     /// <summary>It arrived complete with the wrong hash too often.</summary>

@@ -21,11 +21,11 @@ internal sealed class PacketPump : IAsyncDisposable
     private readonly TaskGroup _loops;
     private Type? _lastFailure;
 
-    /// <param name="port">Where packets go.</param>
+    /// <param name="port">Sends the packets.</param>
     /// <param name="gate">The exchange's lock; guards <paramref name="takeBulk"/> and <see cref="Outbound.Sent"/>.</param>
     /// <param name="takeBulk">Gives the next chunk that may go, or null.</param>
     /// <param name="bulkConcurrency">Chunks under way at once.</param>
-    /// <param name="count">Told the bytes of every packet that goes.</param>
+    /// <param name="count">Receives the size in bytes of every packet that is sent.</param>
     /// <param name="onFailure">Gets an unexpected error, but not the same kind twice in a row.</param>
     public PacketPump(
         IPacketPort port,
@@ -58,7 +58,7 @@ internal sealed class PacketPump : IAsyncDisposable
         }
     }
 
-    /// <summary>There may be chunks to take. Called under the lock.</summary>
+    /// <summary>Signals that chunks may be ready. Called under the lock.</summary>
     public void Wake() => _bulkReady.Send();
 
     public ValueTask DisposeAsync()
@@ -98,7 +98,8 @@ internal sealed class PacketPump : IAsyncDisposable
     {
         try
         {
-            // The checksum is made here, where nobody waits for the lock. Counted as it goes: the receiver may have it before the broker's confirmation is here.
+            // The checksum is calculated here, outside the lock. Bytes are counted before sending, because the receiver may have the packet
+            // before the broker confirms it.
             var bytes = packet.Header.ToPacket(packet.Payload);
             _count(bytes.Length);
             await _port.SendAsync(packet.To, bytes, packet.IsBulk, stopping);

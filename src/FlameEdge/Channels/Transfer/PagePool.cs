@@ -2,7 +2,9 @@ using System.Collections.Concurrent;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>Pages of a megabyte that transfers use one after the other. Unlike the shared pool of .NET it can be emptied: a device needs that memory for its next job.</summary>
+/// <summary>
+/// A pool of 1 MiB pages for transfers. Unlike .NET's shared pool it can be emptied, because an agent needs that memory for its next job.
+/// </summary>
 internal static class PagePool
 {
     /// <summary>Length of a page; a multiple of every element size, so that no number is cut in two.</summary>
@@ -12,13 +14,13 @@ internal static class PagePool
     private const int MostFree = 64;
     private static readonly ConcurrentBag<byte[]> s_free = [];
 
-    /// <summary>Pages that nobody uses at present.</summary>
+    /// <summary>The number of unused pages in the pool.</summary>
     public static int FreeCount => s_free.Count;
 
-    /// <summary>A page; what it holds does not matter.</summary>
+    /// <summary>Returns a page with undefined content.</summary>
     public static byte[] Rent() => s_free.TryTake(out var page) ? page : GC.AllocateUninitializedArray<byte>(PageBytes);
 
-    /// <summary>Takes a page back that nobody refers to any more.</summary>
+    /// <summary>Takes back a page that is no longer referenced.</summary>
     public static void Return(byte[] page)
     {
         if (s_free.Count < MostFree)

@@ -3,7 +3,9 @@ using FlameEdge.Files;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>A body in rented memory, a megabyte at a time and only once bytes come: a false offer of a gigabyte costs nothing.</summary>
+/// <summary>
+/// Assembles a body in pooled memory. Each 1 MiB page is rented only when its bytes arrive, so a false offer of a gigabyte costs nothing.
+/// </summary>
 internal sealed class PooledAssembly(long bodyBytes) : AssemblyBuffer
 {
     private const int PageBytes = PagePool.PageBytes;
@@ -51,7 +53,7 @@ internal sealed class PooledAssembly(long bodyBytes) : AssemblyBuffer
         }
     }
 
-    // A body's last page is mostly a short one, and most bodies are.
+    // The last page is usually short, and most bodies are shorter than one page.
     private byte[] RentFor(int page) => LengthOf(page) == PageBytes ? PagePool.Rent() : ArrayPool<byte>.Shared.Rent(LengthOf(page));
 
     private static void Return(byte[] page)

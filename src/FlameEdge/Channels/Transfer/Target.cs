@@ -2,64 +2,63 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>One worker a message is meant for, and how far it has got.</summary>
+/// <summary>One receiver of a message, and its progress. All times are timestamps of the time provider.</summary>
 internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
 {
     private readonly TimeSpan _firstPause = repeatAfter;
 
-    /// <summary>Who.</summary>
     public WorkerId Worker { get; } = peer.Worker;
 
-    /// <summary>Which run; another run of the worker is another target.</summary>
+    /// <summary>The run of the worker. Another run is another target.</summary>
     public long Incarnation { get; } = peer.Incarnation;
 
-    /// <summary>It is on the channel now.</summary>
+    /// <summary>True while the receiver is on the channel.</summary>
     public bool IsPresent { get; set; } = true;
 
-    /// <summary>It has the whole message.</summary>
+    /// <summary>True if the receiver has the whole message.</summary>
     public bool IsHeld { get; set; }
 
-    /// <summary>Why it never will; null while it may.</summary>
+    /// <summary>The reason why the receiver refused the message, or null.</summary>
     public RefusalReason? Refused { get; set; }
 
     /// <summary>Chunks below this index may be sent to it.</summary>
     public int Credit { get; set; }
 
-    /// <summary>The chunks it lost; null where none.</summary>
+    /// <summary>The chunks that the receiver lost, or null for none.</summary>
     public ChunkMap? Lost { get; set; }
 
-    /// <summary>Its newest answer.</summary>
+    /// <summary>The sequence number of the receiver's newest answer.</summary>
     public uint Sequence { get; set; }
 
-    /// <summary>When it last said anything about this message (a timestamp).</summary>
+    /// <summary>The time of the receiver's last answer about this message.</summary>
     public long HeardAt { get; private set; } = now;
 
-    /// <summary>When it last got further, rather than asking for patience (a timestamp).</summary>
+    /// <summary>The time of the receiver's last progress. The answer Hold is no progress.</summary>
     public long AdvancedAt { get; private set; } = now;
 
-    /// <summary>When it was last told (a timestamp).</summary>
+    /// <summary>The time when the message was last sent or offered to the receiver.</summary>
     public long ToldAt { get; private set; } = now;
 
-    /// <summary>Since when it has been there to be told (a timestamp).</summary>
+    /// <summary>The time when the message began, or when the receiver last returned.</summary>
     public long BeganAt { get; private set; } = now;
 
-    /// <summary>Silence after which it is told again.</summary>
+    /// <summary>The timeout after which the message is repeated.</summary>
     public TimeSpan Pause { get; private set; } = repeatAfter;
 
-    /// <summary>It still has to be told, or given chunks.</summary>
+    /// <summary>True if the receiver is present and still needs the message.</summary>
     public bool IsOpen => IsPresent && !IsHeld && Refused is null;
 
-    /// <summary>It answered that it is getting on.</summary>
+    /// <summary>Records an answer that shows progress.</summary>
     public void Advanced(long now)
     {
         HeardAt = AdvancedAt = now;
         Pause = _firstPause;
     }
 
-    /// <summary>It asked for patience.</summary>
+    /// <summary>Records the answer Hold.</summary>
     public void Held(long now) => HeardAt = now;
 
-    /// <summary>It came back, or is new: silence counts from here.</summary>
+    /// <summary>Restarts the timeouts for a receiver that has returned or is new.</summary>
     public void Returned(long now)
     {
         IsPresent = true;
@@ -67,7 +66,7 @@ internal sealed class Target(Peer peer, long now, TimeSpan repeatAfter)
         BeganAt = ToldAt = now;
     }
 
-    /// <summary>It has been told once more; the next pause is longer.</summary>
+    /// <summary>Records a repeat and doubles the next pause, up to a limit.</summary>
     public void Told(long now, TimeSpan atMost)
     {
         ToldAt = now;

@@ -1,33 +1,42 @@
 namespace FlameEdge.Channels.Transfer;
 
-/// <summary>How messages are cut, paced, repeated and bounded. One end's settings; the two ends need not agree.</summary>
+/// <summary>Chunk size, pacing, repeats and limits for one end of a transfer. The two ends may have different settings.</summary>
 public sealed class TransferOptions
 {
-    /// <summary>Bytes of a chunk; a message up to this size is one packet. Made smaller where the broker takes less.</summary>
+    /// <summary>
+    /// The size of a chunk in bytes. A message up to this size is one packet. It is reduced if the broker's limit is lower.
+    /// </summary>
     public int ChunkBytes { get; set; } = 256 * 1024;
 
-    /// <summary>Bytes a receiver has under way to it on one channel, shared by the messages it assembles; at least one chunk each.</summary>
+    /// <summary>
+    /// The bytes in transit to a receiver on one channel. The messages being assembled share them, and each gets at least one chunk.
+    /// </summary>
     public int WindowBytes { get; set; } = 8 * 1024 * 1024;
 
-    /// <summary>Messages a receiver assembles at once; further senders are told to hold.</summary>
+    /// <summary>The number of messages that a receiver assembles at once. Further senders must wait.</summary>
     public int MaximumAssemblies { get; set; } = 4;
 
     /// <summary>Bytes of messages being assembled or waiting for the role, per channel. A message above it is refused.</summary>
     public long MaximumAssemblyBytes { get; set; } = 1024L * 1024 * 1024;
 
-    /// <summary>Where bodies above <see cref="FileAboveBytes"/> are assembled; null keeps them in pooled memory.</summary>
+    /// <summary>The folder in which bodies above <see cref="FileAboveBytes"/> are assembled. Null keeps them in pooled memory.</summary>
     public string? AssemblyFolder { get; set; }
 
-    /// <summary>Bodies up to this size are assembled in memory even where there is a folder.</summary>
+    /// <summary>Bodies up to this size are assembled in memory, even if a folder is set.</summary>
     public long FileAboveBytes { get; set; } = 1024 * 1024;
 
-    /// <summary>The same for a worker that receives one model at a time and hands nothing on: memory is quicker, until a model is large beside it.</summary>
+    /// <summary>
+    /// Replaces <see cref="FileAboveBytes"/> for a worker that receives one model at a time and forwards nothing. Memory is faster, unless
+    /// the model takes much of it.
+    /// </summary>
     public long LeafFileAboveBytes { get; set; } = 64 * 1024 * 1024;
 
-    /// <summary>Small messages a role may leave unread; then its senders are told to hold.</summary>
+    /// <summary>The number of small messages that a role may leave unread before its senders must wait.</summary>
     public int MailboxCapacity { get; set; } = 4096;
 
-    /// <summary>Silence after which a sender repeats itself; doubled each time up to <see cref="RepeatAtMost"/>.</summary>
+    /// <summary>
+    /// The time without an answer after which a sender repeats a message. It doubles each time, up to <see cref="RepeatAtMost"/>.
+    /// </summary>
     public TimeSpan RepeatAfter { get; set; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>The longest pause between repetitions.</summary>
@@ -36,10 +45,10 @@ public sealed class TransferOptions
     /// <summary>Pause in the arrival of chunks after which a receiver asks for the missing ones; doubled each time up to ten times this.</summary>
     public TimeSpan StallAfter { get; set; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Silence of a peer after which a send is given up.</summary>
+    /// <summary>The time without an answer from a peer after which a send fails.</summary>
     public TimeSpan ReceiptTimeout { get; set; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>How long a peer that answers "hold" is waited for.</summary>
+    /// <summary>How long a sender waits for a peer that answers "hold".</summary>
     public TimeSpan HoldTimeout { get; set; } = TimeSpan.FromMinutes(10);
 
     /// <summary>Pause in the arrival of chunks after which a receiver gives a partial message up and frees its room.</summary>
@@ -48,9 +57,9 @@ public sealed class TransferOptions
     /// <summary>How often a message may arrive complete with the wrong hash before it is refused.</summary>
     public int MaximumTries { get; set; } = 3;
 
-    /// <summary>Packets of bulk one channel has under way to the broker.</summary>
+    /// <summary>The number of bulk packets that one channel sends to the broker at once.</summary>
     public int BulkConcurrency { get; set; } = 8;
 
-    /// <summary>The same, to be changed alone.</summary>
+    /// <summary>Returns a copy that can be changed independently.</summary>
     internal TransferOptions Copy() => (TransferOptions)MemberwiseClone();
 }

@@ -3,7 +3,10 @@ using System.Text.Json;
 
 namespace FlameEdge.Collaborative.Bench;
 
-/// <summary>The bands that a reference reached on stored streams (<c>results.json</c> beside them), and where figures stand in them.</summary>
+/// <summary>
+/// Compares measured figures with the ranges (bands) that a reference reached on stored streams. The bands are in <c>results.json</c>
+/// beside the streams.
+/// </summary>
 public sealed class BandTable : IDisposable
 {
     private const double AccuracyTolerance = 0.02;
@@ -19,7 +22,10 @@ public sealed class BandTable : IDisposable
     /// <summary>The rate the reference's isolated learner was tuned to.</summary>
     public float IsolatedRate(string dataset) => _results.RootElement.GetProperty(dataset).GetProperty("isolated_lr").GetSingle();
 
-    /// <summary>What the bands say of figures: for W1 and W1b the lower ends given; elsewhere, where the reference gives figures alone, those less 0.02 in accuracy (the tolerance that its bands have).</summary>
+    /// <summary>
+    /// Compares figures with the reference. W1 and W1b use the lower ends of its bands. Other workloads have no bands, and use its accuracy
+    /// minus 0.02, the tolerance of its bands.
+    /// </summary>
     public IReadOnlyList<BandEntry> Compare(StreamFigures figures)
     {
         var workload = _results.RootElement.GetProperty(figures.Dataset).GetProperty(figures.Workload);
@@ -78,14 +84,14 @@ public sealed class BandTable : IDisposable
     }
 }
 
-/// <summary>One figure beside the reference's.</summary>
-/// <param name="Name">What it is.</param>
+/// <summary>A measured figure and the reference's figure.</summary>
+/// <param name="Name">The name of the figure.</param>
 /// <param name="Reference">What the reference reached.</param>
-/// <param name="Least">The lower end of its band; above it is welcome.</param>
+/// <param name="Least">The lower end of the band. There is no upper limit.</param>
 /// <param name="Ours">What was measured.</param>
 public sealed record BandEntry(string Name, double Reference, double Least, double Ours)
 {
-    /// <summary>True where the figure is in the band or better.</summary>
+    /// <summary>True if the figure is in the band or better.</summary>
     public bool IsReached => Ours >= Least;
 
     /// <inheritdoc/>

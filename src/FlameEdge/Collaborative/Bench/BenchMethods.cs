@@ -8,7 +8,7 @@ internal static class BenchMethods
 {
     private const int DeltaCount = 256;
 
-    /// <summary>All but the isolated learner, with which each is compared.</summary>
+    /// <summary>The names of all methods except the isolated learner, with which each is compared.</summary>
     public static IReadOnlyList<string> All { get; } =
     [
         "canoe",
@@ -28,11 +28,11 @@ internal static class BenchMethods
         "centralized",
     ];
 
-    /// <summary>The learner that nobody helps.</summary>
+    /// <summary>Runs one seed with a learner that gets no help.</summary>
     public static RunResult Isolated(SeedStream seed, float rate, CancellationToken cancellationToken) =>
         new StreamRun(seed.Data, new RunOptions(Alone(rate))).Run(seed.Workload, cancellationToken);
 
-    /// <summary>One seed with a method.</summary>
+    /// <summary>Runs one seed with a method.</summary>
     public static RunResult Run(
         SeedStream seed,
         string method,

@@ -2,13 +2,13 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Bench;
 
-/// <summary>95 % intervals of a figure over seeds, by drawing as many seeds with replacement, two thousand times.</summary>
+/// <summary>Calculates the 95 % bootstrap interval of a figure over seeds, from 2000 samples with replacement.</summary>
 /// <seealso href="https://doi.org/10.1214/aos/1176344552">Efron 1979</seealso>
 internal static class Bootstrap
 {
     private const int Draws = 2000;
 
-    /// <summary>The 2.5 % and 97.5 % points of <paramref name="figure"/>; the same for the same items.</summary>
+    /// <summary>Returns the 2.5 % and 97.5 % quantiles of <paramref name="figure"/>. The same items give the same result.</summary>
     public static Interval Of<T>(IReadOnlyList<T> items, Func<IReadOnlyList<T>, double> figure)
     {
         var random = new PortableRandom((ulong)items.Count, Draws);
@@ -29,5 +29,5 @@ internal static class Bootstrap
     }
 }
 
-/// <summary>From where to where.</summary>
+/// <summary>A range from a lower to an upper value.</summary>
 public readonly record struct Interval(double Low, double High);

@@ -2,14 +2,20 @@ using FlameEdge.Collaborative.Stored;
 
 namespace FlameEdge.Collaborative.Bench;
 
-/// <summary>All rows at one place: one network learns every site's batches. What knowledge could do at best, and what it costs to move the data.</summary>
+/// <summary>
+/// The baseline in which one network learns the batches of all sites. It shows the best that sharing could achieve, and the cost of moving
+/// the data.
+/// </summary>
 internal static class CentralBaseline
 {
     private const int Before = 150;
     private const int CountedBatches = 100;
     private const int ModelEvery = 10;
 
-    /// <summary>Accuracies on the target's test rows, and the bytes of 100 batches: rows of all sites up in float, the model down to each every ten batches.</summary>
+    /// <summary>
+    /// Returns the accuracies on the target's test rows, and the bytes of 100 batches. All sites upload their rows as floats, and download
+    /// the model every ten batches.
+    /// </summary>
     public static RunResult Run(StreamData data, StreamWorkload workload, float learningRate, CancellationToken cancellationToken)
     {
         var run = new StreamRun(data, new RunOptions(new CanoeSettings { LearningRate = learningRate, Collaborates = false }));

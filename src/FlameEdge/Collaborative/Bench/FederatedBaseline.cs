@@ -7,7 +7,10 @@ using FlameEdge.Parameters.Codecs;
 
 namespace FlameEdge.Collaborative.Bench;
 
-/// <summary>What a stream would look like under federated averaging: every site learns each batch, and all networks become their mean every few batches, each keeping its momentum.</summary>
+/// <summary>
+/// The baseline of federated averaging. Every site learns each batch. Every few batches all networks are replaced by their mean, but each
+/// keeps its momentum.
+/// </summary>
 /// <seealso href="https://arxiv.org/abs/1602.05629">McMahan et al. 2017</seealso>
 internal sealed class FederatedBaseline
 {
@@ -36,13 +39,15 @@ internal sealed class FederatedBaseline
         _kept = new float[_common.Length];
     }
 
-    /// <summary>Accuracies of the target, and the payload bytes of 100 batches, every site up and down: in float, or encoded as measured.</summary>
-    /// <param name="data">The seed.</param>
-    /// <param name="workload">What happens.</param>
+    /// <summary>
+    /// Returns the target's accuracies, and the payload bytes of 100 batches for all sites in both directions, as floats or encoded.
+    /// </summary>
+    /// <param name="data">The data of one seed.</param>
+    /// <param name="workload">The changes of the data.</param>
     /// <param name="every">Batches between two averages.</param>
-    /// <param name="learningRate">Step length.</param>
-    /// <param name="codec">Of the updates both ways, what it leaves out being kept for the next one; null for whole models.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="learningRate">The learning rate of all sites.</param>
+    /// <param name="codec">Encodes updates in both directions; its error is added to the next update. Null sends whole models.</param>
+    /// <param name="cancellationToken">Cancels the run.</param>
     public static RunResult Run(
         StreamData data,
         StreamWorkload workload,
@@ -114,7 +119,7 @@ internal sealed class FederatedBaseline
         }
     }
 
-    // What arrives of a site's change since the last common model, with what earlier updates left out.
+    // Returns a site's change since the last common model as it is decoded, including the error of earlier updates.
     private float[] Sent(DenseNetwork network, float[] residual)
     {
         var change = network.Parameters.ToArray();

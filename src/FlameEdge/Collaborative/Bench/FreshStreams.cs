@@ -40,7 +40,7 @@ internal sealed class FreshStreams(string data, IReadOnlyList<int> seeds) : IStr
         return new SeedStream(seed, new StreamData(maker.Base(workload), maker.Rows), maker.Workload(workload));
     }
 
-    // Files are read once for all seeds; what is generated belongs to its seed.
+    // Files are read once for all seeds. Generated rows differ for each seed.
     private void Open(DatasetCard card)
     {
         if (_loaded == card.Name)

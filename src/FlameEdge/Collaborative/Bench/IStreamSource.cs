@@ -3,10 +3,10 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Bench;
 
-/// <summary>Where streams come from: a folder, or a seed.</summary>
+/// <summary>Provides streams, from a folder or generated from seeds.</summary>
 internal interface IStreamSource
 {
-    /// <summary>Datasets there are, in order.</summary>
+    /// <summary>The available datasets, in order.</summary>
     IReadOnlyList<string> Datasets { get; }
 
     /// <summary>Workloads of a dataset, in order.</summary>

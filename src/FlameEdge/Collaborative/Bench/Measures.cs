@@ -1,6 +1,6 @@
 namespace FlameEdge.Collaborative.Bench;
 
-/// <summary>The measures of the stored streams: how long until a site is good again, and how good it is meanwhile.</summary>
+/// <summary>Measures how long a site takes to recover its accuracy, and its accuracy meanwhile.</summary>
 internal static class Measures
 {
     /// <summary>First batch, counted from 1, from which <paramref name="inRow"/> accuracies in a row reach <paramref name="threshold"/>; one more than there are batches if never.</summary>
@@ -41,7 +41,7 @@ internal static class Measures
     public static double Against(IReadOnlyList<double> isolated, IReadOnlyList<double> accuracies, int batches = 60) =>
         accuracies.Zip(isolated, (mine, other) => mine - other).Take(batches).Average();
 
-    /// <summary>The middle value, or the mean of both.</summary>
+    /// <summary>The median. For an even count, the mean of the two middle values.</summary>
     public static double Median(IEnumerable<double> values)
     {
         double[] sorted = [.. values.Order()];

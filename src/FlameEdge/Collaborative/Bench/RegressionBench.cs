@@ -144,10 +144,10 @@ public sealed class RegressionBench(string streams, string data)
 
 /// <summary>A seed's errors after each batch.</summary>
 /// <param name="Seed">The seed.</param>
-/// <param name="Isolated">Of the learner alone.</param>
-/// <param name="Canoe">Of the learner with help.</param>
+/// <param name="Isolated">The errors of the learner without help.</param>
+/// <param name="Canoe">The errors of the learner with help.</param>
 /// <param name="PayloadBytes">Packets, and 48 bytes per request.</param>
-/// <param name="Accepted">Packets taken.</param>
+/// <param name="Accepted">The number of accepted packets.</param>
 public sealed record RegressionResult(
     int Seed,
     IReadOnlyList<double> Isolated,

@@ -9,32 +9,32 @@ internal sealed record RunOptions(CanoeSettings Settings)
     /// <summary>Batches between a request and its packet.</summary>
     public int DelayBatches { get; init; } = 1;
 
-    /// <summary>True where all networks begin alike.</summary>
+    /// <summary>True if all networks begin with the same parameters.</summary>
     public bool HasCommonStart { get; init; } = true;
 
-    /// <summary>Hidden widths of helpers, where they differ from the target's.</summary>
+    /// <summary>The hidden widths of helpers, if they differ from the target's.</summary>
     public IReadOnlyList<int>? HelperHidden { get; init; }
 
-    /// <summary>What runs the target's network; plain C# where null.</summary>
+    /// <summary>The engine of the target's network; null for plain C#.</summary>
     public SiteEngine? TargetEngine { get; init; }
 
-    /// <summary>What runs the helpers' networks; plain C# where null.</summary>
+    /// <summary>The engine of the helpers' networks; null for plain C#.</summary>
     public SiteEngine? HelperEngine { get; init; }
 
-    /// <summary>True where packets hold random weights: the machinery without knowledge.</summary>
+    /// <summary>True if packets hold random weights, to measure the mechanism without knowledge.</summary>
     public bool IsUntrained { get; init; }
 
-    /// <summary>Share of bad packets, where the workload has such: 20, 50, 100.</summary>
+    /// <summary>The percentage of bad packets, if the workload has any: 20, 50 or 100.</summary>
     public string? Offers { get; init; }
 
-    /// <summary>What of the right helper is written into the target's network when a class is new, without asking what it does there.</summary>
+    /// <summary>The part of the right helper's network that is copied, untested, into the target's network when a class is new.</summary>
     public Transfer Transfer { get; init; }
 
     /// <summary>How helpers are chosen.</summary>
     public DirectorySettings Directory { get; init; } = new();
 }
 
-/// <summary>What of a helper's network takes the place of the target's.</summary>
+/// <summary>The part of a helper's network that replaces that of the target.</summary>
 internal enum Transfer
 {
     /// <summary>Nothing.</summary>
@@ -50,7 +50,7 @@ internal enum Transfer
     AlignedDelta,
 }
 
-/// <summary>What came of a run: macro accuracy after each batch, per stream.</summary>
+/// <summary>The result of a run, with the macro accuracy after each batch of each stream.</summary>
 internal sealed record RunResult(List<double>[] Accuracies)
 {
     /// <summary>Accuracies after the last batches before the change, on the classes known then.</summary>
@@ -62,12 +62,12 @@ internal sealed record RunResult(List<double>[] Accuracies)
     /// <summary>Batches in which the detector fired.</summary>
     public List<int> Alarms { get; } = [];
 
-    /// <summary>What came of each batch, as it was learned.</summary>
+    /// <summary>The result of each batch, in the order of learning.</summary>
     public List<(int Batch, SiteStep Step)> Steps { get; } = [];
 
     /// <summary>What targets decided.</summary>
     public List<Verdict> Verdicts { get; } = [];
 
-    /// <summary>What happened, in order.</summary>
+    /// <summary>The events of the run, in order.</summary>
     public List<StoryLine> Story { get; } = [];
 }

@@ -3,7 +3,7 @@ using FlameEdge.Collaborative.Stored;
 
 namespace FlameEdge.Collaborative.Bench;
 
-/// <summary>How hard the generated sensors are, judged without any help: by what the isolated learner converges to on W1.</summary>
+/// <summary>Measures the difficulty of the generated sensor data as the final accuracy of the isolated learner on W1.</summary>
 public static class SensorDifficulty
 {
     /// <summary>Deviation of the noise that the streams have.</summary>

@@ -1,8 +1,8 @@
 namespace FlameEdge.Collaborative.Bench;
 
-/// <summary>One thing that happened in a run.</summary>
-/// <param name="Batch">After the change, from 1.</param>
+/// <summary>An event in a benchmark run.</summary>
+/// <param name="Batch">The number of the batch after the change, from 1.</param>
 /// <param name="Kind"><c>drift</c>, <c>request</c>, <c>packet</c>, <c>verdict</c>.</param>
-/// <param name="Site">To whom.</param>
-/// <param name="Text">What.</param>
+/// <param name="Site">The site at which it happened.</param>
+/// <param name="Text">A description for people.</param>
 public sealed record StoryLine(int Batch, string Kind, string Site, string Text);

@@ -12,31 +12,39 @@ public sealed class StreamBench
     private readonly IStreamSource _source;
     private readonly Dictionary<(string Dataset, string Workload), IReadOnlyList<SeedStream>> _open = [];
 
-    /// <summary>A folder of stored streams (DATASET/WORKLOAD-sN.json.gz with DATASET/base-sN.json.gz) over a folder of data files.</summary>
+    /// <summary>
+    /// Creates a benchmark from a folder of stored streams (DATASET/WORKLOAD-sN.json.gz with DATASET/base-sN.json.gz) and a folder of data
+    /// files.
+    /// </summary>
     public StreamBench(string streams, string data)
         : this(new StreamFolder(streams, data)) { }
 
     private StreamBench(IStreamSource source) => _source = source;
 
-    /// <summary>Streams made from these seeds over a folder of data files, by the rules of the stored ones.</summary>
+    /// <summary>
+    /// Creates a benchmark whose streams are generated from these seeds and a folder of data files, by the rules of the stored streams.
+    /// </summary>
     public static StreamBench Fresh(string data, IReadOnlyList<int> seeds) => new(new FreshStreams(data, seeds));
 
     /// <summary>The methods that can be run, beside the isolated learner that all are compared with.</summary>
     public static IReadOnlyList<string> Methods => BenchMethods.All;
 
-    /// <summary>Engines by name, for methods <c>canoe:HELPER>TARGET</c>: helpers of other layers and start on one of them, the target on another.</summary>
+    /// <summary>
+    /// The engines by name, for methods <c>canoe:HELPER&gt;TARGET</c>. The helpers run on the first engine, with other layers and initial
+    /// values. The target runs on the second.
+    /// </summary>
     public IReadOnlyDictionary<string, SiteEngine> Engines { get; init; } = new Dictionary<string, SiteEngine>();
 
-    /// <summary>Shares of bad packets: the methods of W7.</summary>
+    /// <summary>The percentages of bad packets, which are the methods of W7.</summary>
     public static IReadOnlyList<string> BadShares => Schedule.BadShares;
 
-    /// <summary>Datasets there are, in order.</summary>
+    /// <summary>The available datasets, in order.</summary>
     public IReadOnlyList<string> Datasets => _source.Datasets;
 
     /// <summary>How many seeds are run at a time.</summary>
     public int Jobs { get; set; } = 1;
 
-    /// <summary>Told of each run that has ended; from several threads where there are several jobs.</summary>
+    /// <summary>Called after each run. With several jobs, it is called from several threads.</summary>
     public Action<BenchStep>? Progress { get; set; }
 
     /// <summary>Workloads of a dataset, in order.</summary>
@@ -47,10 +55,13 @@ public sealed class StreamBench
     public (IReadOnlyList<int> Layers, int Sites) Shape(string dataset, string workload) =>
         (Seeds(dataset, workload)[0].Data.Base.Model.Layers, Seeds(dataset, workload)[0].Data.Base.Sites.Count);
 
-    /// <summary>Writes the streams of a workload to FOLDER/DATASET, in the form of stored ones; the paths of the workload's files, in the order of the seeds.</summary>
+    /// <summary>
+    /// Writes the streams of a workload to FOLDER/DATASET, in the format of stored streams. Returns the paths of the workload's files, in
+    /// the order of the seeds.
+    /// </summary>
     /// <param name="dataset">One of <see cref="Datasets"/>.</param>
     /// <param name="workload">One of its <see cref="Workloads"/>.</param>
-    /// <param name="folder">Made where it is not there.</param>
+    /// <param name="folder">Created if it does not exist.</param>
     /// <param name="batches">Cuts the workload short; null for all of it.</param>
     /// <exception cref="DatasetException">A data file is missing or broken.</exception>
     public IReadOnlyList<string> Store(string dataset, string workload, string folder, int? batches = null)
@@ -90,12 +101,12 @@ public sealed class StreamBench
             );
     }
 
-    /// <summary>Figures of one workload with some methods; <paramref name="isolatedRate"/> is that of the isolated learner, and of a node that nobody helps.</summary>
+    /// <summary>Runs one workload with the given methods and returns their figures.</summary>
     /// <param name="dataset">One of <see cref="Datasets"/>.</param>
     /// <param name="workload">One of its <see cref="Workloads"/>.</param>
     /// <param name="methods">Of <see cref="Methods"/>; for W7 of <see cref="BadShares"/>.</param>
-    /// <param name="isolatedRate">Step length.</param>
-    /// <param name="cancellationToken">Ends it within a batch.</param>
+    /// <param name="isolatedRate">The learning rate of the isolated learner, and of a site that gets no help.</param>
+    /// <param name="cancellationToken">Cancels the run within one batch.</param>
     /// <exception cref="DatasetException">A stream or a data file is missing or broken.</exception>
     /// <exception cref="ArgumentException">There is no such dataset, workload or method.</exception>
     public IReadOnlyList<StreamFigures> Run(
@@ -108,7 +119,7 @@ public sealed class StreamBench
     {
         var seeds = Seeds(dataset, workload, cancellationToken);
         var settings = SettingsFor(dataset) with { AloneRate = isolatedRate };
-        // Without a change only the same rate on both sides tells harm from luck.
+        // Without drift, both sides need the same rate to distinguish harm from chance.
         var alone = workload == "W6" ? settings.LearningRate : isolatedRate;
         var isolated = Each(seeds, workload, "isolated", seed => BenchMethods.Isolated(seed, alone, cancellationToken), cancellationToken);
         return
@@ -163,7 +174,7 @@ public sealed class StreamBench
         }
         catch (AggregateException error) when (error.InnerExceptions.Count > 0)
         {
-            // Whichever came first says what is wrong; the others are the same fault in other seeds.
+            // The first exception is enough. The others are the same fault in other seeds.
             System.Runtime.ExceptionServices.ExceptionDispatchInfo.Throw(error.InnerExceptions[0]);
         }
 
@@ -171,9 +182,9 @@ public sealed class StreamBench
     }
 }
 
-/// <summary>A run that has ended.</summary>
-/// <param name="Dataset">Of which data.</param>
-/// <param name="Workload">Of what happens.</param>
-/// <param name="Method">How.</param>
-/// <param name="Seed">Of which seed.</param>
+/// <summary>Identifies a run that has ended.</summary>
+/// <param name="Dataset">The name of the dataset.</param>
+/// <param name="Workload">The name of the workload.</param>
+/// <param name="Method">The name of the method.</param>
+/// <param name="Seed">The seed of the stream.</param>
 public sealed record BenchStep(string Dataset, string Workload, string Method, int Seed);

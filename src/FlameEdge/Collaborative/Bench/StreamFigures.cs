@@ -12,25 +12,27 @@ public sealed record StreamFigures
     /// <summary>The method.</summary>
     public required string Method { get; init; }
 
-    /// <summary>Batches of the isolated learner to 95 % of what it converges to, per seed.</summary>
+    /// <summary>For each seed, the batches that the isolated learner needs to reach 95 % of its final accuracy.</summary>
     public required IReadOnlyList<int> IsolatedBatches { get; init; }
 
-    /// <summary>The same of the method.</summary>
+    /// <summary>For each seed, the batches that the method needs to reach that same accuracy.</summary>
     public required IReadOnlyList<int> Batches { get; init; }
 
-    /// <summary>Median over seeds of isolated ÷ method.</summary>
+    /// <summary>The median over seeds of the isolated learner's batches divided by the method's.</summary>
     public required double MedianRatio { get; init; }
 
-    /// <summary>Mean of isolated ÷ mean of method.</summary>
+    /// <summary>The isolated learner's mean number of batches divided by the method's.</summary>
     public required double RatioOfMeans { get; init; }
 
-    /// <summary>95 % intervals of both over seeds.</summary>
+    /// <summary>The 95 % intervals of the median ratio and of the ratio of means, over seeds.</summary>
     public required (Interval Median, Interval Means) Intervals { get; init; }
 
     /// <summary>The single runs.</summary>
     public required IReadOnlyList<SeedFigures> Seeds { get; init; }
 
-    /// <summary>The ratio of means where the mean of five accuracies must reach 95 %, and 90 %.</summary>
+    /// <summary>
+    /// The ratio of means if the mean of five accuracies must reach 95 % or 90 % of the isolated learner's final accuracy.
+    /// </summary>
     public required (double At95, double At90) Smooth { get; init; }
 
     /// <summary>Mean accuracy of batches 1–30: isolated, method.</summary>
@@ -54,7 +56,9 @@ public sealed record StreamFigures
     /// <summary>Specialists refused or evicted, over all seeds.</summary>
     public required int Refused { get; init; }
 
-    /// <summary>Mean accuracy of each hop of a travelling class, in the thirty batches of its hop; one entry where nothing travels.</summary>
+    /// <summary>
+    /// For a class that moves from site to site, the mean accuracy in the thirty batches of each hop. Otherwise one entry.
+    /// </summary>
     public required IReadOnlyList<double> Hops { get; init; }
 
     internal static StreamFigures Of(
@@ -104,7 +108,7 @@ public sealed record StreamFigures
         };
     }
 
-    // The hops of a travelling class one behind the other: what its target of the day has.
+    // Joins the hops of a moving class, so that each batch has the accuracy of its current target.
     private static List<double> Joined(RunResult run) =>
         run.Accuracies.Length == 1
             ? run.Accuracies[0]
@@ -130,13 +134,13 @@ public sealed record StreamFigures
         batches.Average(pair => (double)pair.Isolated) / batches.Average(pair => pair.Method);
 }
 
-/// <summary>One seed of a method.</summary>
-/// <param name="Seed">Of the streams.</param>
-/// <param name="Before">Accuracy after each of the last ten batches before the change; empty where it was not measured.</param>
+/// <summary>The results of a method for one seed.</summary>
+/// <param name="Seed">The seed of the streams.</param>
+/// <param name="Before">The accuracy after each of the last ten batches before the change. Empty if it was not measured.</param>
 /// <param name="Isolated">The isolated learner's accuracy after each batch.</param>
-/// <param name="Method">The method's.</param>
-/// <param name="PayloadBytes">What moved.</param>
-/// <param name="Story">What happened, in order.</param>
+/// <param name="Method">The method's accuracy after each batch.</param>
+/// <param name="PayloadBytes">The bytes that were transferred.</param>
+/// <param name="Story">The events of the run, in order.</param>
 public sealed record SeedFigures(
     int Seed,
     IReadOnlyList<double> Before,

@@ -47,7 +47,7 @@ internal sealed class StreamFolder(string streams, string data) : IStreamSource
             : throw new DatasetException($"there is no folder {folder}: --streams names a folder that holds one per dataset");
     }
 
-    // Files are read once; what a seed generates belongs to it.
+    // Files are read once. Generated rows differ for each seed.
     private StreamRows Rows(StreamBase shared)
     {
         var key = (shared.Dataset, shared.Files.Count == 0 ? shared.Seed : 0);

@@ -26,7 +26,7 @@ internal sealed class StreamRun
     private float[] _start = [];
     private long _bytes;
 
-    /// <summary>Sites with one common start, or starts of their own.</summary>
+    /// <summary>Creates the sites, with common or separate initial parameters.</summary>
     public StreamRun(StreamData data, RunOptions options)
     {
         _data = data;
@@ -77,10 +77,13 @@ internal sealed class StreamRun
         }
     }
 
-    /// <summary>Lets a stream's site learn a batch of it, and ask nobody.</summary>
+    /// <summary>Lets a stream's site learn one batch without asking for help.</summary>
     public void LearnBatch(SiteStream stream, int batch) => Learn(stream.Site, Rows(stream, batch), asks: false);
 
-    /// <summary>Lets a stream's site learn a batch together with the next batches of all other sites, as if their rows had been sent to it; before the change (no stream) its own next batch too.</summary>
+    /// <summary>
+    /// Lets a stream's site learn a batch together with the next batches of all other sites, as if it had their rows. Before the change
+    /// (null stream), it uses its own next batch.
+    /// </summary>
     public void LearnTogether(SiteStream? stream, int batch)
     {
         var others = Enumerable.Range(0, _sites.Length).Where(site => stream is null || site != stream.Site).SelectMany(Cycle).ToArray();
@@ -91,7 +94,7 @@ internal sealed class StreamRun
     public double TargetAccuracy(SiteStream stream, int batch) =>
         Accuracy(stream.Site, StreamData.Present(_data.Base.Sites[stream.Site], stream, batch));
 
-    // A site asks from the batch on at which its data changes: before, there is nothing that it could be asked to compare.
+    // A site asks for help only from the batch at which its data change. Before that there is nothing to compare.
     private void Advance(StreamWorkload workload, SiteStream stream, int batch, RunResult result)
     {
         Deliver(stream.Site, batch);
@@ -130,7 +133,7 @@ internal sealed class StreamRun
 
     private IReadOnlyList<int> Rows(SiteStream stream, int batch) => _data.RowsOf(stream, batch);
 
-    // What other methods do when a class is new: something of the right helper is written into the network, whatever becomes of the rest.
+    // The baseline methods copy a part of the right helper into the network when a class is new, without testing the effect.
     private void Write(int site, int batch)
     {
         if (_options.Transfer == Transfer.None)
@@ -194,7 +197,7 @@ internal sealed class StreamRun
             return;
         }
 
-        // The deltas alone: a specialist travels with them here, and is not used.
+        // Count only the deltas. The packet also carries a specialist, which is not used here.
         _bytes +=
             packet.Length
             - PacketWriter.Write(knowledge with { Classes = [.. knowledge.Classes.Select(known => known with { Aligned = null })] }).Length;
@@ -364,7 +367,7 @@ internal sealed class StreamRun
             ? [hop == 0 ? 1 : workload.Streams[hop - 1].Site]
             : [.. Enumerable.Range(0, _sites.Length).Where(site => site != target)];
 
-    // Sites without a stream of their own are brought to the present only when they are asked.
+    // Sites without a stream of their own catch up only when they are asked.
     private void BringUp(int site, int batch)
     {
         var own = _data.Base.Sites[site].PretrainBatches + batch;

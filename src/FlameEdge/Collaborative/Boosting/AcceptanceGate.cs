@@ -4,7 +4,7 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Boosting;
 
-/// <summary>Looks at an arrived specialist before it may speak (§5.3, our design).</summary>
+/// <summary>Tests a received specialist before a site uses it (§5.3, our design).</summary>
 public static class AcceptanceGate
 {
     private const double LeastAuc = 0.70;
@@ -13,11 +13,16 @@ public static class AcceptanceGate
     private const double MostBasePositives = 0.5;
     private const float MostNormRatio = 10;
 
-    /// <summary>Judges <paramref name="stage"/>, as its packet has it, on rows that the target has: null where it may be used, else why not.</summary>
+    /// <summary>
+    /// Tests <paramref name="stage"/>, as received, on the target's rows. Returns null if it may be used, otherwise the reason for the
+    /// refusal.
+    /// </summary>
     /// <param name="stage">The specialist.</param>
     /// <param name="own">The target's network, for the size of its weights.</param>
     /// <param name="positives">Rows of the class.</param>
-    /// <param name="negatives">Rows of the classes that the target knew before: two new ones that look alike must not refuse each other's help.</param>
+    /// <param name="negatives">
+    /// Rows of the classes that the target knew before. New classes are left out, so that two similar ones do not block each other's help.
+    /// </param>
     public static Refusal? Judge(Stage stage, ISiteModel own, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives)
     {
         if (
@@ -50,7 +55,10 @@ public static class AcceptanceGate
             : Refusal.DoesNotSeparate;
     }
 
-    /// <summary>True where a stage, as it arrived, separates the class on the rows known by now: one or two positives prove little, and a random packet passes them often.</summary>
+    /// <summary>
+    /// True if a stage, as received, separates its class on the rows known now. The first test may have had only one or two positive rows,
+    /// on which a random packet often passes.
+    /// </summary>
     public static bool StillSeparates(Stage stage, IReadOnlyList<float[]> positives, IReadOnlyList<float[]> negatives)
     {
         var arrived = new Stage(stage.Label, stage.Arrived, stage.Averaging, stage.Origin, stage.Front);

@@ -2,10 +2,13 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Boosting;
 
-/// <summary>Logistic loss of a one-output network against two pools of rows, and what is measured on them.</summary>
+/// <summary>Trains and measures a network with one output on positive and negative rows, with logistic loss.</summary>
 public static class BinaryTraining
 {
-    /// <summary>One step on <paramref name="rows"/> [rows, inputs] with the weight of each row's loss; labels by sign of <paramref name="weights"/>: above 0 positive, below 0 negative.</summary>
+    /// <summary>
+    /// Makes one training step on <paramref name="rows"/> [rows, inputs]. The size of each value in <paramref name="weights"/> weights a
+    /// row's loss, and its sign is the row's label.
+    /// </summary>
     public static void Step(
         DenseNetwork network,
         ReadOnlyMemory<float> rows,
@@ -26,7 +29,10 @@ public static class BinaryTraining
         network.Descend(pull, anchor);
     }
 
-    /// <summary>Probability that a positive scores above a negative, ties half: the area under the ROC curve. 0.5 where one side is empty.</summary>
+    /// <summary>
+    /// Returns the area under the ROC curve: the probability that a positive scores above a negative. Ties count half. Returns 0.5 if one
+    /// side is empty.
+    /// </summary>
     public static double Auc(ReadOnlySpan<float> positives, ReadOnlySpan<float> negatives)
     {
         if (positives.IsEmpty || negatives.IsEmpty)
@@ -58,7 +64,7 @@ public static class BinaryTraining
         return scores.IsEmpty ? 0 : (double)positive / scores.Length;
     }
 
-    /// <summary>Rows of an array one behind the other: [rows, width].</summary>
+    /// <summary>Joins rows into one array [rows, width].</summary>
     public static float[] Stack(IReadOnlyList<float[]> rows) => [.. rows.SelectMany(row => row)];
 
     private static int LowerBound(float[] sorted, float value)

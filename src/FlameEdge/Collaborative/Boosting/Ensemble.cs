@@ -27,19 +27,19 @@ public sealed class Ensemble
         _shares = new float[model.ClassCount];
     }
 
-    /// <summary>The own network.</summary>
+    /// <summary>The site's own network.</summary>
     public ISiteModel Model { get; }
 
-    /// <summary>The stages at work.</summary>
+    /// <summary>The active stages.</summary>
     public IReadOnlyList<Stage> Stages => _stages;
 
-    /// <summary>Step length of the specialists.</summary>
+    /// <summary>The learning rate of the specialists.</summary>
     public float SpecialistRate { get; init; } = 0.02f;
 
     /// <summary>Stages of a class.</summary>
     public IEnumerable<Stage> Of(int label) => _stages.Where(stage => stage.Label == label);
 
-    /// <summary>True where a class has a stage at work.</summary>
+    /// <summary>True if a class has an active stage.</summary>
     public bool Serves(int label) => _served[label];
 
     /// <summary>Adds a stage.</summary>
@@ -82,12 +82,14 @@ public sealed class Ensemble
         return combined;
     }
 
-    /// <summary>Log-likelihood gained by <paramref name="stage"/> on the rows last combined, each probability held at 0.01 or above (§5.3).</summary>
+    /// <summary>
+    /// Log-likelihood gained by <paramref name="stage"/> on the rows last combined, each probability held at 0.01 or above (§5.3).
+    /// </summary>
     /// <param name="stage">The stage.</param>
     /// <param name="own">Logits of the network alone, [rows, classes].</param>
     /// <param name="combined">Combined logits, [rows, classes].</param>
     /// <param name="labels">[rows].</param>
-    /// <param name="weights">What a row of the stage's class counts, and one of another.</param>
+    /// <param name="weights">The weight of a row of the stage's class, and that of any other row.</param>
     public double Gain(
         Stage stage,
         ReadOnlySpan<float> own,
@@ -217,7 +219,7 @@ public sealed class Ensemble
             return;
         }
 
-        // Without its only stage a class is as the others.
+        // Without its only stage, a class is treated like the classes that have none.
         var freed = without is not null && Of(without.Label).Count() == 1 ? without.Label : -1;
         var anchor = Anchor(own, freed);
         for (var label = 0; label < combined.Length; label++)
@@ -237,7 +239,7 @@ public sealed class Ensemble
         }
     }
 
-    // L and its gradient q; where every class has a stage the sum is over nothing: L = 0, without gradient.
+    // Calculates L and its gradient q. If every class has a stage, the sum is empty: L = 0, with no gradient.
     private float Anchor(ReadOnlySpan<float> own, int freed)
     {
         for (var label = 0; label < own.Length; label++)

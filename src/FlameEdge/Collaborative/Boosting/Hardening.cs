@@ -3,7 +3,10 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Boosting;
 
-/// <summary>Fits an arrived specialist to the target's own rows, because its helper never met some of the classes here and it may fire on them (§5.2, our design).</summary>
+/// <summary>
+/// Fits a received specialist to the target's rows. Its helper never saw some of the local classes, so it may fire on them (§5.2, our
+/// design).
+/// </summary>
 public static class Hardening
 {
     private const int Half = 16;

@@ -4,14 +4,14 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Boosting;
 
-/// <summary>A specialist at work in a site: its network, which goes on learning, and its place in the additive model.</summary>
+/// <summary>An active specialist of a site: its network, which continues to learn, and its weights in the additive model.</summary>
 public sealed class Stage(int label, DenseNetwork network, InputAveraging averaging, PacketOrigin origin, ConvolutionFront? front = null)
     : IRemembered
 {
-    /// <summary>Scores count up to this log-odds.</summary>
+    /// <summary>Scores are clipped to plus or minus this log-odds value.</summary>
     public const float Clip = 8;
 
-    // What a single row of a rare class may count: more would be luck.
+    // The maximum weight of one row of a rare class. With more, chance would decide.
     private const double MostWeight = 3;
 
     private static readonly int[] s_tests = [8, 16];
@@ -21,22 +21,22 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     private double _rowsOfClass;
     private double _rowsOfOthers;
 
-    /// <summary>The class it knows.</summary>
+    /// <summary>The class that the specialist recognises.</summary>
     public int Label => label;
 
     /// <summary>The network [inputs, units…, 1].</summary>
     public DenseNetwork Network => network;
 
-    /// <summary>What is done to samples first.</summary>
+    /// <summary>The averaging that is applied to samples first.</summary>
     public InputAveraging Averaging => averaging;
 
-    /// <summary>What averaged samples go through next; null where the network takes them as they are.</summary>
+    /// <summary>The convolution that follows the averaging, or null if the network takes the averaged samples directly.</summary>
     public ConvolutionFront? Front => front;
 
-    /// <summary>Whence it came.</summary>
+    /// <summary>The helper and the model that the specialist came from.</summary>
     public PacketOrigin Origin => origin;
 
-    /// <summary>The bytes it came in, from which it can be made again.</summary>
+    /// <summary>The bytes of its packet, from which it can be restored.</summary>
     public ReadOnlyMemory<byte> Packet { get; init; }
 
     /// <summary>κ: how much a unit of score counts.</summary>
@@ -45,25 +45,25 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     /// <summary>δ: log-odds added to every score.</summary>
     public float Offset { get; set; }
 
-    /// <summary>Where the last step moved δ.</summary>
+    /// <summary>The momentum of δ.</summary>
     internal float OffsetVelocity { get; set; }
 
-    /// <summary>φ in [0, 1]: 1 at work, 0 silent.</summary>
+    /// <summary>φ in [0, 1]: 1 is fully active, 0 has no effect.</summary>
     public float Fade { get; set; } = 1;
 
     /// <summary>G: decayed gain in log-likelihood over the model without it, nats.</summary>
     public double Gain { get; set; }
 
-    /// <summary>Batches at work.</summary>
+    /// <summary>The number of batches for which it has been active.</summary>
     public int Batches { get; set; }
 
     /// <summary>Batches in a row in which it made no difference.</summary>
     public int RedundantBatches { get; set; }
 
-    /// <summary>The network as it arrived, before it met any row here: what later rows can test fairly.</summary>
+    /// <summary>The network as it was received, before any local training. Later rows can test it without bias.</summary>
     public DenseNetwork Arrived { get; init; } = Copy(network);
 
-    /// <summary>The stage with a refresh added to what arrived and to what has become of it here.</summary>
+    /// <summary>Returns a copy of the stage with a refresh added to both the received and the locally trained network.</summary>
     public Stage Refreshed(SparseValues change, PacketOrigin from) =>
         new(label, Copy(network, change), averaging, from, front)
         {
@@ -95,8 +95,9 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     }
 
     /// <summary>
-    /// What rows of its class and of others count towards its gain: as in macro accuracy every class counts alike, whatever its share of the last ten batches or so.
-    /// A specialist of a rare class is calibrated for even odds, and pays for its false alarms on all others long before the class has come often enough to thank it.
+    /// Returns the weights of rows of this class and of other classes in the gain. As in macro accuracy, classes count equally, whatever
+    /// their share of about the last ten batches. A specialist is calibrated for even odds. For a rare class, its false alarms would
+    /// otherwise count long before its benefit does.
     /// </summary>
     /// <param name="labels">The batch.</param>
     /// <param name="classCount">Classes known here.</param>
@@ -126,14 +127,14 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
         return _raw.AsSpan(0, rows);
     }
 
-    /// <summary>What the network sees of samples [rows, features].</summary>
+    /// <summary>Returns the network's inputs for samples [rows, features].</summary>
     public ReadOnlyMemory<float> Inputs(ReadOnlyMemory<float> samples) =>
         front is null ? averaging.Apply(samples) : front.Apply(averaging.Apply(samples));
 
     /// <summary>What a raw score adds to the class's logit: φ (κ clip(s) + δ), §5.1.</summary>
     public float Contribution(float raw) => Fade * ((Slope * Math.Clamp(raw, -Clip, Clip)) + Offset);
 
-    // What it learned here and what refreshes made of it; all else is made again from its packet.
+    // Saves only the results of local training and refreshes. The rest is restored from the packet.
     void IRemembered.Write(SnapshotWriter writer)
     {
         ((IRemembered)network).Write(writer);
@@ -175,9 +176,9 @@ public sealed class Stage(int label, DenseNetwork network, InputAveraging averag
     }
 }
 
-/// <summary>Whence a specialist came.</summary>
+/// <summary>The origin of a specialist.</summary>
 /// <param name="Helper">The site that sent it.</param>
 /// <param name="Content">Hash of the packet's bytes.</param>
-/// <param name="ModelHash">The helper's model it was cut from; revoking it removes every descendant.</param>
-/// <param name="Expires">Not to be installed after this.</param>
+/// <param name="ModelHash">The model that it was extracted from. Revoking that model removes all its specialists.</param>
+/// <param name="Expires">The time after which it must not be installed.</param>
 public sealed record PacketOrigin(string Helper, ulong Content, ulong ModelHash, DateTimeOffset Expires);

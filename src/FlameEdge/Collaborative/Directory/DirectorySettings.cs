@@ -1,17 +1,20 @@
 namespace FlameEdge.Collaborative.Directory;
 
-/// <summary>Who may help whom.</summary>
+/// <summary>The rules by which a directory chooses helpers.</summary>
 public sealed record DirectorySettings
 {
     /// <summary>Fewest labelled rows of a class that a helper must have.</summary>
     public double LeastCount { get; init; } = 40;
 
-    /// <summary>Least recall of a class that a helper must have, in [0, 1]: more often right than wrong. What a helper confuses among many classes it may still tell from the rest; the target's gate decides.</summary>
+    /// <summary>
+    /// The minimum recall of a class that a helper must have, in [0, 1]. The default means more often right than wrong. A helper that
+    /// confuses many classes may still separate one from the rest; the target's gate decides.
+    /// </summary>
     public double LeastRecall { get; init; } = 0.5;
 
-    /// <summary>Oldest record that counts.</summary>
+    /// <summary>The maximum age of a record. Older records are ignored.</summary>
     public TimeSpan OldestRecord { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>Sites that are never named.</summary>
+    /// <summary>Sites that are never chosen as helpers.</summary>
     public IReadOnlyList<string> Denied { get; init; } = [];
 }

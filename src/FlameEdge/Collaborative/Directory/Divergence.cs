@@ -3,7 +3,10 @@ namespace FlameEdge.Collaborative.Directory;
 /// <summary>How different two distributions over classes are.</summary>
 public static class Divergence
 {
-    /// <summary>Jensen–Shannon divergence, nats, in [0, ln 2]: ½ KL(p‖m) + ½ KL(q‖m), m = (p + q)/2. Counts will do: both are scaled to sum 1; an empty one is as far as can be from anything else.</summary>
+    /// <summary>
+    /// Returns the Jensen–Shannon divergence in nats, in [0, ln 2]: ½ KL(p‖m) + ½ KL(q‖m), m = (p + q)/2. Both inputs are scaled to sum 1,
+    /// so they may be counts. An empty input has the maximum distance from a non-empty one.
+    /// </summary>
     /// <seealso href="https://doi.org/10.1109/18.61115">Lin 1991</seealso>
     public static double JensenShannon(ReadOnlySpan<double> first, ReadOnlySpan<double> second)
     {

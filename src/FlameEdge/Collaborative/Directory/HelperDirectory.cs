@@ -2,8 +2,10 @@ using FlameEdge.Collaborative.Boosting;
 
 namespace FlameEdge.Collaborative.Directory;
 
-/// <summary>Knows who knows what: holds records and verdicts, never models or rows. A server, or any site for itself.</summary>
-/// <remarks>Not thread-safe. Memory: a record per site, and of its requests what is unanswered, each class once.</remarks>
+/// <summary>
+/// Finds helpers for requests. It holds the sites' records and verdicts, never models or rows. It can run as a server, or inside each site.
+/// </summary>
+/// <remarks>Not thread-safe. For each site it stores one record and the unanswered requests, each class once.</remarks>
 public sealed class HelperDirectory(string name, DirectorySettings settings, TimeProvider clock, Func<string, bool>? isPresent = null)
 {
     private static readonly TimeSpan s_remembered = TimeSpan.FromDays(30);
@@ -14,7 +16,9 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     /// <summary>The records, by site.</summary>
     public IReadOnlyCollection<SiteRecord> Records => _records.Values;
 
-    /// <summary>Takes a site's record; gives back the standing requests that it can now answer, wholly or in part, which stand no longer or with the rest.</summary>
+    /// <summary>
+    /// Stores a site's record. Returns the open requests that this site can answer wholly or in part. Their remaining classes stay open.
+    /// </summary>
     public IReadOnlyList<(KnowledgeRequest Request, RankedHelper Helper)> Publish(SiteRecord record)
     {
         var now = clock.GetUtcNow();
@@ -44,7 +48,7 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
         _standing.RemoveAll(request => request.Target == site);
     }
 
-    /// <summary>Helpers for a request, best first; the classes that none of them can help with stand until somebody can.</summary>
+    /// <summary>Returns the helpers for a request, best first. Classes without a helper stay open until a site can help.</summary>
     public IReadOnlyList<RankedHelper> Ask(KnowledgeRequest request)
     {
         var ranked = HelperRanking.Rank(
@@ -61,7 +65,7 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     /// <summary>Takes a target's verdict.</summary>
     public void Take(Verdict verdict) => _trust.Add(verdict);
 
-    /// <summary>The counts that trust comes from, accepted and refused by helper: to be kept over restarts.</summary>
+    /// <summary>The counts of accepted and refused packets by helper, from which trust is calculated. Save them across restarts.</summary>
     public Dictionary<string, double[]> TrustCounts
     {
         get => _trust.Counts;
@@ -71,7 +75,7 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
     /// <summary>Trust in a site, in (0, 1).</summary>
     public double Trust(string site) => _trust.Of(site);
 
-    // Where sites come and go for years, each under a new name.
+    // Limits memory if sites come and go for years, each under a new name.
     private void ForgetBefore(DateTimeOffset time)
     {
         foreach (var gone in _records.Values.Where(IsGone).Select(static record => record.Site).ToList())
@@ -83,7 +87,7 @@ public sealed class HelperDirectory(string name, DirectorySettings settings, Tim
         bool IsGone(SiteRecord record) => record.At < time && isPresent?.Invoke(record.Site) != true;
     }
 
-    // Who knows one of two new classes may be there first: the other is waited for all the same.
+    // A helper for one of two new classes may appear first. The request for the other class stays open.
     private void Stand(KnowledgeRequest request, IReadOnlyList<RankedHelper> helpers)
     {
         foreach (

@@ -1,6 +1,6 @@
 namespace FlameEdge.Collaborative.Directory;
 
-/// <summary>Ranks sites as helpers by their records (our design): the directory's rule, and that of a site that has no directory.</summary>
+/// <summary>Ranks sites as helpers by their records (our design). A directory uses it, and so does a site without a directory.</summary>
 public static class HelperRanking
 {
     /// <summary>The helpers for a request, best first: coverage ½, likeness 0.2, trust 0.15, link 0.1, freshness 0.05.</summary>
@@ -31,7 +31,10 @@ public static class HelperRanking
                 .Select(ranked => ranked.Helper),
         ];
 
-    /// <summary>The best helper, and a second one that is good and unlike the first (0.7 · score − 0.3 · likeness), for a fall-back with other knowledge.</summary>
+    /// <summary>
+    /// Returns the best helper and a fallback with different knowledge. The fallback has the highest 0.7 · score − 0.3 · likeness to the
+    /// first.
+    /// </summary>
     public static IReadOnlyList<RankedHelper> Pair(IReadOnlyList<RankedHelper> ranked, IEnumerable<SiteRecord> records)
     {
         if (ranked.Count < 2)
@@ -61,7 +64,7 @@ public static class HelperRanking
             select demand.LabelId,
         ];
 
-    // The recall in a record is that of the site's network, and says nothing about a relative specialist.
+    // The recall in a record is that of the site's network. It does not apply to a relative specialist.
     private static bool IsRelative(KnowledgeRequest request, SiteRecord record) => request.IsRelative && record.HasRelative;
 
     private static bool Covers(
@@ -123,6 +126,6 @@ public static class HelperRanking
 
 /// <summary>A site that can help.</summary>
 /// <param name="Site">Its name.</param>
-/// <param name="Classes">What it can help with, of what was asked.</param>
+/// <param name="Classes">The requested classes that it can help with.</param>
 /// <param name="Score">Its place in the ranking, in [0, 1].</param>
 public sealed record RankedHelper(string Site, IReadOnlyList<ulong> Classes, double Score);

@@ -1,18 +1,18 @@
 namespace FlameEdge.Collaborative.Directory;
 
-/// <summary>What a target asks the directory, and then the helper it names.</summary>
+/// <summary>A site's request for help. It goes to the directory first, and then to the chosen helper.</summary>
 public sealed record KnowledgeRequest
 {
-    /// <summary>The number its target gives it; 0 where nobody needs one.</summary>
+    /// <summary>The number that the asking site gives the request; 0 if none is needed.</summary>
     public uint Number { get; init; }
 
-    /// <summary>Who asks.</summary>
+    /// <summary>The name of the asking site.</summary>
     public required string Target { get; init; }
 
     /// <summary>Classes asked for; empty when a whole model is wanted.</summary>
     public required IReadOnlyList<ClassDemand> Classes { get; init; }
 
-    /// <summary>True where the whole model is wanted, because everything has shifted.</summary>
+    /// <summary>True if the site wants the whole model, because all its classes have drifted.</summary>
     public bool WantsModel { get; init; }
 
     /// <summary>True if the target takes relative specialists, and prefers them.</summary>
@@ -24,13 +24,13 @@ public sealed record KnowledgeRequest
     /// <summary>Hash of features, their order, shape and normalisation.</summary>
     public required ulong InputContract { get; init; }
 
-    /// <summary>Lineage of the target's network: deltas only where the helper's is the same.</summary>
+    /// <summary>The lineage of the target's network. A helper sends deltas only if it has the same lineage.</summary>
     public required uint Lineage { get; init; }
 
     /// <summary>Edge of the squares over which specialists shall average images.</summary>
     public int AveragingFactor { get; init; } = 1;
 
-    /// <summary>Most bytes of one class's weights.</summary>
+    /// <summary>The size limit for the weights of one class, in bytes.</summary>
     public int BudgetBytes { get; init; } = 64 << 10;
 
     /// <summary>Sites that have been asked already, or are not wanted.</summary>
@@ -39,9 +39,12 @@ public sealed record KnowledgeRequest
 
 /// <summary>A class asked for.</summary>
 /// <param name="LabelId">Hash of the label's name.</param>
-/// <param name="Weight">How much it is wanted, above 0: its rows of late.</param>
+/// <param name="Weight">The priority of the class, above 0: the number of its recent rows.</param>
 public sealed record ClassDemand(ulong LabelId, double Weight)
 {
-    /// <summary>Hash of the specialist that the target has of it as it was sent (<see cref="Packets.SentKnowledge.HashOf"/>): who sent it may answer with a refresh. 0 for none.</summary>
+    /// <summary>
+    /// The hash of the target's specialist for this class as it was sent (<see cref="Packets.SentKnowledge.HashOf"/>), or 0 for none. Its
+    /// helper may answer with a refresh.
+    /// </summary>
     public ulong Held { get; init; }
 }

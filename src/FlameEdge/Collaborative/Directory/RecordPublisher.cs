@@ -1,11 +1,11 @@
 namespace FlameEdge.Collaborative.Directory;
 
-/// <summary>Says when a site's record is worth sending: on change, not on time, so that a quiet fleet is silent (our design).</summary>
+/// <summary>Decides when a site sends its record. Changes trigger it, so that a stable fleet has little traffic (our design).</summary>
 public sealed class RecordPublisher(TimeProvider clock)
 {
     private const double LeastDivergence = 0.05;
 
-    // Recall is a mean over fifty rows, and over fewer while a class is young: changes of 0.1 are chance, and each told the directory what it knew.
+    // Recall is a mean over at most fifty rows, so changes of 0.1 are chance and would cause useless records.
     private const double LeastRecallChange = 0.2;
     private static readonly TimeSpan s_longest = TimeSpan.FromMinutes(10);
     private SiteRecord? _last;
@@ -20,7 +20,11 @@ public sealed class RecordPublisher(TimeProvider clock)
     /// <summary>True while the last record is too young for another. A date that was set back ends the pause.</summary>
     internal bool IsPausing => _last is not null && (clock.GetUtcNow() - _at).Duration() < Pause;
 
-    /// <summary>True where <paramref name="record"/> differs enough from the last that was sent, which it then is: classes spread differently by JS / ln 2 above 0.05, a recall moved by more than 0.2, its willingness or lineage changed, or ten minutes passed.</summary>
+    /// <summary>
+    /// True if <paramref name="record"/> should be sent; it then counts as the last one sent. A record is due after ten minutes, or if
+    /// willingness or lineage changed. It is also due if a recall moved by more than 0.2, or the class distribution by JS / ln 2 above
+    /// 0.05.
+    /// </summary>
     public bool IsDue(SiteRecord record)
     {
         var now = clock.GetUtcNow();

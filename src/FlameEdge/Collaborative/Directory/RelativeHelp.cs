@@ -1,13 +1,13 @@
 namespace FlameEdge.Collaborative.Directory;
 
-/// <summary>Who can answer a request for relative specialists.</summary>
+/// <summary>Decides which sites can answer a request for relative specialists.</summary>
 /// <remarks>
-/// In such a request <see cref="ClassDemand.Held"/> is the number of rows of the specialist that the site has, or 1 if it has none.
-/// 0 means that it has local labels, so that a packet on the common scale will do too.
+/// In such a request <see cref="ClassDemand.Held"/> is the number of rows of the specialist that the site has, or 1 if it has none. 0 means
+/// that it has local labels, so that a packet on the common scale will do too.
 /// </remarks>
 internal static class RelativeHelp
 {
-    /// <summary>A site offers a specialist from so many rows on.</summary>
+    /// <summary>The minimum number of rows from which a site offers a specialist.</summary>
     public const int FewestRows = 5;
 
     /// <summary>More rows give no better specialist.</summary>
@@ -16,7 +16,7 @@ internal static class RelativeHelp
     /// <summary>A record has its counts to within this factor.</summary>
     public const double Rounding = 0.95;
 
-    /// <summary>What a request says of a specialist from so many rows; 0 rows for none.</summary>
+    /// <summary>Returns the <c>Held</c> value for a specialist made from this many rows. Pass 0 for no specialist.</summary>
     public static ulong HeldOf(int rows) => (ulong)Math.Max(1, rows);
 
     /// <summary>True if a site with such a specialist asks no more.</summary>

@@ -1,12 +1,15 @@
 namespace FlameEdge.Collaborative.Directory;
 
-/// <summary>What a site tells of itself: never rows, never weights. Rides in its retained presence, so that any site can rank alone.</summary>
+/// <summary>
+/// A site's summary of its knowledge, without rows or weights. It travels in the site's retained presence, so that any site can rank
+/// helpers itself.
+/// </summary>
 public sealed record SiteRecord
 {
     /// <summary>The site.</summary>
     public required string Site { get; init; }
 
-    /// <summary>Which run of it.</summary>
+    /// <summary>The number of the site's run.</summary>
     public ulong Incarnation { get; init; }
 
     /// <summary>Short hash of its parameters.</summary>
@@ -33,23 +36,23 @@ public sealed record SiteRecord
     /// <summary>True if it has relative specialists of its own.</summary>
     internal bool HasRelative { get; init; }
 
-    /// <summary>When it said so, by the reader's clock.</summary>
+    /// <summary>The time of the record, by the receiver's clock.</summary>
     public DateTimeOffset At { get; init; }
 }
 
-/// <summary>What a site knows of a class, in a byte each.</summary>
+/// <summary>A site's row count and recall for one class, in one byte each.</summary>
 /// <param name="LabelId">Hash of the label's name.</param>
-/// <param name="CountStep">8 · log2(1 + distinct labelled rows), rounded; <see cref="Count"/> is what it says.</param>
-/// <param name="RecallStep">255 · recall of late, rounded.</param>
+/// <param name="CountStep">8 · log2(1 + distinct labelled rows), rounded. <see cref="Count"/> decodes it.</param>
+/// <param name="RecallStep">255 · recent recall, rounded.</param>
 public sealed record ClassRecord(ulong LabelId, byte CountStep, byte RecallStep)
 {
     /// <summary>Labelled rows, to within 5 %.</summary>
     public double Count => Math.Pow(2, CountStep / 8.0) - 1;
 
-    /// <summary>Share of the class's rows predicted rightly of late, in [0, 1].</summary>
+    /// <summary>The share of the class's recent rows that were predicted correctly, in [0, 1].</summary>
     public double Recall => RecallStep / 255.0;
 
-    /// <summary>The record of so many rows and such a recall.</summary>
+    /// <summary>Encodes a row count and a recall as a record.</summary>
     public static ClassRecord Of(ulong labelId, double count, double recall) =>
         new(labelId, (byte)Math.Clamp(Math.Round(8 * Math.Log2(1 + count)), 0, 255), (byte)Math.Round(255 * Math.Clamp(recall, 0, 1)));
 }

@@ -2,13 +2,16 @@ using FlameEdge.Collaborative.Boosting;
 
 namespace FlameEdge.Collaborative.Directory;
 
-/// <summary>Who has helped well: the mean of a Beta distribution over accepted and refused packets, those that others saw at half weight (our design).</summary>
+/// <summary>
+/// Calculates the trust in each helper as the mean of a Beta distribution over accepted and refused packets. Other sites' verdicts count
+/// half (our design).
+/// </summary>
 public sealed class TrustLedger(string owner)
 {
     private const double OthersWeight = 0.5;
     private readonly Dictionary<string, (double Good, double Bad)> _counts = new(StringComparer.Ordinal);
 
-    /// <summary>What is known, [accepted, refused] by helper.</summary>
+    /// <summary>The counts [accepted, refused] for each helper.</summary>
     public Dictionary<string, double[]> Counts
     {
         get => _counts.ToDictionary(pair => pair.Key, pair => new[] { pair.Value.Good, pair.Value.Bad }, StringComparer.Ordinal);
@@ -22,7 +25,9 @@ public sealed class TrustLedger(string owner)
         }
     }
 
-    /// <summary>Takes a verdict. Packets that came too late, before any row could test them, or for something that is no longer here, say nothing of their sender.</summary>
+    /// <summary>
+    /// Counts a verdict. Expired or untested packets, and refreshes of a missing specialist, do not count for or against their sender.
+    /// </summary>
     public void Add(Verdict verdict)
     {
         if (verdict.Refusal is Refusal.Expired or Refusal.Untested or Refusal.BrokenChain)
@@ -35,10 +40,10 @@ public sealed class TrustLedger(string owner)
         _counts[verdict.Helper] = verdict.IsAccepted ? (good + weight, bad) : (good, bad + weight);
     }
 
-    /// <summary>Forgets a site: should its name come back, it belongs to another.</summary>
+    /// <summary>Forgets a site. If its name returns, it belongs to another site.</summary>
     internal void Forget(string helper) => _counts.Remove(helper);
 
-    /// <summary>Trust in a site, in (0, 1); ½ for one that nobody knows.</summary>
+    /// <summary>Returns the trust in a site, in (0, 1). An unknown site has ½.</summary>
     public double Of(string helper)
     {
         var (good, bad) = _counts.GetValueOrDefault(helper);

@@ -2,17 +2,21 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Drift;
 
-/// <summary>Tells whether the classes a site knows well have become harder: not a class is new, the world has moved (our design).</summary>
-/// <remarks>Compares the last batches with an exponential mean over about 100 before them; the rise must also be three deviations, so that chance borrows no model. Beside a new class half the rise and one deviation are enough: that the world has changed is known then.</remarks>
+/// <summary>Detects a rise of the error on the classes that a site knows well, as opposed to a new class (our design).</summary>
+/// <remarks>
+/// Compares the last batches with an exponential mean over about 100 earlier ones. The rise must also exceed three deviations, so that
+/// chance does not cause a model to be borrowed. While a class is new, a change is already known, so half the rise and one deviation are
+/// enough.
+/// </remarks>
 public sealed class BroadDrift(double rise, int windowBatches = 4) : IRemembered
 {
     private readonly Queue<(int Rows, int Errors)> _recent = new();
     private double _mean;
     private long _quiet;
 
-    /// <summary>Takes the rows of known classes in a batch and how many were predicted wrongly; true where the rise stands.</summary>
-    /// <param name="rows">Of known classes.</param>
-    /// <param name="errors">Among them.</param>
+    /// <summary>Adds the counts of one batch. Returns true while the error is raised.</summary>
+    /// <param name="rows">The number of rows of known classes.</param>
+    /// <param name="errors">How many of these were predicted wrongly.</param>
     /// <param name="isBesideNew">True while a class is new.</param>
     public bool Add(int rows, int errors, bool isBesideNew = false)
     {

@@ -1,6 +1,9 @@
 namespace FlameEdge.Collaborative.Drift;
 
-/// <summary>DDM: watches the error rate p and its deviation s against the place where p + s was smallest; starts anew after it has fired.</summary>
+/// <summary>
+/// The DDM drift detector. It compares the error rate p and its deviation s with their values at the minimum of p + s. It resets after
+/// firing.
+/// </summary>
 /// <seealso href="https://doi.org/10.1007/978-3-540-28645-5_29">Gama et al. 2004: Learning with Drift Detection</seealso>
 public sealed class DriftDetectionMethod(double warningLevel = 2, double driftLevel = 3, int minimumCount = 30) : IDriftDetector
 {
@@ -9,7 +12,7 @@ public sealed class DriftDetectionMethod(double warningLevel = 2, double driftLe
     private double _leastRate = double.PositiveInfinity;
     private double _leastDeviation = double.PositiveInfinity;
 
-    /// <summary>True where the last value stood at the warning level or above, and did not fire.</summary>
+    /// <summary>True if the last value reached the warning level but did not fire the detector.</summary>
     public bool IsWarning { get; private set; }
 
     /// <summary>Takes the next value, 1 for an error and 0 for none.</summary>

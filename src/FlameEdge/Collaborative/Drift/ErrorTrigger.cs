@@ -2,12 +2,16 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Drift;
 
-/// <summary>Fires when the errors of a batch stand out against the site's own prequential error (our design; the paper says only that a rise in error triggers).</summary>
+/// <summary>
+/// Fires when a batch's error is well above the site's prequential error. This is our design; the paper specifies only that a rise in error
+/// triggers.
+/// </summary>
 /// <remarks>
-/// Reference μ: exponential mean over about 100 quiet batches, at least 0.02; σ = √(μ(1 − μ)/B). Fires above μ + 3σ, or the second time in a row above μ + 2σ.
-/// A batch that stands out does not move the reference, unless trouble has become the rule: then it is followed again.
+/// The reference μ is an exponential mean over about 100 quiet batches, and at least 0.02; σ = √(μ(1 − μ)/B). It fires above μ + 3σ, or on
+/// the second batch in a row above μ + 2σ. A batch with a raised error does not change the reference, unless the error stays raised for
+/// more than 20 batches.
 /// </remarks>
-/// <param name="batchSize">Values that make a batch; fewer than 8 are gathered to 8.</param>
+/// <param name="batchSize">The number of values in a batch. Sizes below 8 are raised to 8.</param>
 public sealed class ErrorTrigger(int batchSize) : IDriftDetector, IRemembered
 {
     private const double Floor = 0.02;
@@ -20,7 +24,7 @@ public sealed class ErrorTrigger(int batchSize) : IDriftDetector, IRemembered
     private double _mean;
     private int _raised;
 
-    /// <summary>μ: the error the site is used to, in [0.02, 1].</summary>
+    /// <summary>μ: the site's usual error, in [0.02, 1].</summary>
     public double Reference => Math.Max(Floor, _mean);
 
     /// <inheritdoc/>

@@ -2,15 +2,18 @@ using FlameEdge.Collaborative.Directory;
 
 namespace FlameEdge.Collaborative.Drift;
 
-/// <summary>Drift without labels: fires when the classes a site predicts are no longer spread as they were (our design).</summary>
-/// <remarks>Compares the last <c>windowBatches</c> batches with the mean of those before by Jensen–Shannon divergence over ln 2; such a site may only watch specialists, not use them, until labels arrive.</remarks>
+/// <summary>Detects drift without labels. It fires when the distribution of a site's predicted classes changes (our design).</summary>
+/// <remarks>
+/// Compares the last <c>windowBatches</c> batches with the mean of those before by Jensen–Shannon divergence over ln 2; such a site may
+/// only watch specialists, not use them, until labels arrive.
+/// </remarks>
 public sealed class HistogramTrigger(int classCount, int windowBatches = 6, double threshold = 0.1)
 {
     private readonly Queue<float[]> _recent = new();
     private readonly double[] _reference = new double[classCount];
     private long _batches;
 
-    /// <summary>Takes the classes predicted in a batch; true where the trigger fires. The reference starts anew then.</summary>
+    /// <summary>Adds the predicted classes of a batch. Returns true if the trigger fires, which resets the reference.</summary>
     public bool Add(ReadOnlySpan<int> predicted)
     {
         var histogram = new float[classCount];

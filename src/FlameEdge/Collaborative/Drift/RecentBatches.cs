@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Drift;
 
-/// <summary>The last few batches of a site: what came, and how much of it was predicted rightly.</summary>
+/// <summary>The last few batches of a site, with their counts of correct predictions.</summary>
 public sealed class RecentBatches(int classCount, int capacity = 6) : IRemembered
 {
     private readonly Queue<Batch> _batches = new();
@@ -31,7 +31,7 @@ public sealed class RecentBatches(int classCount, int capacity = 6) : IRemembere
     /// <summary>Rows of a class in the batches held.</summary>
     public int Seen(int label) => _batches.Sum(batch => batch.Seen[label]);
 
-    /// <summary>Share of a class's rows that were predicted rightly; 1 where there are none.</summary>
+    /// <summary>The share of a class's rows that were predicted correctly; 1 if there are no such rows.</summary>
     public double Recall(int label) => Seen(label) is var seen and > 0 ? (double)_batches.Sum(batch => batch.Right[label]) / seen : 1;
 
     /// <summary>Rows of all batches held: features [rows, …] and labels.</summary>

@@ -11,10 +11,10 @@ internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
     private readonly List<Borrowed> _models = [];
     private readonly Dictionary<string, Lender> _lenders = new(StringComparer.Ordinal);
 
-    /// <summary>Who has lent them.</summary>
+    /// <summary>The neighbours that lent the models.</summary>
     public IReadOnlyList<string> Helpers => [.. _models.Select(static model => model.Helper).Distinct()];
 
-    /// <summary>Takes a model; the oldest goes.</summary>
+    /// <summary>Adds a model, and removes the oldest if there are too many.</summary>
     public void Add(string helper, PastModel model)
     {
         _models.Add(new(helper, model, model.Open()));
@@ -24,7 +24,7 @@ internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
         }
     }
 
-    /// <summary>The one from the time that was most like this; null for none.</summary>
+    /// <summary>Returns the model whose conditions are closest to these, or null if there is none.</summary>
     public Borrowed? Closest(Conditions conditions) => _models.MinBy(borrowed => borrowed.Model.Conditions.DistanceTo(conditions));
 
     /// <summary>True for a neighbour whose models were of no use lately.</summary>
@@ -36,7 +36,7 @@ internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
     /// <summary>Gives a neighbour another chance; its models stay.</summary>
     public void Forget(string helper) => _lenders.Remove(helper);
 
-    /// <summary>A label has come for a row that a borrowed model named.</summary>
+    /// <summary>Rates a lender when the label arrives for a row that its model classified.</summary>
     public void Judge(string helper, bool wasRight, double trivial, long namedAt, long now)
     {
         if (!_lenders.TryGetValue(helper, out var lender))
@@ -82,8 +82,8 @@ internal sealed class BorrowedModels(SiteSetup setup) : IRemembered
     }
 }
 
-/// <summary>A neighbour's model, opened.</summary>
-/// <param name="Helper">Who lent it.</param>
-/// <param name="Model">What was lent.</param>
+/// <summary>A neighbour's model, with its network ready for use.</summary>
+/// <param name="Helper">The neighbour that lent it.</param>
+/// <param name="Model">The model as it was received.</param>
 /// <param name="Network">The network in it.</param>
 internal sealed record Borrowed(string Helper, PastModel Model, DenseNetwork Network);

@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>What a site's rows look like for a while: the mean of each feature, in deviations, a byte each.</summary>
+/// <summary>Describes a site's rows over a period: the mean of each feature, in standard deviations, stored in one byte each.</summary>
 /// <param name="Means">A feature's mean times 16, from −127 to 127.</param>
 internal readonly record struct Conditions(IReadOnlyList<sbyte> Means)
 {
@@ -26,7 +26,7 @@ internal readonly record struct Conditions(IReadOnlyList<sbyte> Means)
     }
 
     /// <summary>Reads back what <see cref="Write"/> wrote.</summary>
-    /// <param name="reader">The memory.</param>
+    /// <param name="reader">The snapshot.</param>
     /// <param name="width">Features of a row.</param>
     public static Conditions Read(SnapshotReader reader, int width)
     {

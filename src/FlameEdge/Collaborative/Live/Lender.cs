@@ -14,12 +14,14 @@ internal sealed class Lender : IRemembered
     private long _bannedUntil;
     private long _ban = FirstBan;
 
-    /// <summary>True while it is not asked, because its models were no better than naming the most frequent class.</summary>
+    /// <summary>True while the neighbour is not asked, because its models were no better than predicting the most frequent class.</summary>
     public bool IsBanned(long row) => row < _bannedUntil;
 
-    /// <summary>A label has come for a row that one of its models named; true where it is banned for that.</summary>
+    /// <summary>
+    /// Rates one prediction of the neighbour's models once its label has arrived. Returns true if this bans the neighbour.
+    /// </summary>
     /// <param name="wasRight">Whether the model was right.</param>
-    /// <param name="trivial">What naming the most frequent class would have reached.</param>
+    /// <param name="trivial">The accuracy of always predicting the most frequent class.</param>
     /// <param name="namedAt">The row's number.</param>
     /// <param name="now">The number of the newest row.</param>
     public bool Judge(bool wasRight, double trivial, long namedAt, long now)

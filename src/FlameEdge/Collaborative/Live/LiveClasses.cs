@@ -28,10 +28,10 @@ internal sealed class LiveClasses : IRemembered
     /// <summary>All outputs of the network, spare ones included.</summary>
     public IReadOnlyList<string> All => _names;
 
-    /// <summary>How many of them, from the first on, every site of the job has.</summary>
+    /// <summary>The number of leading classes that all sites of the job share.</summary>
     public int Common { get; }
 
-    /// <summary>What packets call them; a spare one changes when it gets its name.</summary>
+    /// <summary>The ids of the classes in packets. The id of a spare output changes when it gets a name.</summary>
     public ulong[] LabelIds { get; }
 
     /// <summary>The classes that have a name.</summary>
@@ -76,7 +76,7 @@ internal sealed class LiveClasses : IRemembered
         }
     }
 
-    /// <summary>The output of a class. A new one takes a spare output; null where none is left.</summary>
+    /// <summary>Returns the output of a class. A new class takes a spare output. Returns null if none is left.</summary>
     public int? Find(string name)
     {
         lock (_gate)
@@ -113,7 +113,7 @@ internal sealed class LiveClasses : IRemembered
         }
     }
 
-    // A job has composed names, and a dataset has them as they were typed.
+    // A job has names in composed Unicode form, and a dataset has them as they were typed.
     private int IndexOf(string name) =>
         Array.IndexOf(_names, name, 0, _known) is >= 0 and var exact ? exact : Array.IndexOf(_names, ComposedText.Of(name), 0, _known);
 }

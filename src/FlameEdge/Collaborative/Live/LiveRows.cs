@@ -8,10 +8,13 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>Between a telemetry dataset and a live site: has each window named at once, and keeps those with a label until a batch is due. Thread-safe.</summary>
+/// <summary>
+/// Connects a telemetry dataset to a live site. Each window is classified at once, and labelled ones are queued until a batch is due.
+/// Thread-safe.
+/// </summary>
 /// <param name="job">The site's job.</param>
 /// <param name="rows">Makes rows of windows.</param>
-/// <param name="site">Who names and learns them.</param>
+/// <param name="site">Classifies and learns the rows.</param>
 /// <param name="time">The clock.</param>
 internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeProvider time) : IWindowLearner
 {
@@ -19,7 +22,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     private const int RowsOfBatch = 16;
     private const float SureOfHint = 0.8f;
 
-    // As many as a person has likely labelled at once; the others wait for company.
+    // The longest time that a labelled row waits for more rows to fill its batch.
     private static readonly TimeSpan s_longestWait = TimeSpan.FromMinutes(1);
 
     // A monitor looks for its model every ten seconds.
@@ -40,7 +43,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <inheritdoc/>
     public IReadOnlyList<string> Classes => site.Classes.Known;
 
-    /// <summary>Why windows cannot be used; null where all is well.</summary>
+    /// <summary>The reason why windows cannot be used, or null if they can.</summary>
     public string? Fault =>
         rows.Fault
         ?? (site.Classes.Unplaced is { } name ? $"there is no room for the class '{name}' beside {string.Join(", ", Classes)}" : null);
@@ -60,7 +63,9 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
     /// <summary>Bytes that came from neighbours today.</summary>
     public Func<long> BytesToday { get; init; } = static () => 0;
 
-    /// <summary>The number of the last answer of which all rows have been taken, by class. After a restart the later ones come again.</summary>
+    /// <summary>
+    /// For each class, the number of the last answer whose rows have all been taken. Later answers are delivered again after a restart.
+    /// </summary>
     public IReadOnlyDictionary<string, int> Learned
     {
         get
@@ -96,7 +101,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         }
     }
 
-    /// <summary>True where a batch is due: sixteen rows, older ones, or an answer.</summary>
+    /// <summary>True if a batch is due: sixteen rows wait, a row has waited a minute, or an answer has arrived.</summary>
     public bool IsDue
     {
         get
@@ -110,7 +115,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
         }
     }
 
-    /// <summary>Goes on after answers that an earlier run has learned.</summary>
+    /// <summary>Restores the numbers of the answers that an earlier run has learned.</summary>
     public void Restore(IReadOnlyDictionary<string, int> known)
     {
         lock (_gate)
@@ -184,7 +189,7 @@ internal sealed class LiveRows(string job, RowMaker rows, SharedSite site, TimeP
             _unwatchedSince = null;
         }
 
-        // Bit by bit: a missing value is equal to nothing.
+        // Compare the bits, because a missing value (NaN) is not equal to itself.
         if (
             seen is { } known
             && known.Device == device

@@ -5,11 +5,11 @@ using FlameEdge.Collaborative.Snapshots;
 namespace FlameEdge.Collaborative.Live;
 
 /// <summary>
-/// A site on live data. It names each row at once and learns when labels come, hours late too. Where its rows no longer look as they did, it borrows the model that a neighbour had under like conditions,
-/// and uses it as long as labels prove it right.
+/// A site on live data. It classifies each row at once and learns when labels arrive, even hours later. If its rows change, it borrows the
+/// model that a neighbour had under similar conditions. It uses that model as long as labels confirm it.
 /// </summary>
-/// <remarks>Not thread-safe; sends and waits for nothing itself.</remarks>
-/// <param name="setup">Who it is.</param>
+/// <remarks>Not thread-safe. It does no network input or output itself.</remarks>
+/// <param name="setup">The site's identity and row format.</param>
 /// <param name="site">The site that learns.</param>
 /// <param name="contest">Compares the network with the relative specialists; null without them.</param>
 internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? contest = null)
@@ -27,13 +27,13 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
     private (PastModel Model, DenseNetwork Network)? _opened;
     private long _learned;
 
-    /// <summary>Rows named so far.</summary>
+    /// <summary>The number of rows classified so far.</summary>
     public long Rows { get; private set; }
 
     /// <summary>Neighbours whose models it has.</summary>
     public IReadOnlyList<string> Lenders => _borrowed.Helpers;
 
-    /// <summary>Names a row that has just come.</summary>
+    /// <summary>Classifies a new row and adds it to the present conditions.</summary>
     public Naming Name(ReadOnlyMemory<float> row, RelativeNaming? relative = null)
     {
         Rows++;
@@ -41,7 +41,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
         return Look(row, relative);
     }
 
-    /// <summary>Names any row.</summary>
+    /// <summary>Classifies a row without counting it.</summary>
     public Naming Look(ReadOnlyMemory<float> row, RelativeNaming? relative = null)
     {
         var conditions = _present.Now;
@@ -50,7 +50,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
         var theirs = lent is null ? null : Shares(lent.Network, row);
         var former = conditions is { } like && PastFor(like) is { } network ? Shares(network, row) : null;
 
-        // An unproven model must not silence a class that labels or a specialist stand for.
+        // An unproven model must not override a class that labels or a specialist support.
         var mayLead = site.Batches < Young && relative is null && !CanName(BestOf(own));
         var (ofOwn, ofTheirs, ofFormer) = _shares.Of(mayLead, theirs is not null, former is not null);
         var all = new float[own.Length];
@@ -78,7 +78,9 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
     /// <summary>Learns rows [rows, features] whose labels have come.</summary>
     /// <param name="samples">The rows.</param>
     /// <param name="labels">Their labels.</param>
-    /// <param name="named">What the site made of them, and when: the number of the row, 0 for one that it has not seen come.</param>
+    /// <param name="named">
+    /// For each row, the site's earlier prediction and the row's number. The number is 0 if the site did not see the row arrive.
+    /// </param>
     public SiteStep Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<int> labels, ReadOnlySpan<(Naming Naming, long Row)> named)
     {
         var newest = 0L;
@@ -86,12 +88,12 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
         {
             newest = Math.Max(newest, named[row].Row);
 
-            // A row from before the site came is named when it is learned: that too shows who is right.
+            // A row from before the site started is classified now. That also shows which model is right.
             var (naming, at) = named[row].Row == 0 ? (Look(samples.Slice(row * setup.RowSize, setup.RowSize)), Rows) : named[row];
             _shares.Judge(labels[row], naming);
 
-            // Rows of one answer are near copies of each other, so they count only if they were named before it came.
-            // Stored rows of a label, which a site learns before it asks, count in their order.
+            // The rows of one answer are nearly equal, so they count only if they were classified before the answer arrived. Stored
+            // labelled rows, which a site learns before it asks, count in their order.
             if (named[row].Row > 0 || !site.IsAsking)
             {
                 contest?.Judge(labels[row], naming.ByNetwork, naming.BySpecialists);
@@ -105,15 +107,15 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
 
         var step = site.Learn(samples, labels);
 
-        // Where few rows get a label, each is learned for longer.
+        // If few rows get a label, each one is learned for more steps.
         site.Repeat((int)Math.Min(MostSteps, (Rows - _learned) / RowsOfStep) - 1);
         _learned = Rows;
         _past.Add(samples.Span, newest, _present, site.Ensemble.Model);
         return step;
     }
 
-    /// <summary>The neighbour to ask for a model, and what to tell it; null where none is needed.</summary>
-    /// <param name="helpers">Neighbours that are there, the best first.</param>
+    /// <summary>Returns the neighbour to ask for a model, and the request. Returns null if no model is needed.</summary>
+    /// <param name="helpers">The present neighbours, best first.</param>
     public (string Helper, ModelWish Wish)? Ask(IReadOnlyList<string> helpers)
     {
         if (_present.Now is not { } now)
@@ -127,14 +129,14 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
             : null;
     }
 
-    /// <summary>What this site lends for a wish; null where it has nothing that is clearly closer.</summary>
+    /// <summary>Returns the model to lend for a request, or null if this site has none that is clearly closer.</summary>
     public PastModel? Lend(ModelWish wish) =>
         _past.Closest(wish.Conditions) is { } model && model.Conditions.DistanceTo(wish.Conditions) < wish.Distance * Closer ? model : null;
 
-    /// <summary>A neighbour has answered.</summary>
-    /// <param name="helper">Who.</param>
-    /// <param name="model">The model; null where it has none.</param>
-    /// <param name="helpers">How many neighbours are there.</param>
+    /// <summary>Handles a neighbour's answer.</summary>
+    /// <param name="helper">The neighbour.</param>
+    /// <param name="model">The model, or null if the neighbour has none.</param>
+    /// <param name="helpers">The number of present neighbours.</param>
     public void Receive(string helper, PastModel? model, int helpers)
     {
         if (model is null)
@@ -158,7 +160,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
         }
     }
 
-    /// <summary>Writes what it has beside its site.</summary>
+    /// <summary>Writes the live state, without that of the inner site.</summary>
     public void Write(SnapshotWriter writer)
     {
         writer.Long(Rows);
@@ -181,7 +183,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
 
     private IRemembered[] Parts => [_present, _past, _borrowed, _shares, _search, _tried];
 
-    // A network names any class before its first label, and after labels of one fault only it sees this fault everywhere.
+    // Before its first label, a network predicts arbitrary classes. After labels of only one fault, it predicts that fault for every row.
     private bool CanName(int label) => site.Ensemble.Serves(label) || (site.Knows(label) && (label == 0 || site.KnownClasses > 1));
 
     private static int BestOf(ReadOnlySpan<float> shares) => System.Numerics.Tensors.TensorPrimitives.IndexOfMax(shares);
@@ -215,7 +217,7 @@ internal sealed class LiveSite(SiteSetup setup, Site site, NetworkContest? conte
     }
 }
 
-/// <summary>What a live site tells a neighbour when it asks for a model.</summary>
-/// <param name="Conditions">How its rows look at the moment.</param>
-/// <param name="Distance">How far from that the closest model is that it has.</param>
+/// <summary>A live site's request for a neighbour's model.</summary>
+/// <param name="Conditions">The site's present conditions.</param>
+/// <param name="Distance">The distance from these conditions to the closest model that the site has.</param>
 internal sealed record ModelWish(Conditions Conditions, double Distance);

@@ -2,13 +2,18 @@ using FlameEdge.Collaborative.Packets;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>Puts a neighbour's outputs into a site's order: two sites may have given names to their spare ones in different order.</summary>
+/// <summary>
+/// Reorders the outputs of a neighbour's model to match this site. Two sites may have named their spare outputs in different orders.
+/// </summary>
 internal static class ModelOrder
 {
-    /// <summary>The same model, its last layer in the order of these labels; null for one of another job. A class that it does not know gets one of its spare outputs.</summary>
-    /// <param name="model">The neighbour's.</param>
-    /// <param name="labels">The site's.</param>
-    /// <param name="common">How many of them, from the first on, all sites have.</param>
+    /// <summary>
+    /// Returns the model with its last layer in the order of these labels, or null if it is from another job. A class that the model lacks
+    /// gets one of its spare outputs.
+    /// </summary>
+    /// <param name="model">The neighbour's model.</param>
+    /// <param name="labels">This site's label ids.</param>
+    /// <param name="common">The number of leading labels that all sites share.</param>
     public static ModelPacket? Of(ModelPacket model, IReadOnlyList<ulong> labels, int common)
     {
         if (model.LabelIds.Count != labels.Count || !labels.Take(common).All(model.LabelIds.Contains))

@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>When a live site asks a neighbour for a model, and whom. Not thread-safe.</summary>
+/// <summary>Decides when a live site asks for a model, and which neighbour it asks. Not thread-safe.</summary>
 internal sealed class ModelSearch : IRemembered
 {
     private const int Every = 50;
@@ -30,14 +30,14 @@ internal sealed class ModelSearch : IRemembered
         return distance <= Far || helpers.Count == 0 ? null : helpers[_turn % helpers.Count];
     }
 
-    /// <summary>A model has come.</summary>
+    /// <summary>Resets the pause after a model has arrived.</summary>
     public void Found()
     {
         _refusals = 0;
         _pause = Every;
     }
 
-    /// <summary>A neighbour has none from like conditions. After all of them the site waits longer each time.</summary>
+    /// <summary>Records that a neighbour has no model for similar conditions. Once all have refused, the pause doubles.</summary>
     public void Refused(long row, int helpers)
     {
         _turn++;

@@ -2,27 +2,27 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>How much each of the three models counts in what a live site says: by how often late labels proved it right. Not thread-safe.</summary>
+/// <summary>Weights the three models of a live site by how often later labels confirmed each. Not thread-safe.</summary>
 /// <param name="classCount">How many classes there are.</param>
 internal sealed class ModelShares(int classCount) : IRemembered
 {
     private const double Sharpness = 0.02;
     private const int Enough = 64;
 
-    // Half a percent in sixteen rows.
+    // The counts decay by half a percent in sixteen rows.
     private static readonly double s_kept = Math.Pow(0.995, 1.0 / 16);
     private readonly double[] _right = new double[3];
     private readonly double[] _seen = new double[classCount];
     private double _total;
     private long _judged;
 
-    /// <summary>Whoever always names the most frequent class is right so often, in [0, 1].</summary>
+    /// <summary>The accuracy of always predicting the most frequent class, in [0, 1].</summary>
     public double Trivial => _total == 0 ? 0 : _seen.Max() / _total;
 
-    /// <summary>True where enough labels have come to tell who is right.</summary>
+    /// <summary>True if enough labels have arrived to compare the models.</summary>
     public bool AreProven => _judged >= Enough;
 
-    /// <summary>A label has come for a row that the site has named.</summary>
+    /// <summary>Rates the models when the label of a classified row arrives.</summary>
     public void Judge(int label, Naming named)
     {
         _judged++;
@@ -41,7 +41,8 @@ internal sealed class ModelShares(int classCount) : IRemembered
 
     /// <summary>The shares of the own, the borrowed and the past model; together 1.</summary>
     /// <param name="isYoung">
-    /// Whether the own model has hardly learned yet and cannot name the row: then a borrowed one speaks alone until labels come.
+    /// True if the site's own model has hardly learned and cannot classify the row. A borrowed model then decides alone until labels
+    /// arrive.
     /// </param>
     /// <param name="hasBorrowed">Whether there is a borrowed model.</param>
     /// <param name="hasPast">Whether there is a past one.</param>
@@ -52,7 +53,7 @@ internal sealed class ModelShares(int classCount) : IRemembered
             return isYoung && hasBorrowed ? (0, 1, 0) : (1, 0, 0);
         }
 
-        // An earlier state of the own model makes much the same mistakes: it helps only where it is the better one.
+        // An earlier state of the site's own model makes similar mistakes, so it helps only if it is the better one.
         var own = Weight(Source.Own);
         var borrowed = hasBorrowed && IsUseful(Source.Borrowed) ? Weight(Source.Borrowed) : 0;
         var past = hasPast && IsUseful(Source.Past) && _right[(int)Source.Past] > _right[(int)Source.Own] ? Weight(Source.Past) : 0;

@@ -2,7 +2,7 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>Says which values of a window are furthest from what is usual, such as <c>motor.amps up, outlet_bar down</c>.</summary>
+/// <summary>Describes the values of a window that deviate most from the usual, such as <c>motor.amps up, outlet_bar down</c>.</summary>
 internal static class MovedValues
 {
     private const int MostFields = 2;

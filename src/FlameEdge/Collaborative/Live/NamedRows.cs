@@ -3,16 +3,18 @@ using System.Runtime.InteropServices;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>What a live site made of its latest rows, until their labels come: 4096 of them, in memory that does not grow. Not thread-safe.</summary>
+/// <summary>
+/// Keeps a live site's predictions for its last 4096 rows until their labels arrive. Its memory is fixed. Not thread-safe.
+/// </summary>
 internal sealed class NamedRows
 {
     private const int Most = 4096;
     private readonly Dictionary<ulong, Entry> _named = new(Most + 1);
     private readonly Queue<ulong> _order = new(Most + 1);
 
-    /// <summary>Remembers what was made of a row; of equal rows the first counts.</summary>
+    /// <summary>Stores the prediction for a row. For equal rows, the first one is kept.</summary>
     /// <param name="row">The row.</param>
-    /// <param name="naming">What was made of it.</param>
+    /// <param name="naming">The prediction.</param>
     /// <param name="number">The row's number.</param>
     public void Add(ReadOnlySpan<float> row, Naming naming, long number)
     {
@@ -29,13 +31,13 @@ internal sealed class NamedRows
         }
     }
 
-    /// <summary>Takes out what was made of a row: the classes and the helper; number 0 where the row is not known.</summary>
+    /// <summary>Removes and returns the prediction for a row, with the row's number. The number is 0 if the row is unknown.</summary>
     public (Naming Naming, long Row) Take(ReadOnlySpan<float> row) =>
         _named.Remove(KeyOf(row), out var entry) ? (entry.Naming, entry.Row) : default;
 
     private static ulong KeyOf(ReadOnlySpan<float> row) => XxHash3.HashToUInt64(MemoryMarshal.AsBytes(row));
 
-    // A naming as a whole would take three times as much.
+    // A whole Naming would take three times as much memory.
     private readonly struct Entry(Naming naming, long row)
     {
         private readonly string? _helper = naming.Helper;

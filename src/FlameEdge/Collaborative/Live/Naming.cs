@@ -2,14 +2,14 @@ using FlameEdge.Collaborative.Relative;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>What a live site makes of a row. It is given back with the label, hours later too.</summary>
+/// <summary>A live site's prediction for a row. It is compared with the label, which may arrive hours later.</summary>
 /// <param name="Class">The class.</param>
-/// <param name="Confidence">Its share of the whole, in [0, 1].</param>
-/// <param name="By">The class that each model named, by <see cref="Source"/>; −1 for one that was not there.</param>
-/// <param name="Helper">Who sent the borrowed model; null for none.</param>
+/// <param name="Confidence">The probability of the class, in [0, 1].</param>
+/// <param name="By">The class that each model predicted, by <see cref="Source"/>; −1 for a missing model.</param>
+/// <param name="Helper">The neighbour that sent the borrowed model; null for none.</param>
 internal readonly record struct Naming(int Class, float Confidence, (int Own, int Borrowed, int Past) By, string? Helper)
 {
-    /// <summary>True where the borrowed model names a class of which the site has had no label.</summary>
+    /// <summary>True if the borrowed model predicts a class of which the site has had no label.</summary>
     public bool IsNew { get; init; }
 
     /// <summary>The neighbour whose model counted most; null for the site's own.</summary>
@@ -29,7 +29,7 @@ internal readonly record struct Naming(int Class, float Confidence, (int Own, in
     /// <summary>The class that the site would name without any neighbour.</summary>
     public int Alone { get; init; } = By.Own;
 
-    /// <summary>What the relative specialists make of the row; null if none looked at it.</summary>
+    /// <summary>The prediction of the relative specialists, or null if none evaluated the row.</summary>
     public RelativeNaming? Relative { get; init; }
 
     /// <summary>The neighbour from which the class is known, while no label here has confirmed it; else null.</summary>

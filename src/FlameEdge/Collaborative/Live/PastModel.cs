@@ -4,12 +4,12 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>A small copy of a network, as it was when a site's rows looked like this.</summary>
-/// <param name="Conditions">How the rows looked from which it learned last.</param>
+/// <summary>A small copy of a site's network, with the conditions under which it was trained.</summary>
+/// <param name="Conditions">The conditions of the rows that it learned last.</param>
 /// <param name="Model">The network in int8.</param>
 internal sealed record PastModel(Conditions Conditions, ModelPacket Model)
 {
-    /// <summary>The network, ready to name classes.</summary>
+    /// <summary>Restores the network for prediction.</summary>
     public DenseNetwork Open()
     {
         var network = new DenseNetwork([.. Model.Layers.Select(static layer => layer.Inputs), Model.Layers[^1].Units]);
@@ -25,8 +25,8 @@ internal sealed record PastModel(Conditions Conditions, ModelPacket Model)
     }
 
     /// <summary>Reads back what <see cref="Write"/> wrote.</summary>
-    /// <param name="reader">The memory.</param>
-    /// <param name="setup">The site whose memory it is.</param>
+    /// <param name="reader">The snapshot.</param>
+    /// <param name="setup">The site that wrote the snapshot.</param>
     public static PastModel Read(SnapshotReader reader, SiteSetup setup)
     {
         var conditions = Conditions.Read(reader, setup.RowSize);

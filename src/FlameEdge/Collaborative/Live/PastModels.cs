@@ -4,8 +4,10 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>Copies of a site's network, one after every 125 rows that it has learned or passed: at most 32, as unlike each other as they come. Not thread-safe.</summary>
-/// <param name="setup">Whose network.</param>
+/// <summary>
+/// Keeps a copy of a site's network after every 125 rows that it has learned or passed. It holds at most 32, with conditions as different
+/// as possible. Not thread-safe.
+/// </summary>
 internal sealed class PastModels(SiteSetup setup) : IRemembered
 {
     private const int Most = 32;
@@ -19,10 +21,10 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
     /// <summary>How many there are.</summary>
     public int Count => _models.Count;
 
-    /// <summary>Rows [rows, features] have been learned; now and then a copy is kept.</summary>
+    /// <summary>Counts learned rows [rows, features], and keeps a copy of the network if one is due.</summary>
     /// <param name="samples">The rows.</param>
-    /// <param name="newest">The number of the newest among them; 0 where the site has seen none of them come.</param>
-    /// <param name="conditions">How rows looked when they came.</param>
+    /// <param name="newest">The number of the newest row; 0 if the site saw none of them arrive.</param>
+    /// <param name="conditions">The conditions at the times when the rows arrived.</param>
     /// <param name="model">The network.</param>
     public void Add(ReadOnlySpan<float> samples, long newest, PresentConditions conditions, ISiteModel model)
     {
@@ -33,7 +35,7 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
 
         _reached = Math.Max(_reached, newest);
 
-        // The conditions of a while ago: who meets them after a sudden change needs a model that has already learned from such rows.
+        // Use earlier conditions. A site that meets them after a sudden change needs a model that has already learned from such rows.
         var (seen, at) = newest == 0 ? (_stored, _stored.Rows) : (conditions, newest);
         if (_reached + _stored.Rows - _last < RowsOfOne || seen.At(Math.Max(1, at - RowsOfOne)) is not { } then)
         {
@@ -53,7 +55,7 @@ internal sealed class PastModels(SiteSetup setup) : IRemembered
         }
     }
 
-    /// <summary>The one from the time that was most like this; null for none.</summary>
+    /// <summary>Returns the model whose conditions are closest to these, or null if there is none.</summary>
     public PastModel? Closest(Conditions conditions) => _models.MinBy(model => model.Conditions.DistanceTo(conditions));
 
     /// <inheritdoc/>

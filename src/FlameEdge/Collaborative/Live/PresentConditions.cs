@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>The conditions at the moment, of about the last 250 rows, and those of the last few thousand rows when they came. Not thread-safe.</summary>
+/// <summary>Tracks the conditions of about the last 250 rows, and their history over the last few thousand rows. Not thread-safe.</summary>
 /// <param name="width">Features of a row.</param>
 internal sealed class PresentConditions(int width) : IRemembered
 {
@@ -19,7 +19,7 @@ internal sealed class PresentConditions(int width) : IRemembered
     /// <summary>The conditions; null while too few rows have come.</summary>
     public Conditions? Now => Rows < Fewest ? null : Conditions.Of(_means);
 
-    /// <summary>The conditions when a row came; null where that is too long ago.</summary>
+    /// <summary>Returns the conditions at the time when a row arrived, or null if that is too long ago.</summary>
     /// <param name="row">Its number, from 1.</param>
     public Conditions? At(long row)
     {

@@ -4,13 +4,13 @@ using FlameEdge.Collaborative.Relative;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>Joins what a site's models and its relative specialists make of a window.</summary>
+/// <summary>Combines the predictions of a site's models and of its relative specialists for a window.</summary>
 internal static class RelativeAnswer
 {
-    /// <summary>The naming with the specialists' answer for the classes that they decide.</summary>
-    /// <param name="naming">What the models make of the window.</param>
+    /// <summary>Returns the prediction, with the specialists' answer for the classes that they decide.</summary>
+    /// <param name="naming">The prediction of the models.</param>
     /// <param name="shares">Their probability of each class. It is changed.</param>
-    /// <param name="relative">What the specialists make of it.</param>
+    /// <param name="relative">The prediction of the specialists.</param>
     /// <param name="canName">True for a class that the network has learned.</param>
     public static Naming Of(Naming naming, float[] shares, RelativeNaming relative, Func<int, bool> canName)
     {
@@ -33,7 +33,7 @@ internal static class RelativeAnswer
             return naming with { Class = relative.Label, Confidence = confidence, From = relative.Helper, KnownFrom = relative.Helper };
         }
 
-        // What the network cannot name, or must not, counts as healthy: the specialists have looked and found nothing.
+        // Classes that the network cannot or must not predict count as healthy, because the specialists found no fault.
         for (var label = 1; label < shares.Length; label++)
         {
             if (!IsOfNetwork(label))

@@ -55,7 +55,7 @@ internal sealed class RelativeRequests(SiteSetup setup, Site site, RelativeSpeci
         return widened;
     }
 
-    /// <summary>A helper has answered a request, with whatever it had.</summary>
+    /// <summary>Records that a helper has answered a request, with or without a specialist.</summary>
     public void NoteAnswer(KnowledgeRequest request, string helper)
     {
         foreach (var demand in request.Classes)

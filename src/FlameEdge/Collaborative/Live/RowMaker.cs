@@ -5,7 +5,9 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>Makes of a telemetry window the row that all sites of a job understand: the common features in their order, on the common scale.</summary>
+/// <summary>
+/// Converts a telemetry window into the row format of a job: the common features, in their order and on the common scale.
+/// </summary>
 internal sealed class RowMaker
 {
     // The scale comes from healthy windows. A fault hundreds of deviations away would make the network's values infinite.
@@ -23,10 +25,10 @@ internal sealed class RowMaker
             ?? throw new DatasetException("the sites have no common scale; write the same 'standardize' for all datasets of a live job");
     }
 
-    /// <summary>Why windows cannot be used; null where they can.</summary>
+    /// <summary>The reason why windows cannot be used, or null if they can.</summary>
     public string? Fault { get; private set; }
 
-    /// <summary>Windows look like this from here on.</summary>
+    /// <summary>Sets the format of the following windows.</summary>
     public void Begin(RowForm form)
     {
         var found = ColumnPlaces.Of(Names, form.Values);
@@ -53,7 +55,7 @@ internal sealed class RowMaker
         var values = new float[known.Length];
         for (var feature = 0; feature < values.Length; feature++)
         {
-            // A monitor may still have windows of the settings before.
+            // A monitor may still have windows from the previous settings.
             values[feature] = known[feature] < 0 || known[feature] >= window.Length ? float.NaN : window[known[feature]];
         }
 

@@ -11,9 +11,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>A live site as its job and the telemetry use it side by side: it names windows as they come, and learns them when their labels do. Thread-safe.</summary>
-/// <param name="setup">Who it is.</param>
-/// <param name="site">The site that learns; nobody else uses it.</param>
+/// <summary>
+/// A live site that its job and the telemetry use concurrently. It classifies windows on arrival, and learns them when their labels arrive.
+/// Thread-safe.
+/// </summary>
+/// <param name="setup">The site's identity and row format.</param>
+/// <param name="site">The site that learns. No other code may use it.</param>
 /// <param name="relative">Its relative specialists; null for a job without them.</param>
 internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists? relative = null) : ISite
 {
@@ -50,13 +53,13 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
         return new(setup, new Site(setup, network, settings, time), relative) { Classes = classes, Collaborates = settings.Collaborates };
     }
 
-    /// <summary>Who it is.</summary>
+    /// <summary>The site's identity and row format.</summary>
     public SiteSetup Setup => setup;
 
     /// <summary>False for a site that asks no neighbour for classes.</summary>
     public bool Collaborates { get; init; } = true;
 
-    /// <summary>True if a packet on the common scale has come. It is looked at in the next batch.</summary>
+    /// <summary>True if a packet on the common scale waits for the next batch.</summary>
     public bool HasPacket => Locked(() => _hasPacket);
 
     /// <summary>True if the relative specialists need a <see cref="Review"/>.</summary>
@@ -81,7 +84,9 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     /// <inheritdoc/>
     public IReadOnlyCollection<ulong> Revoked => Locked(() => _inner.Revoked.ToList());
 
-    /// <summary>Rows that came with a label after the site had named them, and how many it named rightly: with help, and by its own network.</summary>
+    /// <summary>
+    /// The number of rows whose label arrived after their prediction, and how many were predicted correctly with and without help.
+    /// </summary>
     public (long Of, long Right, long Alone) Judged => Locked(() => _judged);
 
     /// <summary>Neighbours whose models it has.</summary>
@@ -96,9 +101,9 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     /// <summary>The number of the last answer learned, by class; kept with the site.</summary>
     public IReadOnlyDictionary<string, int> Answered { get; set; } = new Dictionary<string, int>(StringComparer.Ordinal);
 
-    /// <summary>Names a row that has just come.</summary>
+    /// <summary>Classifies a new row and keeps the prediction until its label arrives.</summary>
     /// <param name="row">The row on the common scale.</param>
-    /// <param name="measured">The same as it was measured, with its device.</param>
+    /// <param name="measured">The same row as it was measured, with its device.</param>
     public Naming See(float[] row, DeviceRow? measured = null) =>
         Locked(() =>
         {
@@ -113,7 +118,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
             return naming;
         });
 
-    /// <summary>Names any row.</summary>
+    /// <summary>Classifies a row without counting it.</summary>
     public Naming Look(float[] row, DeviceRow? measured = null) => Locked(() => _live.Look(row, NameRelative(measured)));
 
     /// <summary>Works on the relative specialists; does nothing in a job without them.</summary>
@@ -146,13 +151,13 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     /// <summary>True if the bytes claim to be a packet of relative specialists.</summary>
     public bool IsRelative(ReadOnlySpan<byte> packet) => relative?.Packets.IsRelative(packet) == true;
 
-    /// <summary>The neighbour to ask for a model, and what to tell it; null where none is needed.</summary>
+    /// <summary>Returns the neighbour to ask for a model, and the request. Returns null if no model is needed.</summary>
     public (string Helper, ModelWish Wish)? Ask(IReadOnlyList<string> helpers) => Locked(() => _live.Ask(helpers));
 
-    /// <summary>What this site lends for a wish; null where it has nothing that is clearly closer.</summary>
+    /// <summary>Returns the model to lend for a request, or null if this site has none that is clearly closer.</summary>
     public PastModel? Lend(ModelWish wish) => Locked(() => _live.Lend(wish));
 
-    /// <summary>A neighbour has answered, with a model or with none.</summary>
+    /// <summary>Handles a neighbour's answer, with or without a model.</summary>
     public void Receive(string helper, PastModel? model, int helpers) => Locked(() => _live.Receive(helper, model, helpers));
 
     /// <summary>Gives neighbours that were of no use another chance after a while.</summary>
@@ -246,7 +251,7 @@ internal sealed class SharedSite(SiteSetup setup, Site site, RelativeSpecialists
     public void Write(SnapshotWriter writer) =>
         Locked(() =>
         {
-            // What was named lately is not kept: labels of these rows are learned, and judge nobody.
+            // Recent predictions are not saved. After a restart, the labels of these rows are learned but rate no earlier prediction.
             writer.Long(_judged.Of);
             writer.Long(_judged.Right);
             writer.Long(_judged.Alone);

@@ -18,7 +18,7 @@ internal sealed record SiteNeeds(IReadOnlyList<string> Classes, Site Site, Relat
     private const int MostKnown = 16;
 
     /// <summary>
-    /// Each need as what follows the agent's name, such as <c>has 4 rows of bearing and needs 5</c>; the most urgent first.
+    /// Returns the site's needs, most urgent first. Each text follows the agent's name, such as <c>has 4 rows of bearing and needs 5</c>.
     /// </summary>
     /// <param name="leastCount">The rows that a helper needs for a packet on the common scale.</param>
     public IReadOnlyList<string> All(double leastCount)

@@ -1,14 +1,14 @@
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>The three models that name each row of a live site.</summary>
+/// <summary>The three models that classify each row of a live site.</summary>
 internal enum Source
 {
     /// <summary>The site's own network, with what it borrowed for single classes.</summary>
     Own,
 
-    /// <summary>A neighbour's model from like conditions.</summary>
+    /// <summary>A neighbour's model from similar conditions.</summary>
     Borrowed,
 
-    /// <summary>An earlier state of the own network, from like conditions.</summary>
+    /// <summary>An earlier state of the site's own network, from similar conditions.</summary>
     Past,
 }

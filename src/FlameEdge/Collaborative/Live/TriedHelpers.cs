@@ -2,14 +2,17 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Live;
 
-/// <summary>Since when a live site remembers how its neighbours did. After 30 days each begins anew: it has learned meanwhile, or its name belongs to another device. Not thread-safe.</summary>
+/// <summary>
+/// Expires a live site's ratings of its neighbours after 30 days. By then a neighbour has learned more, or its name belongs to another
+/// agent. Not thread-safe.
+/// </summary>
 internal sealed class TriedHelpers : IRemembered
 {
     private const int Days = 30;
     private readonly Dictionary<string, int> _since = new(StringComparer.Ordinal);
 
     /// <summary>Helpers that are to be forgotten today.</summary>
-    /// <param name="tried">All of whom the site remembers something.</param>
+    /// <param name="tried">All helpers that the site has rated.</param>
     /// <param name="today">The day's number.</param>
     public string[] Due(IEnumerable<string> tried, int today)
     {
@@ -18,7 +21,7 @@ internal sealed class TriedHelpers : IRemembered
             _since.TryAdd(helper, today);
         }
 
-        // The difference either way: a clock that was wrong for a while must not keep a helper for years.
+        // Use the absolute difference, so that a clock that was wrong for a while does not keep a rating for years.
         string[] due = [.. _since.Where(pair => Math.Abs((long)today - pair.Value) >= Days).Select(static pair => pair.Key)];
         foreach (var helper in due)
         {

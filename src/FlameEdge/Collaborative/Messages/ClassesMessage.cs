@@ -3,7 +3,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Messages;
 
-/// <summary>Names of classes on the wire: their number 1, and for each its length 2 and its UTF-8.</summary>
+/// <summary>Encodes class names: a count (1 byte), then for each name its length (2 bytes) and its UTF-8.</summary>
 internal static class ClassesMessage
 {
     private const int MostClasses = 32;
@@ -12,7 +12,7 @@ internal static class ClassesMessage
     public static byte[] Write(IReadOnlyCollection<string> names) =>
         new WireWriter().Items(names, static (writer, name) => writer.Text(name)).Bytes;
 
-    /// <exception cref="PayloadException">The bytes are no such list.</exception>
+    /// <exception cref="PayloadException">The bytes are not a list of classes.</exception>
     public static IReadOnlyList<string> Read(ReadOnlySpan<byte> bytes)
     {
         var reader = new WireReader(bytes, "list of classes");

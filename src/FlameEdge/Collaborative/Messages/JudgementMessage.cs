@@ -3,7 +3,9 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;
 
-/// <summary>A verdict on the wire: version, refusal (255: in use), label 8, content 8, gain 4, helper (length, name).</summary>
+/// <summary>
+/// Encodes a verdict. Fields and their bytes: version 1, refusal 1 (255 means in use), label 8, content 8, gain 4, helper (length, name).
+/// </summary>
 internal static class JudgementMessage
 {
     private const byte Version = 1;
@@ -20,8 +22,8 @@ internal static class JudgementMessage
             .Worker(verdict.Helper)
             .Bytes;
 
-    /// <summary>What <paramref name="target"/> decided.</summary>
-    /// <exception cref="PayloadException">The bytes are no judgement.</exception>
+    /// <summary>Reads a verdict that <paramref name="target"/> sent.</summary>
+    /// <exception cref="PayloadException">The bytes are not a verdict.</exception>
     public static Verdict Read(ReadOnlySpan<byte> bytes, string target)
     {
         var reader = new WireReader(bytes, "judgement");

@@ -9,7 +9,7 @@ namespace FlameEdge.Collaborative.Messages;
 /// </summary>
 internal static class RecordMessage
 {
-    /// <summary>Most classes of a site that takes part in a job.</summary>
+    /// <summary>The maximum number of classes of a site in a job.</summary>
     public const int MostClasses = 255;
 
     private const byte Version = 1;
@@ -28,8 +28,8 @@ internal static class RecordMessage
             .Items(record.Classes, static (writer, known) => writer.Long(known.LabelId).Byte(known.CountStep).Byte(known.RecallStep))
             .Bytes;
 
-    /// <summary>The record that <paramref name="site"/> sent; its name is the channel's word, not the message's.</summary>
-    /// <exception cref="PayloadException">The bytes are no record.</exception>
+    /// <summary>Reads the record that <paramref name="site"/> sent. The site's name comes from the channel, not from the message.</summary>
+    /// <exception cref="PayloadException">The bytes are not a record.</exception>
     public static SiteRecord Read(ReadOnlySpan<byte> bytes, string site, long incarnation)
     {
         var reader = new WireReader(bytes, "record of a site");

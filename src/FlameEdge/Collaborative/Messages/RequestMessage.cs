@@ -10,7 +10,7 @@ namespace FlameEdge.Collaborative.Messages;
 /// </summary>
 internal static class RequestMessage
 {
-    /// <summary>Most classes of one request.</summary>
+    /// <summary>The maximum number of classes in one request.</summary>
     public const int MostWanted = 64;
 
     private const byte Version = 1;

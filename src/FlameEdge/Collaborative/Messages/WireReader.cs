@@ -5,7 +5,9 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Messages;
 
-/// <summary>Reads the small binary heads of a Canoe job, little-endian; whatever does not fit is refused before anything is allocated for it.</summary>
+/// <summary>
+/// Reads the small little-endian message heads of a Canoe job. Invalid input is rejected before any memory is allocated for it.
+/// </summary>
 internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
 {
     private ReadOnlySpan<byte> _rest = bytes;
@@ -56,7 +58,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
         return Utf8.IsValid(text) ? Encoding.UTF8.GetString(text) : throw Fault("a text is not UTF-8");
     }
 
-    /// <summary>Demands that nothing is left.</summary>
+    /// <summary>Throws if any bytes are left.</summary>
     public readonly void End()
     {
         if (_rest.Length > 0)

@@ -12,7 +12,7 @@ internal static class WishMessage
     private const byte Version = 1;
     private const int MostFeatures = 4096;
 
-    // Further than conditions can be apart: the site has none.
+    // Larger than any real distance. It means that the site has no model.
     private const float Furthest = 1e6f;
 
     public static byte[] Write(uint number, ModelWish wish)
@@ -32,7 +32,7 @@ internal static class WishMessage
 
     /// <param name="bytes">The message's head.</param>
     /// <param name="features">How many features the sites have.</param>
-    /// <exception cref="PayloadException">The bytes are something else, or of other features.</exception>
+    /// <exception cref="PayloadException">The bytes are not such a message, or have another number of features.</exception>
     public static (uint Number, ModelWish Wish) Read(ReadOnlySpan<byte> bytes, int features)
     {
         var reader = new WireReader(bytes, "request for a model");

@@ -2,12 +2,12 @@ using FlameEdge.Collaborative.Stored;
 
 namespace FlameEdge.Collaborative.Bench.Making;
 
-/// <summary>What streams of a dataset are made of.</summary>
-/// <param name="Name">Of the dataset.</param>
+/// <summary>Describes a dataset from which streams are made.</summary>
+/// <param name="Name">The name of the dataset.</param>
 /// <param name="Files">Below the data folder, in the order in which rows are numbered.</param>
 /// <param name="Classes">Names of the classes.</param>
 /// <param name="New">How many classes appear later.</param>
-/// <param name="Base">How many the target knows.</param>
+/// <param name="Base">How many classes the target knows at the start.</param>
 /// <param name="Layers">Widths of the network.</param>
 internal sealed record DatasetCard(
     string Name,
@@ -46,13 +46,16 @@ internal sealed record DatasetCard(
         new("beijing-air-bands", s_stations, s_bands, 1, 3, [15, 64, 32, 4]),
     ];
 
-    /// <summary>Classes of the five sites: the target knows the base classes, site 1 all new ones and is the right helper, site 2 none, sites 3 and 4 one each where there are two.</summary>
+    /// <summary>
+    /// Returns the classes of the five sites. The target knows the base classes. Site 1, the right helper, knows all new ones, and site 2
+    /// none. If there are two new classes, sites 3 and 4 know one each.
+    /// </summary>
     public static IReadOnlyList<IReadOnlyList<int>> SiteClasses(StreamRoles roles)
     {
         var fresh = roles.New;
         var known = roles.Base;
         var extra = roles.Extra;
-        // Where there is one new class only (ordered bands) a helper knows all classes, and one of the others none of the new.
+        // With only one new class (ordered bands), the helper knows all classes, and one of the other sites lacks the new one.
         var most =
             fresh.Count == 1 ? known.Count
             : known.Count > 3 ? 4

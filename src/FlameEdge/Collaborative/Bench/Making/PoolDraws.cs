@@ -29,7 +29,7 @@ internal static class PoolDraws
             _ => Stations(card, rows, random),
         };
 
-    // All sites draw from one population: shares of each class, and a test for all.
+    // All sites draw their shares from one population, and use the same test rows.
     private static SeedPools Blocks(
         DatasetCard card,
         StreamRows rows,
@@ -79,7 +79,7 @@ internal static class PoolDraws
             return (train[..Math.Min(12_000, train.Length)], test[..Math.Min(1_000, test.Length)]);
         };
 
-    // Groups of users until every site has some rows of each of its classes: not everybody walks upstairs.
+    // Regroups the users until every site has some rows of each of its classes. Some users never walk upstairs.
     private static SeedPools Users(DatasetCard card, StreamRows rows, PortableRandom random)
     {
         var owners = Enumerable.Range(0, rows.Count).GroupBy(rows.Owner).ToDictionary(group => group.Key, group => group.ToArray());
@@ -108,7 +108,7 @@ internal static class PoolDraws
         );
     }
 
-    // What a site will meet: the target all new classes, those to which one travels that.
+    // The classes that a site meets later: all new ones for the target, and the moving class for sites 2 and 4.
     private static IEnumerable<int> Later(StreamRoles roles, int site) =>
         site switch
         {

@@ -5,7 +5,7 @@ namespace FlameEdge.Collaborative.Bench.Making;
 /// <summary>When which classes come and go in a workload, and what share of a batch a new class has.</summary>
 /// <param name="Batches">Length of the workload.</param>
 /// <param name="Phases">Per site with a stream, its changes.</param>
-/// <param name="NewShare">Share of each new class; 0 where all present classes are alike.</param>
+/// <param name="NewShare">The share of each new class in a batch; 0 if all present classes are equally frequent.</param>
 internal sealed record Schedule(int Batches, IReadOnlyList<(int Site, IReadOnlyList<StreamPhase> Phases)> Phases, double NewShare = 0)
 {
     /// <summary>Names of the workloads.</summary>
@@ -47,10 +47,12 @@ internal sealed record Schedule(int Batches, IReadOnlyList<(int Site, IReadOnlyL
             ),
         };
 
-    /// <summary>Percentages of bad packets there are.</summary>
+    /// <summary>The available percentages of bad packets.</summary>
     public static IReadOnlyList<string> BadShares { get; } = ["20", "50", "100"];
 
-    /// <summary>The faults of successive packets by share of bad ones: these come first, and each seed begins with another fault.</summary>
+    /// <summary>
+    /// Returns the faults of successive packets for each percentage. Bad packets come first, and each seed begins with another fault.
+    /// </summary>
     public static IReadOnlyDictionary<string, IReadOnlyList<string?>> Offers(int seed)
     {
         string?[] faults = ["inverted", "random", "always", "false-name"];

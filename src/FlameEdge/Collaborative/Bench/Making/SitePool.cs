@@ -6,7 +6,7 @@ namespace FlameEdge.Collaborative.Bench.Making;
 /// <param name="Classes">Classes of the site before any change.</param>
 /// <param name="Before">Rows by class for what was learned before the change.</param>
 /// <param name="After">Rows by class for what comes after it.</param>
-/// <param name="Test">Test rows, ascending; null where site 0's serve.</param>
+/// <param name="Test">The test rows, ascending; null if the site uses those of site 0.</param>
 internal sealed record SitePool(
     IReadOnlyList<int> Classes,
     IReadOnlyList<int[]> Before,
@@ -14,5 +14,5 @@ internal sealed record SitePool(
     IReadOnlyList<int>? Test
 );
 
-/// <summary>What a seed of a dataset consists of.</summary>
+/// <summary>The class roles and the sites' rows for one seed of a dataset.</summary>
 internal sealed record SeedPools(StreamRoles Roles, IReadOnlyList<SitePool> Sites);

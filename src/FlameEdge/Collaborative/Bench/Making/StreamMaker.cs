@@ -12,20 +12,23 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
     private const int CycleBatches = 120;
     private const int HelperBatches = 450;
 
-    // Networks and sites draw from the seed too: none of theirs shall be a stored stream's.
+    // Networks and sites use the seed too. The offset keeps it apart from the seeds of stored streams.
     private const int SeedOffset = 1_000_000;
 
     private static readonly float[] s_rates = [0.01f, 0.02f, 0.05f, 0.1f];
     private readonly ulong _key = BitConverter.ToUInt64(System.IO.Hashing.XxHash3.Hash(Encoding.UTF8.GetBytes(card.Name)));
     private SeedPools? _pools;
 
-    /// <summary>What networks, sites and generated rows of a seed are drawn from.</summary>
+    /// <summary>Returns the effective seed for networks, sites and generated rows.</summary>
     public static int DrawnFrom(int seed) => SeedOffset + seed;
 
     /// <summary>The rows that the streams point to.</summary>
     public StreamRows Rows => rows;
 
-    /// <summary>What all workloads of the seed share. For W5 the site, site 1 and site 3 live with another appearance of their rows: the target after the change, they from the start.</summary>
+    /// <summary>
+    /// Returns the part that all workloads of the seed share. In W5, sites 1 and 3 have shifted rows from the start, and the target has
+    /// them after the change.
+    /// </summary>
     public StreamBase Base(string workload)
     {
         var isShifted = workload == "W5";
@@ -62,13 +65,13 @@ internal sealed class StreamMaker(DatasetCard card, StreamRows rows, int seed)
         );
     }
 
-    /// <summary>What happens after the change.</summary>
+    /// <summary>Returns the streams after the change.</summary>
     public StreamWorkload Workload(string workload)
     {
         var drawn = Pools();
         var schedule = Schedule.Of(workload, drawn.Roles);
         var random = Random(workload);
-        // Without a change the world stays: a season does not move either.
+        // W6 has no drift, so its season does not change either.
         return new StreamWorkload(
             card.Name,
             workload,
