@@ -35,7 +35,7 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
     /// <summary>Records the model that a round's workers start from.</summary>
     public void Know(int round, string baseHash)
     {
-        // A top that went back to an older checkpoint makes other models in the rounds after it.
+        // A top aggregator that went back to an older checkpoint produces different models in the later rounds.
         foreach (var later in _bases.Keys.Where(known => known > round).ToList())
         {
             _bases.Remove(later);
@@ -44,7 +44,7 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
         _bases[round] = baseHash;
     }
 
-    /// <summary>The buffer has been emptied.</summary>
+    /// <summary>Records that the buffer has been emptied.</summary>
     public void Consume() => Consumed = Taken.ToDictionary(StringComparer.Ordinal);
 
     /// <summary>The changes that delete a step's updates. Commit them with what replaces the updates.</summary>
@@ -89,10 +89,7 @@ internal sealed partial class BufferIntake(RoleContext context, IChannel channel
     }
 
     /// <summary>Adds an update to the buffer, or rejects it.</summary>
-    /// <param name="step">The step.</param>
-    /// <param name="arrived">The update.</param>
-    /// <param name="sinceSent">Gives the time since a worker was sent its model; null if it has none.</param>
-    /// <param name="cancellationToken">Stops it.</param>
+    /// <remarks><paramref name="sinceSent"/> returns the time since a worker was sent its model, or null if it has none.</remarks>
     public async Task<VerdictHead> JudgeAsync(
         OpenStep step,
         MessageArrived arrived,

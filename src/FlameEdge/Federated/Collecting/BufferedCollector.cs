@@ -33,7 +33,7 @@ internal sealed class BufferedCollector : IAsyncDisposable
         _tickets = new ModelTickets(context, inbox, _participation, settings.Concurrency, cancellationToken);
     }
 
-    /// <summary>Knows which updates were counted, and which models they may start from.</summary>
+    /// <summary>Tracks which updates were counted, and which models they may start from.</summary>
     public BufferIntake Intake { get; }
 
     /// <summary>Joins the coordinator, if there is one.</summary>
@@ -54,12 +54,12 @@ internal sealed class BufferedCollector : IAsyncDisposable
 
     /// <summary>Fills the buffer with stored and new updates until it is full or the deadline is over.</summary>
     /// <param name="terms">The round; its number is the model's.</param>
-    /// <param name="model">What workers start from.</param>
+    /// <param name="model">The model that workers start from.</param>
     /// <param name="buffer">The buffer to fill.</param>
     /// <param name="layout">The model's layout.</param>
-    /// <param name="cohort">Who could take part.</param>
+    /// <param name="cohort">The workers that could take part.</param>
     /// <param name="superseded">Ends the waiting, but not the storing of an update.</param>
-    /// <param name="cancellationToken">Ends both.</param>
+    /// <param name="cancellationToken">Ends both the waiting and the storing.</param>
     public async Task<CollectedRound> CollectAsync(
         RoundTerms terms,
         OutgoingModel model,

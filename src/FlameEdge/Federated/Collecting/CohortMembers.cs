@@ -7,25 +7,25 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>Who belongs to an aggregator's cohort, who of it is there, and what each announced.</summary>
+/// <summary>Tracks the members of an aggregator's cohort: which are online, and what each announced.</summary>
 internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
 {
-    /// <summary>How often to look at the plan: it may lose a worker that is waited for, and nobody sends a message about that.</summary>
+    /// <summary>How often to check the plan. An awaited worker may be removed from the plan, and no message reports that.</summary>
     public static readonly TimeSpan PlanLook = TimeSpan.FromSeconds(1);
 
-    // Each count looks at the whole cohort. While more are missing than this, all that have arrived are counted together.
+    // Each count scans the whole cohort. While more workers than this are missing, all waiting events are read before the next count.
     private const int FewMissing = 64;
 
-    /// <summary>Samples the members announced when they joined, remembered when they leave.</summary>
+    /// <summary>The sample counts that members announced when they joined. They are kept after a member leaves.</summary>
     public Dictionary<string, long> Samples { get; } = new(StringComparer.Ordinal);
 
     /// <summary>Groups whose leader has left.</summary>
     public LeaderVacancies Succession { get; } = new(context.Time);
 
-    /// <summary>Who should take part, as of now: a plan may gain and lose workers between rounds.</summary>
+    /// <summary>The current members. The plan may gain and lose workers between rounds.</summary>
     public IReadOnlyList<WorkerId> All => [.. context.CohortOf(inbox.Source).Select(worker => worker.Id)];
 
-    /// <summary>Who of it speaks with one voice, as of now.</summary>
+    /// <summary>The current groups of members that send one update together.</summary>
     public CohortGroups Groups => CohortGroups.Of(context, inbox.Source);
 
     /// <summary>Remembers what a member announced, and whether a group is without its leader.</summary>
@@ -46,7 +46,7 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
         }
     }
 
-    /// <summary>Waits until all are there, or their quorum when <paramref name="hurry"/> is over.</summary>
+    /// <summary>Waits until all members are online. After <paramref name="hurry"/>, a quorum is enough.</summary>
     /// <exception cref="JobFailedException">No quorum after <paramref name="patience"/>.</exception>
     public async Task GatherAsync(Participation participation, TimeSpan hurry, TimeSpan patience, CancellationToken cancellationToken)
     {
@@ -95,7 +95,7 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
                 var item = await inbox.NextAsync(wait < PlanLook ? wait : PlanLook, cancellationToken);
                 Note(item);
 
-                // Whatever it was, it will be asked for again: its sender keeps it.
+                // A message can be dropped here: its sender keeps it, and it will be requested again.
                 (item as IDisposable)?.Dispose();
             } while (--missed > FewMissing && inbox.HasNext);
 
@@ -103,7 +103,9 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
         }
     }
 
-    /// <summary>Waits until so many are there, or <paramref name="patience"/> is over; who is there then.</summary>
+    /// <summary>
+    /// Waits until enough workers are online or <paramref name="patience"/> is over. Returns the workers that are online then.
+    /// </summary>
     public async Task<IEnumerable<WorkerId>> PresentAsync(
         IReadOnlyList<WorkerId> cohort,
         int needed,
@@ -122,7 +124,10 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
         return [.. inbox.Present.Keys];
     }
 
-    /// <summary>The fixed point for sums of so many members. The limit leaves room for workers never seen, and is a power of two so that it seldom changes.</summary>
+    /// <summary>
+    /// The fixed-point scale for sums over this many members. The limit leaves room for unknown workers. It is a power of two, so that it
+    /// seldom changes.
+    /// </summary>
     public SumStep StepFor(int count, float largestValue)
     {
         var total = Samples.Count == 0 ? count : (double)Samples.Values.Sum() * count / Samples.Count;

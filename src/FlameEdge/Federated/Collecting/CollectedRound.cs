@@ -6,14 +6,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>The updates of one round as they come in: folded into the sum, or not, and why.</summary>
+/// <summary>The updates of one round: those that were added to the sum, and the reasons why others were not.</summary>
 internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> cohort, int length)
 {
     private readonly Dictionary<WorkerId, StoredUpdate> _last = [];
     private readonly Dictionary<WorkerId, long> _brought = [];
     private readonly List<StoredUpdate> _counted = [];
 
-    // Sends that are repeated ask on threads of their own for what is resolved.
+    // Repeated sends call IsResolved from their own threads.
     private readonly Lock _gate = new();
     private readonly Dictionary<WorkerId, string> _refused = [];
     private readonly HashSet<WorkerId> _seen = [];
@@ -23,65 +23,69 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
 
     public RoundTerms Terms { get; } = terms;
 
-    /// <summary>What they come to, where they are summed as they come.</summary>
+    /// <summary>The running sum of the updates, if they are summed as they arrive.</summary>
     public ExactSum? Sum { get; init; }
 
-    /// <summary>True for an asynchronous step, which ends when there is enough.</summary>
+    /// <summary>True for an asynchronous step, which ends as soon as it has enough updates.</summary>
     public bool WaitsForNobody { get; init; }
 
-    /// <summary>Who could take part; of replicas that share a group, who of it is this one's as of now.</summary>
+    /// <summary>
+    /// The workers that could take part. If replicas share a group, only the workers that currently belong to this replica.
+    /// </summary>
     public IReadOnlyList<WorkerId> Cohort { get; set; } = cohort;
 
-    /// <summary>Who of them speaks with one voice: an update of one is that of all.</summary>
+    /// <summary>The groups of the cohort. One update counts for all members of its group.</summary>
     public CohortGroups Groups { get; init; } = CohortGroups.Single;
 
     /// <summary>Workers that take no part in this run, with the reason.</summary>
     public IReadOnlyDictionary<WorkerId, string> Absences { get; init; } = new Dictionary<WorkerId, string>();
 
-    /// <summary>Who was to; null for everybody.</summary>
+    /// <summary>The workers chosen for the round; null if all take part.</summary>
     public Choice? Choice { get; init; }
 
     /// <summary>In an asynchronous step, seconds for which each worker has had a model without an answer; else null.</summary>
     public IReadOnlyDictionary<string, double>? Unanswered { get; set; }
 
-    /// <summary>Updates that end it, whoever is still at work; null where it waits for all.</summary>
+    /// <summary>The number of updates that ends the round, even if workers are still training; null to wait for all.</summary>
     public int? Goal { get; set; }
 
-    /// <summary>Aggregators of its cohort that stand for each other; null where there are none.</summary>
+    /// <summary>The aggregators of the cohort that can replace each other; null if there are none.</summary>
     public ReplicaSets? Replicas { get; init; }
 
-    /// <summary>Members it can do without, because others stand for them.</summary>
+    /// <summary>The number of members that the round does not need, because other replicas replace them.</summary>
     public int Dispensable { get; set; }
 
-    /// <summary>The sampler's deadline, where it ended the round; null elsewhere.</summary>
+    /// <summary>The sampler's deadline, if it ended the round; otherwise null.</summary>
     public TimeSpan? EndedBy { get; set; }
 
-    /// <summary>Updates it is to have.</summary>
+    /// <summary>The number of updates that the round expects.</summary>
     public int Expected => Choice?.Goal ?? (Groups.Count(Cohort) - Dispensable);
 
-    /// <summary>In the order they were counted; a worker may have several in an asynchronous step.</summary>
+    /// <summary>The counted updates, in the order of counting. In an asynchronous step, a worker may have several.</summary>
     public IReadOnlyList<StoredUpdate> Counted => _counted;
 
-    /// <summary>The weight of all.</summary>
+    /// <summary>The total samples of the counted updates.</summary>
     public long Samples => _counted.Sum(update => update.Samples);
 
-    /// <summary>Time spent on its updates: reading, checking, keeping, adding.</summary>
+    /// <summary>The time spent on reading, checking, storing and adding updates.</summary>
     public TimeSpan Busy { get; set; }
 
-    /// <summary>Models sent.</summary>
+    /// <summary>The size of the models that were sent.</summary>
     public PayloadBytes ModelBytes { get; private set; } = new(0, 0);
 
-    /// <summary>Updates counted.</summary>
+    /// <summary>The size of the updates that were counted.</summary>
     public PayloadBytes UpdateBytes { get; private set; } = new(0, 0);
 
     public void Sent(long bytes) => ModelBytes = ModelBytes.Plus(UpdateCodec.Plain.LargestBytesOf(length), bytes);
 
-    /// <summary>The last update of a worker; null where none was counted.</summary>
+    /// <summary>The last update of a worker; null if none was counted.</summary>
     public StoredUpdate? UpdateOf(WorkerId worker) => _last.GetValueOrDefault(worker);
 
     public bool IsCounted(WorkerId worker) => _voices.ContainsKey(Groups.Of(worker));
 
-    /// <summary>True for one that has had its say; asked on any thread.</summary>
+    /// <summary>
+    /// True if the worker or its group was counted or refused, or if the worker has abstained. Safe to call from any thread.
+    /// </summary>
     public bool IsResolved(WorkerId worker)
     {
         lock (_gate)
@@ -93,10 +97,10 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         }
     }
 
-    /// <summary>False if so many workers certainly do not all have a verdict.</summary>
+    /// <summary>A quick check that returns false if fewer than this many workers can have a verdict.</summary>
     public bool MayBeResolved(int workers) => Groups.HasRings || _voices.Count + _refused.Count + _abstained.Count >= workers;
 
-    /// <summary>Updates it would have if all who have not been refused brought one.</summary>
+    /// <summary>The number of updates that the round would have if every worker that was not refused sent one.</summary>
     public int Unrefused => Groups.Count(Cohort.Where(worker => !_refused.ContainsKey(worker)));
 
     public string? RefusalOf(WorkerId worker) => _refused.GetValueOrDefault(worker);
@@ -136,10 +140,10 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
 
     public bool HasAbstained(WorkerId worker) => _abstained.ContainsKey(worker);
 
-    /// <summary>Updates that were refused by what is in them.</summary>
+    /// <summary>The number of updates that were refused because of their content.</summary>
     public int Hostile => Replayed ?? _hostile;
 
-    /// <summary>The same in the run that is replayed, whose hostile updates need not come again.</summary>
+    /// <summary>The number of hostile updates in the run that is replayed. They need not arrive again.</summary>
     public int? Replayed { get; init; }
 
     public void Refuse(WorkerId worker, string reason, bool isHostile = false)
@@ -151,13 +155,13 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
         }
     }
 
-    /// <summary>Sample-weighted mean of the reported training losses; null where nobody said one.</summary>
+    /// <summary>The sample-weighted mean of the reported training losses; null if no worker reported one.</summary>
     public double? TrainingLoss => MeanOf(update => update.Loss);
 
-    /// <summary>The same of the means of squared losses.</summary>
+    /// <summary>The sample-weighted mean of the reported mean squared losses.</summary>
     public double? SquaredLoss => MeanOf(update => update.SquaredLoss);
 
-    /// <summary>Share of the clients of this round that were counted, below aggregators in the middle as well; in (0, 1].</summary>
+    /// <summary>The share of this round's clients that were counted, including those below middle aggregators; in (0, 1].</summary>
     public double Participation(Tasklets.RoleContext context)
     {
         var clients = (context.LatestPlan?.Invoke() ?? context.Plan)
@@ -194,7 +198,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
             }
         }
 
-        // Of a trainer that changed its replica in the midst of a round both may tell; counted it is by one at most.
+        // If a trainer changed its replica during the round, both replicas may report it. At most one has counted it.
         return
         [
             .. verdicts
@@ -213,7 +217,7 @@ internal sealed class CollectedRound(RoundTerms terms, IReadOnlyList<WorkerId> c
             : reports.Sum(update => of(update)!.Value * update.Samples) / reports.Sum(update => update.Samples);
     }
 
-    // What its group says of it; where the group was not counted, whoever was not there for it can say nothing.
+    // The verdict from the report of the worker's group. If the group was not counted, a member that was not seen gets Unheard.
     private WorkerVerdict? VerdictInGroup(WorkerId worker)
     {
         var group = Groups.Of(worker);

@@ -6,12 +6,12 @@ namespace FlameEdge.Federated.Collecting;
 /// <summary>Runs one round below an aggregator: sends the model and collects the updates.</summary>
 internal interface IRoundCollector
 {
-    /// <summary>Collects until nobody is waited for or the time is over.</summary>
-    /// <param name="terms">The round's.</param>
-    /// <param name="model">What the workers start from.</param>
-    /// <param name="layout">Of the updates.</param>
+    /// <summary>Collects updates until no worker is awaited or the deadline is over.</summary>
+    /// <param name="terms">The round's number and settings.</param>
+    /// <param name="model">The model that the workers start from.</param>
+    /// <param name="layout">The layout of the updates.</param>
     /// <param name="deadline">How long the round may take.</param>
-    /// <param name="minimum">The least quorum, whatever the job says.</param>
+    /// <param name="minimum">The lowest quorum, even if the job sets a lower one.</param>
     /// <param name="cancellationToken">Stops the round.</param>
     Task<CollectedRound> CollectAsync(
         RoundTerms terms,

@@ -3,21 +3,25 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>Sets the pace of each round by what the rounds before have shown.</summary>
+/// <summary>Sets the pace of each round from the measurements of earlier rounds.</summary>
 internal interface IRoundPace
 {
     /// <summary>Begins a round.</summary>
     void Begin();
 
-    /// <summary>A round's terms with its pace, for the clients that take part.</summary>
+    /// <summary>Returns the round's terms with a pace for the clients that take part.</summary>
     Task<RoundTerms> PaceAsync(RoundTerms terms, IEnumerable<WorkerId> clients, CancellationToken cancellationToken);
 
-    /// <summary>The model is on its way to a worker; the first time counts.</summary>
+    /// <summary>Records that the model is being sent to a worker. Only the first call for a worker counts.</summary>
     void Sent(WorkerId worker);
 
-    /// <summary>Time since then; since the round's beginning for a worker that had the model with all the others, or before a restart.</summary>
+    /// <summary>
+    /// The time since a worker was sent the model. If it got the model by broadcast or before a restart, the time since the round began.
+    /// </summary>
     TimeSpan SinceSent(WorkerId worker);
 
-    /// <summary>What a round showed, as changes to be committed with the round. To learn a round twice changes nothing.</summary>
+    /// <summary>
+    /// Returns a round's measurements as changes to commit with the round. A second call for the same round changes nothing.
+    /// </summary>
     IEnumerable<StateChange> Learn(CollectedRound round);
 }

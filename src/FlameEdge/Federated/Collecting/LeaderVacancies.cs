@@ -2,13 +2,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>Groups whose leader has left: a moment is theirs, in which the next one may come. A worker that speaks for itself has no successor.</summary>
+/// <summary>
+/// Tracks groups whose leader has left. Each gets a short time for a new leader to join. A worker outside a ring has no successor.
+/// </summary>
 internal sealed class LeaderVacancies(TimeProvider time)
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(15);
     private readonly Dictionary<string, long> _vacant = new(StringComparer.Ordinal);
 
-    /// <summary>Until the first of these moments is over; null where no group is without a leader.</summary>
+    /// <summary>The time until the first vacancy expires; null if every group has a leader.</summary>
     public TimeSpan? Left
     {
         get
@@ -18,7 +20,7 @@ internal sealed class LeaderVacancies(TimeProvider time)
         }
     }
 
-    /// <summary>A member has left the channel.</summary>
+    /// <summary>Records that a member has left the channel.</summary>
     public void Leave(CohortGroups groups, WorkerId worker)
     {
         if (groups.HasRings)
@@ -27,10 +29,10 @@ internal sealed class LeaderVacancies(TimeProvider time)
         }
     }
 
-    /// <summary>A member has come.</summary>
+    /// <summary>Records that a member has joined.</summary>
     public void Join(CohortGroups groups, WorkerId worker) => _vacant.Remove(groups.Of(worker));
 
-    /// <summary>True where a successor may still come.</summary>
+    /// <summary>True if a new leader of the worker's group may still join.</summary>
     public bool IsAwaited(CohortGroups groups, WorkerId worker)
     {
         ForgetOver();

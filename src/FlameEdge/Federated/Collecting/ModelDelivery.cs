@@ -6,14 +6,17 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>Sends the model of one round to the workers that take part, and again to those that come later or have lost it; and verdicts on their updates.</summary>
-/// <param name="context">The aggregator's.</param>
-/// <param name="inbox">Who is there.</param>
-/// <param name="idle">What those hear who have no part in the round.</param>
-/// <param name="pace">Learns when a worker was sent the model; null where nothing sets a pace.</param>
+/// <summary>
+/// Sends the model of one round to its workers, and again to those that join later or have lost it. Also sends the verdicts on their
+/// updates.
+/// </summary>
+/// <param name="context">The aggregator's context.</param>
+/// <param name="inbox">Lists the workers that are online.</param>
+/// <param name="idle">Notifies workers that have no part in the round.</param>
+/// <param name="pace">Records when a worker was sent the model; null if rounds have no pace.</param>
 /// <param name="model">The model.</param>
-/// <param name="clock">The round's.</param>
-/// <param name="cancellationToken">Ends what is still being sent, as the end of the round does.</param>
+/// <param name="clock">The round's clock.</param>
+/// <param name="cancellationToken">Cancels pending sends, as the end of the round does.</param>
 internal sealed class ModelDelivery(
     RoleContext context,
     ChannelInbox inbox,
@@ -24,7 +27,7 @@ internal sealed class ModelDelivery(
     CancellationToken cancellationToken
 ) : IAsyncDisposable
 {
-    // The sender of an update drops a request for what it is still sending.
+    // A worker ignores a request for an update that it is still sending.
     private static readonly TimeSpan s_askAgainAfter = TimeSpan.FromSeconds(1);
 
     private readonly BackgroundSends _sends = new(inbox.Source, context.Time, context.Logger, cancellationToken);
@@ -36,12 +39,10 @@ internal sealed class ModelDelivery(
     /// <summary>Bytes of the model as it is broadcast.</summary>
     public long ModelBytes => model.Body.Length;
 
-    /// <summary>Sends the model to everybody at once.</summary>
-    /// <param name="terms">The round's.</param>
-    /// <param name="cohort">How many are expected.</param>
+    /// <summary>Sends the model to all workers at once. <paramref name="cohort"/> is the number of expected workers.</summary>
     public void Broadcast(RoundTerms terms, int cohort)
     {
-        // Counted as covered before the broadcast starts: who arrives in between is sent the model once more rather than never.
+        // Taken before the broadcast starts, so a worker that joins in between gets the model twice rather than never.
         _covered = [.. inbox.Source.Peers.Select(peer => (peer.Worker, peer.Incarnation))];
         _sends.Broadcast(
             MessageOf(terms, model.Against, model.Body),
@@ -49,7 +50,10 @@ internal sealed class ModelDelivery(
         );
     }
 
-    /// <summary>Sends the model to everybody who is there, unless a broadcast has done so; one by one where updates are known from before.</summary>
+    /// <summary>
+    /// Sends the model to all online workers, unless it was broadcast already. If the round has restored updates, sends to each worker
+    /// separately.
+    /// </summary>
     public void SendToAll(CollectedRound round, int cohort)
     {
         foreach (var worker in inbox.Present.Keys)
@@ -76,10 +80,12 @@ internal sealed class ModelDelivery(
         _covered = [.. inbox.Present.Values.Select(peer => (peer.Worker, peer.Incarnation))];
     }
 
-    /// <summary>Sends the model to some, each on its own: what a broadcast would save, those pay who are not to have the model.</summary>
+    /// <summary>
+    /// Sends the model to each chosen worker separately. A broadcast would also cost traffic for the workers that were not chosen.
+    /// </summary>
     /// <param name="round">The round.</param>
-    /// <param name="chosen">Who is to have it.</param>
-    /// <param name="isCovered">Who needs no further model when it is seen to be there.</param>
+    /// <param name="chosen">The workers that get the model.</param>
+    /// <param name="isCovered">True for a worker that needs no further model when its join event arrives.</param>
     public void SendTo(CollectedRound round, IEnumerable<WorkerId> chosen, Func<WorkerId, bool> isCovered)
     {
         idle.Tell(
@@ -99,7 +105,7 @@ internal sealed class ModelDelivery(
         _covered = [.. inbox.Present.Values.Where(peer => isCovered(peer.Worker)).Select(peer => (peer.Worker, peer.Incarnation))];
     }
 
-    /// <summary>A worker has come: it is sent the model unless it has it, or was not chosen.</summary>
+    /// <summary>Sends the model to a worker that has joined, unless it has the model or was not chosen.</summary>
     public void Greet(CollectedRound round, Peer peer)
     {
         if (_covered!.Contains((peer.Worker, peer.Incarnation)))
@@ -116,7 +122,7 @@ internal sealed class ModelDelivery(
         Send(round, peer.Worker);
     }
 
-    /// <summary>Sends the model to a run of a worker, once.</summary>
+    /// <summary>Sends the model at most once to each incarnation of a worker.</summary>
     public void SendOnce(CollectedRound round, Peer peer)
     {
         if (_covered!.Add((peer.Worker, peer.Incarnation)))
@@ -125,10 +131,10 @@ internal sealed class ModelDelivery(
         }
     }
 
-    /// <summary>A worker has left: it is sent the model again when it comes back.</summary>
+    /// <summary>Records that a worker has left, so that it gets the model again when it returns.</summary>
     public void Forget(WorkerId worker) => _covered!.RemoveWhere(peer => peer.Worker == worker);
 
-    /// <summary>A worker asks for the model; each of its runs is answered once.</summary>
+    /// <summary>Answers a worker's request for the model, once for each incarnation.</summary>
     public void Answer(CollectedRound round, WorkerId worker, long incarnation)
     {
         if (_asked.Add((worker, incarnation)))
@@ -137,12 +143,12 @@ internal sealed class ModelDelivery(
         }
     }
 
-    /// <summary>An update came without the report that belongs to it: the model, sent again in a moment, asks for both.</summary>
-    /// <param name="worker">Whose update.</param>
-    /// <param name="since">When it came.</param>
+    /// <summary>Schedules the model to be sent again, because an update arrived without its report. The worker then sends both.</summary>
+    /// <param name="worker">The sender of the update.</param>
+    /// <param name="since">The timestamp of the update's arrival.</param>
     public void AskLater(WorkerId worker, long since) => _unreported.TryAdd(worker, since);
 
-    /// <summary>Asks those whose moment is over.</summary>
+    /// <summary>Sends the scheduled models whose delay is over.</summary>
     public void AskAgain(CollectedRound round)
     {
         foreach (var (worker, _) in _unreported.Where(missing => context.Time.GetElapsedTime(missing.Value) >= s_askAgainAfter).ToList())
@@ -162,10 +168,7 @@ internal sealed class ModelDelivery(
         Send(round, replica);
     }
 
-    /// <summary>Answers an update.</summary>
-    /// <param name="worker">Whose it was.</param>
-    /// <param name="number">The round it was for.</param>
-    /// <param name="verdict">What became of it.</param>
+    /// <summary>Sends a worker the verdict on its update of round <paramref name="number"/>.</summary>
     public void SendVerdict(WorkerId worker, int number, VerdictHead verdict)
     {
         var head = FederatedJson.Write(verdict, FederatedJson.Default.VerdictHead);

@@ -6,13 +6,13 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Collecting;
 
 /// <summary>
-/// Sends models and verdicts to the workers of an asynchronous job. Each model carries a numbered ticket,
-/// which its worker keeps until it answers, leaves or restarts.
+/// Sends models and verdicts to the workers of an asynchronous job. Each model carries a numbered ticket, which its worker keeps until it
+/// answers, leaves or restarts.
 /// </summary>
-/// <param name="context">The aggregator's.</param>
-/// <param name="inbox">Who is online.</param>
-/// <param name="participation">Who takes part.</param>
-/// <param name="concurrency">The most tickets at a time; null for no limit.</param>
+/// <param name="context">The aggregator's context.</param>
+/// <param name="inbox">Lists the workers that are online.</param>
+/// <param name="participation">Decides which workers take part.</param>
+/// <param name="concurrency">The maximum number of open tickets; null for no limit.</param>
 /// <param name="cancellationToken">Ends all sends.</param>
 internal sealed class ModelTickets(
     RoleContext context,
@@ -70,7 +70,7 @@ internal sealed class ModelTickets(
         }
     }
 
-    /// <summary>The worker has answered or left.</summary>
+    /// <summary>Closes the ticket of a worker that has answered or left.</summary>
     public void Close(WorkerId worker)
     {
         var others = new Dictionary<WorkerId, Ticket>(_open);

@@ -4,7 +4,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>A round that still takes updates: whom it waits for, how many updates are enough, and when it ends.</summary>
+/// <summary>
+/// A round that still accepts updates. It decides which workers are awaited, how many updates are enough, and when the round ends.
+/// </summary>
 internal sealed class OpenRound
 {
     private readonly RoleContext _context;
@@ -15,13 +17,13 @@ internal sealed class OpenRound
     private readonly int _minimum;
     private int _quorum;
 
-    /// <param name="context">The aggregator's.</param>
-    /// <param name="inbox">Who is there.</param>
-    /// <param name="members">Who belongs to the aggregator.</param>
-    /// <param name="participation">Who takes part.</param>
-    /// <param name="clock">The round's.</param>
-    /// <param name="updates">Its updates, none as yet.</param>
-    /// <param name="minimum">The least quorum.</param>
+    /// <param name="context">The aggregator's context.</param>
+    /// <param name="inbox">Lists the workers that are online.</param>
+    /// <param name="members">The aggregator's cohort.</param>
+    /// <param name="participation">Decides which workers take part.</param>
+    /// <param name="clock">The round's clock.</param>
+    /// <param name="updates">The round's updates, still empty.</param>
+    /// <param name="minimum">The lowest quorum.</param>
     public OpenRound(
         RoleContext context,
         ChannelInbox inbox,
@@ -44,23 +46,23 @@ internal sealed class OpenRound
         Recount();
     }
 
-    /// <summary>What has come in.</summary>
+    /// <summary>The updates received so far.</summary>
     public CollectedRound Updates { get; }
 
     public RoundTerms Terms => Updates.Terms;
 
-    /// <summary>Who is to send an update; those of others are refused.</summary>
+    /// <summary>The workers that should send an update. Updates of other workers are refused.</summary>
     public HashSet<WorkerId> Required { get; }
 
-    /// <summary>Those of them that have no verdict yet.</summary>
+    /// <summary>The required workers that have no verdict yet.</summary>
     public IEnumerable<WorkerId> Awaited => Required.Where(worker => !Updates.IsResolved(worker));
 
-    /// <summary>True with as many updates as the round is to have, whoever is still at work.</summary>
+    /// <summary>True if the round has enough updates, even if workers are still training.</summary>
     public bool HasReachedGoal => Updates.Counted.Count >= Updates.Goal;
 
     private bool HasQuorum => Updates.Counted.Count >= _quorum;
 
-    // A replica that no trainer chose, below an asynchronous top.
+    // True for a replica that no trainer chose, below an asynchronous top aggregator.
     private bool IsWithoutTrainers => _participation.MovesWorkers && Terms.Ticket > 0 && Updates.Cohort.Count == 0;
 
     private TimeSpan? LeftWithoutTrainers => IsWithoutTrainers ? _participation.PatienceBehind(Terms) - _clock.Elapsed : null;
@@ -70,7 +72,7 @@ internal sealed class OpenRound
     /// <summary>True when no further update is worth waiting for, or the time is over.</summary>
     public bool IsOver() => IsComplete() || IsPaceOver() || _clock.Left <= TimeSpan.Zero;
 
-    /// <summary>How long to wait for the next message at most: until something else than a message may end the round.</summary>
+    /// <summary>The longest wait for the next message: the time until a timeout or a change of the plan may end the round.</summary>
     public TimeSpan LongestWait()
     {
         TimeSpan?[] bounds =
@@ -81,10 +83,10 @@ internal sealed class OpenRound
             LeftWithoutTrainers,
             HasQuorum ? LeftOfPace : null,
         ];
-        return bounds.Min()!.Value; // Not null: the first is none.
+        return bounds.Min()!.Value; // The first bound is never null.
     }
 
-    /// <summary>Adds workers that take part after all.</summary>
+    /// <summary>Adds workers to the running round.</summary>
     public void Add(IEnumerable<WorkerId> workers)
     {
         List<WorkerId> added = [.. workers.Except(Updates.Cohort)];
@@ -92,7 +94,7 @@ internal sealed class OpenRound
         Required.UnionWith(added);
     }
 
-    /// <summary>Removes workers that take part no longer, or with another replica.</summary>
+    /// <summary>Removes workers that no longer take part, or that moved to another replica.</summary>
     public void Remove(IReadOnlyCollection<WorkerId> workers)
     {
         Updates.Cohort = [.. Updates.Cohort.Except(workers)];
@@ -108,7 +110,7 @@ internal sealed class OpenRound
         }
     }
 
-    /// <summary>Computes quorum and goal again: both change with who is there, where replicas stand for each other.</summary>
+    /// <summary>Computes the quorum and the goal again. With replicas, both depend on which workers are online.</summary>
     public void Recount()
     {
         var rounds = _context.Job.Rounds;
@@ -124,7 +126,7 @@ internal sealed class OpenRound
             : choice?.Goal;
     }
 
-    /// <summary>Reports how many are there, how many updates are counted, and of how many.</summary>
+    /// <summary>Reports the numbers of online workers, counted updates and required updates.</summary>
     public void ReportProgress() =>
         _context.Observer.RoundProgress(
             _context.Worker.Id,
@@ -138,7 +140,8 @@ internal sealed class OpenRound
     {
         if (IsWithoutTrainers)
         {
-            // The top does not wait for this replica. If it reported at once that it has no trainers, the next model would come at once, and trainers that come later may need this one.
+            // The top aggregator does not wait for this replica. Reporting "no trainers" at once would bring the next model at once, but
+            // trainers that join later may need the current one.
             return LeftWithoutTrainers <= TimeSpan.Zero;
         }
 

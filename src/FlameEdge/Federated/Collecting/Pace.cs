@@ -1,6 +1,6 @@
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>What a round asks of its clients: which rows are worth training on, and by when they should have done so.</summary>
-/// <param name="LossThreshold">Rows of this loss or more, nats; 0 in the first round.</param>
-/// <param name="Deadline">From the sending of the model; null while nobody's speed is known.</param>
+/// <summary>The pace of a round: which rows its clients should train on, and by when they should finish.</summary>
+/// <param name="LossThreshold">Clients train on rows with at least this loss, in nats; 0 in the first round.</param>
+/// <param name="Deadline">Measured from the sending of the model; null while no client's speed is known.</param>
 internal sealed record Pace(double LossThreshold, TimeSpan? Deadline);

@@ -2,7 +2,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>Who takes part in one round.</summary>
-/// <param name="Cohort">Workers that have a verdict in it.</param>
-/// <param name="Choice">Who of them is to send an update; null for all.</param>
+/// <summary>The workers that take part in one round.</summary>
+/// <param name="Cohort">The workers that get a verdict in the round.</param>
+/// <param name="Choice">The workers that should send an update; null for all.</param>
 internal sealed record Participants(IReadOnlyList<WorkerId> Cohort, Choice? Choice = null);

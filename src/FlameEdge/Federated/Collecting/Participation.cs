@@ -5,35 +5,39 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>Who takes part in the rounds of one aggregator. Everybody does, unless a feature chooses: it has a subclass in its folder.</summary>
+/// <summary>
+/// Decides which workers take part in the rounds of one aggregator. By default, all do. A feature that chooses workers has a subclass in
+/// its folder.
+/// </summary>
 internal abstract class Participation : IAsyncDisposable
 {
-    /// <summary>True where nobody chooses. Only then may a model leave before the former round is on disk.</summary>
+    /// <summary>True if all workers take part. Only then may a model be sent before the previous round is on disk.</summary>
     public virtual bool IsEverybody => false;
 
-    /// <summary>True where a worker that has no part in a round may have one at another aggregator, which answers it.</summary>
+    /// <summary>True if a worker without a part in a round may take part at another aggregator, which then answers it.</summary>
     public virtual bool SharesWorkers => false;
 
-    /// <summary>True where workers may come from another aggregator, or go to one, while a round goes on.</summary>
+    /// <summary>True if workers may move to or from another aggregator during a round.</summary>
     public virtual bool MovesWorkers => false;
 
-    /// <summary>Meets those who choose, before workers are waited for.</summary>
+    /// <summary>Joins the coordinator, if there is one, before the aggregator waits for workers.</summary>
     public virtual Task JoinAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>Announces that this aggregator takes workers.</summary>
     public virtual Task OpenAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Sends those who choose the end of the job.</summary>
+    /// <summary>Sends the end of the job to the coordinator, if there is one.</summary>
     public virtual Task EndAsync(Message end, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Workers that must be there before the first round; null for the job's quorum.</summary>
-    /// <param name="expected">How many could take part.</param>
+    /// <summary>
+    /// The number of workers, out of <paramref name="expected"/>, that must be online before the first round; null for the job's quorum.
+    /// </summary>
     public virtual int? NeededOf(int expected) => null;
 
-    /// <summary>Chooses for a round; after a crash it chooses the same workers again.</summary>
+    /// <summary>Chooses the workers of a round. After a crash, it chooses the same workers again.</summary>
     /// <param name="terms">The round.</param>
-    /// <param name="members">Who could take part.</param>
-    /// <param name="model">What the chosen ones will be sent.</param>
+    /// <param name="members">The workers that could take part.</param>
+    /// <param name="model">The model that the chosen workers will be sent.</param>
     /// <param name="deadline">How long the round may take.</param>
     /// <param name="cancellationToken">Stops the choice.</param>
     public abstract Task<Participants> ChooseAsync(
@@ -44,19 +48,25 @@ internal abstract class Participation : IAsyncDisposable
         CancellationToken cancellationToken
     );
 
-    /// <summary>True for a worker whose update of the round belongs to this aggregator, as of now.</summary>
+    /// <summary>True if the worker's update of this round currently belongs to this aggregator.</summary>
     public virtual bool Has(WorkerId worker, RoundTerms terms) => true;
 
-    /// <summary>How long to keep a model while all workers that are there have given their update of the round to another aggregator; null where that is not so.</summary>
+    /// <summary>
+    /// How long to keep a model if all online workers have sent their update of this round to another aggregator; otherwise null.
+    /// </summary>
     public virtual TimeSpan? PatienceBehind(RoundTerms terms) => null;
 
-    /// <summary>Reports what a round took to those who plan by it. To report a round twice changes nothing.</summary>
+    /// <summary>
+    /// Reports a round's measurements to the coordinator, which plans with them. A second report of the same round changes nothing.
+    /// </summary>
     public virtual void Report(CollectedRound round)
     {
-        // Most choose by themselves.
+        // Most subclasses choose without a coordinator.
     }
 
-    /// <summary>What a round showed of its workers, as changes to be committed with the round. To learn a round twice changes nothing.</summary>
+    /// <summary>
+    /// Returns a round's measurements of its workers as changes to commit with the round. A second call for the same round changes nothing.
+    /// </summary>
     public virtual IEnumerable<StateChange> Learn(CollectedRound round) => [];
 
     /// <inheritdoc/>

@@ -4,17 +4,20 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>
-/// Who of a cohort stands for whom: aggregators that share a group below. A set of them is not lacking one that is gone, or has no trainers, as long as another takes part; those who take part
-/// each count for the quorum.
-/// </summary>
+/// <summary>The sets of aggregators in a cohort that share a group of workers and can replace each other.</summary>
+/// <remarks>
+/// A replica that is offline or has no trainers is not missing while another replica of its set takes part. Each replica that takes part
+/// counts for the quorum.
+/// </remarks>
 internal sealed class ReplicaSets
 {
     private readonly Dictionary<WorkerId, IReadOnlyList<WorkerId>> _sets;
 
     private ReplicaSets(Dictionary<WorkerId, IReadOnlyList<WorkerId>> sets) => _sets = sets;
 
-    /// <summary>Those below this end of a channel; null where nobody has an equal, or a coordinator says who takes part.</summary>
+    /// <summary>
+    /// The sets below this end of a channel; null if there are no replicas, or if a coordinator chooses the participants.
+    /// </summary>
     public static ReplicaSets? Of(RoleContext context, IChannel channel)
     {
         var role = channel.Endpoint.OtherRole;
@@ -42,9 +45,9 @@ internal sealed class ReplicaSets
     /// <summary>The other replicas of a worker's group.</summary>
     public IEnumerable<WorkerId> OthersOf(WorkerId worker) => _sets.GetValueOrDefault(worker, []).Where(other => other != worker);
 
-    /// <summary>True for one that has an equal.</summary>
+    /// <summary>True if the worker is one of several replicas.</summary>
     public bool Has(WorkerId worker) => _sets.ContainsKey(worker);
 
-    /// <summary>Of so many workers, those a round can do without: all of a set but who takes part, and of each set all but one.</summary>
+    /// <summary>The number of replicas that a round does not need. Each set needs the replicas that take part, and at least one.</summary>
     public int Dispensable(Func<WorkerId, bool> takesPart) => All.Sum(set => set.Count - Math.Max(1, set.Count(takesPart)));
 }

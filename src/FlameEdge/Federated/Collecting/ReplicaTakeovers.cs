@@ -6,7 +6,7 @@ namespace FlameEdge.Federated.Collecting;
 
 /// <summary>Asks replicas that had no trainers again when no other replica of their group can answer the round.</summary>
 /// <param name="round">The round.</param>
-/// <param name="inbox">Who is online.</param>
+/// <param name="inbox">Lists the workers that are online.</param>
 /// <param name="delivery">Sends the round's model.</param>
 internal sealed class ReplicaTakeovers(OpenRound round, ChannelInbox inbox, ModelDelivery delivery)
 {

@@ -8,9 +8,11 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Collecting;
 
 /// <summary>
-/// The upper side of a round: sends the model to its cohort and has the updates that come back folded, until everybody is resolved, or a quorum is counted and
-/// the rest is gone, or the deadline is over. Each update is durable before it is acknowledged.
+/// The aggregator's side of a round: sends the model to the cohort and sums the updates. Each update is durable before it is acknowledged.
 /// </summary>
+/// <remarks>
+/// The round ends when every worker has a verdict, when a quorum is counted and the other workers are offline, or at the deadline.
+/// </remarks>
 internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : IRoundCollector, IAsyncDisposable
 {
     private readonly UpdateIntake _intake = new(context, inbox.Source);
@@ -18,10 +20,10 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
     private readonly Participation _participation = Features.ParticipationOf(context, inbox);
     private ExactSum? _sum;
 
-    /// <summary>Who belongs to it, and who is there.</summary>
+    /// <summary>The members of the cohort, and which of them are online.</summary>
     public CohortMembers Members { get; } = new(context, inbox);
 
-    /// <summary>What those hear who have no part in a round.</summary>
+    /// <summary>Notifies workers that have no part in a round.</summary>
     public IdleNotices Idle { get; } = new(context, inbox.Source);
 
     /// <summary>Waits until the whole cohort is present, or its quorum when <paramref name="hurry"/> is over.</summary>
@@ -32,7 +34,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         await Members.GatherAsync(_participation, hurry, patience, cancellationToken);
     }
 
-    /// <summary>Runs one round; the sum of the one before is no more.</summary>
+    /// <summary>Runs one round. It overwrites the sum of the previous round.</summary>
     public async Task<CollectedRound> CollectAsync(
         RoundTerms terms,
         OutgoingModel model,
@@ -47,7 +49,8 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         await using var delivery = new ModelDelivery(context, inbox, Idle, _pace, model, clock, cancellationToken);
         _pace?.Begin();
 
-        // While the former round is still being written, nothing of this one can be stored. So updates have to wait, and the model too, unless it is for everybody.
+        // Nothing of this round can be stored while the previous round is being written. So updates must wait, and so must the model unless
+        // all workers take part.
         var isAhead = !model.Until.IsCompleted && _participation.IsEverybody;
         if (isAhead)
         {
@@ -90,17 +93,17 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         return round.Updates;
     }
 
-    /// <summary>The changes that forget the round's updates, to be committed with what replaces them.</summary>
+    /// <summary>The changes that delete the round's updates. Commit them with what replaces the updates.</summary>
     public IEnumerable<State.StateChange> Forget(CollectedRound round) => [.. _intake.Forget(round), .. Learn(round)];
 
-    /// <summary>The changes that keep what a round showed of its workers; none where nothing is chosen by it.</summary>
+    /// <summary>The changes that store a round's measurements of its workers; empty if no feature uses them.</summary>
     public IEnumerable<State.StateChange> Learn(CollectedRound round)
     {
         _participation.Report(round);
         return [.. _participation.Learn(round), .. _pace?.Learn(round) ?? []];
     }
 
-    /// <summary>Tells those below that a round goes on without them; not where they may be another aggregator's in it.</summary>
+    /// <summary>Notifies the workers below that a round continues without them, unless they may take part at another aggregator.</summary>
     public void PassOn(int round, VerdictHead verdict)
     {
         if (!_participation.SharesWorkers)
@@ -109,10 +112,10 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         }
     }
 
-    /// <summary>Takes the group's workers from now on, where it shares them with equals.</summary>
+    /// <summary>Starts to accept the group's workers, if this aggregator shares them with other replicas.</summary>
     public Task OpenAsync(CancellationToken cancellationToken) => _participation.OpenAsync(cancellationToken);
 
-    /// <summary>Tells the coordinator, where there is one, that the job is over.</summary>
+    /// <summary>Sends the end of the job to the coordinator, if there is one.</summary>
     public Task EndAsync(Message end, CancellationToken cancellationToken) => _participation.EndAsync(end, cancellationToken);
 
     /// <inheritdoc/>
@@ -134,11 +137,11 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         }
     }
 
-    // Once for a round: a model that has left is not given another pace.
+    // The pace is set once per round, so a model that was already sent keeps its pace.
     private async Task<RoundTerms> PaceAsync(RoundTerms terms, IReadOnlyList<WorkerId> clients, CancellationToken cancellationToken) =>
         _pace is null || terms.Pace is not null ? terms : await _pace.PaceAsync(terms, clients, cancellationToken);
 
-    // Opens the round for those who take part. Who was chosen is stored before any of them is sent the model.
+    // Opens the round for the workers that take part. The choice is stored before any of them is sent the model.
     private async Task<OpenRound> ChooseAsync(
         RoundTerms terms,
         OutgoingModel model,
@@ -163,7 +166,7 @@ internal sealed class RoundCollector(RoleContext context, ChannelInbox inbox) : 
         return new OpenRound(context, inbox, Members, _participation, clock, updates, minimum);
     }
 
-    // Updates from before a restart. Those of a replica may come from trainers that work with another by now.
+    // Adds the updates stored before a restart. At a replica, they may come from trainers that now work with another replica.
     private async Task FoldStoredAsync(OpenRound round, ParameterLayout layout, CancellationToken cancellationToken)
     {
         await _intake.FoldStoredAsync(

@@ -7,10 +7,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>
-/// From a round's updates to the next model, as the job says. Three buffers follow one another: the model, what travels with it, and what only the server carries from round to round;
-/// a checkpoint is one blob of all three.
-/// </summary>
+/// <summary>Computes the next model from a round's updates, with the job's optimizer and rules.</summary>
+/// <remarks>
+/// A checkpoint is one blob of three consecutive parts: the model, the optimizer state that is sent with it, and the server's own state.
+/// </remarks>
 internal sealed class ServerStep
 {
     private readonly IServerOptimizer _optimizer;
@@ -37,7 +37,7 @@ internal sealed class ServerStep
         Travel = TravelLayout.Of(job.Optimizer, model);
         Update = updates?.Layout ?? Travel;
 
-        // What is shared is in the travelling part already.
+        // The shared state is already in the part that is sent.
         _own = [.. _optimizer.State.Where(vector => !vector.Values.Span.Overlaps(_optimizer.Shared.Span))];
         Kept = TravelLayout.Extended(
             Travel,
@@ -45,25 +45,25 @@ internal sealed class ServerStep
         );
     }
 
-    /// <summary>The model and what travels with it.</summary>
+    /// <summary>The layout of the model and of the optimizer state that is sent with it.</summary>
     public ParameterLayout Travel { get; }
 
-    /// <summary>What a client sends.</summary>
+    /// <summary>The layout of a client's update.</summary>
     public ParameterLayout Update { get; }
 
-    /// <summary><see cref="Travel"/> and what a checkpoint keeps besides.</summary>
+    /// <summary>The layout of a checkpoint: <see cref="Travel"/>, then the server's own state.</summary>
     public ParameterLayout Kept { get; }
 
-    /// <summary>The fewest updates the next model can be made of.</summary>
+    /// <summary>The minimum number of updates for the next model.</summary>
     public int MinimumCount => MinimumAfter(0);
 
-    /// <summary>The same where so many hostile updates were refused.</summary>
+    /// <summary>The minimum number of updates after this many hostile updates were refused.</summary>
     public int MinimumAfter(int refused) => RobustRules.Of(_robust, refused)?.MinimumCount ?? 1;
 
-    /// <summary>A buffer of asynchronous updates whose step is this optimizer's.</summary>
+    /// <summary>Creates a buffer for asynchronous updates that uses this optimizer.</summary>
     public FedBuff Buffer(int goal, int? maxStaleness) => new(_model, _optimizer, goal, maxStaleness);
 
-    /// <summary>What a checkpoint keeps: <paramref name="travel"/> itself where there is nothing more.</summary>
+    /// <summary>The values for a checkpoint; <paramref name="travel"/> itself if the server has no state of its own.</summary>
     public ParameterSet Keep(ParameterSet travel)
     {
         if (_own.Count == 0)
@@ -83,7 +83,7 @@ internal sealed class ServerStep
         return kept;
     }
 
-    /// <summary>Goes on from a checkpoint; what travels of it.</summary>
+    /// <summary>Restores the optimizer from a checkpoint, and returns the values that are sent to workers.</summary>
     public ParameterSet Resume(ParameterSet kept)
     {
         if (!_optimizer.Shared.IsEmpty)
@@ -106,12 +106,12 @@ internal sealed class ServerStep
         return new ParameterSet(Travel, kept.Values[..Travel.Length].ToArray());
     }
 
-    /// <summary>Writes the next model, and what travels with it, to <paramref name="next"/>.</summary>
+    /// <summary>Writes the next model and the shared optimizer state to <paramref name="next"/>.</summary>
     /// <param name="collected">At least <see cref="MinimumCount"/> updates.</param>
-    /// <param name="updates">Where the updates themselves are, for a rule that must see each.</param>
+    /// <param name="updates">The stored updates, for a rule that must read each one.</param>
     /// <param name="participation">Share of the job's clients that was counted.</param>
-    /// <param name="travel">What the round started from.</param>
-    /// <param name="next">Of the same layout; its former values do not matter.</param>
+    /// <param name="travel">The values that the round started from.</param>
+    /// <param name="next">Has the same layout, and is overwritten.</param>
     /// <param name="cancellationToken">Stops it.</param>
     public async Task StepAsync(
         CollectedRound collected,
@@ -149,7 +149,7 @@ internal sealed class ServerStep
         Step(_mean, participation, travel, next, collected.Samples);
     }
 
-    /// <summary>Writes the next model, and what travels with it, to <paramref name="next"/>, from a mean of the updates.</summary>
+    /// <summary>Writes the next model and the shared optimizer state to <paramref name="next"/>, from a mean of the updates.</summary>
     public void Step(Memory<float> mean, double participation, ParameterSet travel, ParameterSet next, long rows = 0)
     {
         travel.Values.CopyTo(next.Values);
@@ -170,8 +170,9 @@ internal sealed class ServerStep
         _optimizer.Shared.Span.CopyTo(next.Values[_model.Length..]);
     }
 
-    // Divided by the clients expected, not by those drawn: how many these are would tell of each of them. Where nobody was drawn the noise alone is released. Another draw
-    // in its place, or none, would show that it was empty, and would not be the draw whose privacy is counted.
+    // Divides by the expected number of clients, because the number actually drawn would leak information about each client. If no client
+    // was drawn, only the noise is released. Repeating or skipping the draw would reveal that it was empty, and the privacy accounting
+    // would no longer apply.
     private void Estimate(Span<float> mean, CollectedRound collected, double expected)
     {
         if (collected.Counted.Count > 0)
@@ -187,7 +188,7 @@ internal sealed class ServerStep
         _guard.Hide(mean, expected);
     }
 
-    // Where the optimizer keeps what it shares.
+    // The memory of the optimizer's shared state.
     private Memory<float> Shared =>
         _optimizer.State.FirstOrDefault(vector => vector.Values.Span.Overlaps(_optimizer.Shared.Span))?.Values ?? default;
 }

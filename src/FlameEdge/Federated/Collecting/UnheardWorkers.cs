@@ -4,10 +4,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>Workers below an aggregator that was not counted: they have a verdict too.</summary>
+/// <summary>Gives a verdict to the workers below an aggregator that was not counted.</summary>
 internal static class UnheardWorkers
 {
-    /// <summary>The verdicts of a round with those of the unheard, by name.</summary>
+    /// <summary>Adds the verdict Unheard for each such worker to a round's verdicts, and sorts them by worker.</summary>
     public static IReadOnlyList<WorkerVerdict> AddTo(IReadOnlyList<WorkerVerdict> heard, RoleContext context)
     {
         var names = heard.Select(verdict => verdict.Worker).ToHashSet(StringComparer.Ordinal);

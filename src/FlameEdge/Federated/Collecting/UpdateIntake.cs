@@ -22,7 +22,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
     private readonly UpdateStore _store = new(context.UpdateState, context.Worker.Id);
     private readonly MemberReports _reports = new();
 
-    /// <summary>The changes that forget a round's updates.</summary>
+    /// <summary>The changes that delete a round's updates.</summary>
     public IEnumerable<StateChange> Forget(CollectedRound round) => _store.Forget(round.Counted);
 
     /// <summary>Stores the updates that were counted since the last commit. Send their verdicts only afterwards.</summary>
@@ -31,7 +31,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
     /// <summary>Drops the updates of a round that was given up before their commit.</summary>
     public void DropWaiting() => _store.DropWaiting();
 
-    /// <summary>Folds what was stored before this process began.</summary>
+    /// <summary>Adds the updates that were stored before this process started.</summary>
     public Task FoldStoredAsync(
         CollectedRound round,
         ParameterLayout layout,
@@ -55,13 +55,13 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             cancellationToken
         );
 
-    /// <summary>Folds an update, unless it has no place in the round; says which.</summary>
+    /// <summary>Adds an update to the round or rejects it, and returns the verdict.</summary>
     /// <param name="round">The round.</param>
-    /// <param name="layout">Of the updates.</param>
-    /// <param name="required">Who is to take part.</param>
+    /// <param name="layout">The layout of the updates.</param>
+    /// <param name="required">The workers that should take part.</param>
     /// <param name="arrived">The update.</param>
     /// <param name="modelBytes">Bytes of the model it answers.</param>
-    /// <param name="sinceSent">Since a sampler's model went out to its sender; null without one.</param>
+    /// <param name="sinceSent">The time since the worker was sent the model; null without a sampler.</param>
     /// <param name="cancellationToken">Stops it.</param>
     public async Task<VerdictHead> JudgeAsync(
         CollectedRound round,
@@ -99,7 +99,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
         }
     }
 
-    /// <summary>Remembers what a member reports on those below it until its update comes.</summary>
+    /// <summary>Keeps a member's report on its own workers until its update arrives.</summary>
     public void KeepReport(MessageArrived arrived)
     {
         try

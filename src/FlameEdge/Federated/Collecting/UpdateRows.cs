@@ -10,13 +10,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Collecting;
 
-/// <summary>The updates of a round as an aggregator stored them, for rules that must see each of them and not their sum.</summary>
+/// <summary>Reads the stored updates of a round, for rules that need each update and not only the sum.</summary>
 /// <param name="state">The aggregator's state.</param>
 /// <param name="owner">The aggregator.</param>
-/// <param name="codec">How they are written.</param>
+/// <param name="codec">The codec of the updates.</param>
 internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec codec)
 {
-    /// <summary>Writes the rule's mean of the updates counted, taken by name: the order they came in changes no bit.</summary>
+    /// <summary>Writes the rule's mean of the counted updates. They are sorted by worker, so the order of arrival changes no bit.</summary>
     /// <exception cref="StateException">A stored update is gone.</exception>
     public async Task AggregateAsync(
         IRobustRule rule,
@@ -45,7 +45,7 @@ internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec 
 
         ReadOnlyMemory<float> Decoded(BlobContent blob)
         {
-            // What a codec made small is read as a whole: top-k has no tiles.
+            // A compressed update is decoded as a whole, because top-k cannot be read in tiles.
             var values = new float[layout.Length];
             codec.Decode(blob.Bytes, layout, values);
             return values;
@@ -78,7 +78,7 @@ internal sealed class UpdateRows(IStateStore state, WorkerId owner, UpdateCodec 
         }
     }
 
-    /// <summary>Updates that lie in files as they are in memory: read a tile at a time.</summary>
+    /// <summary>Reads uncompressed updates from their files, one tile at a time.</summary>
     private sealed class PlainRows(List<BlobContent> blobs, int length) : IUpdateRows
     {
         public int Count => blobs.Count;

@@ -6,7 +6,7 @@ namespace FlameEdge.Federated.Collecting;
 /// <summary>Holds the verdicts of a round until their updates are stored. Updates that wait together share one commit.</summary>
 internal sealed class WaitingVerdicts(UpdateIntake intake, ModelDelivery delivery, CollectedRound round, TimeProvider time) : IDisposable
 {
-    // Bounds a commit, to about 1 MB, and the time for which a busy channel can delay it.
+    // Limits a commit to about 1 MB, and limits how long a busy channel can delay it.
     private const int MostEvents = 64;
 
     private readonly List<(WorkerId Worker, int Round, VerdictHead Verdict)> _verdicts = [];
@@ -33,6 +33,6 @@ internal sealed class WaitingVerdicts(UpdateIntake intake, ModelDelivery deliver
         _events = 0;
     }
 
-    /// <summary>A round that is given up leaves nothing for the commits of the next one.</summary>
+    /// <summary>Drops the uncommitted updates of an abandoned round, so that the next round does not commit them.</summary>
     public void Dispose() => intake.DropWaiting();
 }

@@ -2,27 +2,31 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Coordination;
 
-/// <summary>An aggregator that trainers are given to.</summary>
-/// <param name="Worker">Who.</param>
+/// <summary>An aggregator that can be assigned trainers.</summary>
+/// <param name="Worker">The aggregator.</param>
 /// <param name="Pace">Seconds it is busy with an average update: transfers, checks, sums; above 0.</param>
 internal sealed record Host(WorkerId Worker, double Pace);
 
-/// <summary>A trainer that is given to an aggregator.</summary>
-/// <param name="Worker">Who.</param>
-/// <param name="Work">What its update takes of an aggregator, 1 for an average one.</param>
-/// <param name="ReadyAt">Seconds into a round at which its update could be with an aggregator that had nothing else to do.</param>
+/// <summary>The load that a trainer puts on its aggregator.</summary>
+/// <param name="Worker">The trainer.</param>
+/// <param name="Work">The aggregator's work for its update; 1 for an average update.</param>
+/// <param name="ReadyAt">Seconds from the start of a round until its update could reach an idle aggregator.</param>
 internal sealed record AssignedTrainerLoad(WorkerId Worker, double Work, Func<WorkerId, double> ReadyAt);
 
 /// <summary>
-/// Longest processing time first: the trainer that takes longest is placed first, each with the aggregator that would then be done first. Aggregators take updates one after
-/// the other as these become ready. The same measurements give the same assignment, in whatever order they are listed.
+/// Assigns trainers to aggregators by the rule "longest processing time first". The slowest trainer is placed first, with the aggregator
+/// that would then finish first. Aggregators process updates one by one as they become ready. The result does not depend on the order of
+/// the measurements.
 /// </summary>
-/// <remarks>Where all are ready at once: at most 4/3 - 1/(3m) times the best for m aggregators of one pace, 2m/(m + 1) times for those of several.</remarks>
+/// <remarks>
+/// If all updates are ready at once, m aggregators of equal pace take at most 4/3 - 1/(3m) times the optimum. With different paces, the
+/// factor is 2m/(m + 1).
+/// </remarks>
 /// <seealso href="https://doi.org/10.1137/0117039">Graham 1969, theorem 2</seealso>
 /// <seealso href="https://doi.org/10.1137/0206013">Gonzalez, Ibarra and Sahni 1977, theorem 2.1</seealso>
 internal static class Balance
 {
-    /// <summary>Every guest with one host; a host may have none.</summary>
+    /// <summary>Assigns every trainer to one aggregator. An aggregator may get none.</summary>
     public static IReadOnlyDictionary<WorkerId, List<WorkerId>> Assign(
         IReadOnlyCollection<AssignedTrainerLoad> guests,
         IReadOnlyCollection<Host> hosts
@@ -42,7 +46,7 @@ internal static class Balance
         return lanes.ToDictionary(lane => lane.Host.Worker, lane => lane.Guests);
     }
 
-    /// <summary>Seconds until an aggregator would be done with these.</summary>
+    /// <summary>Seconds until an aggregator would finish the updates of these trainers.</summary>
     public static double EndOf(Host host, IEnumerable<AssignedTrainerLoad> guests)
     {
         var lane = new Lane(host);
@@ -54,7 +58,7 @@ internal static class Balance
         return lane.End;
     }
 
-    /// <summary>What an aggregator has been given so far, first ready first.</summary>
+    /// <summary>The trainers assigned to an aggregator so far, ordered by the time at which they are ready.</summary>
     private sealed class Lane(Host host)
     {
         private readonly List<(double ReadyAt, double Seconds)> _steps = [];

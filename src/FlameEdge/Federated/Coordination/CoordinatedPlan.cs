@@ -11,9 +11,12 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Federated.Coordination;
 
 /// <summary>
-/// An aggregator's end of coordination. The top asks once a round who takes part, and every model carries the number of the plan it goes by; an aggregator in the middle works with the trainers
-/// that plan gives it, and the top counts only those who went by its own: so each trainer counts once, whoever died meanwhile. Without an answer in time the last plan holds on.
+/// An aggregator's side of coordination. The top aggregator asks for a plan once per round, and every model carries the plan's number.
 /// </summary>
+/// <remarks>
+/// A middle aggregator works with the trainers that this plan assigns to it. The top aggregator counts only updates made under its own
+/// plan, so each trainer counts once, even after crashes. If the coordinator does not answer in time, the last plan stays in force.
+/// </remarks>
 internal sealed class CoordinatedPlan : Participation
 {
     private const string Collection = "plans";
@@ -38,7 +41,7 @@ internal sealed class CoordinatedPlan : Participation
         _isTop = !context.Job.Graph.Channels.Any(spec => spec.Has(context.Worker.Role, FunctionTags.Fetch));
     }
 
-    /// <summary>The aggregator's end; null where nobody coordinates.</summary>
+    /// <summary>Creates the aggregator's side; null if the job has no coordinator.</summary>
     public static CoordinatedPlan? For(RoleContext context) =>
         context.FindChannel(FunctionTags.Coordinate) is { } channel ? new(context, channel) : null;
 
@@ -48,7 +51,9 @@ internal sealed class CoordinatedPlan : Participation
     /// <inheritdoc/>
     public override Task JoinAsync(CancellationToken cancellationToken) => _channel.JoinAsync(new PeerCard(0), cancellationToken);
 
-    /// <summary>Who takes part in a round: aggregators for the top, trainers for one in the middle. Empty where the plan that the model goes by cannot be had.</summary>
+    /// <summary>
+    /// Chooses aggregators for the top aggregator, or trainers for a middle aggregator. Chooses none if the model's plan is not available.
+    /// </summary>
     /// <inheritdoc cref="Participation.ChooseAsync"/>
     /// <exception cref="JobFailedException">The top has never received a plan.</exception>
     public override async Task<Participants> ChooseAsync(
@@ -64,7 +69,9 @@ internal sealed class CoordinatedPlan : Participation
         return new(_isTop ? cohort : choice.Chosen, choice);
     }
 
-    /// <summary>The top reports a round with its next question, the others at once.</summary>
+    /// <summary>
+    /// Reports a round to the coordinator. The top aggregator does so with its next question, a middle aggregator at once.
+    /// </summary>
     /// <inheritdoc cref="Participation.Report"/>
     public override void Report(CollectedRound round)
     {
@@ -78,7 +85,7 @@ internal sealed class CoordinatedPlan : Participation
         {
             _waiting = round.Unanswered;
 
-            // Where nobody is waited for, who brought nothing yet may bring it later.
+            // In an asynchronous step, an aggregator without an update may still send one later.
             _seconds = choice
                 .Chosen.Where(worker => !round.WaitsForNobody || round.IsCounted(worker))
                 .ToDictionary(worker => worker.Value, worker => round.UpdateOf(worker)?.Effort?.Seconds, StringComparer.Ordinal);
@@ -103,7 +110,7 @@ internal sealed class CoordinatedPlan : Participation
                         update.Effort.Trained,
                         update.Effort.Bytes
                     )),
-            ], // Not null: just asked.
+            ], // Not null: filtered above.
         }.ToMessage();
         foreach (var peer in _channel.Peers)
         {
@@ -201,7 +208,7 @@ internal sealed class CoordinatedPlan : Participation
 
     private IReadOnlyList<WorkerId> Members(IReadOnlyList<WorkerId> cohort)
     {
-        var named = _plan!.Members.ToHashSet(StringComparer.Ordinal); // Not null: who has none does not get here.
+        var named = _plan!.Members.ToHashSet(StringComparer.Ordinal); // Not null: the callers check for a plan.
         return [.. cohort.Where(worker => named.Contains(worker.Value))];
     }
 
@@ -214,7 +221,7 @@ internal sealed class CoordinatedPlan : Participation
         return [.. cohort.Where(worker => here.Contains(worker.Value))];
     }
 
-    // A coordinator that is away and was away before is not waited for again.
+    // Does not wait for a coordinator that is offline and has already timed out before.
     private TimeSpan Bound()
     {
         var quarter = _context.Job.Rounds.Deadline / 4;
@@ -257,7 +264,7 @@ internal sealed class CoordinatedPlan : Participation
                 return false;
             }
 
-            // One that has come back knows nothing of a question before.
+            // A coordinator that has rejoined does not know the earlier question.
             isAsked &= item is not PeerJoined;
             if (item is MessageArrived arrived)
             {
@@ -304,7 +311,7 @@ internal sealed class CoordinatedPlan : Participation
         }
         catch (PayloadException)
         {
-            // A message that cannot be read is none; the question is asked again where it matters.
+            // Ignore an unreadable message. The question is repeated if necessary.
         }
     }
 
@@ -331,17 +338,17 @@ internal sealed class CoordinatedPlan : Participation
     }
 }
 
-/// <summary>The plan an aggregator goes by, durable before it acts on it.</summary>
+/// <summary>The plan that an aggregator follows. It is stored before the aggregator acts on it.</summary>
 internal sealed record FollowedPlan
 {
     public required string Run { get; init; }
 
-    /// <summary>The round it was last told for.</summary>
+    /// <summary>The latest round that the plan applies to.</summary>
     public required int Round { get; init; }
 
     public required int Number { get; init; }
 
-    /// <summary>Aggregators that take part, for the top; its trainers, for one in the middle.</summary>
+    /// <summary>For the top aggregator, the aggregators that take part. For a middle aggregator, its trainers.</summary>
     public required IReadOnlyList<string> Members { get; init; }
 
     public CoordinationMessage ToMessage() =>

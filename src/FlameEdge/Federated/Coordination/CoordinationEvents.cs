@@ -4,12 +4,14 @@ using FlameEdge.Tasklets;
 
 namespace FlameEdge.Federated.Coordination;
 
-/// <summary>Tells people, on the job's <c>event</c> topic, what a coordinator decided and why.</summary>
+/// <summary>Publishes a coordinator's decisions and their reasons on the job's <c>event</c> topic.</summary>
 internal static class CoordinationEvents
 {
     private const int TrainersPerEvent = 100;
 
-    /// <summary>One event for each aggregator of the plan and each that is left out; long lists in pages.</summary>
+    /// <summary>
+    /// Publishes one event for each aggregator, including those that are left out. Long lists of trainers are split into several events.
+    /// </summary>
     public static void Tell(RoleContext context, CoordinatorState state, IReadOnlyDictionary<string, double> delays)
     {
         foreach (var (name, known) in state.Aggregators.OrderBy(entry => entry.Key, StringComparer.Ordinal))

@@ -5,10 +5,12 @@ using FlameEdge.Federated.Exchange;
 
 namespace FlameEdge.Federated.Coordination;
 
-/// <summary>Body of a <see cref="MessageKind.Plan"/>, JSON. What belongs to another step is left out.</summary>
+/// <summary>The JSON body of a <see cref="MessageKind.Plan"/>. Members that belong to other steps are omitted.</summary>
 internal sealed record CoordinationMessage
 {
-    /// <summary>An aggregator asks who is whose; the coordinator says it; an aggregator tells what a round took.</summary>
+    /// <summary>
+    /// The steps: an aggregator asks for a plan, the coordinator sends it, and an aggregator reports a round's measurements.
+    /// </summary>
     public const string Ask = "ask",
         Plan = "plan",
         Measured = "measured";
@@ -19,28 +21,34 @@ internal sealed record CoordinationMessage
 
     public required string Run { get; init; }
 
-    /// <summary>The round it is about; 0 where an aggregator in the middle asks for a plan by its number.</summary>
+    /// <summary>The round; 0 if a middle aggregator asks for a plan by its number.</summary>
     public int Round { get; init; }
 
-    /// <summary>The plan it is about; of the top's question, the one it goes by so far.</summary>
+    /// <summary>The plan's number. In the top aggregator's question, the plan that it follows so far.</summary>
     public int Number { get; init; }
 
-    /// <summary>Of a plan: the aggregators that take part, for the top; its trainers, for one in the middle.</summary>
+    /// <summary>
+    /// In a plan: the aggregators that take part (for the top aggregator), or the receiver's trainers (for a middle aggregator).
+    /// </summary>
     public IReadOnlyList<string>? Members { get; init; }
 
-    /// <summary>Of the top's question: seconds each aggregator took since it was last asked; null for one that was not counted.</summary>
+    /// <summary>
+    /// In the top aggregator's question: the seconds that each aggregator took for its last request; null if it was not counted.
+    /// </summary>
     public IReadOnlyDictionary<string, double?>? Seconds { get; init; }
 
-    /// <summary>Of the top's question, where it waits for nobody: seconds for which aggregators have had a model and not answered.</summary>
+    /// <summary>
+    /// In an asynchronous top aggregator's question: the seconds for which each aggregator has had a model without answering.
+    /// </summary>
     public IReadOnlyDictionary<string, double>? Waiting { get; init; }
 
-    /// <summary>Of what was measured: seconds the aggregator was at work on updates.</summary>
+    /// <summary>In a measurement: the seconds that the aggregator spent on updates.</summary>
     public double Busy { get; init; }
 
-    /// <summary>Of what was measured: seconds from the model's arrival until its group was done.</summary>
+    /// <summary>In a measurement: the seconds from the model's arrival until the aggregator's group finished.</summary>
     public double Took { get; init; }
 
-    /// <summary>Of what was measured: each update that was counted.</summary>
+    /// <summary>In a measurement: each update that was counted.</summary>
     public IReadOnlyList<MeasuredUpdate>? Updates { get; init; }
 
     public Message ToMessage() =>
@@ -51,16 +59,16 @@ internal sealed record CoordinationMessage
             Body = new ReadOnlySequence<byte>(FederatedJson.Write(this, PlanJson.Default.CoordinationMessage)),
         };
 
-    /// <exception cref="PayloadException">It is none.</exception>
+    /// <exception cref="PayloadException">The body is too large, or is not a coordination message.</exception>
     public static CoordinationMessage Read(Message message) =>
         message.Body.Length <= LargestBytes
             ? FederatedJson.Read(message.Body.ToArray(), PlanJson.Default.CoordinationMessage)
             : throw new PayloadException($"a coordination message has {message.Body.Length} bytes, at most {LargestBytes} are read");
 }
 
-/// <summary>What a trainer's part in a round took, as its aggregator saw it.</summary>
-/// <param name="Worker">Who.</param>
-/// <param name="Seconds">From the model's sending to the whole update.</param>
-/// <param name="Trained">Of that, what it says it trained.</param>
-/// <param name="Bytes">Of model and update.</param>
+/// <summary>The time and traffic of a trainer in one round, as its aggregator measured them.</summary>
+/// <param name="Worker">The trainer.</param>
+/// <param name="Seconds">Time from sending the model until the whole update arrived.</param>
+/// <param name="Trained">The part of that time that the trainer reports as training.</param>
+/// <param name="Bytes">Size of model and update together.</param>
 internal sealed record MeasuredUpdate(string Worker, double Seconds, double Trained, long Bytes);

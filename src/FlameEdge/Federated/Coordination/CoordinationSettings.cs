@@ -5,12 +5,14 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Coordination;
 
 /// <summary>How a coordinator decides, from its role's settings.</summary>
-/// <param name="StragglerFactor">An aggregator whose group takes more than so many times the others' median is left out; above 1.</param>
-/// <param name="LongestBackOff">The most rounds one is left out at a time; at least 1.</param>
-/// <param name="Every">Rounds (steps of an asynchronous job) an assignment stands at least; at least 1.</param>
+/// <param name="StragglerFactor">
+/// An aggregator is left out if its group takes longer than this factor times the others' median; above 1.
+/// </param>
+/// <param name="LongestBackOff">The maximum number of rounds for which an aggregator is left out at a time; at least 1.</param>
+/// <param name="Every">The minimum number of rounds (steps of an asynchronous job) for which an assignment is kept; at least 1.</param>
 internal sealed record CoordinationSettings(double StragglerFactor = 2, int LongestBackOff = 32, int Every = 1)
 {
-    // An asynchronous step is a small part of what a round is.
+    // An asynchronous step is much shorter than a round.
     private const int EveryStep = 5;
 
     /// <summary>The settings of a role.</summary>

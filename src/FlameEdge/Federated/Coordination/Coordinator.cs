@@ -9,14 +9,15 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Federated.Coordination;
 
 /// <summary>
-/// Says which trainer works with which aggregator in the middle, and which of these take part, by what former rounds took. The top aggregator asks before each round; models never pass here.
-/// Steps: <c>initialize &gt;&gt; coordinate* &gt;&gt; leave</c>. Settings of its role: <c>stragglerFactor</c>, <c>longestBackOff</c>, <c>every</c>.
+/// Assigns trainers to middle aggregators and decides which of these aggregators take part, from the times of earlier rounds. The top
+/// aggregator asks for a plan before each round. The coordinator never receives a model. Steps: <c>initialize &gt;&gt; coordinate* &gt;&gt;
+/// leave</c>. Settings of its role: <c>stragglerFactor</c>, <c>longestBackOff</c>, <c>every</c>.
 /// </summary>
 public sealed class Coordinator(RoleContext context) : IRole
 {
     private const string Collection = "coordination";
 
-    // Aggregators ask by themselves for a plan that did not reach them; who is slow to take one must not hold the others up.
+    // A slow aggregator must not delay the others. An aggregator that misses a plan asks for it.
     private static readonly TimeSpan s_delivery = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_settling = TimeSpan.FromSeconds(2);
     private readonly CoordinatorChannels _seats = new(context);
@@ -80,12 +81,12 @@ public sealed class Coordinator(RoleContext context) : IRole
         {
             using (arrived)
             {
-                await TakeAsync(channel!, arrived, cancellationToken); // Not null: it brought something.
+                await TakeAsync(channel!, arrived, cancellationToken); // Not null: the event came from a channel.
             }
         }
     }
 
-    // Between two questions lies a round; without a top there is nothing to wait for but its return.
+    // A whole round passes between two questions. If the top aggregator is offline, only the patience applies.
     private TimeSpan Left()
     {
         var bound = _seats.Top.Peers.Count > 0 ? (Rounds.Deadline * 2) + Rounds.Patience : Rounds.Patience;
@@ -131,7 +132,7 @@ public sealed class Coordinator(RoleContext context) : IRole
         }
         catch (PayloadException)
         {
-            // A message that cannot be read is none; whoever needs an answer asks again.
+            // Ignore an unreadable message. An aggregator that needs an answer asks again.
         }
     }
 
@@ -139,7 +140,7 @@ public sealed class Coordinator(RoleContext context) : IRole
     {
         if (_state?.Run != question.Run)
         {
-            // One that lost its disk must not give numbers that are taken.
+            // A coordinator that lost its disk must not reuse plan numbers.
             _state = new() { Run = question.Run, Plan = Math.Max(0, question.Number) };
             _delivered.Clear();
         }
@@ -195,7 +196,8 @@ public sealed class Coordinator(RoleContext context) : IRole
         CrashPoint.Reach("plan-answered");
     }
 
-    // Before the top acts on it, each aggregator of the plan has its part: a coordinator that dies then holds nobody up. The time it takes is the delay to it and back.
+    // Each middle aggregator gets its part of the plan before the top aggregator acts on it. A crash of the coordinator then blocks no
+    // worker. The delivery also measures the round-trip delay.
     private Task DeliverAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(
             _state!
@@ -220,7 +222,7 @@ public sealed class Coordinator(RoleContext context) : IRole
         catch (Exception error)
             when (error is ChannelException || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))
         {
-            // It is away: it asks when it is back and a model names this plan.
+            // The aggregator is offline. It asks for the plan when it returns and a model names this plan.
         }
     }
 

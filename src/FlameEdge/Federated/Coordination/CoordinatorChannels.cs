@@ -7,7 +7,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Coordination;
 
-/// <summary>A coordinator's three channels, read as one, and who is there.</summary>
+/// <summary>Reads a coordinator's three channels as one, and lists the workers that are online.</summary>
 internal sealed class CoordinatorChannels : IAsyncDisposable
 {
     private readonly RoleContext _context;
@@ -35,7 +35,7 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
 
     public IChannel Trainers { get; }
 
-    /// <summary>True where the top waits for nobody.</summary>
+    /// <summary>True if the top aggregator is asynchronous.</summary>
     public bool IsAsynchronous { get; }
 
     public async Task JoinAsync(CancellationToken cancellationToken)
@@ -54,7 +54,7 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
         }
     }
 
-    /// <summary>The next event of any channel; nothing where <paramref name="wait"/> was over first.</summary>
+    /// <summary>The next event of any channel; nulls if <paramref name="wait"/> is over first.</summary>
     public async Task<(IChannel? Channel, ChannelEvent? Item)> NextAsync(TimeSpan wait, CancellationToken cancellationToken)
     {
         await Signal.AnyAsync(wait.Bounded(), _context.Time, cancellationToken, [.. _inboxes.Select(inbox => inbox.Arrival)]);
@@ -64,7 +64,9 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
             : default;
     }
 
-    /// <summary>Waits until everybody of the plan is there, at most <paramref name="bound"/>: the first plan is made for all where that costs little.</summary>
+    /// <summary>
+    /// Waits at most <paramref name="bound"/> until all planned workers are online, so that the first plan can include them all.
+    /// </summary>
     public async Task SettleAsync(TimeSpan bound, CancellationToken cancellationToken)
     {
         var start = _context.Time.GetTimestamp();
@@ -75,10 +77,10 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
         }
     }
 
-    /// <summary>Aggregators in the middle and trainers that are there now.</summary>
+    /// <summary>The middle aggregators and trainers that are online.</summary>
     public IReadOnlySet<WorkerId> Present() => Middle.Peers.Concat(Trainers.Peers).Select(peer => peer.Worker).ToHashSet();
 
-    /// <summary>Who can be with whom, by the groups of the channel between them.</summary>
+    /// <summary>The middle aggregators and trainers that can work together, by the groups of the channel between them.</summary>
     public IReadOnlyList<PlannedGroup> Groups()
     {
         var middle = Middle.Endpoint.OtherRole;

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Federated.Coordination;
 
-/// <summary>JSON of plans and what they follow from, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for plans and their measurements.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

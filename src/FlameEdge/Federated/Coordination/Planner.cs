@@ -3,31 +3,34 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Coordination;
 
-/// <summary>Workers that can be with each other: aggregators in the middle and trainers of one group of their channel.</summary>
-/// <param name="Aggregators">All of them.</param>
-/// <param name="Trainers">All of them.</param>
+/// <summary>The middle aggregators and trainers of one group of their channel, which can work together.</summary>
+/// <param name="Aggregators">All aggregators of the group.</param>
+/// <param name="Trainers">All trainers of the group.</param>
 internal sealed record PlannedGroup(IReadOnlyList<WorkerId> Aggregators, IReadOnlyList<WorkerId> Trainers);
 
 /// <summary>
-/// Decides which trainer works with which aggregator, from what former rounds took. Pure: the same state, measurements and presence give the same plan.
+/// Assigns trainers to aggregators from the times of earlier rounds. The same state, measurements and online workers always give the same
+/// plan.
 /// </summary>
 internal sealed class Planner(CoordinationSettings settings)
 {
-    // The newest measurement counts half: what changes is seen within a few rounds, one slow round is not the truth.
+    // The newest measurement has half of the weight. A change shows within a few rounds, but one slow round does not decide.
     private const double Newest = 0.5;
 
-    // Below this nobody is called slow: schedulers and timers are not exact.
+    // A smaller gap, in seconds, does not count as slow, because schedulers and timers are not exact.
     private const double LeastGap = 0.1;
     private const double LeastPace = 1e-3;
 
-    // Moving trainers costs their next aggregator a model it has not sent yet; it must be worth it.
+    // A moved trainer costs its new aggregator an extra model transfer, so the move must save enough time.
     private const double WorthMoving = 0.9;
     private const int FewAreAQuarter = 4;
 
-    /// <summary>Takes in what a round took. Aggregators that were far slower than the others, or not counted, are left out for a while.</summary>
-    /// <param name="state">As the round's plan left it.</param>
-    /// <param name="seconds">By aggregator, as the top saw it; null where it was not counted.</param>
-    /// <param name="measured">By aggregator, as it told.</param>
+    /// <summary>
+    /// Records a round's times. Aggregators that were far slower than the others, or not counted, are left out for some rounds.
+    /// </summary>
+    /// <param name="state">The state after the round's plan was made.</param>
+    /// <param name="seconds">Each aggregator's time as the top aggregator measured it; null if it was not counted.</param>
+    /// <param name="measured">Each aggregator's own report.</param>
     /// <param name="waiting">By aggregator of an asynchronous job: seconds for which it has had a model and not answered.</param>
     public CoordinatorState Learn(
         CoordinatorState state,
@@ -49,7 +52,7 @@ internal sealed class Planner(CoordinationSettings settings)
             }
         }
 
-        // Who was not measured this time stands beside the others as it was last.
+        // An aggregator that was not measured in this round is compared by its last measurement.
         var latest = state
             .Assignment.Keys.Select(name =>
                 (
@@ -64,7 +67,8 @@ internal sealed class Planner(CoordinationSettings settings)
         foreach (var name in state.Assignment.Keys.Where(name => !(aggregators.GetValueOrDefault(name)?.From > state.Round)))
         {
             var known = aggregators.GetValueOrDefault(name) ?? new();
-            List<(double Seconds, double Pace)> others = [.. latest.Where(other => other.Name != name).Select(other => other.Last!.Value)]; // Not null: just asked.
+            // Not null: filtered above.
+            List<(double Seconds, double Pace)> others = [.. latest.Where(other => other.Name != name).Select(other => other.Last!.Value)];
             if (took.TryGetValue(name, out var own))
             {
                 aggregators[name] = After(known, own, others, state.Round);
@@ -90,7 +94,7 @@ internal sealed class Planner(CoordinationSettings settings)
         };
     }
 
-    /// <summary>The plan for a round. The former one stays where it is about as good.</summary>
+    /// <summary>The plan for a round. The previous plan is kept if it is about as good.</summary>
     public CoordinatorState Decide(CoordinatorState state, int round, IReadOnlyList<PlannedGroup> groups, IReadOnlySet<WorkerId> present)
     {
         if (
@@ -150,7 +154,8 @@ internal sealed class Planner(CoordinationSettings settings)
         {
             var known = trainers.GetValueOrDefault(update.Worker);
 
-            // A way that is long for all is the aggregator's; who alone has a long one has it anywhere, or is far from this one.
+            // A transfer time that is long for all trainers is due to the aggregator. If it is long for one trainer only, that trainer is
+            // slow everywhere or far from this aggregator.
             var excess = updates.Count > 1 && Way(update) > 2 * usual ? Way(update) - usual : 0;
             trainers[update.Worker] = new()
             {
@@ -164,7 +169,7 @@ internal sealed class Planner(CoordinationSettings settings)
             };
         }
 
-        // What is left when the slowest of its trainers is taken away is the aggregator's own share: its links, its disk, its processor.
+        // The time that remains after subtracting the slowest trainer is the aggregator's own share: its links, disk and processor.
         var longest = members.Select(member => trainers.GetValueOrDefault(member)?.ReadyAt(name) ?? 0).DefaultIfEmpty().Max();
         var busy = report is { Busy: >= 0 } && double.IsFinite(report.Busy) ? Math.Min(report.Busy, whole) : 0;
         return Math.Max(LeastPace, Math.Max(whole - longest, busy) / Math.Max(1, report is null ? members.Count : updates.Count));
@@ -183,7 +188,7 @@ internal sealed class Planner(CoordinationSettings settings)
         return values.Count == 0 ? 0 : (values[(values.Count - 1) / 2] + values[values.Count / 2]) / 2;
     }
 
-    // A group may also be slow by its trainers, who would take that along wherever they go: the aggregator's own share must be large too.
+    // A group may be slow because of its trainers, which would be slow at any aggregator. So the aggregator's own share must be large too.
     private KnownAggregator After(
         KnownAggregator known,
         (double Seconds, double Pace) own,
@@ -211,7 +216,7 @@ internal sealed class Planner(CoordinationSettings settings)
             };
     }
 
-    // How much of that its trainers take is not known before it answers: twice the factor.
+    // The trainers' share of the time is unknown until the aggregator answers, so the factor is doubled.
     private bool IsSilent(double seconds, List<(double Seconds, double Pace)> others) =>
         others.Count > 0
         && Median([.. others.Select(other => other.Seconds)]) is var usual
@@ -258,7 +263,7 @@ internal sealed class Planner(CoordinationSettings settings)
         var chosen = Kept() ?? Balance.Assign(rest, hosts);
         var assignment = chosen.Concat(tried).ToDictionary(entry => entry.Key, entry => entry.Value.ToList());
 
-        // Whoever is away has a place all the same, for it may come back within the round.
+        // An offline trainer is assigned too, because it may return within the round.
         foreach (var away in group.Trainers.Except(trainers))
         {
             assignment.MinBy(entry => (entry.Value.Count, entry.Key.Value)).Value.Add(away);
@@ -292,7 +297,7 @@ internal sealed class Planner(CoordinationSettings settings)
                 ? new(name, trainer.Bytes > 0 ? trainer.Bytes / bytes : 1, host => trainer.ReadyAt(host.Value))
                 : new(name, 1, static _ => 0);
 
-        // Somebody must be there: where all are left out, those whose time is nearest come back.
+        // At least one aggregator must take part. If all are left out, the one whose back-off ends first returns.
         (List<WorkerId> Regular, List<WorkerId> Trial) Parts(IReadOnlyList<WorkerId> there)
         {
             List<WorkerId> usual = [.. there.Where(name => Of(name).Strikes == 0)];
@@ -302,7 +307,7 @@ internal sealed class Planner(CoordinationSettings settings)
                 : ([there.MinBy(name => (Of(name).From, name.Value))], []);
         }
 
-        // Few, and those that are ready first, so that one more slow round of the aggregator costs least.
+        // A trial gets only a few of the fastest trainers, so that another slow round of the aggregator costs little.
         Dictionary<WorkerId, List<WorkerId>> Tried()
         {
             var few = Math.Max(1, trainers.Count / (FewAreAQuarter * Math.Max(1, group.Aggregators.Count)));
@@ -316,7 +321,7 @@ internal sealed class Planner(CoordinationSettings settings)
                 .ToDictionary(name => name, _ => Enumerable.Range(0, few).Select(_ => quick.Dequeue()).ToList());
         }
 
-        // The former places of the same workers, unless others would be done clearly sooner.
+        // The previous assignment of the same workers; null if a new one would finish clearly sooner.
         IReadOnlyDictionary<WorkerId, List<WorkerId>>? Kept()
         {
             var former = hosts.ToDictionary(

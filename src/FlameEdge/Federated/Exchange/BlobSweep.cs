@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>Clears away a worker's blobs that no document names: former updates and models, and what a crash left.</summary>
+/// <summary>Deletes a worker's blobs that no document refers to: old updates, old models and leftovers of a crash.</summary>
 internal static class BlobSweep
 {
     public static async Task RunAsync(IStateStore state, WorkerId owner, CancellationToken cancellationToken)

@@ -7,7 +7,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>A role's single reader of a channel: events in order, waits with a bound, and who is present as of the last event read.</summary>
+/// <summary>A role's only reader of a channel. It returns events in order, with a timeout, and tracks which peers are online.</summary>
 internal sealed class ChannelInbox : IAsyncDisposable
 {
     // Events carry buffers: a slow role must slow its channel, not fill memory.
@@ -18,16 +18,16 @@ internal sealed class ChannelInbox : IAsyncDisposable
     private readonly Lock _gate = new();
     private readonly Dictionary<WorkerId, Peer> _present = [];
 
-    // Never changed, only replaced: sends that are repeated ask who is there on threads of their own.
+    // Replaced and never changed, because repeated sends read it on other threads.
     private Dictionary<WorkerId, Peer>? _copy;
     private readonly Signal _arrived = new();
     private readonly TimeProvider _time;
     private readonly HeldScores? _scores;
     private readonly TaskGroup _pump;
 
-    /// <param name="channel">What it reads.</param>
-    /// <param name="time">The clock of waits.</param>
-    /// <param name="scores">Takes scores, whatever the role is at; null where none are sent.</param>
+    /// <param name="channel">The channel to read.</param>
+    /// <param name="time">The clock for timeouts.</param>
+    /// <param name="scores">Receives scores in any step of the role; null if none are sent.</param>
     public ChannelInbox(IChannel channel, TimeProvider time, HeldScores? scores = null)
     {
         Source = channel;
@@ -39,7 +39,7 @@ internal sealed class ChannelInbox : IAsyncDisposable
 
     public IChannel Source { get; }
 
-    /// <summary>Peers present as of the last event read; what one call gave does not change afterwards.</summary>
+    /// <summary>A snapshot of the peers that were online at the last event read. It does not change afterwards.</summary>
     public IReadOnlyDictionary<WorkerId, Peer> Present
     {
         get
@@ -64,7 +64,9 @@ internal sealed class ChannelInbox : IAsyncDisposable
         }
     }
 
-    /// <summary>The next event, or null when <paramref name="wait"/> is over first; null for who bounds it by the token.</summary>
+    /// <summary>
+    /// The next event, or null if <paramref name="wait"/> is over first. With a null wait, only the token ends the waiting.
+    /// </summary>
     public async Task<ChannelEvent?> NextAsync(TimeSpan? wait, CancellationToken cancellationToken)
     {
         if (!_queue.Reader.TryRead(out var item))
@@ -96,8 +98,8 @@ internal sealed class ChannelInbox : IAsyncDisposable
         return item;
     }
 
-    /// <summary>Waits until somebody is there.</summary>
-    /// <exception cref="Diagnostics.JobFailedException">Nobody came within <paramref name="patience"/>.</exception>
+    /// <summary>Waits until at least one peer is online.</summary>
+    /// <exception cref="Diagnostics.JobFailedException">No peer joined within <paramref name="patience"/>.</exception>
     public async Task WaitForAnyAsync(TimeSpan patience, CancellationToken cancellationToken)
     {
         var start = _time.GetTimestamp();

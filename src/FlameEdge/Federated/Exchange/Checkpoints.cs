@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>Where the top aggregator stands.</summary>
+/// <summary>The state of the top aggregator after a round.</summary>
 internal sealed record Checkpoint
 {
     /// <summary>This run's name; a resumed run keeps it.</summary>
@@ -16,34 +16,39 @@ internal sealed record Checkpoint
     /// <summary>The last durable round; 0 for the initial model.</summary>
     public required int Round { get; init; }
 
-    /// <summary>The blob of the model after it, in the float32 format.</summary>
+    /// <summary>The blob of the model after that round, in the float32 format.</summary>
     public required string Blob { get; init; }
 
-    /// <summary>The blob of what the workers below hold, where models go down as changes; null elsewhere.</summary>
+    /// <summary>The blob of the model that the workers below hold, if models are sent as changes; otherwise null.</summary>
     public string? Held { get; init; }
 
-    /// <summary>Samples every known worker of the cohort announced, so that the step of the next sum does not depend on who is back.</summary>
+    /// <summary>
+    /// The sample count that each known worker announced. The scale of the next sum thus does not depend on which workers return.
+    /// </summary>
     public required Dictionary<string, long> Samples { get; init; }
 
-    /// <summary>The last update of each worker that was counted, in an asynchronous job; null elsewhere.</summary>
+    /// <summary>In an asynchronous job, the order of each worker's last counted update; otherwise null.</summary>
     public Dictionary<string, long>? Taken { get; init; }
 
     /// <summary>Rounds in a row without quorum.</summary>
     public int Failures { get; init; }
 
-    /// <summary>The round's matrix: it stands here, and not in the round's record, because checkpoints are given up and records stay.</summary>
+    /// <summary>
+    /// The round's confusion matrix. It is stored here, not in the round's record, because old checkpoints are deleted and records are
+    /// kept.
+    /// </summary>
     public ConfusionMatrix? Matrix { get; init; }
 
     /// <summary>The round's errors in measured values, with the matrices that its record lacks for the same reason; null in other jobs.</summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 }
 
-/// <summary>A run as its newest whole checkpoint has it.</summary>
+/// <summary>A run as loaded from its newest intact checkpoint.</summary>
 internal sealed record StoredRun(Checkpoint Checkpoint, ParameterSet Model, ParameterSet? Held, List<RoundResult> Rounds);
 
 /// <summary>
-/// The aggregator's durable history: a checkpoint and a record per round. The checkpoint before the last one is kept too: if the newest model's
-/// file is lost the run goes on from there.
+/// Stores a checkpoint and a record for each round. The previous checkpoint is kept too, so the run can continue if the newest model's file
+/// is lost.
 /// </summary>
 internal sealed class Checkpoints(IStateStore state, WorkerId owner)
 {
@@ -51,9 +56,11 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
     public const string RoundsCollection = "rounds";
     private const int Kept = 2;
 
-    /// <summary>The newest checkpoint whose model is whole, with its values and the rounds up to it; null where there is none.</summary>
-    /// <param name="layout">Of what a checkpoint keeps.</param>
-    /// <param name="held">Of what the workers below hold.</param>
+    /// <summary>
+    /// Loads the newest checkpoint whose model is intact, with its values and the rounds up to it; null if there is no checkpoint.
+    /// </summary>
+    /// <param name="layout">The layout of a checkpoint's values.</param>
+    /// <param name="held">The layout of the model that the workers below hold.</param>
     /// <param name="cancellationToken">Stops it.</param>
     public async Task<StoredRun?> LoadAsync(ParameterLayout layout, ParameterLayout held, CancellationToken cancellationToken)
     {
@@ -70,7 +77,7 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
         {
             if (await ReadAsync(checkpoint.Blob, layout) is { } model)
             {
-                // Without the file of what they hold, the workers are sent the whole model once more.
+                // If the file of the held model is lost, the workers are sent the whole model again.
                 var beneath = checkpoint.Held is { } blob ? await ReadAsync(blob, held) : null;
                 return new(
                     checkpoint,
@@ -111,7 +118,7 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
         }
     }
 
-    /// <summary>True where a run has begun here.</summary>
+    /// <summary>True if this state contains a run.</summary>
     public async Task<bool> AnyAsync(CancellationToken cancellationToken) =>
         (await state.ListAsync(Collection, cancellationToken)).Any(document => document.Key.StartsWith(Prefix, StringComparison.Ordinal));
 
@@ -147,7 +154,7 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
         await BlobSweep.RunAsync(state, owner, cancellationToken);
     }
 
-    /// <summary>The change that writes a former round's record anew, to be saved with a later round.</summary>
+    /// <summary>The change that rewrites an earlier round's record. Save it with a later round.</summary>
     public StateChange Again(RoundResult round) =>
         new(
             RoundsCollection,
@@ -156,7 +163,10 @@ internal sealed class Checkpoints(IStateStore state, WorkerId owner)
             IsManifest: true
         );
 
-    /// <summary>The changes that put the history of another member in place of this one's, which stood at <paramref name="former"/>; to be saved with its checkpoint and the last of <paramref name="rounds"/>.</summary>
+    /// <summary>
+    /// The changes that replace this worker's history, which ends at round <paramref name="former"/>, with that of another member. Save
+    /// them with that member's checkpoint and the last of <paramref name="rounds"/>.
+    /// </summary>
     public IEnumerable<StateChange> Replace(int former, IReadOnlyList<RoundResult> rounds) =>
         [
             .. Enumerable

@@ -11,27 +11,27 @@ namespace FlameEdge.Federated.Exchange;
 /// <summary>Head of a <see cref="MessageKind.Model"/>: the terms of the round. The body is the model.</summary>
 internal sealed record ModelHead
 {
-    /// <summary>The aggregator's run: another run is another history.</summary>
+    /// <summary>The aggregator's run. Each run has its own history.</summary>
     public required string Run { get; init; }
 
-    /// <summary>SHA-256 of the model's values, as they are once read.</summary>
+    /// <summary>SHA-256 of the model's values after decoding.</summary>
     public required string Base { get; init; }
 
-    /// <summary>SHA-256 of the model that the body is a change of; null where the body is the whole model.</summary>
+    /// <summary>SHA-256 of the model to which the body is applied as a change; null if the body is the whole model.</summary>
     public string? Against { get; init; }
 
-    /// <summary>Seconds left to answer, on the reader's own clock from arrival.</summary>
+    /// <summary>Seconds left to answer, measured from arrival on the receiver's clock.</summary>
     public required double RemainingSeconds { get; init; }
 
-    /// <summary>Which of a worker's requests for this model it is, in an asynchronous job; 0 elsewhere.</summary>
+    /// <summary>In an asynchronous job, the number of this request to the worker; otherwise 0.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Ticket { get; init; }
 
-    /// <summary>The coordinator's plan the round goes by; 0 where nobody coordinates.</summary>
+    /// <summary>The number of the coordinator's plan that the round follows; 0 without a coordinator.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Plan { get; init; }
 
-    /// <summary>True for the last model of a job, which is to be scored on what devices hold out and not trained.</summary>
+    /// <summary>True for the last model of a job. Workers score it on their held-out rows and do not train it.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool ScoreOnly { get; init; }
 
@@ -41,10 +41,10 @@ internal sealed record ModelHead
     /// <summary>The layout of the updates; null if it is that of the model.</summary>
     public UpdateForm? Update { get; init; }
 
-    /// <summary>Rows of this loss or more are worth training on, nats; null without a sampler.</summary>
+    /// <summary>Workers train on rows with at least this loss, in nats; null without a sampler.</summary>
     public double? LossThreshold { get; init; }
 
-    /// <summary>Seconds left of the deadline that a sampler chooses rows for, the way back included; null where there is none.</summary>
+    /// <summary>Seconds until the sampler's deadline, including the upload; null if there is none.</summary>
     public double? PaceSeconds { get; init; }
 
     public required int StepExponent { get; init; }
@@ -53,14 +53,14 @@ internal sealed record ModelHead
 
     public required float LargestValue { get; init; }
 
-    /// <summary>The trace that the round belongs to, as W3C writes it; null where nobody traces it.</summary>
+    /// <summary>The W3C trace context of the round; null if the round is not traced.</summary>
     public string? Traceparent { get; init; }
 
     [JsonIgnore]
     public SumStep Step => new(StepExponent, WeightLimit, LargestValue);
 }
 
-/// <summary>Head of a <see cref="MessageKind.Update"/>: what the delta in the body was made of.</summary>
+/// <summary>Head of a <see cref="MessageKind.Update"/>. It describes how the delta in the body was made.</summary>
 internal sealed record UpdateHead
 {
     public required string Run { get; init; }
@@ -76,42 +76,44 @@ internal sealed record UpdateHead
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Plan { get; init; }
 
-    /// <summary>Seconds it trained, waiting for a processor included; null where nobody goes by it.</summary>
+    /// <summary>Seconds of training, including the wait for a processor; null if no feature uses them.</summary>
     public double? Trained { get; init; }
 
-    /// <summary>The delta's weight: samples, or 1 where the job's optimizer counts clients alike.</summary>
+    /// <summary>The delta's weight: the number of samples, or 1 if the job's optimizer weights all clients equally.</summary>
     public required long Samples { get; init; }
 
     /// <summary>Mean training loss, nats.</summary>
     public double? Loss { get; init; }
 
-    /// <summary>Mean of the squared losses of its rows under the model it received; null where nobody chooses by it.</summary>
+    /// <summary>Mean of the squared losses of the worker's rows under the received model; null if no selector uses it.</summary>
     public double? SquaredLoss { get; init; }
 
-    /// <summary>The losses a sampler steers by; null without one.</summary>
+    /// <summary>The losses that the sampler needs; null without a sampler.</summary>
     public Sampling.FedBalancerReport? Sampled { get; init; }
 
     /// <summary>Which attempt at the round a masked update belongs to; null for a plain one.</summary>
     public string? Attempt { get; init; }
 
-    /// <summary>True where verdicts of workers below travel ahead as a <see cref="MessageKind.Report"/>.</summary>
+    /// <summary>True if the verdicts of the workers below are sent first, as a <see cref="MessageKind.Report"/>.</summary>
     public bool HasReport { get; init; }
 
-    /// <summary>The training in the round's trace; null where nobody traces it.</summary>
+    /// <summary>The trace context of the training within the round's trace; null if the round is not traced.</summary>
     public string? Traceparent { get; init; }
 }
 
-/// <summary>Head of a <see cref="MessageKind.Verdict"/>: the receiver's answer, which alone says that an update was taken.</summary>
+/// <summary>Head of a <see cref="MessageKind.Verdict"/>. Only this answer confirms that the receiver accepted an update.</summary>
 internal sealed record VerdictHead(string Answer, string? Reason)
 {
-    /// <summary>Answers to a worker that sent nothing: it takes no part in this round; or others were faster, and its work on the round is pointless.</summary>
+    /// <summary>
+    /// Notices to a worker that has sent no update: it takes no part in this round, or the round already has enough updates.
+    /// </summary>
     public const string NotSelected = "not selected",
         NotNeeded = "not needed";
 
-    /// <summary>Answer to an update whose report went to its receiver before a restart: both are asked for again.</summary>
+    /// <summary>Answer to an update whose report arrived before the receiver restarted. Both are requested again.</summary>
     public const string Unreported = "without its report";
 
-    /// <summary>Seconds that the model and the update were on their way, for a client whose sampler goes by it; null elsewhere.</summary>
+    /// <summary>Seconds that the model and the update spent in transfer, for a client whose sampler uses them; otherwise null.</summary>
     public double? OnTheWay { get; init; }
 }
 

@@ -4,17 +4,20 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>Tells workers that a round goes on without them, so that they neither work in vain nor take the silence for the end. Sent behind the round's back: only the newest round's matter.</summary>
+/// <summary>
+/// Notifies workers that a round continues without them, so that they neither work in vain nor time out. Notices are sent in the
+/// background, and only those of the newest round are repeated.
+/// </summary>
 internal sealed class IdleNotices(RoleContext context, IChannel channel) : IAsyncDisposable
 {
     private readonly Lock _gate = new();
     private readonly BackgroundSends _sends = new(channel, context.Time, context.Logger, CancellationToken.None);
     private volatile int _newest;
 
-    /// <summary>True for an answer that is such a notice.</summary>
+    /// <summary>True if the verdict is such a notice.</summary>
     public static bool Is(VerdictHead verdict) => verdict.Answer is VerdictHead.NotSelected or VerdictHead.NotNeeded;
 
-    /// <summary>Tells those of <paramref name="workers"/> that are there.</summary>
+    /// <summary>Sends a notice to those of <paramref name="workers"/> that are online.</summary>
     public void Tell(IEnumerable<WorkerId> workers, int round, string answer)
     {
         var head = FederatedJson.Write(new VerdictHead(answer, null), FederatedJson.Default.VerdictHead);
@@ -38,7 +41,7 @@ internal sealed class IdleNotices(RoleContext context, IChannel channel) : IAsyn
         }
     }
 
-    /// <summary>Tells everybody below what was said from above.</summary>
+    /// <summary>Forwards a notice from the aggregator above to all workers below.</summary>
     public void PassOn(int round, VerdictHead verdict)
     {
         if (Is(verdict))
@@ -47,6 +50,6 @@ internal sealed class IdleNotices(RoleContext context, IChannel channel) : IAsyn
         }
     }
 
-    /// <summary>Ends what is under way.</summary>
+    /// <summary>Cancels pending notices.</summary>
     public ValueTask DisposeAsync() => _sends.DisposeAsync();
 }

@@ -5,7 +5,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>A model that was asked to be worked on; the holder gives its buffer back.</summary>
+/// <summary>A request to work on a model. Dispose it to release the model's buffer.</summary>
 internal sealed record ModelRequest(WorkerId From, int Round, ModelHead Head, MessageArrived Arrived, long ArrivedAt) : IDisposable
 {
     /// <summary>True for a request for the same update.</summary>
@@ -20,7 +20,7 @@ internal sealed record ModelRequest(WorkerId From, int Round, ModelHead Head, Me
     public bool TakesOver(ModelRequest former) =>
         Asks(former) && Head.Takeover is { } takeover && takeover.Number != former.Head.Takeover?.Number;
 
-    /// <summary>True where an aggregator this worker belonged to before is the one that asks now, late.</summary>
+    /// <summary>True if <paramref name="other"/> is a late request from an aggregator that this worker belonged to before.</summary>
     public bool IsAfter(ModelRequest other) =>
         Head.Ticket == 0 && From != other.From && Head.Run == other.Head.Run && (Round > other.Round || Head.Plan > other.Head.Plan);
 
@@ -28,8 +28,8 @@ internal sealed record ModelRequest(WorkerId From, int Round, ModelHead Head, Me
 }
 
 /// <summary>
-/// The lower side of a channel: always the newest model, never a queue of old ones. Work on a model is cancelled when a newer one, or the end, arrives;
-/// the same request while it is being worked on changes nothing.
+/// Receives models at the lower end of a channel, and returns only the newest one. A newer model or the end of the job cancels the current
+/// work. A repetition of the current request changes nothing.
 /// </summary>
 internal sealed class ModelFeed : IAsyncDisposable
 {
@@ -49,10 +49,10 @@ internal sealed class ModelFeed : IAsyncDisposable
     private long _heard;
 
     /// <param name="channel">The lower end of a channel.</param>
-    /// <param name="time">The clock of waits.</param>
-    /// <param name="onVerdict">Hears what became of updates; quick.</param>
-    /// <param name="onMessage">Hears every message before it is read here; quick. Null where nobody has to.</param>
-    /// <param name="onPeers">Hears that an upper side came or left; quick. Null where that does not matter.</param>
+    /// <param name="time">The clock for timeouts.</param>
+    /// <param name="onVerdict">Called with each verdict. It must return quickly.</param>
+    /// <param name="onMessage">Optional. Called with each message before it is read here. It must return quickly.</param>
+    /// <param name="onPeers">Optional. Called when an aggregator joins or leaves. It must return quickly.</param>
     public ModelFeed(
         IChannel channel,
         TimeProvider time,
@@ -70,10 +70,10 @@ internal sealed class ModelFeed : IAsyncDisposable
         _pump.AddOnPool(PumpAsync);
     }
 
-    /// <summary>How the upper side ended the job; null while it has not.</summary>
+    /// <summary>How the aggregator ended the job; null while the job runs.</summary>
     public EndHead? End { get; private set; }
 
-    /// <summary>Cancelled when the work on the current model has become pointless.</summary>
+    /// <summary>Cancelled when the work on the current model is no longer needed.</summary>
     public CancellationToken Superseded
     {
         get
@@ -85,8 +85,10 @@ internal sealed class ModelFeed : IAsyncDisposable
         }
     }
 
-    /// <summary>The newest model to work on, or null when the job is over. Work on the one before is done.</summary>
-    /// <exception cref="JobFailedException">No upper side for <paramref name="patience"/>, or one that is silent for <paramref name="silence"/>.</exception>
+    /// <summary>Finishes the current request and returns the newest one, or null when the job is over.</summary>
+    /// <exception cref="JobFailedException">
+    /// No aggregator is online for <paramref name="patience"/>, or it sends nothing for <paramref name="silence"/>.
+    /// </exception>
     public async Task<ModelRequest?> NextAsync(TimeSpan patience, TimeSpan silence, CancellationToken cancellationToken)
     {
         FinishCurrent();
@@ -148,7 +150,7 @@ internal sealed class ModelFeed : IAsyncDisposable
         _work.Dispose();
     }
 
-    /// <summary>Gives a model back before it was worked on, so that the same one may come once more in another form.</summary>
+    /// <summary>Releases a request without working on it, so that the same model can arrive again in another form.</summary>
     public void Finish(ModelRequest request)
     {
         lock (_gate)
@@ -170,7 +172,7 @@ internal sealed class ModelFeed : IAsyncDisposable
         }
     }
 
-    /// <summary>Drops what came so far: this worker was not on the channel for a while.</summary>
+    /// <summary>Drops all received requests. Call it after this worker was off the channel for a while.</summary>
     public void Forget()
     {
         lock (_gate)
@@ -232,7 +234,7 @@ internal sealed class ModelFeed : IAsyncDisposable
         }
         catch (PayloadException)
         {
-            // A message that cannot be read is none; the channel counts what it drops, and the upper side asks again.
+            // Ignore an unreadable message. The channel counts dropped messages, and the aggregator asks again.
         }
         finally
         {
@@ -300,7 +302,8 @@ internal sealed class ModelFeed : IAsyncDisposable
                 return false;
             }
 
-            // Rounds end together: the newest model makes all others pointless. Where nobody waits for anybody, several aggregators in turn may each have asked for something.
+            // In synchronous rounds, the newest model replaces all others. In an asynchronous job, several aggregators may each have an
+            // open request.
             var isAlone = request.Head.Ticket == 0;
             Forget(known => isAlone || known.From == request.From);
             _pending.Add(request);
@@ -321,7 +324,7 @@ internal sealed class ModelFeed : IAsyncDisposable
         }
     }
 
-    // What was done for somebody who is gone cannot be handed over; others wait.
+    // An update cannot be delivered to an aggregator that has left, so turn to the waiting requests.
     private void Lose(WorkerId worker)
     {
         lock (_gate)
@@ -339,7 +342,7 @@ internal sealed class ModelFeed : IAsyncDisposable
         _pending.RemoveAll(isForgotten);
     }
 
-    // The round goes on, or is over, without this worker: work on it, or on one before it, is pointless.
+    // The round continues or has ended without this worker, so work on it or on an earlier round is not needed.
     private void Drop(int round)
     {
         lock (_gate)

@@ -5,21 +5,26 @@ using FlameEdge.Parameters.Codecs;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>The lower end of a channel's way down: what <see cref="ModelWriter"/> wrote, to the bit.</summary>
+/// <summary>Decodes the models that <see cref="ModelWriter"/> wrote, with exactly the same bits.</summary>
 internal sealed class ModelReader(UpdateCodec codec)
 {
     private string _heldHash = string.Empty;
     private ParameterSet? _held;
     private ParameterSet? _room;
 
-    /// <summary>The layout of a model that this worker has no engine for; null where it comes as a change and this worker holds none.</summary>
-    /// <exception cref="PayloadException">The body is no model.</exception>
+    /// <summary>
+    /// The layout of a model that this worker has no engine for; null if the body is a change and this worker holds no model.
+    /// </summary>
+    /// <exception cref="PayloadException">The body is not a model.</exception>
     public ParameterLayout? LayoutOf(ModelHead head, ReadOnlySequence<byte> body) =>
         codec.IsDelta && head.Against is not null ? _held?.Layout : (codec.IsDelta ? UpdateCodec.Plain : codec).LayoutOf(body);
 
-    /// <summary>Reads a model, which is the caller's to read until the next one; null where it is a change of one this worker does not hold, and it must ask for the whole.</summary>
-    /// <exception cref="PayloadException">The body is no model, or not the one its head names.</exception>
-    /// <exception cref="ModelMismatchException">It is another job's.</exception>
+    /// <summary>
+    /// Decodes a model, which stays valid until the next call. Null if the body changes a model that this worker lacks; it must then
+    /// request the whole model.
+    /// </summary>
+    /// <exception cref="PayloadException">The body is not a model, or not the one that its head names.</exception>
+    /// <exception cref="ModelMismatchException">The model belongs to another job.</exception>
     public ParameterSet? TryRead(ModelHead head, ReadOnlySequence<byte> body, ParameterLayout layout)
     {
         if (!codec.IsDelta)
@@ -44,7 +49,7 @@ internal sealed class ModelReader(UpdateCodec codec)
             return _held;
         }
 
-        // What is half added is no version of anything: it is held again only when its hash is right.
+        // A partly applied change is not a valid model. The values are held again only if their hash is right.
         var changed = _held;
         _held = null;
         codec.DecodeAndAdd(body, layout, changed.Values);

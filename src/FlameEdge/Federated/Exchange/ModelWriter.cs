@@ -6,23 +6,28 @@ using FlameEdge.Parameters.Codecs;
 namespace FlameEdge.Federated.Exchange;
 
 /// <summary>
-/// The upper end of a channel's way down. Whatever a codec loses, both ends agree to the bit on what is held below: the writer decodes what it wrote. The model
-/// itself stays as precise as it was, so that changes too small for the codec add up instead of being lost again in every round.
+/// Encodes the models that an aggregator sends. It decodes what it wrote, so both ends agree on every bit of the workers' model, even with
+/// a lossy codec.
 /// </summary>
+/// <remarks>
+/// The aggregator's own model keeps its precision. Changes that are too small for the codec thus add up, and are not lost in every round.
+/// </remarks>
 internal sealed class ModelWriter(UpdateCodec codec)
 {
     private string _heldHash = string.Empty;
     private ArrayBufferWriter<byte>? _latest;
     private ArrayBufferWriter<byte>? _former;
 
-    /// <summary>What everybody below holds, where models go down as changes; null elsewhere, and before the first. It is part of a checkpoint.</summary>
+    /// <summary>
+    /// The model that all workers hold, if models are sent as changes; null otherwise and before the first model. Part of a checkpoint.
+    /// </summary>
     public ParameterSet? Held { get; private set; }
 
-    /// <summary>Goes on where a checkpoint stands.</summary>
+    /// <summary>Continues from the held model of a checkpoint.</summary>
     public void Resume(ParameterSet held) => (Held, _heldHash) = (held, held.ContentHash());
 
     /// <summary>The next model to send, whose values have the SHA-256 <paramref name="hash"/>.</summary>
-    /// <exception cref="JobFailedException">The codec cannot carry it.</exception>
+    /// <exception cref="JobFailedException">The codec cannot encode the model.</exception>
     public OutgoingModel Next(ParameterSet model, string hash)
     {
         try
@@ -40,7 +45,10 @@ internal sealed class ModelWriter(UpdateCodec codec)
         }
     }
 
-    /// <summary>The payload of <paramref name="values"/> in an exact codec: a view of them where memory has the order of the wire, so they must not change while it is used.</summary>
+    /// <summary>
+    /// Encodes <paramref name="values"/> with an exact codec. On a little-endian machine the result is a view, so the values must not
+    /// change while it is used.
+    /// </summary>
     public static ReadOnlySequence<byte> Encode(UpdateCodec codec, ParameterSet values)
     {
         if (ParameterBytes.IsPossible)
@@ -61,7 +69,8 @@ internal sealed class ModelWriter(UpdateCodec codec)
         return OutgoingModel.Complete(codec.HashOfDecoded(body, model.Layout), body);
     }
 
-    // What is held, not the model: the aggregator may go on with the model at once. Who has not all of it when the next version goes out asks for that one.
+    // Sends the held copy, so that the aggregator can change the model at once. A worker that lacks part of it when the next version is
+    // sent requests that version.
     private OutgoingModel First(ParameterSet model, string hash)
     {
         Held = model.Clone();
@@ -77,7 +86,7 @@ internal sealed class ModelWriter(UpdateCodec codec)
         return new OutgoingModel(_heldHash, against, body, new Lazy<ReadOnlySequence<byte>>(() => Encode(UpdateCodec.Plain, held.Clone())));
     }
 
-    // Two buffers in turn: the body before may still be on its way to somebody, the one before that is on nobody's.
+    // Alternates two buffers: the previous body may still be in transfer, but the one before it is not.
     private ReadOnlySequence<byte> Write(int length, Action<IBufferWriter<byte>> write)
     {
         (_latest, _former) = (_former ?? new ArrayBufferWriter<byte>(checked((int)codec.LargestBytesOf(length))), _latest);

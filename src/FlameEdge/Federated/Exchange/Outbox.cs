@@ -17,10 +17,10 @@ internal sealed record OutboxEntry
     /// <summary>The bytes of a small update; null if they are in the blob.</summary>
     public byte[]? Body { get; init; }
 
-    /// <summary>What the codec left out; null for one that keeps nothing.</summary>
+    /// <summary>The error that the codec left out; null if the codec keeps none.</summary>
     public CarriedBlobs? Error { get; init; }
 
-    /// <summary>What the worker carries for the job's optimizer; null where it carries nothing.</summary>
+    /// <summary>The worker's state for the job's optimizer; null if it has none.</summary>
     public CarriedBlobs? Carried { get; init; }
 
     public List<Rounds.WorkerVerdict>? Report { get; init; }
@@ -30,15 +30,18 @@ internal sealed record OutboxEntry
     public bool IsAbstention => Head is { Samples: <= 0, HasReport: true, Ticket: 0 } && Report is not { Count: > 0 };
 }
 
-/// <summary>A vector that goes on from update to update: what this one started from, and what it left. Blobs in the float32 format, null for none.</summary>
+/// <summary>
+/// The blobs of a vector that is carried from update to update, before and after this update. They are in the float32 format; null for
+/// none.
+/// </summary>
 internal sealed record CarriedBlobs(string? Before, string? After);
 
-/// <summary>All that goes on from an update to the next one.</summary>
-/// <param name="Error">What the codec left out.</param>
-/// <param name="Carried">What the optimizer needs.</param>
+/// <summary>The state that a worker carries from one update to the next.</summary>
+/// <param name="Error">The error that the codec left out.</param>
+/// <param name="Carried">The optimizer's state.</param>
 internal sealed record CarriedState(CarriedBlobs? Error, CarriedBlobs? Carried);
 
-/// <summary>The last update of a worker, durable before it is sent: a repeated request for it costs no training and gives the same bytes.</summary>
+/// <summary>Stores a worker's last update before it is sent. A repeated request then needs no training and gets the same bytes.</summary>
 internal sealed class Outbox(IStateStore state, WorkerId owner)
 {
     public const string Collection = "outbox";
@@ -66,7 +69,7 @@ internal sealed class Outbox(IStateStore state, WorkerId owner)
             : null;
     }
 
-    /// <summary>The kept update, whatever it answers.</summary>
+    /// <summary>The stored update, regardless of the request that it answers.</summary>
     public async Task<OutboxEntry?> LastAsync(CancellationToken cancellationToken) =>
         await state.ReadAsync(Collection, owner.Value, cancellationToken) is { } json
             ? FederatedJson.Read(json, FederatedJson.Default.OutboxEntry)

@@ -4,7 +4,7 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>The values of a parameter set as little-endian bytes where they lie: a model that is sent as it is needs no copy of itself.</summary>
+/// <summary>A view of a parameter set as little-endian bytes, so that an uncompressed model is sent without a copy.</summary>
 internal sealed class ParameterBytes : MemoryManager<byte>
 {
     // A span counts bytes in 31 bits.
@@ -14,10 +14,10 @@ internal sealed class ParameterBytes : MemoryManager<byte>
 
     private ParameterBytes(ReadOnlyMemory<float> values) => _values = values;
 
-    /// <summary>True where memory has the order of the wire.</summary>
+    /// <summary>True if this machine's byte order is that of the protocol.</summary>
     public static bool IsPossible => BitConverter.IsLittleEndian;
 
-    /// <summary><paramref name="head"/>, then the values; they must stay as they are for as long as the bytes are used.</summary>
+    /// <summary>Joins <paramref name="head"/> and the values. The values must not change while the bytes are used.</summary>
     public static ReadOnlySequence<byte> After(ReadOnlyMemory<byte> head, ParameterSet set)
     {
         var parts = new List<ReadOnlyMemory<byte>> { head };
@@ -46,12 +46,12 @@ internal sealed class ParameterBytes : MemoryManager<byte>
 
     public override void Unpin()
     {
-        // The handle does it.
+        // The handle unpins the memory.
     }
 
     protected override void Dispose(bool disposing)
     {
-        // The array is its set's.
+        // The parameter set owns the array.
     }
 
     private sealed class Unpinning(MemoryHandle pinned) : IPinnable

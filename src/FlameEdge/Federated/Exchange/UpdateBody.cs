@@ -4,7 +4,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>Where the bytes of a stored update are: a small one is in its row, because a file costs two more waits for the disk.</summary>
+/// <summary>
+/// The location of a stored update's bytes. A small update is in its database row, because a file costs two more waits for the disk.
+/// </summary>
 /// <param name="Blob">Their file's name. Bytes in the row have a name too: an older version finds no file, and asks again.</param>
 /// <param name="InRow">The bytes for the row; null if they are in a file.</param>
 internal readonly record struct UpdateBody(string Blob, byte[]? InRow)

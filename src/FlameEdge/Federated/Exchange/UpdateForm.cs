@@ -8,7 +8,7 @@ namespace FlameEdge.Federated.Exchange;
 /// <param name="Signature">The layout's signature.</param>
 internal sealed record UpdateForm(int Length, string Signature)
 {
-    // A head must not make its reader allocate at will. The sums of a single tree have up to 74 times the values of that tree.
+    // Limits what a received head can make its reader allocate. The sums of a single tree have up to 74 times the values of that tree.
     private const int MostPerModelValue = 128;
     private const int SignatureLength = 64;
 

@@ -8,12 +8,15 @@ using Polly;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>The way up of an update: out of the outbox, repeated until the aggregator's transport holds it or the round is over.</summary>
+/// <summary>Sends a stored update to the aggregator, and repeats it until the aggregator's transport has it or the round is over.</summary>
 internal sealed class UpdateSender(RoleContext context, IChannel channel)
 {
     private readonly ResiliencePipeline _retry = ChannelRetry.On(context.Time);
 
-    /// <summary>True when the update was handed over, which it is only once it is <paramref name="kept"/>; false when <paramref name="superseded"/> came first.</summary>
+    /// <summary>
+    /// Returns true when the update is delivered, which happens only after <paramref name="kept"/> completes. Returns false if
+    /// <paramref name="superseded"/> is cancelled first.
+    /// </summary>
     public async Task<bool> SendAsync(
         WorkerId to,
         int round,
@@ -47,7 +50,7 @@ internal sealed class UpdateSender(RoleContext context, IChannel channel)
         }
     }
 
-    /// <summary>Asks for the whole model. A request that does not arrive costs this worker the round: the next one brings another chance.</summary>
+    /// <summary>Requests the whole model. If the request is lost, this worker misses the round and tries again in the next one.</summary>
     public async Task AskAsync(WorkerId to, int round, CancellationToken superseded, CancellationToken cancellationToken)
     {
         using var both = CancellationTokenSource.CreateLinkedTokenSource(superseded, cancellationToken);
@@ -61,7 +64,7 @@ internal sealed class UpdateSender(RoleContext context, IChannel channel)
         }
     }
 
-    /// <summary>Sends once what may be lost: a worker that is away misses it.</summary>
+    /// <summary>Sends a message once. A worker that is offline misses it.</summary>
     public async Task SendAsync(WorkerId to, Message message, CancellationToken cancellationToken)
     {
         try
@@ -70,7 +73,7 @@ internal sealed class UpdateSender(RoleContext context, IChannel channel)
         }
         catch (ChannelException)
         {
-            // It is away.
+            // The receiver is offline.
         }
     }
 

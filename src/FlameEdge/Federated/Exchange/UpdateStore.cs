@@ -21,15 +21,17 @@ internal sealed record StoredUpdate
 
     public double? Loss { get; init; }
 
-    /// <summary>Which of its worker's updates it is, growing, in an asynchronous job; 0 elsewhere, where a worker has one a round.</summary>
+    /// <summary>
+    /// In an asynchronous job, a growing number that orders the worker's updates. Otherwise 0, because a worker sends one update per round.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long Order { get; init; }
 
-    /// <summary>Steps the model had made since the one it started from.</summary>
+    /// <summary>The number of steps that the model has made since the version that the update started from.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Staleness { get; init; }
 
-    /// <summary>The coordinator's plan it was made under; 0 where nobody coordinates.</summary>
+    /// <summary>The number of the coordinator's plan under which the update was made; 0 without a coordinator.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Plan { get; init; }
 
@@ -38,13 +40,13 @@ internal sealed record StoredUpdate
     /// <summary>The bytes of a small update, only in its row. A round holds its updates without them.</summary>
     public byte[]? Body { get; init; }
 
-    /// <summary>Mean of the squared losses of its rows, as it said; null where it said none.</summary>
+    /// <summary>The reported mean of the squared losses of the worker's rows; null if none was reported.</summary>
     public double? SquaredLoss { get; init; }
 
-    /// <summary>The losses its sampler told; null without one.</summary>
+    /// <summary>The losses that the worker's sampler reported; null without a sampler.</summary>
     public Sampling.FedBalancerReport? Sampled { get; init; }
 
-    /// <summary>What its part in the round took, where clients or their rows are chosen by it; null elsewhere.</summary>
+    /// <summary>The worker's time and traffic in the round, if a selector or sampler uses them; otherwise null.</summary>
     public Effort? Effort { get; init; }
 
     /// <summary>Verdicts of the workers below a middle aggregator, as it sent them.</summary>
@@ -52,7 +54,8 @@ internal sealed record StoredUpdate
 }
 
 /// <summary>
-/// The updates of the open round, durable before they are acknowledged: after a crash they are folded again and only what is missing is asked for.
+/// Stores the updates of the open round before they are acknowledged. After a crash they are summed again, and only missing ones are
+/// requested.
 /// </summary>
 internal sealed class UpdateStore(IStateStore state, WorkerId owner)
 {
@@ -60,7 +63,7 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
 
     private readonly List<StateChange> _waiting = [];
 
-    /// <summary>Tells updates that are wanted and whose bytes are still whole, one after the other; all others are forgotten.</summary>
+    /// <summary>Passes each wanted update whose bytes are intact to <paramref name="take"/>. Deletes all other updates.</summary>
     public async Task LoadAsync(
         Func<StoredUpdate, bool> isWanted,
         Action<StoredUpdate, ReadOnlySequence<byte>> take,
@@ -123,7 +126,7 @@ internal sealed class UpdateStore(IStateStore state, WorkerId owner)
     /// <summary>Drops the updates that were added and not committed.</summary>
     public void DropWaiting() => _waiting.Clear();
 
-    /// <summary>The changes that forget a round's updates, to be committed with what replaces them.</summary>
+    /// <summary>The changes that delete a round's updates. Commit them with what replaces the updates.</summary>
     public IEnumerable<StateChange> Forget(IEnumerable<StoredUpdate> updates) =>
         state is NoState ? [] : updates.Select(update => new StateChange(Collection, KeyOf(update), null));
 

@@ -8,17 +8,21 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Exchange;
 
-/// <summary>
-/// The lower end of a channel's way up: writes a change in the channel's codec and keeps it. What the codec left out is kept with the update it belongs to, in one
-/// commit, and goes into the next one; so a repeated round starts from the same error and gives the same bytes.
-/// </summary>
+/// <summary>Encodes a worker's change with the channel's codec and stores it.</summary>
+/// <remarks>
+/// The error that the codec left out is stored in the same commit, and is added to the next update. A repeated round thus starts from the
+/// same error and gives the same bytes.
+/// </remarks>
 internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerId owner)
 {
     private readonly Outbox _outbox = new(state, owner);
     private ArrayBufferWriter<byte>? _output;
 
-    /// <summary>Writes and keeps a change in place of the former one. The body may be a view of <paramref name="change"/>, which must not change while it is used; with an
-    /// error to keep, what is left in <paramref name="change"/> is that error.</summary>
+    /// <summary>Encodes a change and stores it in place of the previous one.</summary>
+    /// <remarks>
+    /// The body may be a view of <paramref name="change"/>, which must not be modified while the body is used. If the codec keeps an error,
+    /// <paramref name="change"/> holds that error afterwards.
+    /// </remarks>
     public Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)> KeepAsync(
         int round,
         UpdateHead head,
@@ -27,7 +31,7 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
         CancellationToken cancellationToken
     ) => KeepAsync(round, head, change, report, [], cancellationToken);
 
-    /// <summary>The same, together with <paramref name="also"/>.</summary>
+    /// <summary>Encodes and stores a change, and commits <paramref name="also"/> with it.</summary>
     public async Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)> KeepAsync(
         int round,
         UpdateHead head,
@@ -41,19 +45,25 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
         return (await kept, body);
     }
 
-    /// <summary>What this worker carried from round to round when <paramref name="round"/> began, as <see cref="WriteAsync"/> was given it; null for nothing yet.</summary>
+    /// <summary>
+    /// The state that this worker carried when <paramref name="round"/> began, as it was passed to <see cref="WriteAsync"/>; null if there
+    /// is none.
+    /// </summary>
     public async Task<byte[]?> CarriedAsync(string run, int round, int ticket, CancellationToken cancellationToken) =>
         await BeforeAsync(run, round, ticket, entry => entry.Carried, cancellationToken) is { } blob
             ? await state.BlobsOf(owner).ReadAsync(blob, cancellationToken)
             : null;
 
-    /// <summary>What this worker carries after its last update of a run; null for nothing yet.</summary>
+    /// <summary>The state that this worker carries after its last update of a run; null if there is none.</summary>
     public async Task<byte[]?> CarriedAsync(string run, CancellationToken cancellationToken) =>
         await _outbox.LastAsync(cancellationToken) is { Carried.After: { } blob } last && last.Head.Run == run
             ? await state.BlobsOf(owner).ReadAsync(blob, cancellationToken)
             : null;
 
-    /// <summary>As <c>KeepAsync</c>, with the body at hand while it is still being kept: it may be on its way meanwhile, but nobody may have all of it before it is.</summary>
+    /// <summary>
+    /// Like <c>KeepAsync</c>, but returns the body while it is still being stored. Sending may begin, but must not complete before the body
+    /// is stored.
+    /// </summary>
     public async Task<(ReadOnlySequence<byte> Body, Task<OutboxEntry> Kept)> WriteAsync(
         int round,
         UpdateHead head,
@@ -85,7 +95,7 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
 
         async Task<OutboxEntry> SaveAsync()
         {
-            // What is left of the change is the error now.
+            // The change now holds the error.
             var after = isSound
                 ? await state.BlobsOf(owner).PutAsync(ModelWriter.Encode(UpdateCodec.Plain, change), cancellationToken)
                 : before;
@@ -110,10 +120,10 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
                 );
     }
 
-    /// <summary>A piece of the last body may still be under way: the next is written elsewhere.</summary>
+    /// <summary>Gives up the buffer of the last body, because a part of it may still be in transfer.</summary>
     public void Abandon() => _output = null;
 
-    // The last update is that of the round before, or of this one, made once already.
+    // The last update belongs to the previous round, or to this round if it is repeated.
     private async Task<string?> BeforeAsync(
         string run,
         int round,
@@ -127,8 +137,8 @@ internal sealed class UpdateWriter(UpdateCodec codec, IStateStore state, WorkerI
                 : blobs.Before
             : null;
 
-    // An update that is not finite will be refused; its error would make all that follow so too. Without its file a worker starts from no error, as it did in the
-    // first round: that costs a little accuracy, once.
+    // An update that is not finite will be refused, and its error would spoil all later updates. If the error's file is lost, the worker
+    // starts from no error, as in the first round. That costs a little accuracy, once.
     private async Task<bool> TryAddErrorAsync(string? blob, ParameterSet change, CancellationToken cancellationToken)
     {
         try

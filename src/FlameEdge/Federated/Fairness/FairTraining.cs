@@ -8,10 +8,14 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Fairness;
 
 /// <summary>
-/// FedGFT in a client: mini-batch training whose loss has a row's part in the penalty on the bias of the global model. The terms of all clients, one round old, say how the bias moves with each score; summed over
-/// the clients with their weights the parts are the penalty's own gradient, so no client needs rows of both groups. Not thread-safe; disposed before its trainer.
+/// The client's side of FedGFT: mini-batch training whose loss includes each row's share of the penalty on the global model's bias.
 /// </summary>
-/// <seealso href="https://arxiv.org/abs/2305.09931">Wang et al. 2023, "Mitigating Group Bias in Federated Learning: Beyond Local Fairness"</seealso>
+/// <remarks>
+/// The terms of all clients from the previous round give the slope of the bias for each score. The weighted sum of these shares is the
+/// penalty's gradient, so no client needs rows of both groups. Not thread-safe. Dispose it before its trainer.
+/// </remarks>
+/// <seealso href="https://arxiv.org/abs/2305.09931">Wang et al. 2023, "Mitigating Group Bias in Federated Learning: Beyond Local
+/// Fairness"</seealso>
 internal sealed class FairTraining : IDisposable
 {
     private const int RowsAtOnce = 256;
@@ -26,12 +30,12 @@ internal sealed class FairTraining : IDisposable
     private readonly float[] _logits;
     private readonly float[] _slopes;
 
-    /// <param name="spec">The job's.</param>
+    /// <param name="spec">The job's fairness settings.</param>
     /// <param name="trainer">Opened for <paramref name="data"/>.</param>
     /// <param name="data">At least one row.</param>
-    /// <param name="column">Of the feature that tells the groups apart.</param>
-    /// <param name="training">This worker's; its loss is the cross-entropy.</param>
-    /// <exception cref="TopologyException">The engine cannot, or the data has no such class.</exception>
+    /// <param name="column">The column of the feature that separates the groups.</param>
+    /// <param name="training">This worker's training settings. The loss is the cross-entropy.</param>
+    /// <exception cref="TopologyException">The engine does not support it, or the data lacks the positive class.</exception>
     public FairTraining(FairnessSpec spec, ITrainer trainer, Dataset data, int column, TrainingSpec training)
     {
         if (spec.Positive >= data.ClassCount)
@@ -60,11 +64,13 @@ internal sealed class FairTraining : IDisposable
         _slopes = new float[_order.Size * data.ClassCount];
     }
 
-    /// <summary>Of this client's rows under the model the last training began with: what it sends beside its change.</summary>
+    /// <summary>
+    /// The terms of this client's rows under the model that the last training started from. They are sent with the change.
+    /// </summary>
     public FairnessTerms Terms { get; private set; }
 
-    /// <summary>The column of a feature among a dataset's.</summary>
-    /// <exception cref="TopologyException">The dataset does not say, or has not got it.</exception>
+    /// <summary>The column of the fairness feature in a dataset.</summary>
+    /// <exception cref="TopologyException">The dataset does not list its features, or lacks this one.</exception>
     public static int ColumnOf(FairnessSpec spec, DatasetSpec dataset)
     {
         List<string> names = dataset.Source is { Format: "vibration" }
@@ -82,8 +88,8 @@ internal sealed class FairTraining : IDisposable
             );
     }
 
-    /// <summary>Measures the terms, then trains as the job's training section says.</summary>
-    /// <param name="known">Of all clients, from the round before.</param>
+    /// <summary>Measures the terms, then trains with the job's training settings.</summary>
+    /// <param name="known">The terms of all clients from the previous round.</param>
     /// <param name="seed">Decides the batches.</param>
     /// <param name="cancellationToken">Stops it.</param>
     public TrainingResult Train(FairnessTerms known, ulong seed, CancellationToken cancellationToken)

@@ -4,11 +4,11 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Federated.Fairness;
 
-/// <summary>A trainer's part in FedGFT: it trains in the engine's place, and sends its terms beside its change.</summary>
+/// <summary>A trainer's part in FedGFT. It replaces the engine's training, and sends the fairness terms with the change.</summary>
 internal sealed class FairnessPart(FairTraining training) : TrainerPart
 {
-    /// <summary>The part of a job with that optimizer; null in another.</summary>
-    /// <exception cref="TopologyException">The engine cannot, or the data has no such class or feature.</exception>
+    /// <summary>Creates the part; null if the job uses another optimizer.</summary>
+    /// <exception cref="TopologyException">The engine does not support it, or the data lacks the class or the feature.</exception>
     public static FairnessPart? For(LocalModel local)
     {
         var job = local.Context.Job;
@@ -22,7 +22,7 @@ internal sealed class FairnessPart(FairTraining training) : TrainerPart
                     FairTraining.ColumnOf(spec, job.Datasets[worker.Dataset!.Value]),
                     local.Context.Training
                 )
-            ) // A trainer has one.
+            ) // Not null: a trainer has a dataset.
             : null;
     }
 

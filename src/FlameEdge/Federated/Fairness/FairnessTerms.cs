@@ -3,27 +3,33 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Fairness;
 
 /// <summary>
-/// The sums a measure of fairness is made of, each divided by the number of rows: bias B = a/b − c/d, the first quotient of one group, the second of the other. Means over rows, so the sample-weighted mean of
-/// clients' terms is that of all their rows, and so is the bias: a client need show nothing else.
+/// The four sums of a fairness measure, each divided by the number of rows. The bias is a/b − c/d, where a/b belongs to the group and c/d
+/// to all other rows.
 /// </summary>
-/// <param name="A">Of the group: its scores (of positive rows only, where the measure is of those; times the label for calibration).</param>
-/// <param name="B">Of the group: its rows (the positive ones; the scores for calibration).</param>
-/// <param name="C">As <paramref name="A"/>, of the others.</param>
-/// <param name="D">As <paramref name="B"/>, of the others.</param>
+/// <remarks>
+/// The terms are means over rows. The sample-weighted mean of the clients' terms thus gives the terms and the bias of all their rows. A
+/// client needs to send nothing else.
+/// </remarks>
+/// <param name="A">The group's scores. For opportunity and calibration, only those of positive rows count.</param>
+/// <param name="B">
+/// The group's number of rows. For opportunity, only positive rows count; for calibration, it is the sum of the scores.
+/// </param>
+/// <param name="C">Like <paramref name="A"/>, for the rows outside the group.</param>
+/// <param name="D">Like <paramref name="B"/>, for the rows outside the group.</param>
 /// <seealso href="https://arxiv.org/abs/2305.09931">Wang et al. 2023: fairness of the global model from statistics of the clients</seealso>
 public readonly record struct FairnessTerms(double A, double B, double C, double D)
 {
-    /// <summary>How many values they are.</summary>
+    /// <summary>The number of terms.</summary>
     public const int Count = 4;
 
-    /// <summary>a/b − c/d; 0 where a group has no rows, for nothing can be compared.</summary>
+    /// <summary>The bias a/b − c/d; 0 if one of the groups has no rows.</summary>
     public double Bias => B > 0 && D > 0 ? (A / B) - (C / D) : 0;
 
-    /// <summary>The terms as they travel; of other values none are known.</summary>
+    /// <summary>Reads the terms from their four transmitted values. Any other length gives zeros.</summary>
     public static FairnessTerms Of(ReadOnlySpan<float> values) =>
         values.Length == Count ? new(values[0], values[1], values[2], values[3]) : default;
 
-    /// <summary>The terms of some rows.</summary>
+    /// <summary>Computes the terms of a set of rows.</summary>
     /// <param name="fair">The measure.</param>
     /// <param name="scores">Probability of the positive class, by row; at least one.</param>
     /// <param name="isPositive">Whether a row's label is that class.</param>
@@ -56,7 +62,7 @@ public readonly record struct FairnessTerms(double A, double B, double C, double
         return new(a / scores.Length, b / scores.Length, c / scores.Length, d / scores.Length);
     }
 
-    /// <summary>How the bias of all rows moves with the score of one, times the number of rows.</summary>
+    /// <summary>The derivative of the bias of all rows by one row's score, times the number of rows.</summary>
     public double SlopeOf(string fair, bool isPositive, bool isInGroup)
     {
         if (!(B > 0 && D > 0) || (fair == FairnessSpec.Opportunity && !isPositive))
@@ -64,15 +70,15 @@ public readonly record struct FairnessTerms(double A, double B, double C, double
             return 0;
         }
 
-        // Of a calibrated quotient the score stands above and below the line.
+        // For calibration, the score is in both the numerator and the denominator.
         var (quotient, rows, sign) = isInGroup ? (A / B, B, 1) : (C / D, D, -1);
         return sign * (fair == FairnessSpec.Calibration ? (isPositive ? 1 : 0) - quotient : 1) / rows;
     }
 
-    /// <summary>How the penalty moves with the bias.</summary>
+    /// <summary>The derivative of the penalty by the bias.</summary>
     public double PenaltySlope(FairnessSpec spec) =>
         (spec.Gamma ?? (2 * Math.Abs(Bias))) * (spec.Penalty == FairnessSpec.Absolute ? Math.Sign(Bias) : Bias);
 
-    /// <summary>Writes them as they travel.</summary>
+    /// <summary>Writes the terms as the four values that are transmitted.</summary>
     public void CopyTo(Span<float> values) => (values[0], values[1], values[2], values[3]) = ((float)A, (float)B, (float)C, (float)D);
 }

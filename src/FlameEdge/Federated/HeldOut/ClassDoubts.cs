@@ -5,7 +5,9 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Federated.HeldOut;
 
-/// <summary>What the scores of classes show against a model. Each doubt stays short, however many classes there are.</summary>
+/// <summary>
+/// Builds warnings about a model from the scores of its classes. Each warning stays short, however many classes there are.
+/// </summary>
 internal static class ClassDoubts
 {
     /// <summary>Fewest scored rows to judge a class by. A model with a recall of 0.5 misses all five in 3 % of the runs.</summary>

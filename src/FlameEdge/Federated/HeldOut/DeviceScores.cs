@@ -6,16 +6,16 @@ using FlameEdge.Tasklets;
 
 namespace FlameEdge.Federated.HeldOut;
 
-/// <summary>A trainer's part in scoring: each model that it receives is scored on the rows that its device holds out, before it is trained.</summary>
+/// <summary>A trainer's part in scoring. It scores each received model on the trainer's held-out rows before training.</summary>
 internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Dataset held) : TrainerPart
 {
     private readonly RoleContext _context = local.Context;
 
-    /// <summary>Loads the rows; null where nothing is held out, or where others score.</summary>
+    /// <summary>Loads the held-out rows; null if there are none, or if another worker scores the model.</summary>
     public static async Task<DeviceScores?> ForAsync(LocalModel local, IChannel channel, CancellationToken cancellationToken)
     {
         var context = local.Context;
-        var dataset = context.Job.Datasets[context.Worker.Dataset!.Value]; // A trainer has one.
+        var dataset = context.Job.Datasets[context.Worker.Dataset!.Value]; // Not null: a trainer has a dataset.
         return
             dataset.HoldOut > 0
             && context.Job.Evaluation is null

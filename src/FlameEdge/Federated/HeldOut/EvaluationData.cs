@@ -4,10 +4,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.HeldOut;
 
-/// <summary>The rows that a worker scores its job's model on: the evaluation data, or else the rows that the devices hold out, as far as this process has them.</summary>
+/// <summary>
+/// Loads the rows on which a worker scores the model: the evaluation dataset, or else the held-out rows that this process has.
+/// </summary>
 internal static class EvaluationData
 {
-    /// <summary>The dataset named as <c>evaluation</c>, as it is to be loaded: of one that workers learn from only the rows that are held out. Null where the job names none.</summary>
+    /// <summary>
+    /// The dataset named as <c>evaluation</c>; null if the job names none. If workers also train on it, only its held-out rows are used.
+    /// </summary>
     public static DatasetSpec? SpecOf(JobPlan plan)
     {
         if (plan.Job.Evaluation is not { } id)
@@ -19,7 +23,7 @@ internal static class EvaluationData
         return dataset with { IsScored = true, HoldOut = plan.Workers.Any(worker => worker.Dataset == id) ? dataset.HoldOut : 0 };
     }
 
-    /// <summary>Loads them; null where there are none here. The worker that speaks for the job says what a reader of its scores should know.</summary>
+    /// <summary>Loads the rows; null if this process has none. The top worker also reports any warning about the scores.</summary>
     public static async Task<Dataset?> LoadAsync(RoleContext context, CancellationToken cancellationToken)
     {
         if (context.Worker.Id == (context.Plan.Top ?? context.Plan.Workers[0]).Id && Doubt(context.Plan) is { } doubt)
@@ -41,7 +45,9 @@ internal static class EvaluationData
         return JoinedRows.Of(held);
     }
 
-    /// <summary>Why the job's scores say little, and what to do; null where they are measured on rows that are not learned from.</summary>
+    /// <summary>
+    /// Explains why the job's scores mean little, and what to do; null if they are measured on rows that are not trained on.
+    /// </summary>
     public static string? Doubt(JobPlan plan)
     {
         var learned = plan
@@ -73,7 +79,7 @@ internal static class EvaluationData
         context.Observer.Say(context.Worker.Id, doubt);
     }
 
-    // One program has the rows of all devices; a member of a ring has its own.
+    // A process that runs the whole job has the rows of all workers. A member of a ring has only its own.
     private static IEnumerable<DatasetId> HeldHere(RoleContext context)
     {
         if (!context.HasAllData)
@@ -88,7 +94,7 @@ internal static class EvaluationData
             .OfType<DatasetId>();
     }
 
-    // Other conditions on the rows of one file may choose others: only what is sure is said.
+    // True only if the rows certainly overlap. Different conditions on one file may select different rows.
     private static bool Shares(DatasetSpec scored, DatasetSpec learned) =>
         scored.Id == learned.Id
         || (

@@ -9,12 +9,12 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Federated.HeldOut;
 
-/// <summary>How a model does on the rows that devices hold out: counts, never rows.</summary>
-/// <param name="Run">The run whose model it is.</param>
+/// <summary>The score of a model on held-out rows. It contains counts, never rows.</summary>
+/// <param name="Run">The run that the model belongs to.</param>
 /// <param name="Rows">Rows scored.</param>
 /// <param name="Right">Rows whose class was right.</param>
-/// <param name="Loss">Sum of the rows' losses, nats; null where it is not finite.</param>
-/// <param name="Matrix">What the rows of each class were taken for; null where an engine does not count it.</param>
+/// <param name="Loss">Sum of the rows' losses, in nats; null if it is not finite.</param>
+/// <param name="Matrix">The confusion matrix; null if the engine does not compute one.</param>
 internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss, ConfusionMatrix? Matrix)
 {
     private const string Step = "score";
@@ -24,17 +24,19 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
     private const int MaxBytes = 4 << 20;
     private const long MostRows = 1L << 40;
 
-    /// <summary>What the errors in each measured value add up to; null where labels are classes, empty where the model gives values that are not finite.</summary>
+    /// <summary>
+    /// The error sums of each measured value. Null if the labels are classes; empty if the model's outputs are not finite.
+    /// </summary>
     public IReadOnlyList<NumberSums>? Numbers { get; init; }
 
-    /// <summary>One device's score.</summary>
+    /// <summary>Creates the score of one worker.</summary>
     public static HeldScore Of(string run, EvaluationResult score) =>
         new(run, score.Samples, (long)Math.Round(score.Accuracy * score.Samples), Finite(score.Loss * score.Samples), score.Matrix)
         {
             Numbers = score.Sums,
         };
 
-    /// <summary>The score of both devices' rows together.</summary>
+    /// <summary>Adds another worker's score to this one.</summary>
     public HeldScore Plus(HeldScore other) =>
         new(
             Run,
@@ -57,14 +59,14 @@ internal sealed record HeldScore(string Run, long Rows, long Right, double? Loss
             Body = new(JsonSerializer.SerializeToUtf8Bytes(this, HeldScoreJson.Default.HeldScore)),
         };
 
-    /// <summary>The loss, or null where JSON has no word for it.</summary>
+    /// <summary>The loss, or null if it is not finite, which JSON cannot represent.</summary>
     public static double? Finite(double? loss) => loss is { } value && double.IsFinite(value) ? loss : null;
 
     /// <summary>True for a message with a score.</summary>
     public static bool IsIn(Message message) => DataMessage.HeadOf(message)?.Step == Step;
 
     /// <summary>The score in a message.</summary>
-    /// <exception cref="PayloadException">It cannot be one.</exception>
+    /// <exception cref="PayloadException">The message holds no valid score.</exception>
     public static HeldScore Read(Message message)
     {
         try

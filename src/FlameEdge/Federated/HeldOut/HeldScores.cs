@@ -8,15 +8,19 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Federated.HeldOut;
 
-/// <summary>An aggregator's part in scoring: adds up what the workers below it count on the rows that their devices hold out.</summary>
-/// <remarks>Scores arrive while a round goes on. They are not durable: after a restart the model goes out again, and is scored again.</remarks>
+/// <summary>An aggregator's part in scoring. It adds up the scores that the workers below report for their held-out rows.</summary>
+/// <remarks>
+/// Scores arrive while a round goes on. They are not durable: after a restart the model goes out again, and is scored again.
+/// </remarks>
 internal sealed class HeldScores(RoleContext context, IChannel channel)
 {
     private readonly Lock _gate = new();
     private readonly HashSet<WorkerId> _senders = [];
     private ScoreTally? _tally;
 
-    /// <summary>For a worker above trainers on other devices; null where they hold nothing out, or where others score.</summary>
+    /// <summary>
+    /// Creates the part for an aggregator with remote trainers; null if they hold out no rows, or if the model is scored in another way.
+    /// </summary>
     public static HeldScores? For(RoleContext context, IChannel channel) =>
         context.Job.Evaluation is null
         && !context.HasAllData
@@ -25,7 +29,7 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
             ? new(context, channel)
             : null;
 
-    /// <summary>True where devices send nothing about their data, so that each tells its score to its own people only.</summary>
+    /// <summary>True if trainers must send nothing about their data. Each trainer then only logs its score.</summary>
     public static bool IsSecret(JobSpec job) => job.Privacy is not null || job.SecureAggregation is not null;
 
     /// <summary>Takes a message if it is a score, on any thread.</summary>
@@ -49,21 +53,27 @@ internal sealed class HeldScores(RoleContext context, IChannel channel)
             }
             catch (PayloadException)
             {
-                // The others still say how good the model is, and on how many rows.
+                // Ignore an invalid score. The other scores still show the model's quality and the number of rows.
             }
         }
 
         return true;
     }
 
-    /// <summary>The sum for the model that is about to go out in a round, as soon as all below have sent theirs, else of those who have when <paramref name="until"/> is cancelled; null of none.</summary>
+    /// <summary>
+    /// Sums the scores of a round's model. Completes when all workers have reported or <paramref name="until"/> is cancelled; null if none
+    /// has reported.
+    /// </summary>
     public Task<HeldScore?> GatherAsync(string run, int round, CancellationToken until) =>
         EndAsync(
             Begin(run, round, context.CohortOf(channel).Select(worker => worker.Id).Where(worker => !context.Absences.ContainsKey(worker))),
             until
         );
 
-    /// <summary>Sends a model to be scored only, to those present who have sent scores before, and adds up what they count within a time.</summary>
+    /// <summary>
+    /// Sends a model for scoring only, to the online workers that have sent scores before. Sums the scores that arrive within
+    /// <paramref name="wait"/>.
+    /// </summary>
     public async Task<HeldScore?> AskAsync(
         ModelHead head,
         int round,

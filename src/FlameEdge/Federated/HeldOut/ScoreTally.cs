@@ -2,10 +2,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.HeldOut;
 
-/// <summary>The scores of one model as they come in, each worker's once. Not thread-safe.</summary>
+/// <summary>Sums the scores of one model, counting each worker once. Not thread-safe.</summary>
 /// <param name="run">The model's run.</param>
-/// <param name="round">The round in which it went out.</param>
-/// <param name="expected">Who is asked.</param>
+/// <param name="round">The round in which the model was sent.</param>
+/// <param name="expected">The workers that were asked.</param>
 internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> expected)
 {
     private readonly HashSet<WorkerId> _missing = [.. expected];
@@ -13,10 +13,12 @@ internal sealed class ScoreTally(string run, int round, IEnumerable<WorkerId> ex
     private readonly TaskCompletionSource _whole = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private HeldScore? _sum;
 
-    /// <summary>Completes when everyone who is asked has answered.</summary>
+    /// <summary>Completes when all expected workers have answered.</summary>
     public Task Whole => _whole.Task;
 
-    /// <summary>The sum so far; null of none. Losses are added in the order of names, so that the order of arrival changes no digit.</summary>
+    /// <summary>
+    /// The sum so far; null before the first score. Losses are added in the order of names, so the order of arrival changes no digit.
+    /// </summary>
     public HeldScore? Sum =>
         _sum is null ? null : _sum with { Loss = HeldScore.Finite(_losses.Values.Aggregate((total, loss) => total + loss)) };
 

@@ -11,11 +11,12 @@ using FlameEdge.Tasklets;
 namespace FlameEdge.Federated.Hybrid;
 
 /// <summary>
-/// What a group with an aggregator above it agrees about: the model of a round, then the mean of its members' changes. Every member keeps the mean, so whoever leads can send it up.
+/// The shared state of a group below an aggregator: first the round's model, then the mean of the members' changes. Every member stores the
+/// mean, so any leader can send it.
 /// </summary>
 internal sealed class GroupLearner : ILedWork, IAsyncDisposable
 {
-    // What is left of the aggregator's deadline after this share is for the way up.
+    // The rest of the aggregator's deadline is left for the upload.
     private const double ShareOfDeadline = 0.8;
     private readonly RoleContext _context;
     private readonly LocalTraining _training;
@@ -56,10 +57,10 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
     /// <inheritdoc/>
     public Task? News => _uplink.News;
 
-    /// <summary>How much this member's change counts.</summary>
+    /// <summary>The weight of this member's change.</summary>
     public long Samples => _training.Samples;
 
-    /// <summary>Loads what it learns from, and what its group had done when this member was last there.</summary>
+    /// <summary>Loads the training data and this member's last stored state of the group.</summary>
     /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
     public static async Task<GroupLearner> OpenAsync(RoleContext context, IChannel upper, CancellationToken cancellationToken)
     {
@@ -200,7 +201,7 @@ internal sealed class GroupLearner : ILedWork, IAsyncDisposable
             cancellationToken
         );
 
-    // A model is had again from any member, or from above; what a group has come to must outlive its members.
+    // Only the group's mean is stored. A model can be fetched again from any member or from the aggregator.
     private async Task StandAsync(GroupMemberState next, ParameterSet of, CancellationToken cancellationToken)
     {
         if (next.Part is not null)

@@ -5,38 +5,38 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Federated.Hybrid;
 
-/// <summary>What a member of a group stands on: the model of a round, or, once its group has summed, the group's part in the round.</summary>
+/// <summary>The state of a group's member: the model of a round or, after the sum, the group's update for that round.</summary>
 internal sealed record GroupMemberState
 {
     public const string Collection = "groups";
 
-    /// <summary>Models taken and parts made so far, which a new run above does not set back.</summary>
+    /// <summary>Counts the models received and updates made so far. A new run of the aggregator does not reset it.</summary>
     public required RingStanding Standing { get; init; }
 
-    /// <summary>The round, as the aggregator counts.</summary>
+    /// <summary>The aggregator's number for the round.</summary>
     public required int Round { get; init; }
 
-    /// <summary>What the aggregator said with the model.</summary>
+    /// <summary>The head that the aggregator sent with the model.</summary>
     public required ModelHead Terms { get; init; }
 
-    /// <summary>What goes up with the group's mean; null while the holding is the model.</summary>
+    /// <summary>The head that is sent with the group's mean; null before the sum.</summary>
     public UpdateHead? Part { get; init; }
 
-    /// <summary>What became of every member; null while the holding is the model.</summary>
+    /// <summary>The verdict on each member; null before the sum.</summary>
     public List<WorkerVerdict>? Report { get; init; }
 
-    /// <summary>The blob of the mean, where it is kept; null on the wire.</summary>
+    /// <summary>The blob of the stored mean; null in a message.</summary>
     public string? Blob { get; init; }
 
-    /// <summary>True for what answers this request.</summary>
+    /// <summary>True if this state belongs to the request.</summary>
     public bool Answers(ModelRequest request) =>
         Round == request.Round && Terms.Run == request.Head.Run && Terms.Base == request.Head.Base && Terms.Ticket == request.Head.Ticket;
 }
 
-/// <summary>What the leader tells with a whole sum.</summary>
+/// <summary>The head and the report that the leader sends to the members when it commits a sum.</summary>
 internal sealed record GroupPart(UpdateHead Head, List<WorkerVerdict> Report);
 
-/// <summary>JSON of a group's holdings, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for a group's state.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -7,15 +7,18 @@ using FlameEdge.Parameters.Codecs;
 
 namespace FlameEdge.Federated.Hybrid;
 
-/// <summary>A holding and its values on the way to another member: the length of the JSON (four bytes, little-endian), the JSON, the values in the float32 format.</summary>
+/// <summary>
+/// Encodes a member's state for another member: the length of the JSON (four bytes, little-endian), the JSON, and the values in the float32
+/// format.
+/// </summary>
 internal static class GroupSnapshot
 {
     private const int PrefixBytes = 4;
 
-    // A verdict takes some two hundred bytes, so this is a group far larger than a ring can be.
+    // A verdict takes about 200 bytes, so this allows far more members than a ring can have.
     private const int LargestHead = 16 << 20;
 
-    /// <summary>A copy: the values go on while it travels.</summary>
+    /// <summary>Writes a copy, because the values may change during the transfer.</summary>
     public static ReadOnlySequence<byte> Write(GroupMemberState holding, ParameterSet values)
     {
         var head = FederatedJson.Write(holding with { Blob = null }, HybridJson.Default.GroupMemberState);
@@ -27,7 +30,7 @@ internal static class GroupSnapshot
         return new(content.WrittenMemory);
     }
 
-    /// <exception cref="PayloadException">It is none, or not what its head says.</exception>
+    /// <exception cref="PayloadException">The bytes are not a snapshot, or do not match their head.</exception>
     public static (GroupMemberState Holding, ParameterSet Values) Read(ReadOnlySequence<byte> snapshot, ParameterLayout layout)
     {
         var length = ReadLength(snapshot);

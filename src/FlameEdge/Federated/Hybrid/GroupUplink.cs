@@ -10,7 +10,9 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Federated.Hybrid;
 
-/// <summary>A leader's end of the channel above: joined while it leads its group, left when another member does. Called from one task.</summary>
+/// <summary>
+/// A group leader's connection to the aggregator. A member joins this channel only while it leads. Call it from one task only.
+/// </summary>
 internal sealed partial class GroupUplink : IAsyncDisposable
 {
     private readonly RoleContext _context;
@@ -38,7 +40,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
         _sending = new(BackgroundLog.Of(context, "sending its group's update"));
     }
 
-    /// <summary>True while this member stands on the channel.</summary>
+    /// <summary>True while this member has joined the channel.</summary>
     public bool IsJoined { get; private set; }
 
     /// <summary>How the job ended; null while it has not.</summary>
@@ -49,10 +51,10 @@ internal sealed partial class GroupUplink : IAsyncDisposable
 
     private RoundSpec Rounds => _context.Job.Rounds;
 
-    /// <summary>Presents the group above, with what it has to learn from.</summary>
+    /// <summary>Joins the aggregator's channel and announces the group's samples.</summary>
     public async Task JoinAsync(long samples, CancellationToken cancellationToken)
     {
-        // What came before this member led may be long over.
+        // Requests from before this member became leader may be outdated.
         _feed.Forget();
         IsJoined = true;
         await _channel.JoinAsync(new PeerCard(samples), cancellationToken);
@@ -60,7 +62,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
         _context.Observer.Say(_context.Worker.Id, "leads its group");
     }
 
-    /// <summary>Another member leads from now on, or the job is over.</summary>
+    /// <summary>Leaves the channel, because another member leads or the job is over.</summary>
     public async Task LeaveAsync(CancellationToken cancellationToken)
     {
         IsJoined = false;
@@ -74,8 +76,8 @@ internal sealed partial class GroupUplink : IAsyncDisposable
         );
     }
 
-    /// <summary>The model the group is asked to work on as of now; null while nobody asks, or its answer is on its way.</summary>
-    /// <exception cref="JobFailedException">Nobody is above, or is silent, for too long.</exception>
+    /// <summary>The current request for the group; null if there is none, or while its update is being sent.</summary>
+    /// <exception cref="JobFailedException">The aggregator is offline or silent for too long.</exception>
     public async Task<ModelRequest?> LookAsync()
     {
         if (_sending.IsCompleted)
@@ -103,7 +105,9 @@ internal sealed partial class GroupUplink : IAsyncDisposable
         return _sending.Completion is null ? _request : null;
     }
 
-    /// <summary>The values of the model asked for; null where it comes as a change of one that is not held here, or cannot be read: it will come again.</summary>
+    /// <summary>
+    /// Decodes the requested model. Null if it is unreadable, or a change of a model that this member lacks; it will then be sent again.
+    /// </summary>
     public async Task<ParameterSet?> ReadAsync(ParameterLayout layout, CancellationToken cancellationToken)
     {
         var asked = _request!; // not null: LookAsync gave it.
@@ -111,7 +115,7 @@ internal sealed partial class GroupUplink : IAsyncDisposable
         {
             if (_reader.TryRead(asked.Head, asked.Arrived.Message.Body, layout) is { } model)
             {
-                // The reader makes the next one in the same memory.
+                // The reader reuses this memory for the next model.
                 return model.Clone();
             }
 
@@ -127,15 +131,15 @@ internal sealed partial class GroupUplink : IAsyncDisposable
         return null;
     }
 
-    /// <summary>Sends the group's part up, until it has arrived or is no longer wanted. A codec's error stays with who leads.</summary>
+    /// <summary>Sends the group's update until it has arrived or is no longer wanted. The codec's error stays with this leader.</summary>
     public void Send(UpdateHead head, ParameterSet mean, List<WorkerVerdict> report)
     {
-        var asked = _request!; // not null: it is what the part answers.
+        var asked = _request!; // Not null: the update answers this request.
         _sending.Start(SendAsync);
 
         async Task<bool> SendAsync(CancellationToken cancellationToken)
         {
-            // What a codec leaves out takes the place of what it is given.
+            // The codec overwrites its input with the error, so pass a copy.
             var (entry, body) = await _writer.KeepAsync(asked.Round, head, mean.Clone(), report, cancellationToken);
             CrashPoint.Reach("group-kept");
             var isSent = await _sender.SendAsync(

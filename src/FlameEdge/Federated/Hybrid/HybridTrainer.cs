@@ -6,8 +6,9 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Hybrid;
 
 /// <summary>
-/// A trainer of a group that has one voice above: members train from the same model and sum their changes around a ring; the lowest present leads, brings the mean up with the group's samples, and hands
-/// the next model on round the ring. Steps: <c>initialize &gt;&gt; join &gt;&gt; (step)* &gt;&gt; finish</c>, a step being a model taken or a part made.
+/// A trainer in a group that sends one update to its aggregator. The members train from the same model and sum their changes around a ring.
+/// The online member with the lowest name leads: it uploads the mean with the group's samples, and passes the next model around the ring.
+/// Steps: <c>initialize &gt;&gt; join &gt;&gt; (step)* &gt;&gt; finish</c>. Each step receives a model or makes an update.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/2305.05118">Daga et al. 2023, hybrid federated learning</seealso>
 public sealed class HybridTrainer(RoleContext context) : IRole
@@ -49,7 +50,7 @@ public sealed class HybridTrainer(RoleContext context) : IRole
         _circle = new RingCircle(context, context.ChannelOf(FunctionTags.RingAllReduce), _learner, cancellationToken);
     }
 
-    // Who heard it from above tells the group.
+    // The member that received the end from the aggregator sends it to the group.
     private async Task FinishAsync(CancellationToken cancellationToken)
     {
         CrashPoint.Reach("group-ended");

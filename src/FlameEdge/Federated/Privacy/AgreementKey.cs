@@ -4,8 +4,10 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>A key pair with which two clients agree on a secret over a channel that others read: ECDH on P-256, then HKDF with SHA-256.</summary>
-/// <remarks>A pair serves one round: whose private part is revealed because it dropped out has nothing left to hide after that.</remarks>
+/// <summary>
+/// A key pair with which two clients agree on a secret over a channel that others read: ECDH on P-256, then HKDF with SHA-256.
+/// </summary>
+/// <remarks>Use a pair for one round only. If a client drops out, its private key is revealed and must protect nothing else.</remarks>
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, section 3: key agreement</seealso>
 public sealed class AgreementKey : IDisposable
 {
@@ -13,24 +15,26 @@ public sealed class AgreementKey : IDisposable
 
     private AgreementKey(ECDiffieHellman pair) => _pair = pair;
 
-    /// <summary>The public part, as others need it: a SubjectPublicKeyInfo.</summary>
+    /// <summary>Exports the public key as a SubjectPublicKeyInfo.</summary>
     public byte[] Public() => _pair.ExportSubjectPublicKeyInfo();
 
-    /// <summary>The private part, PKCS #8: what is shared out, so that others can undo the masks of a client that drops out.</summary>
+    /// <summary>
+    /// Exports the private key as PKCS #8. It is split into shares, so that other clients can remove the masks of a client that drops out.
+    /// </summary>
     public byte[] Private() => _pair.ExportPkcs8PrivateKey();
 
-    /// <summary>A new pair.</summary>
+    /// <summary>Creates a random key pair.</summary>
     public static AgreementKey Create() => new(ECDiffieHellman.Create(ECCurve.NamedCurves.nistP256));
 
-    /// <summary>The pair of a recovered private part.</summary>
-    /// <exception cref="PayloadException">The bytes are no private key on P-256.</exception>
+    /// <summary>Restores a key pair from a recovered private key.</summary>
+    /// <exception cref="PayloadException">The bytes are not a private key on P-256.</exception>
     public static AgreementKey Recover(ReadOnlySpan<byte> privateKey) => new(Import(privateKey, isPrivate: true));
 
-    /// <summary>32 bytes that only the two sides can compute; another context or purpose gives unrelated ones.</summary>
-    /// <param name="otherPublic">The other's <see cref="Public"/>, from the network.</param>
-    /// <param name="context">What both know and no other exchange shares: job, run and round.</param>
+    /// <summary>Derives 32 bytes that only the two sides can compute. Another context or purpose gives unrelated bytes.</summary>
+    /// <param name="otherPublic">The other side's <see cref="Public"/> key, as received from the network.</param>
+    /// <param name="context">A text that both sides know and that is unique to this exchange: job, run and round.</param>
     /// <param name="purpose">What the bytes are for.</param>
-    /// <exception cref="PayloadException">The bytes are no public key on P-256.</exception>
+    /// <exception cref="PayloadException">The bytes are not a public key on P-256.</exception>
     public byte[] Agree(ReadOnlySpan<byte> otherPublic, string context, string purpose)
     {
         using var other = Import(otherPublic, isPrivate: false);

@@ -4,12 +4,13 @@ using FlameEdge.Federated.Aggregation.Robust;
 namespace FlameEdge.Federated.Privacy;
 
 /// <summary>
-/// Differentially private averaging: every update is clipped to norm S, the sum gains Gaussian noise of deviation z S per value, and is divided by the clients counted,
-/// or by those expected. A client counts once, whatever its samples.
+/// Differentially private averaging. Every update is clipped to norm S, and each value of the sum gets Gaussian noise of deviation z S. The
+/// sum is divided by the number of counted or expected clients. Each client has the same weight, regardless of its samples.
 /// </summary>
 /// <remarks>
-/// All values of an update are clipped and noised together, buffers of the model too: a running statistic tells of the data like any other value. The server's noise
-/// needs a trusted server; the clients' shares (<see cref="ClientDeviation"/>) need that nobody sees a single update, as under secure aggregation. Immutable.
+/// All values of an update are clipped and noised together, including the model's buffers, because a running statistic also reveals data.
+/// Noise added by the server needs a trusted server. Noise added in shares by the clients (<see cref="ClientDeviation"/>) needs single
+/// updates to stay hidden, as with secure aggregation. Immutable.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1710.06963">McMahan et al. 2018, algorithm 1 with w_k = 1</seealso>
 public sealed class DpFedAvg
@@ -24,23 +25,23 @@ public sealed class DpFedAvg
         NoiseMultiplier = noiseMultiplier;
     }
 
-    /// <summary>S.</summary>
+    /// <summary>The clipping norm S.</summary>
     public double ClipNorm { get; }
 
-    /// <summary>z.</summary>
+    /// <summary>The noise multiplier z.</summary>
     public double NoiseMultiplier { get; }
 
     /// <summary>Deviation of the noise on the sum: z S.</summary>
     public double SumDeviation => ClipNorm * NoiseMultiplier;
 
-    /// <summary>Deviation of each client's share, where the noise of that many clients together shall be the server's: z S / √n.</summary>
+    /// <summary>The deviation of each client's noise, such that n clients together add as much as the server would: z S / √n.</summary>
     public double ClientDeviation(int clients)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(clients);
         return SumDeviation / Math.Sqrt(clients);
     }
 
-    /// <summary>Scales an update to norm S where it is longer, and returns its norm before.</summary>
+    /// <summary>Scales an update down to norm S if it is longer, and returns its original norm.</summary>
     /// <exception cref="ArgumentException">A value is not finite: such an update has no norm to clip.</exception>
     public double Clip(Span<float> update)
     {
@@ -52,10 +53,12 @@ public sealed class DpFedAvg
         return NormClipping.Clip(update, ClipNorm);
     }
 
-    /// <summary>Makes the sum of clipped updates the private mean: adds the noise and divides.</summary>
+    /// <summary>Turns the sum of clipped updates into the private mean: adds the noise and divides.</summary>
     /// <param name="sum">Sum of the clipped updates; becomes the mean.</param>
-    /// <param name="noise">Standard normals; a checkpoint keeps the drawn noise with the round, since drawing anew for the same round would spend twice.</param>
-    /// <param name="divisor">The clients counted, or the q N expected, which does not depend on who came; above 0.</param>
+    /// <param name="noise">
+    /// Standard normal values. Store them with the round's checkpoint, because new noise for the same round would spend privacy twice.
+    /// </param>
+    /// <param name="divisor">The number of counted clients, or the expected number q N, which does not depend on the draw; above 0.</param>
     public void Finish(Span<float> sum, ReadOnlySpan<double> noise, double divisor)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(divisor);
@@ -66,7 +69,7 @@ public sealed class DpFedAvg
         }
     }
 
-    /// <summary>Adds a deviation times standard normals: the server's to the sum, a client's to its clipped update.</summary>
+    /// <summary>Adds standard normal values times a deviation. The server applies it to the sum, a client to its clipped update.</summary>
     public static void AddNoise(Span<float> values, ReadOnlySpan<double> noise, double deviation)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(noise.Length, values.Length, nameof(noise));

@@ -4,7 +4,9 @@ using System.Security.Cryptography;
 
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>A mask from a key: the key stream of AES-256 in counter mode, eight bytes a number, the same wherever it is computed.</summary>
+/// <summary>
+/// Derives a mask from a key: the key stream of AES-256 in counter mode, with eight bytes per number. It is the same on every machine.
+/// </summary>
 /// <seealso href="https://doi.org/10.6028/NIST.SP.800-38A">NIST SP 800-38A, section 6.5</seealso>
 public static class MaskStream
 {
@@ -14,7 +16,9 @@ public static class MaskStream
     private const int BlockBytes = 16;
     private const int BlocksPerPass = 256;
 
-    /// <summary>Writes the mask; take the numbers mod the ring's modulus. A key makes one mask: use another key for another round.</summary>
+    /// <summary>
+    /// Writes the mask. Use its numbers modulo the ring's modulus. A key always gives the same mask, so use a new key for each round.
+    /// </summary>
     /// <exception cref="ArgumentException">The key is not 32 bytes.</exception>
     public static void Fill(ReadOnlySpan<byte> key, Span<ulong> mask)
     {

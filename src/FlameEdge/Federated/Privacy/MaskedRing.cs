@@ -1,6 +1,9 @@
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>The whole numbers mod 2^32 or 2^64 in which masked updates are added: a value becomes round(value · 2^f), ties to even, as two's complement.</summary>
+/// <summary>
+/// The integers modulo 2^32 or 2^64, in which masked updates are added. A value is encoded as round(value · 2^f), ties to even, in two's
+/// complement.
+/// </summary>
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, section 4: values in Z_R</seealso>
 public sealed class MaskedRing
 {
@@ -22,28 +25,28 @@ public sealed class MaskedRing
         FractionBits = fractionBits;
     }
 
-    /// <summary>32 or 64.</summary>
+    /// <summary>The number of bits of the modulus: 32 or 64.</summary>
     public int ModulusBits { get; }
 
-    /// <summary>f.</summary>
+    /// <summary>The number of fraction bits f.</summary>
     public int FractionBits { get; }
 
     private ulong Mask => ModulusBits == 64 ? ulong.MaxValue : uint.MaxValue;
 
-    /// <summary>The largest magnitude that many clients may each send, so that their sum cannot wrap round and be read as another.</summary>
+    /// <summary>The largest magnitude that each of this many clients may send without their sum wrapping around.</summary>
     public double LargestValue(int clients)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(clients);
 
-        // One step is given up to the rounding of each value.
+        // One step is reserved for the rounding of each value.
         return Math.ScaleB((Math.ScaleB(1, ModulusBits - 1) / clients) - 1, -FractionBits);
     }
 
     /// <summary>Writes values as numbers of the ring.</summary>
     /// <param name="values">Finite, of magnitude at most <see cref="LargestValue"/> of the clients.</param>
-    /// <param name="clients">How many are added.</param>
+    /// <param name="clients">The number of clients whose values are added.</param>
     /// <param name="encoded">As long as the values.</param>
-    /// <exception cref="ArgumentException">A value is not finite or too large: a sum with it could not be told from another.</exception>
+    /// <exception cref="ArgumentException">A value is not finite, or so large that the sum could wrap around.</exception>
     public void Encode(ReadOnlySpan<float> values, int clients, Span<ulong> encoded)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(encoded.Length, values.Length, nameof(encoded));
@@ -93,7 +96,10 @@ public sealed class MaskedRing
         }
     }
 
-    /// <summary>Client <paramref name="own"/>'s side of the mask it shares with <paramref name="other"/>: the lower one adds it, the higher one subtracts it.</summary>
+    /// <summary>
+    /// Applies the mask that client <paramref name="own"/> shares with <paramref name="other"/>. The lower index adds it, and the higher
+    /// index subtracts it.
+    /// </summary>
     public void ApplyPair(int own, int other, ReadOnlySpan<ulong> mask, Span<ulong> target)
     {
         ArgumentOutOfRangeException.ThrowIfEqual(own, other);

@@ -4,17 +4,23 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Privacy;
 
 /// <summary>
-/// What a job's rounds have spent of its privacy, and how many it may have. Sampling counts only where each client is drawn by itself with a known probability; with any other choice every client
-/// is taken to be in every round, which holds whoever was chosen how.
+/// Computes how much privacy a job's rounds have spent, and how many rounds its budget allows. Sampling lowers the cost only if each client
+/// is drawn independently with a known probability. With any other selection, every client is assumed to take part in every round, which is
+/// always a safe bound.
 /// </summary>
-/// <remarks>The server's noise is in models, which a round without a quorum does not make; a client's is in its update, which has left it whatever became of the round.</remarks>
+/// <remarks>
+/// With noise at the server, a round without a quorum releases no model and costs nothing. With noise at the clients, every round counts,
+/// because the updates were sent.
+/// </remarks>
 public sealed class PrivacyBudget
 {
     private readonly PrivacySpec _spec;
     private readonly RdpAccountant _accountant;
 
-    /// <param name="spec">The job's.</param>
-    /// <param name="samplingRate">Probability with which each client takes part in a round, by itself; 1 for another choice.</param>
+    /// <param name="spec">The job's privacy settings.</param>
+    /// <param name="samplingRate">
+    /// The probability with which each client independently takes part in a round; 1 for any other selection.
+    /// </param>
     public PrivacyBudget(PrivacySpec spec, double samplingRate = 1)
     {
         _spec = spec;
@@ -22,7 +28,10 @@ public sealed class PrivacyBudget
         LargestReleases = spec.Epsilon is { } epsilon ? _accountant.LargestSteps(epsilon, spec.Delta) : long.MaxValue;
     }
 
-    /// <summary>The probability with which a job's clients are drawn for a round, each by itself, under the server's noise; null where they are not.</summary>
+    /// <summary>
+    /// The probability with which each client is independently drawn for a round; null unless the job has Poisson selection and noise at
+    /// the server.
+    /// </summary>
     public static double? SamplingRateOf(JobSpec job)
     {
         ArgumentNullException.ThrowIfNull(job);
@@ -31,22 +40,22 @@ public sealed class PrivacyBudget
             : null;
     }
 
-    /// <summary>Releases the budget allows.</summary>
+    /// <summary>The number of releases that the budget allows.</summary>
     public long LargestReleases { get; }
 
     /// <summary>ε of that many releases, at the job's δ.</summary>
     public double EpsilonOf(long releases) => _accountant.Epsilon(releases, _spec.Delta).Epsilon;
 
-    /// <summary>Releases of these rounds.</summary>
+    /// <summary>The number of releases that these rounds have made.</summary>
     public int ReleasesOf(IEnumerable<RoundResult> rounds) =>
         rounds.Count(round => _spec.Kind == PrivacySpec.Client || round.Outcome == RoundOutcome.Completed);
 
-    /// <summary>True where a further round would spend more than is allowed.</summary>
+    /// <summary>True if another round would exceed the budget.</summary>
     public bool IsSpent(IEnumerable<RoundResult> rounds) => LargestReleases < long.MaxValue && ReleasesOf(rounds) >= LargestReleases;
 
     /// <summary>Releases of a run so far.</summary>
     internal int ReleasesOf(RoundHistory rounds) => _spec.Kind == PrivacySpec.Client ? rounds.Count : rounds.Completed;
 
-    /// <summary>True where a further round of a run would spend more than is allowed.</summary>
+    /// <summary>True if another round of the run would exceed the budget.</summary>
     internal bool IsSpent(RoundHistory rounds) => ReleasesOf(rounds) >= LargestReleases;
 }

@@ -5,13 +5,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>A client's own count of what it has released of its data, over all runs of the job: whoever asks for more than the budget allows gets nothing.</summary>
+/// <summary>
+/// Counts a client's releases over all runs of the job. The client sends nothing beyond its budget, even if the aggregator asks.
+/// </summary>
 internal sealed class PrivacyLedger(IStateStore state, WorkerId owner, PrivacyBudget budget)
 {
     private const string Collection = "privacy";
 
-    /// <summary>Counts a release before it is made; the same one is counted once.</summary>
-    /// <returns>False where the budget does not allow it; then nothing may be released.</returns>
+    /// <summary>Counts a release before it is made. A repeated release counts once.</summary>
+    /// <returns>False if the budget does not allow the release, which must then not be made.</returns>
     public async Task<bool> TrySpendAsync(string release, CancellationToken cancellationToken)
     {
         var spent = await state.ReadAsync(Collection, owner.Value, cancellationToken) is { } json
@@ -42,7 +44,7 @@ internal sealed class PrivacyLedger(IStateStore state, WorkerId owner, PrivacyBu
     }
 }
 
-/// <summary>What a client remembers of its releases.</summary>
-/// <param name="Releases">How many.</param>
-/// <param name="Last">Which was the last one.</param>
+/// <summary>The stored count of a client's releases.</summary>
+/// <param name="Releases">The number of releases.</param>
+/// <param name="Last">The identifier of the last release.</param>
 internal sealed record PrivacySpent(long Releases, string Last);

@@ -4,14 +4,17 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>A trainer's part in differential privacy: it bounds what leaves it, and with a client's privacy adds the noise and keeps to its budget.</summary>
+/// <summary>
+/// A trainer's part in differential privacy. It clips each update. With noise at the clients, it also adds the noise and enforces the
+/// budget.
+/// </summary>
 internal sealed class PrivacyPart(RoleContext context, PrivacySpec spec) : TrainerPart
 {
     private readonly UpdateGuard _guard = new(spec);
     private readonly PrivacyLedger? _ledger =
         spec.Kind == PrivacySpec.Client ? new(context.State, context.Worker.Id, new PrivacyBudget(spec)) : null;
 
-    /// <summary>The part of a job with privacy; null in another.</summary>
+    /// <summary>Creates the part; null if the job has no privacy settings.</summary>
     public static PrivacyPart? For(RoleContext context) => context.Job.Privacy is { } spec ? new(context, spec) : null;
 
     /// <inheritdoc/>
@@ -33,7 +36,7 @@ internal sealed class PrivacyPart(RoleContext context, PrivacySpec spec) : Train
     {
         if (_ledger is not null)
         {
-            // A crash would draw other noise for the same change, and nobody may have both.
+            // Store the update first. After a crash, the same change would get new noise, and the two versions must never both be sent.
             await round.Kept;
         }
 

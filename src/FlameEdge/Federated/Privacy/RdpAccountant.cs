@@ -1,14 +1,18 @@
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>How much privacy rounds have spent: Rényi divergences of the sampled Gaussian add up over steps and are converted to (ε, δ) at the best order.</summary>
+/// <summary>
+/// Computes the privacy that rounds have spent. It adds the Rényi divergences of the sampled Gaussian over steps, and converts them to (ε,
+/// δ) at the best order.
+/// </summary>
 /// <remarks>
-/// Each step includes every client with probability q by itself (Poisson sampling); neighbours differ by one client added or removed. The noise is a multiple σ of the
-/// clipping norm, on the sum. Immutable and thread-safe.
+/// Each step includes every client independently with probability q (Poisson sampling). Neighbouring datasets differ by one added or
+/// removed client. The noise on the sum is σ times the clipping norm. Immutable and thread-safe.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1908.10530">Mironov, Talwar and Zhang 2019, section 3.3</seealso>
 public sealed class RdpAccountant
 {
-    // Below, the integral of a sample takes millions of steps; without sampling ε is above 200 there, which protects nobody, and that bound holds for every sample too.
+    // Below this noise, the integral takes millions of steps, so the bound without sampling is used. It holds for every rate, and its ε
+    // above 200 gives no protection anyway.
     private const double LeastSampledNoise = 0.05;
     private readonly double[] _orders;
     private readonly double[] _perStep;
@@ -38,7 +42,9 @@ public sealed class RdpAccountant
         1024,
     ];
 
-    /// <summary>The Rényi divergence of order α of one step: ln A / (α − 1); below a noise of 0.05 that of q = 1, which is not less.</summary>
+    /// <summary>
+    /// The Rényi divergence of order α of one step: ln A / (α − 1). For noise below 0.05, it returns the upper bound for q = 1.
+    /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">q is not in [0, 1], σ not above 0, or α not above 1.</exception>
     public static double Divergence(double samplingRate, double noiseMultiplier, double order)
     {
@@ -71,7 +77,7 @@ public sealed class RdpAccountant
     /// <summary>ε after that many steps at this δ, and the order that gives it.</summary>
     /// <param name="steps">At least 0.</param>
     /// <param name="delta">In (0, 1).</param>
-    /// <param name="conversion">The improved one holds as well and is smaller.</param>
+    /// <param name="conversion">The conversion to (ε, δ). The improved one is equally valid and gives a smaller ε.</param>
     public (double Epsilon, double Order) Epsilon(long steps, double delta, RdpConversion conversion = RdpConversion.Improved)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(steps);
@@ -95,14 +101,14 @@ public sealed class RdpAccountant
             }
         }
 
-        // Nothing was released: nothing is spent, whatever the conversion's slack.
+        // Without a release nothing is spent, although the conversion would give more than 0.
         return steps == 0 ? (0, best.Order) : best with { Epsilon = Math.Max(0, best.Epsilon) };
     }
 
-    /// <summary>The last step that fits the budget: after it training must stop. 0 where not even one fits.</summary>
+    /// <summary>The largest number of steps that fits the budget; 0 if not even one fits. Training must stop after it.</summary>
     /// <param name="epsilon">The budget, at least 0.</param>
     /// <param name="delta">In (0, 1).</param>
-    /// <param name="conversion">That of the budget.</param>
+    /// <param name="conversion">The conversion that the budget refers to.</param>
     public long LargestSteps(double epsilon, double delta, RdpConversion conversion = RdpConversion.Improved)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(epsilon);
@@ -112,7 +118,7 @@ public sealed class RdpAccountant
         {
             if (fails >= long.MaxValue / 4)
             {
-                return long.MaxValue; // no noise is ever spent, as with q = 0
+                return long.MaxValue; // No privacy is ever spent, as with q = 0.
             }
 
             fits = fails;

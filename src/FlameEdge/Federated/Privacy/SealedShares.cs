@@ -4,16 +4,18 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>Shares on their way through the server: AES-256-GCM under a key of the two members that seals one message only.</summary>
+/// <summary>
+/// Encrypts shares that pass through the server, with AES-256-GCM. The two members agree on a key that is used for one message only.
+/// </summary>
 internal static class SealedShares
 {
     private const int TagBytes = 16;
     private const int LengthBytes = 4;
 
-    // A mask key's private part is below 200 bytes; what is longer is no share.
+    // A private mask key has less than 200 bytes, so anything longer than this is not a share.
     private const int LargestSealed = 4096;
 
-    /// <summary>What the agreed key is for: each direction has its own, so that no key ever seals twice.</summary>
+    /// <summary>The purpose for the key agreement. Each direction has its own, so no key is used twice.</summary>
     public static string Purpose(byte from, byte to) => $"shares {from} {to}";
 
     public static byte[] Seal(MemberShares shares, byte[] key)

@@ -3,14 +3,16 @@ using System.Security.Cryptography;
 
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>Standard normals that nobody can draw again: bits from the system's cryptographic generator, made normal by Box and Muller.</summary>
-/// <remarks>Noise from a seeded generator could be subtracted by who learns the seed, so this is the one place whose randomness takes none.</remarks>
+/// <summary>
+/// Draws standard normal values that cannot be reproduced, from the system's cryptographic generator with the Box-Muller transform.
+/// </summary>
+/// <remarks>An attacker who learns a seed could subtract the noise. So this is the only source of randomness that takes no seed.</remarks>
 /// <seealso href="https://doi.org/10.1214/aoms/1177706645">Box and Muller 1958</seealso>
 public static class SecretNormals
 {
     private const double Unit = 1.0 / (1UL << 53);
 
-    /// <summary>Fills <paramref name="normals"/>.</summary>
+    /// <summary>Fills <paramref name="normals"/> with independent standard normal values.</summary>
     public static void Fill(Span<double> normals)
     {
         Span<byte> bits = stackalloc byte[16];

@@ -4,11 +4,14 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Federated.Privacy;
 
 /// <summary>One share of a secret.</summary>
-/// <param name="Index">Whose, in 1..255.</param>
+/// <param name="Index">The index of the share's holder, in 1..255.</param>
 /// <param name="Values">As many bytes as the secret has.</param>
 public sealed record SecretShare(byte Index, byte[] Values);
 
-/// <summary>Shamir's sharing: any t shares give the secret, fewer tell nothing of it. Byte by byte, a polynomial of degree t − 1 over the field of 256 elements.</summary>
+/// <summary>
+/// Shamir's secret sharing: any t shares give the secret, and fewer reveal nothing about it. Each byte uses a polynomial of degree t − 1
+/// over the field of 256 elements.
+/// </summary>
 /// <seealso href="https://doi.org/10.1145/359168.359176">Shamir 1979</seealso>
 public static class SecretShares
 {
@@ -43,7 +46,10 @@ public static class SecretShares
         return shares;
     }
 
-    /// <summary>The secret of <paramref name="threshold"/> or more shares. Shares of another secret, or altered ones, give other bytes: check what comes out.</summary>
+    /// <summary>
+    /// Recovers the secret from <paramref name="threshold"/> or more shares. Wrong or altered shares give other bytes without an error, so
+    /// check the result.
+    /// </summary>
     /// <exception cref="PayloadException">There are too few, an index is 0 or occurs twice, or lengths differ.</exception>
     public static byte[] Combine(IReadOnlyList<SecretShare> shares, int threshold)
     {

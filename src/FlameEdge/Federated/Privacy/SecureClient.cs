@@ -4,14 +4,15 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Federated.Privacy;
 
 /// <summary>
-/// A member's side of one round of secure aggregation: y = x + PRG(own seed) ± PRG(key with each other member), so that the server learns the sum and no single
-/// update. Its two secrets are shared out beforehand, so that any t members can undo its masks when it is gone.
+/// A member's side of one round of secure aggregation. It sends y = x + PRG(own seed) ± PRG(key with each other member), so the server
+/// learns only the sum. Its two secrets are shared beforehand, so any t members can remove its masks if it drops out.
 /// </summary>
 /// <remarks>
-/// For a server that follows the protocol but reads everything; t above two thirds of the members also keeps one that lies about who dropped out from learning both
-/// secrets of anyone. One round, one object. Not thread-safe.
+/// It protects against a server that follows the protocol but reads everything. With t above two thirds of the members, a server that lies
+/// about dropouts cannot learn both secrets of a member either. Use one object per round. Not thread-safe.
 /// </remarks>
-/// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, figure 4, rounds 0 to 4 without signatures (the broker authenticates members)</seealso>
+/// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, figure 4, rounds 0 to 4 without signatures (the broker
+/// authenticates members)</seealso>
 public sealed class SecureClient : IDisposable
 {
     private readonly byte _index;
@@ -25,10 +26,10 @@ public sealed class SecureClient : IDisposable
     private readonly Dictionary<byte, MemberShares> _shares = [];
     private bool _revealed;
 
-    /// <param name="index">This member's place, in 1..255.</param>
-    /// <param name="ring">The round's.</param>
-    /// <param name="threshold">t, at least 2: members that can together undo masks.</param>
-    /// <param name="context">Job, run and round: what no other exchange shares.</param>
+    /// <param name="index">This member's index, in 1..255.</param>
+    /// <param name="ring">The ring of the round.</param>
+    /// <param name="threshold">t, the number of members that together can remove masks; at least 2.</param>
+    /// <param name="context">A text that is unique to this exchange: job, run and round.</param>
     public SecureClient(byte index, MaskedRing ring, int threshold, string context)
     {
         ArgumentOutOfRangeException.ThrowIfZero(index);
@@ -40,11 +41,13 @@ public sealed class SecureClient : IDisposable
         Member = new SecureMember(index, _maskKey.Public(), _shareKey.Public());
     }
 
-    /// <summary>What it announces.</summary>
+    /// <summary>The index and the public keys that this member announces.</summary>
     public SecureMember Member { get; }
 
-    /// <summary>Takes the round's members and seals a share of both secrets for each other one, by index.</summary>
-    /// <exception cref="PayloadException">There are fewer members than the threshold, an index or key occurs twice, this one is not among them, or a key is none.</exception>
+    /// <summary>Records the round's members. Returns, by index, an encrypted share of both secrets for each other member.</summary>
+    /// <exception cref="PayloadException">
+    /// There are fewer members than the threshold, an index or key occurs twice, this member is missing, or a key is invalid.
+    /// </exception>
     public IReadOnlyDictionary<byte, byte[]> Share(IReadOnlyCollection<SecureMember> members)
     {
         if (
@@ -83,8 +86,8 @@ public sealed class SecureClient : IDisposable
         return sealedShares;
     }
 
-    /// <summary>Takes the shares another member sealed for this one.</summary>
-    /// <exception cref="PayloadException">The sender is no member, or the bytes are not what it sealed.</exception>
+    /// <summary>Decrypts and keeps the shares that another member sent to this one.</summary>
+    /// <exception cref="PayloadException">The sender is not a member, or the bytes are not what it encrypted.</exception>
     public void Receive(byte from, ReadOnlySpan<byte> sealedShares)
     {
         if (from == _index || !_members.TryGetValue(from, out var member))
@@ -99,11 +102,11 @@ public sealed class SecureClient : IDisposable
         );
     }
 
-    /// <summary>The masked update: what travels. Masks are those with every member whose shares arrived, as the server then lists them.</summary>
-    /// <param name="values">The update, weighted as it shall count.</param>
-    /// <param name="partners">Members that shared, this one among them; as many as the threshold or more.</param>
+    /// <summary>Returns the masked update to send. It has one pairwise mask for each partner that the server lists.</summary>
+    /// <param name="values">The update, already multiplied by its weight.</param>
+    /// <param name="partners">The members that sent shares, including this one; at least as many as the threshold.</param>
     /// <exception cref="ArgumentException">A value does not fit the ring.</exception>
-    /// <exception cref="PayloadException">Too few, or shares of one of them never came.</exception>
+    /// <exception cref="PayloadException">There are too few partners, or the shares of one never arrived.</exception>
     public ulong[] Mask(ReadOnlySpan<float> values, IReadOnlyCollection<byte> partners)
     {
         if (
@@ -129,8 +132,11 @@ public sealed class SecureClient : IDisposable
         return masked;
     }
 
-    /// <summary>What this member reveals once the server has said whose updates are in the sum.</summary>
-    /// <exception cref="PayloadException">Asked a second time, for fewer than the threshold, or for both secrets of one member: an honest server does none of it.</exception>
+    /// <summary>Returns the shares that unmask the sum, after the server has listed the counted and the dropped members.</summary>
+    /// <exception cref="PayloadException">
+    /// The request is repeated, counts fewer members than the threshold, or asks for both secrets of one member. An honest server never
+    /// does so.
+    /// </exception>
     public SecureReveal Reveal(IReadOnlyCollection<byte> counted, IReadOnlyCollection<byte> dropped)
     {
         if (

@@ -1,17 +1,17 @@
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>What everybody knows of a member of a secure sum.</summary>
-/// <param name="Index">Its place, in 1..255: that of its shares, and the sign of its masks.</param>
-/// <param name="MaskKey">Public part of the pair its masks come from.</param>
-/// <param name="ShareKey">Public part of the pair under which shares travel to it; never revealed, so shares stay sealed.</param>
+/// <summary>The public data of a member of a secure sum.</summary>
+/// <param name="Index">The member's index, in 1..255. It identifies its shares and decides the sign of its masks.</param>
+/// <param name="MaskKey">The public key from which its pairwise masks are derived.</param>
+/// <param name="ShareKey">The public key for encrypting shares to it. Its private key is never revealed, so the shares stay secret.</param>
 public sealed record SecureMember(byte Index, byte[] MaskKey, byte[] ShareKey);
 
-/// <summary>A member's shares of another member's two secrets; sealed, they are what travels through the server.</summary>
-/// <param name="Seed">Of the key of its own mask.</param>
-/// <param name="Key">Of the private part of its mask key.</param>
+/// <summary>A member's shares of another member's two secrets. They pass through the server encrypted.</summary>
+/// <param name="Seed">The share of the seed of the other member's own mask.</param>
+/// <param name="Key">The share of the other member's private mask key.</param>
 public sealed record MemberShares(SecretShare Seed, SecretShare Key);
 
-/// <summary>What a member reveals so that a sum can be unmasked: of every other, one of the two secrets' shares, never both.</summary>
-/// <param name="Seeds">Of members whose update is in the sum, by index.</param>
-/// <param name="Keys">Of members whose update is not, by index.</param>
+/// <summary>The shares that a member reveals to unmask a sum. For each member, it reveals the share of one secret, never of both.</summary>
+/// <param name="Seeds">Seed shares of the members whose update is in the sum, by index.</param>
+/// <param name="Keys">Key shares of the members whose update is not in the sum, by index.</param>
 public sealed record SecureReveal(IReadOnlyDictionary<byte, SecretShare> Seeds, IReadOnlyDictionary<byte, SecretShare> Keys);

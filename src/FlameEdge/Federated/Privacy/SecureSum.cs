@@ -2,10 +2,13 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>The server's side of one round of secure aggregation: masked updates add up, and what members reveal takes the masks off the sum.</summary>
+/// <summary>
+/// The server's side of one round of secure aggregation. It adds masked updates, then removes the masks with the shares that members
+/// reveal.
+/// </summary>
 /// <remarks>
-/// Own masks come off for every update in the sum, also of a member that dropped out after it; masks with a member that never uploaded come off its partners' updates.
-/// Memory: 8 bytes per value, flat in the members. Not thread-safe.
+/// A member's own mask is removed if its update is in the sum, even if it dropped out later. The pairwise masks of a member that never
+/// uploaded are removed from its partners' updates. Memory: 8 bytes per value, for any number of members. Not thread-safe.
 /// </remarks>
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, figure 4, the server's column</seealso>
 public sealed class SecureSum
@@ -17,11 +20,11 @@ public sealed class SecureSum
     private readonly Dictionary<byte, SecureMember> _partners;
     private readonly HashSet<byte> _counted = [];
 
-    /// <param name="ring">The round's.</param>
-    /// <param name="length">Values of an update.</param>
+    /// <param name="ring">The ring of the round.</param>
+    /// <param name="length">The number of values of an update.</param>
     /// <param name="partners">Members that shared their secrets: those whose masks are in the updates.</param>
-    /// <param name="threshold">t of the members.</param>
-    /// <param name="context">That of the members.</param>
+    /// <param name="threshold">The threshold t that the members use.</param>
+    /// <param name="context">The context that the members use.</param>
     public SecureSum(MaskedRing ring, int length, IEnumerable<SecureMember> partners, int threshold, string context)
     {
         _ring = ring;
@@ -31,10 +34,10 @@ public sealed class SecureSum
         _partners = partners.ToDictionary(member => member.Index);
     }
 
-    /// <summary>Whose updates are in the sum.</summary>
+    /// <summary>The members whose updates are in the sum.</summary>
     public IReadOnlyCollection<byte> Counted => _counted;
 
-    /// <summary>Whose are not: what members are asked to reveal the keys of.</summary>
+    /// <summary>The members whose updates are not in the sum. The others are asked to reveal the shares of their keys.</summary>
     public IReadOnlyCollection<byte> Dropped => [.. _partners.Keys.Where(index => !_counted.Contains(index)).Order()];
 
     /// <summary>Adds a masked update.</summary>
@@ -52,8 +55,10 @@ public sealed class SecureSum
     }
 
     /// <summary>Takes the masks off and returns the sum of the updates, exact to their rounding.</summary>
-    /// <param name="reveals">By members' indices; as many as the threshold or more.</param>
-    /// <exception cref="PayloadException">Too few reveals, a share missing or of another's index, or shares that do not give a member's secret.</exception>
+    /// <param name="reveals">The revealed shares by member index; at least as many as the threshold.</param>
+    /// <exception cref="PayloadException">
+    /// There are too few reveals, a share is missing or has the wrong index, or the shares do not give a member's secret.
+    /// </exception>
     public double[] Finish(IReadOnlyDictionary<byte, SecureReveal> reveals)
     {
         var sum = _sum.ToArray();

@@ -4,7 +4,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Privacy;
 
-/// <summary>What a job's privacy does to updates: bounds them where they are made and again where they are taken in, and adds the noise. Does nothing in a job without.</summary>
+/// <summary>
+/// Applies a job's privacy settings: clips updates at the client and again at the server, and adds the noise. Does nothing in a job without
+/// privacy.
+/// </summary>
 internal sealed class UpdateGuard(PrivacySpec? spec)
 {
     private readonly DpFedAvg? _averaging = spec is null ? null : new(spec.Clip, spec.Noise);
@@ -13,7 +16,7 @@ internal sealed class UpdateGuard(PrivacySpec? spec)
 
     private bool IsAtServer => spec?.Kind == PrivacySpec.Server;
 
-    /// <summary>Makes a client's change what may leave it.</summary>
+    /// <summary>Clips a client's change. With noise at the clients, also adds the noise.</summary>
     public void Protect(Span<float> change)
     {
         if (_averaging is null)
@@ -23,7 +26,7 @@ internal sealed class UpdateGuard(PrivacySpec? spec)
 
         if (!float.IsFinite(ParameterMath.LargestMagnitude(change)))
         {
-            // That it diverged tells of its data too.
+            // Even the fact that training diverged would reveal something about the data.
             change.Clear();
         }
 
@@ -34,7 +37,7 @@ internal sealed class UpdateGuard(PrivacySpec? spec)
         }
     }
 
-    /// <summary>Adds an update to the sum, shortened where its sender did not.</summary>
+    /// <summary>Adds an update to the sum. With noise at the server, clips it first, in case its sender did not.</summary>
     public SumRefusal Fold(UpdateCodec codec, System.Buffers.ReadOnlySequence<byte> body, ParameterLayout layout, long weight, ExactSum sum)
     {
         if (!IsAtServer)
@@ -50,22 +53,22 @@ internal sealed class UpdateGuard(PrivacySpec? spec)
         codec.Decode(body, layout, _taken);
         if (float.IsFinite(ParameterMath.LargestMagnitude(_taken)))
         {
-            _averaging!.Clip(_taken); // There at the server.
+            _averaging!.Clip(_taken); // Not null with noise at the server.
         }
 
         return sum.Add(weight, _taken);
     }
 
-    /// <summary>Hides every client in the mean of that many, or of so many expected, where that is the server's part.</summary>
+    /// <summary>Adds the server's noise to the mean of this many counted or expected clients, if the job has noise at the server.</summary>
     public void Hide(Span<float> mean, double clients)
     {
         if (IsAtServer)
         {
-            DpFedAvg.AddNoise(mean, Normals(mean.Length), _averaging!.SumDeviation / clients); // There at the server.
+            DpFedAvg.AddNoise(mean, Normals(mean.Length), _averaging!.SumDeviation / clients); // Not null with noise at the server.
         }
     }
 
-    // Drawn anew for every release, by nobody to be repeated.
+    // New for every release, and not reproducible.
     private double[] Normals(int count)
     {
         if (_normals?.Length != count)

@@ -10,10 +10,12 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Federated.Replicas;
 
 /// <summary>
-/// A trainer's end of replicas: which of the aggregators of its group it works with, decided by itself from who is there and told by its presence. It stays with one while it is at work, and
-/// takes the next at once where that one is gone. An update is bound to one replica, durably, before that can have it.
-/// Another replica gets it only in a <see cref="Takeover"/>.
+/// Chooses which replica a trainer works with, from those that are online, and announces the choice in the trainer's presence.
 /// </summary>
+/// <remarks>
+/// The trainer keeps its replica while it trains, and changes at once if that replica leaves. An update is durably bound to one replica
+/// before it is sent. Another replica gets it only in a <see cref="Takeover"/>.
+/// </remarks>
 internal sealed class ReplicaChooser : AggregatorChoice
 {
     private const string Collection = "replica";
@@ -35,11 +37,11 @@ internal sealed class ReplicaChooser : AggregatorChoice
         _announcing = new TaskGroup(BackgroundLog.Of(context, "choosing a replica"));
     }
 
-    /// <summary>The one of a trainer that may meet several aggregators; null where there is one, or a coordinator that says which.</summary>
+    /// <summary>Creates the chooser; null if the trainer has only one aggregator, or if a coordinator assigns it.</summary>
     public static ReplicaChooser? For(RoleContext context, IChannel channel) =>
         context.FindChannel(FunctionTags.Coordinate) is null && context.CohortOf(channel).Count > 1 ? new(context, channel) : null;
 
-    /// <summary>Shows itself to all of them; which one it takes follows as soon as it sees any.</summary>
+    /// <summary>Joins the channel. The choice is announced as soon as a replica is ready.</summary>
     public override async Task JoinAsync(PeerCard plain, CancellationToken cancellationToken)
     {
         if (await _context.State.ReadAsync(Collection, _context.Worker.Id.Value, cancellationToken) is { } json)
@@ -52,10 +54,10 @@ internal sealed class ReplicaChooser : AggregatorChoice
         _announcing.StartAndRestart(ChannelRetry.Pause, _context.Time, KeepAnnouncingAsync);
     }
 
-    /// <summary>Somebody has come or gone.</summary>
+    /// <summary>Chooses again, because a replica has joined or left.</summary>
     public override void Review() => _changed.Send();
 
-    /// <summary>It waits for a model: a replica that is a better one for it may have it from the next round on.</summary>
+    /// <summary>Marks the trainer as idle, so that it may change to a better replica for the next round.</summary>
     public override void Rest()
     {
         lock (_gate)
@@ -66,7 +68,7 @@ internal sealed class ReplicaChooser : AggregatorChoice
         Review();
     }
 
-    /// <summary>It has a model to work on.</summary>
+    /// <summary>Marks the trainer as working on a model.</summary>
     public override void Work()
     {
         lock (_gate)
@@ -75,12 +77,12 @@ internal sealed class ReplicaChooser : AggregatorChoice
         }
     }
 
-    /// <summary>Who gets the update of a round: no other replica gets it afterwards, except in a takeover.</summary>
+    /// <summary>Binds the update of a round to a replica. No other replica gets it afterwards, except in a takeover.</summary>
     public override (WorkerId To, IReadOnlyList<StateChange> Changes) Bind(string run, int round, WorkerId asker)
     {
         lock (_gate)
         {
-            // In a replay it is the one that counted it.
+            // In a replay, the replica that asks is the one that counted the update.
             var to = HolderOf(run, round) ?? (_context.Replay is null ? _with ?? asker : asker);
             _given = new GivenUpdate(to.Value, run, round);
             return (to, [ChangeOf(_given)]);
@@ -100,7 +102,7 @@ internal sealed class ReplicaChooser : AggregatorChoice
         Review();
     }
 
-    /// <summary>Who has the update of a round that is kept.</summary>
+    /// <summary>The replica to which the update of a round is bound; null if there is none.</summary>
     public override WorkerId? HolderOf(string run, int round)
     {
         lock (_gate)
@@ -109,7 +111,7 @@ internal sealed class ReplicaChooser : AggregatorChoice
         }
     }
 
-    /// <summary>Tells nothing any more, and leaves.</summary>
+    /// <summary>Stops announcing and leaves the channel.</summary>
     public override async Task LeaveAsync(CancellationToken cancellationToken)
     {
         await _announcing.DisposeAsync();
@@ -156,7 +158,7 @@ internal sealed class ReplicaChooser : AggregatorChoice
                 return;
             }
 
-            // One that has just started may not be ready yet; it says when it is.
+            // A replica that has just started may not be ready. It names itself in its presence when it is.
             _with = Rendezvous.Of(
                 _context.Worker.Id,
                 present.Where(peer => peer.Card.Replica?.With == peer.Worker.Value).Select(peer => peer.Worker)
@@ -164,7 +166,7 @@ internal sealed class ReplicaChooser : AggregatorChoice
         }
     }
 
-    // Null where all is told.
+    // Null if there is nothing new to announce.
     private PeerCard? Next()
     {
         lock (_gate)

@@ -6,13 +6,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Replicas;
 
-/// <summary>
-/// An aggregator's end of replicas: the part of its group's trainers that is its own in a round, by what they announce. Who is not there has a place all the same, with the replica that
-/// would be chosen of those anybody works with: so each trainer of the group has a verdict, and counts for one quorum.
-/// </summary>
+/// <summary>Finds the trainers that belong to this replica in a round, from the choices that they announce.</summary>
+/// <remarks>
+/// An offline trainer belongs to the replica that it would choose among those that have trainers. So each trainer gets a verdict and counts
+/// for one quorum.
+/// </remarks>
 internal sealed class ReplicaMembers : Participation
 {
-    /// <summary>What a trainer takes at most to hear that a replica is there and to change to it.</summary>
+    /// <summary>The longest time that a trainer needs to notice a new replica and change to it.</summary>
     public static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_longestWait = TimeSpan.FromSeconds(10);
     private const int MostDoublings = 6;
@@ -35,7 +36,9 @@ internal sealed class ReplicaMembers : Participation
 
     private WorkerId Self => _context.Worker.Id;
 
-    /// <summary>The one of an aggregator that has equals in its group; null where it is alone, or a coordinator gives it its trainers.</summary>
+    /// <summary>
+    /// Creates the participation of a replica; null if the aggregator has no replicas, or if a coordinator assigns its trainers.
+    /// </summary>
     public static ReplicaMembers? For(RoleContext context, ChannelInbox inbox)
     {
         var end = inbox.Source.Endpoint;
@@ -46,7 +49,7 @@ internal sealed class ReplicaMembers : Participation
             : null;
     }
 
-    /// <summary>Shows trainers that it takes them: it is ready. Those of a replica that was away come back only now.</summary>
+    /// <summary>Announces that this replica is ready for trainers. After a restart, its trainers return only then.</summary>
     public override Task OpenAsync(CancellationToken cancellationToken) =>
         _inbox.Source.JoinAsync(new PeerCard(0) { Replica = new(Self.Value) }, cancellationToken);
 
@@ -60,8 +63,8 @@ internal sealed class ReplicaMembers : Participation
     ) => new(await MembersAsync(terms, members.All, members.Note, cancellationToken));
 
     /// <summary>
-    /// Its part as a round begins, which is empty where nobody chose it. Waits a moment for those who are there and have not chosen yet, or would choose this one and may not have heard of it:
-    /// they are on their way, or at work with another.
+    /// The trainers of this replica at the start of a round; empty if none chose it. Waits briefly for online trainers that have not chosen
+    /// yet, or that should change to this replica.
     /// </summary>
     public async Task<List<WorkerId>> MembersAsync(
         RoundTerms terms,
@@ -81,16 +84,16 @@ internal sealed class ReplicaMembers : Participation
         ChannelEvent? item;
         do
         {
-            // What came since the last round, for choices are among it; then, where somebody is lacking, what comes.
+            // First read the events since the last round, which include choices. Then wait only if a trainer is missing.
             item = await _inbox.NextAsync(TimeSpan.Zero, cancellationToken)
                 ?? await _inbox.NextAsync(WaitFor() - _context.Time.GetElapsedTime(start), cancellationToken);
 
-            // Whatever it was, it will be asked for again: its sender keeps it.
+            // A message can be dropped here: its sender keeps it, and it will be requested again.
             note(item);
             (item as IDisposable)?.Dispose();
         } while (item is not null);
 
-        // Nobody is waited for twice: who is long at work with another would hold up every round.
+        // No trainer is awaited twice. One that trains long for another replica would delay every round.
         _awaitedInVain = [.. Coming(terms).Select(peer => (peer.Worker, peer.Incarnation))];
         var chosen = _inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().ToHashSet();
         return chosen.Contains(Self)
@@ -109,8 +112,8 @@ internal sealed class ReplicaMembers : Participation
     }
 
     /// <summary>
-    /// How long to keep a model that is none for the trainer that came, for it has given its update of that round to another; null where there is no such trainer. Doubles where the next one is of
-    /// the same round again.
+    /// How long to keep a model if a new trainer has already sent this round's update to another replica; otherwise null. The time doubles
+    /// with each further model of the same round.
     /// </summary>
     public override TimeSpan? PatienceBehind(RoundTerms terms)
     {
@@ -134,13 +137,13 @@ internal sealed class ReplicaMembers : Participation
         return Moment * (1 << Math.Min(_behind.Times, MostDoublings));
     }
 
-    /// <summary>True for a trainer that is there and is its own in this round.</summary>
+    /// <summary>True if the trainer is online and belongs to this replica in this round.</summary>
     public override bool Has(WorkerId worker, RoundTerms terms) =>
         _context.Replay is not null
             ? Had(worker, terms.Round)
             : _inbox.Present.TryGetValue(worker, out var peer) && SeatOf(peer, terms) == Self;
 
-    // Who works with another and, by all that is known here, would work with this one.
+    // The trainers that work with another replica but, as far as this one knows, would choose this one.
     private List<Peer> Coming(RoundTerms terms)
     {
         var replicas = _inbox.Present.Values.Select(peer => SeatOf(peer, terms)).OfType<WorkerId>().Append(Self).ToHashSet();
@@ -155,11 +158,11 @@ internal sealed class ReplicaMembers : Participation
         ];
     }
 
-    // In the run that is replayed.
+    // True if this replica had the trainer in the run that is replayed.
     private bool Had(WorkerId worker, int round) =>
         _context.Replay?.Round(round)?.Verdicts.Any(verdict => verdict.Worker == worker.Value && verdict.Via == Self.Value) == true;
 
-    // Who has given its update of the round away stays with whoever has it.
+    // A trainer that has sent its update of this round belongs to the replica that has the update.
     private static WorkerId? SeatOf(Peer peer, RoundTerms terms) =>
         peer.Card.Replica is not { } choice ? null : new(IsGiven(choice, terms) ? choice.Given!.To : choice.With);
 

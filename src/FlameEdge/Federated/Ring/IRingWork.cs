@@ -3,47 +3,50 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>What the members of a group agree about: a <see cref="RingCircle"/> moves it, its kinds know what it is. Called from one task, but for <see cref="TrainAsync"/>.</summary>
+/// <summary>
+/// The state that the members of a ring agree on, driven by a <see cref="RingCircle"/>. All members except <see cref="TrainAsync"/> are
+/// called from one task.
+/// </summary>
 internal interface IRingWork
 {
-    /// <summary>How far this member is; durable where that must be.</summary>
+    /// <summary>This member's progress. It is durable where necessary.</summary>
     RingStanding Standing { get; }
 
-    /// <summary>Values of a change.</summary>
+    /// <summary>The number of values of a change.</summary>
     int Length { get; }
 
-    /// <summary>True where there is something to train from and no end is known.</summary>
+    /// <summary>True if there is a model to train from, and the job has not ended.</summary>
     bool CanTrain { get; }
 
-    /// <summary>Learns from what it stands on, which does not change meanwhile.</summary>
+    /// <summary>Trains from the current state, which does not change meanwhile.</summary>
     Task<RingChange> TrainAsync(CancellationToken cancellationToken);
 
-    /// <summary>What this member stands on, for one that is behind.</summary>
+    /// <summary>Encodes this member's state for a member that is behind.</summary>
     ReadOnlySequence<byte> Snapshot();
 
-    /// <summary>Stands from now on where another member stood.</summary>
-    /// <exception cref="Diagnostics.PayloadException">It is not what <paramref name="standing"/> says.</exception>
+    /// <summary>Replaces this member's state with another member's snapshot.</summary>
+    /// <exception cref="Diagnostics.PayloadException">The snapshot does not match <paramref name="standing"/>.</exception>
     Task AdoptAsync(RingStanding standing, ReadOnlySequence<byte> snapshot, CancellationToken cancellationToken);
 
-    /// <summary>At the coordinator, when all hold the same mean: does what is to be done with it, and gives what the others must know.</summary>
+    /// <summary>At the coordinator: applies the mean that all members hold, and returns the hash and body for the commit message.</summary>
     Task<(string Hash, byte[] Body)> AgreeAsync(RingOutcome outcome, CancellationToken cancellationToken);
 
-    /// <summary>At the others: follows the coordinator.</summary>
-    /// <exception cref="Diagnostics.PayloadException">It comes to something else here.</exception>
+    /// <summary>At the other members: applies the mean that the coordinator has committed.</summary>
+    /// <exception cref="Diagnostics.PayloadException">This member's result differs from the coordinator's.</exception>
     Task FollowAsync(RingOutcome outcome, string hash, ReadOnlySequence<byte> body, CancellationToken cancellationToken);
 }
 
-/// <summary>What a sum came to.</summary>
-/// <param name="Run">The run, which the first sum names.</param>
+/// <summary>The result of a complete sum.</summary>
+/// <param name="Run">The run, which gets its name at the first sum.</param>
 /// <param name="Attempt">The sum.</param>
-/// <param name="Verdicts">On every member of the group; empty at those who only follow.</param>
-/// <param name="Seconds">Since the round began here.</param>
+/// <param name="Verdicts">A verdict for each member; empty except at the coordinator.</param>
+/// <param name="Seconds">The time since the round began at this member.</param>
 internal sealed record RingOutcome(string Run, RingAttempt Attempt, IReadOnlyList<WorkerVerdict> Verdicts, double Seconds)
 {
-    /// <summary>The round it ends.</summary>
+    /// <summary>The round that the sum ends.</summary>
     public required int Round { get; init; }
 
-    /// <summary>Sample-weighted mean of the training losses members reported, nats; null where nobody said one.</summary>
+    /// <summary>The sample-weighted mean of the reported training losses, in nats; null if no member reported one.</summary>
     public double? Loss
     {
         get

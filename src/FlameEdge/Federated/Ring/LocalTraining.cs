@@ -6,7 +6,7 @@ using FlameEdge.Tasklets;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>A member's own steps from a model: the part of its work that is the same whoever makes the next one.</summary>
+/// <summary>A ring member's local training. It is the same with and without an aggregator above the ring.</summary>
 internal sealed class LocalTraining : IDisposable
 {
     private readonly LocalModel _local;
@@ -25,18 +25,18 @@ internal sealed class LocalTraining : IDisposable
     /// <summary>The engine's model.</summary>
     public ITrainer Trainer => _local.Trainer;
 
-    /// <summary>Its tensors, which are all that travels.</summary>
+    /// <summary>The layout of the model. A ring sends no other values.</summary>
     public ParameterLayout Layout => Trainer.Layout;
 
-    /// <summary>How much this member's change counts.</summary>
+    /// <summary>The weight of this member's change.</summary>
     public long Samples => _local.WeightOf(_local.Rows.Count);
 
-    /// <summary>Loads what it learns from.</summary>
+    /// <summary>Loads the model and the training data.</summary>
     /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
     public static async Task<LocalTraining> OpenAsync(RoleContext context, CancellationToken cancellationToken) =>
         new(await LocalModel.OpenAsync(context, cancellationToken));
 
-    /// <summary>Trains as a trainer below an aggregator does: the same draws for the same worker and round.</summary>
+    /// <summary>Trains like a trainer below an aggregator, with the same random draws for the same worker and round.</summary>
     public async Task<RingChange> TrainAsync(ParameterSet from, int round, CancellationToken cancellationToken)
     {
         var context = _local.Context;

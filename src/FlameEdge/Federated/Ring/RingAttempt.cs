@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>One try at a round's sum: who takes part, and how far this member's part of it is.</summary>
+/// <summary>One attempt at a round's sum: its members, and this member's progress.</summary>
 internal sealed class RingAttempt
 {
     private readonly Dictionary<int, float[]> _early = [];
@@ -16,11 +16,11 @@ internal sealed class RingAttempt
     private readonly int _position;
     private int _step;
 
-    /// <param name="order">Its number; a later one takes the place of an earlier one.</param>
-    /// <param name="coordinator">Who began it.</param>
+    /// <param name="order">The attempt's number. A later attempt replaces an earlier one.</param>
+    /// <param name="coordinator">The member that began the attempt.</param>
     /// <param name="weights">The members, each with its weight.</param>
     /// <param name="self">This member, one of them.</param>
-    /// <param name="change">What it brings.</param>
+    /// <param name="change">This member's change.</param>
     public RingAttempt(
         int order,
         WorkerId coordinator,
@@ -49,10 +49,10 @@ internal sealed class RingAttempt
 
     public long Total { get; }
 
-    /// <summary>Members whose sum is whole, as their coordinator knows it.</summary>
+    /// <summary>The members whose sum is complete, as far as the coordinator knows.</summary>
     public HashSet<WorkerId> Done { get; } = [];
 
-    /// <summary>The hashes they said.</summary>
+    /// <summary>The hashes that these members reported.</summary>
     public Dictionary<WorkerId, string> Hashes { get; } = [];
 
     public bool IsComplete => _ring.IsComplete;
@@ -60,7 +60,7 @@ internal sealed class RingAttempt
     /// <summary>The weighted mean, once <see cref="IsComplete"/>.</summary>
     public ReadOnlySpan<float> Mean => _ring.Values;
 
-    /// <summary>SHA-256 of it: members that hold the same have the same bits.</summary>
+    /// <summary>SHA-256 of the mean. Members with the same hash hold the same bits.</summary>
     public string Hash() => Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes(Mean)));
 
     public WorkerId Left => Members[(_position + Members.Count - 1) % Members.Count];
@@ -70,8 +70,10 @@ internal sealed class RingAttempt
     /// <summary>The step to be sent next, and its bytes.</summary>
     public (int Step, ReadOnlySequence<byte> Body) Outgoing() => (_step, new ReadOnlySequence<byte>(BytesOf(_ring.Outgoing)));
 
-    /// <summary>Takes a part of the left neighbour, in whatever order they come; true where <see cref="Advance"/> has what it needs.</summary>
-    /// <exception cref="PayloadException">It is no part of this schedule, or not a finite one.</exception>
+    /// <summary>
+    /// Keeps a part from the left neighbour; parts may arrive in any order. Returns true if <see cref="Advance"/> can be called.
+    /// </summary>
+    /// <exception cref="PayloadException">The part does not fit this schedule.</exception>
     public bool Take(int of, ReadOnlySequence<byte> body)
     {
         if (of < _step || _early.ContainsKey(of))
@@ -88,7 +90,7 @@ internal sealed class RingAttempt
         return IsNext();
     }
 
-    /// <summary>Goes one step on with what is there; true where another can follow.</summary>
+    /// <summary>Applies the next part. Returns true if the part after it has arrived too.</summary>
     /// <exception cref="PayloadException">A value is not finite.</exception>
     public bool Advance()
     {

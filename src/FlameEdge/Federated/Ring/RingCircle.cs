@@ -7,12 +7,12 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Federated.Ring;
 
 /// <summary>
-/// The loop of one member of a group that sums changes around a ring. The online member with the lowest name coordinates. It brings
-/// all members to the same standing, begins a sum of those that are ready, and commits it when all report the same result.
-/// If a member dies during a sum, the others begin another with their own changes, so nothing counts twice.
+/// The loop of one member of a group that sums changes around a ring. The online member with the lowest name coordinates. It brings all
+/// members to the same state, begins a sum of those that are ready, and commits it when all report the same result. If a member dies during
+/// a sum, the others begin another with their own changes, so nothing counts twice.
 /// </summary>
 /// <remarks>
-/// A few members may commit a sum and then die. When they return, the furthest standing wins, then the one that most members have.
+/// A few members may commit a sum and then die. When they return, the most advanced state wins, then the one that most members have.
 /// </remarks>
 internal sealed class RingCircle : IAsyncDisposable
 {
@@ -62,7 +62,7 @@ internal sealed class RingCircle : IAsyncDisposable
     /// <summary>Joins the ring.</summary>
     public Task JoinAsync(long samples, CancellationToken cancellationToken) => _gathering.JoinAsync(samples, cancellationToken);
 
-    /// <summary>Runs until this member has another standing, or the group has ended.</summary>
+    /// <summary>Runs until this member's state changes or the group has ended.</summary>
     /// <exception cref="JobFailedException">Too few members came, or the coordinator is silent.</exception>
     public async Task MoveAsync(CancellationToken cancellationToken)
     {
@@ -87,7 +87,7 @@ internal sealed class RingCircle : IAsyncDisposable
         }
     }
 
-    /// <summary>Stays until all members have this member's standing, or the coordinator ends the job. Then it leaves.</summary>
+    /// <summary>Waits until all members have this member's state, or the coordinator ends the job. Then leaves the ring.</summary>
     /// <param name="reportEnd">Reports the job's end; only the coordinator calls it.</param>
     /// <param name="cancellationToken">Stops it.</param>
     public async Task FinishAsync(Func<EndHead> reportEnd, CancellationToken cancellationToken)
@@ -134,7 +134,7 @@ internal sealed class RingCircle : IAsyncDisposable
         _sum.Dispose();
     }
 
-    // The other members' places stay from round to round.
+    // The other members' reports are kept from round to round.
     private async Task OpenRoundAsync()
     {
         await _training.ResetAsync();
@@ -204,7 +204,7 @@ internal sealed class RingCircle : IAsyncDisposable
         return true;
     }
 
-    // Members that lag or restart get a short time to reach the last standing.
+    // Members that lag or restart get a short time to reach the final state.
     private async Task WaitForOthersAsync(CancellationToken cancellationToken)
     {
         var since = _context.Time.GetTimestamp();

@@ -184,7 +184,7 @@ internal sealed class RingCoordinator(
         var run = work.Standing.Run.Length > 0 ? work.Standing.Run : Guid.NewGuid().ToString("n");
         var outcome = new RingOutcome(run, whole, round.Verdicts(whole, table), round.Age.TotalSeconds) { Round = work.Standing.Round + 1 };
 
-        // The head names the standing before the sum, so it is made first.
+        // The head names the state before the sum, so it is made first.
         var head = link.Head(RingHead.Commit) with { Order = whole.Order, Coordinator = link.Self.Value, Run = run };
         var (result, body) = await work.AgreeAsync(outcome, cancellationToken);
         var standing = work.Standing;

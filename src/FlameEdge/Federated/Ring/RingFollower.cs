@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>Follows the coordinator of a ring. If a request does not fit this member, it reports its place instead.</summary>
+/// <summary>Follows the coordinator of a ring. If a request does not fit this member, it reports its status instead.</summary>
 internal sealed class RingFollower(
     RingLink link,
     IRingWork work,

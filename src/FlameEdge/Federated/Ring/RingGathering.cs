@@ -3,10 +3,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>Knows whether a ring has gathered, and how many samples its members have announced.</summary>
+/// <summary>Tracks whether all members of a ring have joined, and how many samples they have announced.</summary>
 internal sealed class RingGathering(TimeProvider time, RingLink link, IRingWork work, RingRound round)
 {
-    // A member that returns to a running group waits only this long, to learn who else is online.
+    // A member that returns to a running group waits only this long to learn which members are online.
     private static readonly TimeSpan s_settling = TimeSpan.FromSeconds(2);
     private readonly Dictionary<WorkerId, long> _samples = [];
     private long _joinedAt;
@@ -14,7 +14,7 @@ internal sealed class RingGathering(TimeProvider time, RingLink link, IRingWork 
     /// <summary>True once all members have been online together, or a deadline has passed.</summary>
     public bool IsComplete { get; private set; }
 
-    /// <summary>True if this member speaks for its group to the aggregator above.</summary>
+    /// <summary>True if this member represents its group at the aggregator.</summary>
     public bool IsLeader => link.IsCoordinator && (IsComplete || (work.Standing.Round > 0 && time.GetElapsedTime(_joinedAt) >= s_settling));
 
     /// <summary>The group's samples. An absent member counts as an average one, so that a new leader announces the same number.</summary>

@@ -2,7 +2,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>Brings members to the same standing: asks for, sends and passes on snapshots.</summary>
+/// <summary>Brings members to the same state by requesting, sending and forwarding snapshots.</summary>
 internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork work, RingTable table, RingRound round)
 {
     private readonly HashSet<(WorkerId Worker, long Incarnation, RingStanding Standing)> _handed = [];
@@ -38,12 +38,12 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
         }
     }
 
-    /// <summary>True if this member should adopt the standing that another one offers.</summary>
+    /// <summary>True if this member should adopt the state that another one offers.</summary>
     public bool IsBetter(WorkerId from, RingStanding standing) =>
         standing.Round > work.Standing.Round
         || (standing.Round == work.Standing.Round && standing != work.Standing && (from == link.Coordinator || link.IsCoordinator));
 
-    /// <summary>Asks a member for the snapshot of a standing, and again after each deadline.</summary>
+    /// <summary>Requests the snapshot of a state from a member, and repeats the request after each deadline.</summary>
     public void AskFor(RingStanding target)
     {
         var holder = table.HolderOf(target);
@@ -54,7 +54,7 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
         }
     }
 
-    /// <summary>Sends this member's snapshot, once for each standing of the receiver.</summary>
+    /// <summary>Sends this member's snapshot, once for each state of the receiver.</summary>
     public void HandTo(WorkerId member)
     {
         if (_handed.Add((member, link.Present[member].Incarnation, table[member]?.Standing ?? work.Standing)))
@@ -63,7 +63,7 @@ internal sealed class RingHandover(TimeProvider time, RingLink link, IRingWork w
         }
     }
 
-    /// <summary>Sends the snapshot to all members that are online and have another standing.</summary>
+    /// <summary>Sends the snapshot to all online members that have another state.</summary>
     public void HandToOthers()
     {
         foreach (var (member, place) in table.All)

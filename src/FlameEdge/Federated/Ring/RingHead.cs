@@ -3,74 +3,74 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>Head of a <see cref="Channels.MessageKind.Ring"/>: one step of the agreement, and where its sender stands.</summary>
+/// <summary>Head of a <see cref="Channels.MessageKind.Ring"/>: one step of the protocol, and the sender's progress.</summary>
 internal sealed record RingHead
 {
-    /// <summary>To the coordinator: where I stand, and whether my change is ready.</summary>
+    /// <summary>To the coordinator: reports the sender's progress, and whether its change is ready.</summary>
     public const string Here = "here";
 
-    /// <summary>To all: say where you stand.</summary>
+    /// <summary>To all members: asks them to report their progress.</summary>
     public const string Call = "call";
 
-    /// <summary>To a member that is further: hand me what you stand on.</summary>
+    /// <summary>To a member that is ahead: requests its snapshot.</summary>
     public const string Want = "want";
 
-    /// <summary>What the sender stands on, in the body.</summary>
+    /// <summary>The body is the sender's snapshot.</summary>
     public const string State = "state";
 
-    /// <summary>The same of a model that has just come from above, to be passed on to the next member.</summary>
+    /// <summary>The body is a snapshot with a new model from the aggregator. The receiver forwards it to the next member.</summary>
     public const string Pass = "pass";
 
-    /// <summary>From the coordinator: these members, named with their weights in the body, sum now.</summary>
+    /// <summary>From the coordinator: begins a sum. The body lists the members and their weights.</summary>
     public const string Begin = "begin";
 
     /// <summary>To the right neighbour: a range of the sum, in the body.</summary>
     public const string Part = "part";
 
-    /// <summary>To the coordinator: my sum is whole and has this hash.</summary>
+    /// <summary>To the coordinator: the sender's sum is complete and has this hash.</summary>
     public const string Done = "done";
 
-    /// <summary>To the coordinator: what my left neighbour sent cannot be taken.</summary>
+    /// <summary>To the coordinator: the sender's left neighbour sent an invalid part.</summary>
     public const string Broken = "broken";
 
-    /// <summary>From the coordinator: all sums are the same, and this, in the body, is what comes of it.</summary>
+    /// <summary>From the coordinator: all sums are equal, and the body holds the result.</summary>
     public const string Commit = "commit";
 
-    /// <summary>What it says.</summary>
+    /// <summary>The kind of the message, one of the constants above.</summary>
     public required string Kind { get; init; }
 
-    /// <summary>Where the sender stands.</summary>
+    /// <summary>The sender's progress.</summary>
     public required RingStanding Standing { get; init; }
 
-    /// <summary>Which try at a sum it is about; in <see cref="Here"/> the newest its sender has heard of.</summary>
+    /// <summary>The number of the attempt at a sum. In <see cref="Here"/>, the highest number that the sender has seen.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Order { get; init; }
 
-    /// <summary>Counts what its sender said of itself: a later word holds, whichever comes first.</summary>
+    /// <summary>The sequence number of the sender's report. The highest number wins, regardless of the order of arrival.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Number { get; init; }
 
-    /// <summary>Who coordinates that try.</summary>
+    /// <summary>The coordinator of the attempt.</summary>
     public string? Coordinator { get; init; }
 
     /// <summary>The step of the schedule a part belongs to.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Step { get; init; }
 
-    /// <summary>SHA-256 of a whole sum, or of what a commit leads to.</summary>
+    /// <summary>SHA-256 of a complete sum, or of the state after a commit.</summary>
     public string? Hash { get; init; }
 
-    /// <summary>The run a commit belongs to: the first one names it.</summary>
+    /// <summary>The run that a commit belongs to. The first commit names the run.</summary>
     public string? Run { get; init; }
 
     /// <summary>The sender's weight.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long Samples { get; init; }
 
-    /// <summary>True where its change is ready to be summed.</summary>
+    /// <summary>True if the sender's change is ready to be summed.</summary>
     public bool IsReady { get; init; }
 
-    /// <summary>Why it has no change that could be summed.</summary>
+    /// <summary>The reason why the sender has no usable change.</summary>
     public string? Refusal { get; init; }
 
     /// <summary>Mean training loss, nats.</summary>

@@ -15,7 +15,8 @@ using FlameEdge.Tasklets;
 namespace FlameEdge.Federated.Ring;
 
 /// <summary>
-/// What a member of a job without a server keeps: the model, what its optimizer carries, and the record of all rounds, durable after each of them. Every member makes the same next model of the same mean.
+/// The state of a member in a job without a server: the model, the optimizer's state and the records of all rounds. It is stored after each
+/// round. Every member computes the same next model from the same mean.
 /// </summary>
 internal sealed class RingLearner : IRingWork, IDisposable
 {
@@ -55,12 +56,12 @@ internal sealed class RingLearner : IRingWork, IDisposable
     /// <inheritdoc/>
     public bool CanTrain => _rounds.Count < _context.Job.Rounds.Count;
 
-    /// <summary>How much this member's change counts.</summary>
+    /// <summary>The weight of this member's change.</summary>
     public long Samples => _training.Samples;
 
     private ITrainer Trainer => _training.Trainer;
 
-    /// <summary>Loads what it learns from, and goes on where it stood.</summary>
+    /// <summary>Loads the training data, and resumes from the last checkpoint if there is one.</summary>
     /// <exception cref="TopologyException">The job asks for what a ring cannot do.</exception>
     public static async Task<RingLearner> OpenAsync(RoleContext context, IChannel channel, CancellationToken cancellationToken)
     {
@@ -92,7 +93,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
     /// <inheritdoc/>
     public ReadOnlySequence<byte> Snapshot()
     {
-        // A copy: the model goes on while this travels.
+        // A copy, because the model may change during the transfer.
         var kept = _step.Keep(_model);
         var history = FederatedJson.Write(_rounds, RingJson.Default.ListRoundResult);
         var content = new ArrayBufferWriter<byte>();
@@ -171,7 +172,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
         var (next, kept, own) = Next(outcome);
         if (own != hash || result.Round != outcome.Round)
         {
-            // An optimizer that has taken its step cannot take it back: it goes on from what is durable.
+            // The optimizer's step cannot be undone, so the member must restart from its checkpoint.
             throw new ModelMismatchException(
                 $"{_context.Worker.Id} makes another model of round {outcome.Round}'s mean than {outcome.Attempt.Coordinator}: run the same version on the same kind of processor in the whole ring"
             );
@@ -180,7 +181,7 @@ internal sealed class RingLearner : IRingWork, IDisposable
         await CommitAsync(outcome.Run, next, kept, hash, result, cancellationToken);
     }
 
-    /// <summary>Tells how the job ended; null for well.</summary>
+    /// <summary>Reports the end of the job. A null reason means that the job completed.</summary>
     public EndHead Tell(string? reason)
     {
         var state = reason is null ? "completed" : "failed";

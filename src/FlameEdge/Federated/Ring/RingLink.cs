@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>A member's end of its ring's channel: who is online, who coordinates, and sending to them.</summary>
+/// <summary>A member's end of its ring's channel. It knows the online members and the coordinator, and sends messages to them.</summary>
 internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork work, CancellationToken stopping) : IAsyncDisposable
 {
     /// <summary>The largest weight of a member, so that sums of weights cannot overflow.</summary>
@@ -53,7 +53,7 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
         NewestOrder = Math.Max(NewestOrder, order);
     }
 
-    /// <summary>A head with this member's standing.</summary>
+    /// <summary>Creates a head with this member's progress.</summary>
     public RingHead Head(string kind) => new() { Kind = kind, Standing = work.Standing };
 
     /// <summary>Sends to the running incarnation of a member while <paramref name="isWanted"/>, called on any thread, is true.</summary>
@@ -70,7 +70,7 @@ internal sealed class RingLink(RoleContext context, IChannel channel, IRingWork 
         _sends.Send(to, () => message, () => channel.Peers.Any(peer => peer.Worker == to && peer.Incarnation == incarnation) && isWanted());
     }
 
-    /// <summary>Asks a member for its place, as long as this one coordinates.</summary>
+    /// <summary>Asks a member for its status, as long as this member coordinates.</summary>
     public void Call(WorkerId member) => Send(member, Head(RingHead.Call), default, () => IsCoordinator);
 
     /// <summary>Leaves the ring. If <paramref name="end"/> is not null, it is sent to all members first.</summary>

@@ -3,10 +3,13 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>One member's part of a ring all-reduce: in each step it sends a range of its values, then takes the range that arrives.</summary>
+/// <summary>
+/// One member's part of a ring all-reduce: in each step it sends a range of its values, then takes the range that arrives.
+/// </summary>
 /// <remarks>
-/// The values are scaled by weight / total at the start, so that sums are weighted means at the end. Pure arithmetic: links, time-outs and repair are the caller's; a
-/// member that fails midway leaves partial sums, so a repaired ring starts over from each member's own values. Not thread-safe.
+/// The values are scaled by weight / total at the start, so the final sums are weighted means. This class only computes; the caller handles
+/// links, timeouts and repair. A member that fails midway leaves partial sums, so a repaired ring must start again from each member's own
+/// values. Not thread-safe.
 /// </remarks>
 public sealed class RingMember
 {
@@ -15,10 +18,10 @@ public sealed class RingMember
     private readonly float[] _values;
     private int _step;
 
-    /// <param name="schedule">The ring's.</param>
-    /// <param name="position">This member's, in 0..n−1.</param>
+    /// <param name="schedule">The ring's schedule.</param>
+    /// <param name="position">This member's position, in 0..n−1.</param>
     /// <param name="values">Its values; copied.</param>
-    /// <param name="weight">How much they count, at least 0 (such as its samples).</param>
+    /// <param name="weight">The weight of the values, such as the number of samples; at least 0.</param>
     /// <param name="total">Weights of all members together, above 0.</param>
     /// <exception cref="ArgumentException">A number is out of range, or a value is not finite.</exception>
     public RingMember(RingSchedule schedule, int position, ReadOnlySpan<float> values, long weight = 1, long total = 1)
@@ -39,10 +42,10 @@ public sealed class RingMember
         }
     }
 
-    /// <summary>True when nothing is left to send or take: <see cref="Values"/> are the result.</summary>
+    /// <summary>True when all steps are done and <see cref="Values"/> holds the result.</summary>
     public bool IsComplete => _step == _schedule.Steps;
 
-    /// <summary>The values as far as they have come.</summary>
+    /// <summary>The current values, which are partial sums until the ring is complete.</summary>
     public ReadOnlySpan<float> Values => _values;
 
     /// <summary>The chunk to send in the present step.</summary>
@@ -51,11 +54,13 @@ public sealed class RingMember
     /// <summary>The chunk expected in the present step.</summary>
     public RingRange IncomingRange => _schedule.Chunk(_schedule.ReceivedChunk(_position, Step()));
 
-    /// <summary>What goes to the right neighbour in the present step; copy it before <see cref="Receive"/>.</summary>
+    /// <summary>The values to send to the right neighbour in the current step. Copy them before calling <see cref="Receive"/>.</summary>
     public ReadOnlySpan<float> Outgoing => Slice(OutgoingRange);
 
-    /// <summary>Takes what came from the left neighbour and ends the step.</summary>
-    /// <exception cref="ArgumentException">It has another length than <see cref="IncomingRange"/>, or a value is not finite; the step goes on.</exception>
+    /// <summary>Applies the values from the left neighbour and ends the step.</summary>
+    /// <exception cref="ArgumentException">
+    /// The length differs from <see cref="IncomingRange"/>, or a value is not finite. The step does not end then.
+    /// </exception>
     public void Receive(ReadOnlySpan<float> incoming)
     {
         var place = Slice(IncomingRange);
@@ -79,7 +84,7 @@ public sealed class RingMember
 
     private static void RequireFinite(ReadOnlySpan<float> values)
     {
-        // Of no values IsFiniteAll is false; a ring of more members than values sends empty ranges.
+        // IsFiniteAll is false for an empty span, and a ring with more members than values sends empty ranges.
         if (!values.IsEmpty && !TensorPrimitives.IsFiniteAll(values))
         {
             throw new ArgumentException("a value of the ring is not finite", nameof(values));

@@ -1,14 +1,14 @@
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>What is known of a member.</summary>
-/// <param name="Standing">How far it is.</param>
-/// <param name="Incarnation">Which run of it said so.</param>
+/// <summary>The last known status of a ring's member.</summary>
+/// <param name="Standing">The member's progress.</param>
+/// <param name="Incarnation">The incarnation that sent the report.</param>
 /// <param name="Samples">Its weight in the coming sum.</param>
-/// <param name="IsReady">True where its change is ready.</param>
-/// <param name="Refusal">Why it has none that could be summed; null elsewhere.</param>
+/// <param name="IsReady">True if its change is ready.</param>
+/// <param name="Refusal">The reason why it has no usable change; otherwise null.</param>
 /// <param name="Loss">Mean training loss, nats.</param>
-/// <param name="Number">Which of its words said so.</param>
-/// <param name="IsSaid">True where it said so itself; false where a commit should have brought it there.</param>
+/// <param name="Number">The sequence number of the report.</param>
+/// <param name="IsSaid">True if the member reported this status; false if it is only expected after a commit.</param>
 internal sealed record RingPlace(
     RingStanding Standing,
     long Incarnation,

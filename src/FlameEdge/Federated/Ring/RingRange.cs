@@ -1,8 +1,8 @@
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>A stretch [From, To) of the model's flat values.</summary>
+/// <summary>A range [From, To) of the model's flat values.</summary>
 public readonly record struct RingRange(int From, int To)
 {
-    /// <summary>Number of values; 0 where there are fewer values than members.</summary>
+    /// <summary>The number of values. It can be 0 if there are fewer values than members.</summary>
     public int Length => To - From;
 }

@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>Reports this member's place to the coordinator, and records the places that others report.</summary>
+/// <summary>Reports this member's status to the coordinator, and records the reports of other members.</summary>
 internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork work)
 {
     /// <summary>How often a member repeats its report, in case one was lost.</summary>
@@ -13,16 +13,16 @@ internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork wo
     private long _reportedAt;
     private long _heardAt = time.GetTimestamp();
 
-    /// <summary>The places of all members, as far as they are known.</summary>
+    /// <summary>The last known status of each member.</summary>
     public RingTable Table { get; } = new();
 
-    /// <summary>The time since the coordinator's last message, or since it was first sent the current place.</summary>
+    /// <summary>The time since the coordinator's last message, or since it was first sent the current status.</summary>
     public TimeSpan Silence => time.GetElapsedTime(_heardAt);
 
-    /// <summary>True if this member coordinates, and has not asked the others since its place or the coordinator changed.</summary>
+    /// <summary>True if this member coordinates, and has not asked the others since its status or the coordinator changed.</summary>
     public bool IsCallDue => link.IsCoordinator && _receiver?.Worker != link.Self;
 
-    /// <summary>Sets this member's place. The next <see cref="ReportIfDue"/> sends it.</summary>
+    /// <summary>Sets this member's status. The next <see cref="ReportIfDue"/> sends it.</summary>
     /// <param name="change">Its change; null if it has none that can be summed.</param>
     /// <param name="refusal">Why it has none, if training has ended.</param>
     public void Place(RingChange? change, string? refusal)
@@ -35,7 +35,9 @@ internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork wo
     /// <summary>Restarts <see cref="Silence"/>.</summary>
     public void ResetSilence() => _heardAt = time.GetTimestamp();
 
-    /// <summary>Reports a new place, to a new coordinator, or after <see cref="Repeat"/>. A coordinator asks the others instead.</summary>
+    /// <summary>
+    /// Sends a report if the status or the coordinator is new, or after <see cref="Repeat"/>. A coordinator asks the others instead.
+    /// </summary>
     public void ReportIfDue()
     {
         var to = link.Coordinator;
@@ -63,7 +65,7 @@ internal sealed class RingReports(TimeProvider time, RingLink link, IRingWork wo
         }
     }
 
-    /// <summary>Sends this member's place.</summary>
+    /// <summary>Sends this member's status.</summary>
     public void ReportTo(WorkerId to)
     {
         var place = Table[link.Self]!; // Not null: it is set when a round begins.

@@ -1,14 +1,16 @@
 namespace FlameEdge.Federated.Ring;
 
 /// <summary>
-/// Who sends which values when in a ring all-reduce: n − 1 steps in which sums travel round, then n − 1 in which they are spread. Ranges cut the flat values, not the
-/// tensors, so every member sends 2 (n − 1) / n of the model whatever its layers are.
+/// The schedule of a ring all-reduce: n − 1 steps that add up partial sums, then n − 1 steps that distribute the results. The ranges divide
+/// the flat values, not the tensors. Every member thus sends 2 (n − 1) / n of the model, regardless of its layers.
 /// </summary>
 /// <seealso href="https://doi.org/10.1016/j.jpdc.2008.09.002">Patarasuk and Yuan 2009, bandwidth optimal all-reduce</seealso>
 public sealed class RingSchedule
 {
-    /// <param name="members">Members of the ring, at least 1: positions 0..n−1, right neighbour the next one.</param>
-    /// <param name="length">Values of the model.</param>
+    /// <param name="members">
+    /// The number of members, at least 1. Their positions are 0..n−1, and the right neighbour has the next position.
+    /// </param>
+    /// <param name="length">The number of values of the model.</param>
     public RingSchedule(int members, int length)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(members);
@@ -17,16 +19,18 @@ public sealed class RingSchedule
         Length = length;
     }
 
-    /// <summary>n.</summary>
+    /// <summary>The number of members n.</summary>
     public int Members { get; }
 
-    /// <summary>Values of the model.</summary>
+    /// <summary>The number of values of the model.</summary>
     public int Length { get; }
 
     /// <summary>Steps of both phases together: 2 (n − 1); a ring of one has none.</summary>
     public int Steps => 2 * (Members - 1);
 
-    /// <summary>The range of a chunk; the first (length mod n) are one value longer, those beyond the values are empty.</summary>
+    /// <summary>
+    /// The range of a chunk. The first (length mod n) chunks are one value longer. Chunks beyond the last value are empty.
+    /// </summary>
     public RingRange Chunk(int chunk)
     {
         var (size, longer) = Math.DivRem(Length, Members);
@@ -34,7 +38,7 @@ public sealed class RingSchedule
         return new RingRange(from, from + size + (chunk < longer ? 1 : 0));
     }
 
-    /// <summary>True while sums travel: what arrives is added. After that it replaces.</summary>
+    /// <summary>True for a step in which received values are added. In later steps, they replace the member's values.</summary>
     public bool IsReduce(int step) => step < Members - 1;
 
     /// <summary>The chunk a member sends to its right neighbour in a step, from 0: (i − s) mod n, then (i + 1 − s′) mod n.</summary>

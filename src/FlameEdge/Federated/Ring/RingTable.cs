@@ -2,20 +2,20 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Ring;
 
-/// <summary>Where the members stand, as a coordinator knows it.</summary>
+/// <summary>The status of each member, as far as the coordinator knows it.</summary>
 internal sealed class RingTable
 {
     private static readonly Comparer<WorkerId> s_byName = Comparer<WorkerId>.Create(
         static (left, right) => string.CompareOrdinal(left.Value, right.Value)
     );
 
-    // Never changed, only replaced: sends that are repeated ask on threads of their own where a member stands.
+    // Replaced and never changed, because repeated sends read it on other threads.
     private volatile SortedDictionary<WorkerId, RingPlace> _places = new(s_byName);
 
-    /// <summary>Everybody known, sorted.</summary>
+    /// <summary>All known members, sorted by name.</summary>
     public IEnumerable<(WorkerId Worker, RingPlace Place)> All => _places.Select(pair => (pair.Key, pair.Value));
 
-    /// <summary>What is known of a member; null for nothing.</summary>
+    /// <summary>The status of a member; null if it is unknown.</summary>
     public RingPlace? this[WorkerId worker]
     {
         get => _places.GetValueOrDefault(worker);
@@ -33,8 +33,8 @@ internal sealed class RingTable
     }
 
     /// <summary>
-    /// What all should stand on: the furthest round, and where members of it differ, because two parts of the group went on without each other, what most stand on; then the
-    /// lowest member's.
+    /// The state that all members should adopt: that of the latest round. If a split group has several, the most common one wins, then that
+    /// of the lowest name.
     /// </summary>
     public RingStanding Target()
     {
@@ -48,6 +48,6 @@ internal sealed class RingTable
             .Key;
     }
 
-    /// <summary>Somebody who stands there.</summary>
+    /// <summary>A member that has this state.</summary>
     public WorkerId HolderOf(RingStanding standing) => _places.First(pair => pair.Value.Standing == standing).Key;
 }

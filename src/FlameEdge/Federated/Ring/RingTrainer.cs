@@ -5,8 +5,9 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Ring;
 
 /// <summary>
-/// A trainer of a job without a server: it learns from its own data, sums changes with its equals around a ring, and makes the next model of the mean by itself, as all others do to the same bits.
-/// Steps: <c>initialize &gt;&gt; join &gt;&gt; (round)* &gt;&gt; finish</c>. The lowest member present scores the model and tells of rounds.
+/// A trainer of a job without a server. It trains on its own data and sums changes with the other trainers around a ring. Every trainer
+/// computes the next model from the mean, with exactly the same bits. Steps: <c>initialize &gt;&gt; join &gt;&gt; (round)* &gt;&gt;
+/// finish</c>. The online member with the lowest name scores the model and reports the rounds.
 /// </summary>
 /// <seealso href="https://doi.org/10.1016/j.jpdc.2008.09.002">Patarasuk and Yuan 2009, bandwidth optimal all-reduce</seealso>
 public sealed class RingTrainer(RoleContext context) : IRole

@@ -6,12 +6,16 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Sampling;
 
 /// <summary>
-/// FedBalancer in a client: remembers the loss of each of its rows, chooses those to train on, and tells what its aggregator steers by. All rows are measured before the first training; later only
-/// the chosen ones, under the model they are about to train. What it carries is kept with the update it belongs to (<see cref="CarriedVectors"/>). Not thread-safe but for <see cref="Tell"/>.
+/// The client's side of FedBalancer. It remembers each row's loss, chooses the rows to train on, and reports the losses that the aggregator
+/// needs.
 /// </summary>
+/// <remarks>
+/// All rows are measured before the first training. Later, only the chosen rows are measured, under the model that is about to be trained.
+/// The state is stored with its update (<see cref="CarriedVectors"/>). Only <see cref="Tell"/> is thread-safe.
+/// </remarks>
 internal sealed class BalancedSamples : IDisposable
 {
-    // Of the vector beside the losses.
+    // Indices into the vector that is carried with the losses.
     private const int Measured = 0,
         PerRow = 1,
         OnTheWay = 2;
@@ -26,10 +30,10 @@ internal sealed class BalancedSamples : IDisposable
     private double _onTheWay = -1;
     private int _rows;
 
-    /// <param name="spec">The job's.</param>
+    /// <param name="spec">The job's sampler settings.</param>
     /// <param name="trainer">Opened for <paramref name="data"/>.</param>
     /// <param name="data">All rows that may be learned from.</param>
-    /// <param name="training">This worker's.</param>
+    /// <param name="training">This worker's training settings.</param>
     public BalancedSamples(SamplerSpec spec, ITrainer trainer, Dataset data, TrainingSpec training)
     {
         _spec = spec;
@@ -43,10 +47,10 @@ internal sealed class BalancedSamples : IDisposable
     /// <summary>What a client carries from round to round.</summary>
     public IReadOnlyList<StateVector> State { get; }
 
-    /// <summary>Of the last training; null where a loss is not finite.</summary>
+    /// <summary>The losses of the last training; null if one is not finite.</summary>
     public FedBalancerReport? Report { get; private set; }
 
-    /// <summary>Takes the seconds that a model and its update were on their way, as the aggregator saw them.</summary>
+    /// <summary>Records the seconds that a model and its update spent in transfer, as the aggregator measured them.</summary>
     public void Tell(double? seconds)
     {
         if (seconds is >= 0 and <= float.MaxValue)
@@ -55,11 +59,11 @@ internal sealed class BalancedSamples : IDisposable
         }
     }
 
-    /// <summary>Chooses, and trains on what was chosen.</summary>
-    /// <param name="trainer">With the parameters training starts from.</param>
-    /// <param name="threshold">The aggregator's.</param>
-    /// <param name="left">Until the round's deadline; null for none.</param>
-    /// <param name="seed">Of this training.</param>
+    /// <summary>Chooses rows and trains on them.</summary>
+    /// <param name="trainer">Holds the parameters that training starts from.</param>
+    /// <param name="threshold">The aggregator's loss threshold.</param>
+    /// <param name="left">The time until the round's deadline; null for none.</param>
+    /// <param name="seed">The seed of this training.</param>
     /// <param name="cancellationToken">Stops it.</param>
     public TrainingResult Train(ITrainer trainer, double threshold, TimeSpan? left, ulong seed, CancellationToken cancellationToken)
     {
@@ -92,7 +96,9 @@ internal sealed class BalancedSamples : IDisposable
         return trainer.Train(learned, seed, cancellationToken);
     }
 
-    /// <summary>How long measuring and training took, waiting for a processor included; at least so long where it was stopped.</summary>
+    /// <summary>
+    /// Records how long measuring and training took, including the wait for a processor. For a stopped training, the time is a lower bound.
+    /// </summary>
     public void Took(TimeSpan elapsed, bool isWhole)
     {
         if (_rows > 0)
@@ -108,7 +114,7 @@ internal sealed class BalancedSamples : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _measure.Dispose();
 
-    // A client that does not know its speed yet trains on all it has; nobody trains on less than a batch.
+    // A client that does not know its speed yet trains on all rows. Every client trains on at least one batch.
     private int Fitting(TimeSpan? left)
     {
         if (_secondsPerRow == 0)
@@ -141,7 +147,7 @@ internal sealed class BalancedSamples : IDisposable
         );
         return report.IsSound ? report : null;
 
-        // Between two ranks in proportion.
+        // Interpolates linearly between two ranks.
         double At(double rank)
         {
             var below = (int)rank;

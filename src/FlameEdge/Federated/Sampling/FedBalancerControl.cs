@@ -1,8 +1,9 @@
 namespace FlameEdge.Federated.Sampling;
 
 /// <summary>
-/// The server's side of FedBalancer: which losses are worth training on, and how long a round waits. Every w rounds it compares what the last two windows gained per
-/// second: falling, the threshold rises and the deadline shortens; else the reverse.
+/// The server's side of FedBalancer. It sets the loss threshold for training and the deadline of each round. Every w rounds it compares the
+/// benefit per second of the last two windows. If the benefit falls, the threshold rises and the deadline shortens; otherwise the reverse
+/// happens.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/2201.01601">Shin et al. 2022, algorithms 2 (loss threshold), 3 (ratios) and 4 (deadline)</seealso>
 public sealed class FedBalancerControl
@@ -13,7 +14,7 @@ public sealed class FedBalancerControl
     private double _high;
 
     /// <param name="settings">Its constants.</param>
-    /// <param name="state">Where another one stood; null to begin.</param>
+    /// <param name="state">A saved state to continue from; null to start anew.</param>
     /// <exception cref="ArgumentException">A setting is out of its range.</exception>
     public FedBalancerControl(FedBalancerSettings settings, FedBalancerState? state = null)
     {
@@ -34,13 +35,13 @@ public sealed class FedBalancerControl
         _benefits = [.. state?.Benefits ?? []];
     }
 
-    /// <summary>Where it stands.</summary>
+    /// <summary>The current state, from which another control can continue.</summary>
     public FedBalancerState State => new(LossRatio, DeadlineRatio, _low, _high, [.. _benefits]);
 
-    /// <summary>ltr, in [0, 1]: where between low and high losses the threshold lies.</summary>
+    /// <summary>ltr, in [0, 1]: the position of the threshold between the low and the high losses.</summary>
     public double LossRatio { get; private set; }
 
-    /// <summary>ddlr, in [0, 1]: where between the deadlines of one and of all epochs the round's lies.</summary>
+    /// <summary>ddlr, in [0, 1]: the position of the round's deadline between the deadlines for one epoch and for all epochs.</summary>
     public double DeadlineRatio { get; private set; }
 
     /// <summary>Samples with this loss or more are worth training on; 0 in the first round.</summary>
@@ -54,7 +55,8 @@ public sealed class FedBalancerControl
         ArgumentOutOfRangeException.ThrowIfZero(speeds.Count, nameof(speeds));
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(epochs);
 
-        // The ratio only jumps up where somebody gets done, so those times are the only candidates; in order of time, i + 1 are done at the i-th.
+        // The ratio rises only when a client finishes, so those times are the only candidates. At the i-th of the sorted times, i + 1
+        // clients have finished.
         TimeSpan[] done = [.. speeds.Select(speed => speed.Transfer + (epochs * speed.Epoch)).Order()];
         var best = 0;
         for (var i = 1; i < done.Length; i++)

@@ -2,14 +2,16 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Federated.Sampling;
 
-/// <summary>The client's side of FedBalancer: the samples it trains on this round, mostly those the model finds hard, as many as fit the deadline.</summary>
+/// <summary>The client's side of FedBalancer. It chooses as many samples as fit the deadline, and prefers those with a high loss.</summary>
 /// <seealso href="https://arxiv.org/abs/2201.01601">Shin et al. 2022, algorithm 1</seealso>
 public static class FedBalancerSampler
 {
-    /// <summary>How many samples a client trains before its deadline, all epochs.</summary>
-    /// <param name="deadline">From now.</param>
-    /// <param name="transfer">Of it, for what is on its way.</param>
-    /// <param name="secondsPerSample">Of one sample in one epoch; above 0, often less than a <see cref="TimeSpan"/> can tell.</param>
+    /// <summary>The number of samples on which a client can train all epochs before its deadline.</summary>
+    /// <param name="deadline">The time left until the deadline.</param>
+    /// <param name="transfer">The part of that time that transfers need.</param>
+    /// <param name="secondsPerSample">
+    /// The time for one sample in one epoch; above 0. It is often below the resolution of a <see cref="TimeSpan"/>.
+    /// </param>
     /// <param name="epochs">At least 1.</param>
     public static int Trainable(TimeSpan deadline, TimeSpan transfer, double secondsPerSample, int epochs)
     {
@@ -19,11 +21,12 @@ public static class FedBalancerSampler
     }
 
     /// <summary>
-    /// Indices of the chosen samples, ascending. All of them where all are trainable; else L = max(trainable, samples at or above the threshold), a share p of L drawn
-    /// from those at or above it (at most all of them), the rest from those below; the drawn ones differ with the generator.
+    /// Returns the ascending indices of the chosen samples. If all samples are trainable, all are chosen. Otherwise it chooses L =
+    /// max(trainable, samples at or above the threshold). A share p of L is drawn at random from the samples at or above the threshold, as
+    /// far as they suffice. The rest is drawn from those below.
     /// </summary>
     /// <param name="losses">The last known loss of each sample.</param>
-    /// <param name="threshold">The server's.</param>
+    /// <param name="threshold">The server's loss threshold.</param>
     /// <param name="trainable">How many can be trained before the deadline.</param>
     /// <param name="hardShare">p, in [0, 1].</param>
     /// <param name="random">Seeded by job, worker and round.</param>

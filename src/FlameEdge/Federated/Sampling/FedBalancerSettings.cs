@@ -20,7 +20,7 @@ public sealed record FedBalancerSettings
     /// <summary>p: share of a client's samples taken from those above the threshold, in [0, 1].</summary>
     public double HardShare { get; init; } = 1;
 
-    /// <summary>Those that a job asks for.</summary>
+    /// <summary>Reads the settings from a job.</summary>
     internal static FedBalancerSettings Of(SamplerSpec spec, TrainingSpec training) =>
         new()
         {

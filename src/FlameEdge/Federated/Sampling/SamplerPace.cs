@@ -8,7 +8,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Sampling;
 
-/// <summary>FedBalancer's control of the clients below one aggregator: the threshold and the deadline of each round, by what the rounds before have shown.</summary>
+/// <summary>Sets FedBalancer's threshold and deadline for the clients of one aggregator, from the measurements of earlier rounds.</summary>
 internal sealed class SamplerPace : IRoundPace
 {
     public const string Collection = "sampling";
@@ -27,7 +27,10 @@ internal sealed class SamplerPace : IRoundPace
         _control = new FedBalancerControl(settings);
     }
 
-    /// <summary>The one of a job that asks for it, where the workers below are its clients: their aggregator alone sees their losses and their speeds.</summary>
+    /// <summary>
+    /// Creates the pace; null unless the job has a sampler and the workers below are clients. Only their own aggregator sees their losses
+    /// and speeds.
+    /// </summary>
     /// <exception cref="TopologyException">The run is to be replayed.</exception>
     public static SamplerPace? For(RoleContext context, IChannel channel)
     {
@@ -99,7 +102,7 @@ internal sealed class SamplerPace : IRoundPace
 
         if (told.Count > 0)
         {
-            // The first round had no deadline, for nobody's speed was known: it is judged by the one its own speeds give.
+            // The first round has no deadline, because no speed is known. It is judged by the deadline that its measured speeds give.
             _control.Complete(
                 [.. told.Select(update => update.Sampled!)],
                 round.Terms.Pace?.Deadline ?? DeadlineOf([.. told.Select(update => speeds[update.Member])])
@@ -109,7 +112,7 @@ internal sealed class SamplerPace : IRoundPace
         _state = former with { Round = round.Terms.Round, Ticket = round.Terms.Ticket, Control = _control.State, Speeds = speeds };
     }
 
-    // What was not spent on training the model and the update were on their way.
+    // The time that was not spent on training counts as transfer.
     private ClientSpeed SpeedOf(Effort effort) => new(effort.OnTheWay, (effort.Seconds - effort.OnTheWay) / _settings.Epochs);
 
     private TimeSpan DeadlineOf(List<ClientSpeed> speeds)

@@ -6,19 +6,19 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Federated.Sampling;
 
-/// <summary>A trainer's part in FedBalancer: it trains on a choice of its rows, and tells what its aggregator steers by.</summary>
+/// <summary>A trainer's part in FedBalancer. It trains on selected rows, and reports the losses that its aggregator needs.</summary>
 internal sealed class SamplerPart(LocalModel local, BalancedSamples samples) : TrainerPart
 {
     /// <inheritdoc/>
     public override IReadOnlyList<StateVector> Carried => samples.State;
 
-    /// <summary>The part of a job with a sampler; null in another.</summary>
+    /// <summary>Creates the part; null if the job has no sampler.</summary>
     public static SamplerPart? For(LocalModel local) =>
         local.Context.Job.Sampler is { } spec
             ? new(local, new BalancedSamples(spec, local.Trainer, local.Rows, local.Context.Training))
             : null;
 
-    /// <summary>Takes the seconds that an update was on its way.</summary>
+    /// <summary>Reads the update's transfer time from a verdict.</summary>
     public override void Hear(MessageArrived message)
     {
         if (message.Message.Kind == MessageKind.Verdict)

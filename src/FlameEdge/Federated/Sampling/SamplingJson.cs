@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Federated.Sampling;
 
-/// <summary>JSON of what a sampler knows, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for a sampler's state.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -16,8 +16,8 @@ using Polly;
 namespace FlameEdge.Federated.SecureAggregation;
 
 /// <summary>
-/// A client's side of secure aggregation beside its training: keys and shares go to and fro while it learns, then its update leaves it masked. Secrets are never written down: a client that is
-/// killed has dropped out of its round.
+/// A client's part in secure aggregation. It exchanges keys and shares during training, then sends the masked update. Secrets are never
+/// stored, so a client that is killed drops out of its round.
 /// </summary>
 internal sealed partial class MaskedUpload : TrainerPart
 {
@@ -48,11 +48,11 @@ internal sealed partial class MaskedUpload : TrainerPart
         _pump.StartAndRestart(ChannelRetry.Pause, context.Time, PumpAsync);
     }
 
-    /// <summary>The part of a job with secure aggregation; null in another.</summary>
+    /// <summary>Creates the part; null if the job has no secure aggregation.</summary>
     public static MaskedUpload? For(LocalModel local, IChannel channel) =>
         local.Context.Job.SecureAggregation is { } spec ? new(local.Context, channel, spec, local.Update) : null;
 
-    /// <summary>Takes the aggregator's steps.</summary>
+    /// <summary>Queues the aggregator's protocol messages.</summary>
     public override void Hear(MessageArrived message)
     {
         if (message.Message.Kind == MessageKind.Secure)
@@ -61,7 +61,7 @@ internal sealed partial class MaskedUpload : TrainerPart
         }
     }
 
-    /// <summary>Masks the update as soon as its round's members are known, and sends it so.</summary>
+    /// <summary>Waits until the round's members are known, then masks the update and sends it.</summary>
     public override async Task<bool> SendAsync(LocalRound round, Func<Task<bool>> next, CancellationToken cancellationToken)
     {
         var rounds = _context.Job.Rounds;
@@ -168,7 +168,7 @@ internal sealed partial class MaskedUpload : TrainerPart
                 _session = new SecureSession(message, round, _context.Worker.Id, _spec);
             }
 
-            // What belongs to an earlier attempt has nothing to answer any more.
+            // A message of an earlier attempt gets no answer.
             var answer = message.Attempt == _session?.Attempt ? _session.Answer(message) : null;
             _changed.Send();
             return answer;

@@ -12,7 +12,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.SecureAggregation;
 
-/// <summary>What is known of one attempt at a round.</summary>
+/// <summary>The aggregator's state of one attempt at a secure round.</summary>
 internal sealed class SecureAttempt
 {
     private readonly string _name = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(16));
@@ -55,7 +55,7 @@ internal sealed class SecureAttempt
 
     public CollectedRound Round { get; }
 
-    /// <summary>True while members may still come.</summary>
+    /// <summary>True while members may still join.</summary>
     public bool IsOpen { get; private set; } = true;
 
     public IReadOnlyCollection<WorkerId> WithKeys => _keys.Keys;
@@ -136,10 +136,10 @@ internal sealed class SecureAttempt
             Dropped = [.. _sum.Dropped],
         }; // Shares are closed.
 
-    /// <summary>It has left: nothing more is waited for of it, what it gave stays.</summary>
+    /// <summary>Stops waiting for a member that has left. The data that it has sent is kept.</summary>
     public void Lose(WorkerId worker) => _lost.Add(worker);
 
-    /// <exception cref="PayloadException">Its step does not fit.</exception>
+    /// <exception cref="PayloadException">The message does not fit the current step.</exception>
     public void Take(WorkerId from, SecureMessage message)
     {
         if (message.Attempt != _name || !_places.TryGetValue(from.Value, out var index))
@@ -172,7 +172,7 @@ internal sealed class SecureAttempt
         }
     }
 
-    /// <exception cref="PayloadException">It is no masked update of this attempt's length.</exception>
+    /// <exception cref="PayloadException">The message is not a masked update of the expected length.</exception>
     public void Add(WorkerId from, Message message)
     {
         var head = FederatedJson.Read(message.Head.Span, FederatedJson.Default.UpdateHead);
@@ -206,7 +206,7 @@ internal sealed class SecureAttempt
         };
     }
 
-    /// <summary>Unmasks the sum and counts its members; nobody where that cannot be done.</summary>
+    /// <summary>Unmasks the sum and counts its members. If that fails, no member is counted.</summary>
     public CollectedRound Finish(out string? why)
     {
         try

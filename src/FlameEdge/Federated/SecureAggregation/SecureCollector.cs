@@ -9,22 +9,25 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Federated.SecureAggregation;
 
 /// <summary>
-/// The upper side of a round whose updates come masked: names the members, hands their keys and shares round while they learn, adds what they send and has the sum unmasked by those who stay.
-/// Nothing of it is stored: after a crash the round begins anew, with other keys.
+/// The aggregator's side of a round with masked updates. It forwards the members' keys and shares during training, sums their updates, and
+/// asks the remaining members to unmask the sum. Nothing is stored: after a crash, the round starts again with new keys.
 /// </summary>
 /// <seealso href="https://doi.org/10.1145/3133956.3133982">Bonawitz et al. 2017, figure 4</seealso>
 internal sealed partial class SecureCollector(RoleContext context, ChannelInbox inbox, RoundCollector plain, SecureAggregationSpec spec)
     : IRoundCollector
 {
-    // Of a round's time: whoever has not answered by then is left out of what follows.
+    // Shares of the round's time. A member that has not answered by then is left out of the later steps.
     private const double KeysBy = 0.2;
     private const double SharesBy = 0.4;
     private const double UpdatesBy = 0.9;
 
     private WorkerId Self => context.Worker.Id;
 
-    /// <summary>The one of a job that asks for it, where the workers below are its clients; what comes from aggregators in the middle is a sum already.</summary>
-    /// <exception cref="TopologyException">The run is to be replayed, whose sums nobody can unmask.</exception>
+    /// <summary>
+    /// Creates the collector; null unless the job has secure aggregation and the workers below are clients. A middle aggregator's update is
+    /// already a sum.
+    /// </summary>
+    /// <exception cref="TopologyException">The run is a replay, in which sums cannot be unmasked.</exception>
     public static SecureCollector? For(RoleContext context, ChannelInbox inbox, RoundCollector plain)
     {
         var lower = context.Job.Graph.Roles.First(role => role.Name == inbox.Source.Endpoint.OtherRole);
@@ -33,7 +36,7 @@ internal sealed partial class SecureCollector(RoleContext context, ChannelInbox 
             : throw new TopologyException("a job with secure aggregation cannot be replayed: which updates made a sum is not known");
     }
 
-    /// <summary>Runs one round. Counts nobody where too few stayed to the end.</summary>
+    /// <summary>Runs one round. No member is counted if too few stay until the end.</summary>
     /// <inheritdoc cref="IRoundCollector.CollectAsync"/>
     public async Task<CollectedRound> CollectAsync(
         RoundTerms terms,

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Federated.SecureAggregation;
 
 /// <summary>Sends and receives the aggregator's messages of one secure attempt. The round's time starts when it is created.</summary>
-/// <param name="context">The aggregator's.</param>
+/// <param name="context">The aggregator's context.</param>
 /// <param name="inbox">The channel to the members.</param>
 /// <param name="members">Records what members announce.</param>
 /// <param name="attempt">Gets what members send.</param>

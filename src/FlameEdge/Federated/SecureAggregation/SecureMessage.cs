@@ -6,35 +6,35 @@ using FlameEdge.Federated.Privacy;
 
 namespace FlameEdge.Federated.SecureAggregation;
 
-/// <summary>A step of a round of secure aggregation, in JSON: small beside the masked updates, which travel as updates do.</summary>
+/// <summary>One step of secure aggregation, as JSON. The much larger masked updates are sent as ordinary update messages.</summary>
 internal sealed record SecureMessage
 {
     /// <summary>The aggregator names the members.</summary>
     public const string Begin = "begin";
 
-    /// <summary>A member's public keys, upwards; all members', downwards.</summary>
+    /// <summary>A member sends its public keys, and the aggregator sends those of all members.</summary>
     public const string Keys = "keys";
 
-    /// <summary>Sealed shares by whom they are for, upwards; by whom they are from, with the partners, downwards.</summary>
+    /// <summary>A member sends encrypted shares by receiver. The aggregator forwards them by sender, with the list of partners.</summary>
     public const string Shares = "shares";
 
-    /// <summary>Whose updates are in the sum and whose are not, downwards; what unmasks it, upwards.</summary>
+    /// <summary>The aggregator lists the counted and the dropped members. A member answers with the shares that unmask the sum.</summary>
     public const string Reveal = "reveal";
 
-    // 255 members with keys, or shares, of some hundred bytes each.
+    // Enough for 255 members with keys or shares of a few hundred bytes each.
     private const int LargestBytes = 1 << 19;
 
-    /// <summary>One of the words above.</summary>
+    /// <summary>One of the constants above.</summary>
     public required string Step { get; init; }
 
-    /// <summary>Which attempt at the round: after a crash all begins anew, with other keys.</summary>
+    /// <summary>Identifies the attempt at the round. After a crash, a new attempt starts with new keys.</summary>
     public required string Attempt { get; init; }
 
     public string? Run { get; init; }
 
     public int Threshold { get; init; }
 
-    /// <summary>Members' places by their names.</summary>
+    /// <summary>The index of each member, by name.</summary>
     public Dictionary<string, byte>? Places { get; init; }
 
     public List<SecureMember>? Members { get; init; }
@@ -49,7 +49,7 @@ internal sealed record SecureMessage
 
     public SecureReveal? Revealed { get; init; }
 
-    /// <summary>As a channel carries it.</summary>
+    /// <summary>Wraps this step in a channel message.</summary>
     public Message In(int round) =>
         new()
         {
@@ -58,7 +58,7 @@ internal sealed record SecureMessage
             Body = new ReadOnlySequence<byte>(FederatedJson.Write(this, SecureJson.Default.SecureMessage)),
         };
 
-    /// <exception cref="PayloadException">It is none.</exception>
+    /// <exception cref="PayloadException">The body is too large, or is not a step of secure aggregation.</exception>
     public static SecureMessage Of(Message message) =>
         message.Body.Length <= LargestBytes
             ? FederatedJson.Read(message.Body.ToArray(), SecureJson.Default.SecureMessage)

@@ -18,7 +18,7 @@ internal sealed class SecureSession : IDisposable
     /// <param name="begin">The aggregator's first message.</param>
     /// <param name="round">Its round.</param>
     /// <param name="self">This member.</param>
-    /// <param name="spec">The job's.</param>
+    /// <param name="spec">The job's settings for secure aggregation.</param>
     /// <exception cref="PayloadException">This member is not named, or the threshold is below what the job asks for.</exception>
     public SecureSession(SecureMessage begin, int round, WorkerId self, SecureAggregationSpec spec)
     {
@@ -49,10 +49,10 @@ internal sealed class SecureSession : IDisposable
     /// <summary>True when the partners are known, so that an update can be masked.</summary>
     public bool IsReady { get; private set; }
 
-    /// <summary>What all keys of an attempt are bound to.</summary>
+    /// <summary>The context to which all keys of an attempt are bound.</summary>
     public static string ContextOf(string run, int round, string attempt) => $"{run} {round} {attempt}";
 
-    /// <summary>Answers a step; null where nothing is to be said.</summary>
+    /// <summary>Answers a step; null if the step needs no answer.</summary>
     /// <exception cref="PayloadException">An honest aggregator does not send this.</exception>
     public SecureMessage? Answer(SecureMessage message)
     {
@@ -94,7 +94,7 @@ internal sealed class SecureSession : IDisposable
         }
     }
 
-    /// <summary>The masked update as it travels: numbers of 64 bits, little endian.</summary>
+    /// <summary>Returns the masked update as 64-bit little-endian numbers.</summary>
     /// <exception cref="ArgumentException">A value does not fit.</exception>
     public ReadOnlySequence<byte> Mask(ReadOnlySpan<float> values)
     {
