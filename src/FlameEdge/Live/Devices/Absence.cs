@@ -1,22 +1,22 @@
 namespace FlameEdge.Live.Devices;
 
-/// <summary>How long a value has not come while the agent listened.</summary>
+/// <summary>Measures how long a value has been missing while the agent was listening.</summary>
 /// <remarks>Time in which the agent did not listen counts too, if the messages before and after it both lack the value.</remarks>
 /// <param name="now">The monitor's clock.</param>
-/// <param name="lasted">How long the value had not come before the agent's start.</param>
+/// <param name="lasted">How long the value had been missing before the agent started.</param>
 internal sealed class Absence(TimeSpan now, TimeSpan lasted = default)
 {
     private TimeSpan _since = now - lasted;
     private TimeSpan _begunAt = now;
     private (TimeSpan First, TimeSpan Last)? _confirmed;
 
-    // Since the last message without the value.
+    // Time without listening since the last message that lacked the value.
     private TimeSpan _excused;
 
     /// <summary>True if a message without the value has come.</summary>
     public bool IsConfirmed => _confirmed is not null;
 
-    /// <summary>Its length.</summary>
+    /// <summary>How long the value has been missing.</summary>
     public TimeSpan Lasted(TimeSpan at) => at - _since;
 
     /// <summary>Starts again from zero.</summary>
@@ -28,7 +28,7 @@ internal sealed class Absence(TimeSpan now, TimeSpan lasted = default)
         _excused = TimeSpan.Zero;
     }
 
-    /// <summary>A message without the value has come.</summary>
+    /// <summary>Records a message that lacks the value.</summary>
     public void Confirm(TimeSpan at)
     {
         _since -= _excused;
@@ -36,7 +36,7 @@ internal sealed class Absence(TimeSpan now, TimeSpan lasted = default)
         _confirmed = (_confirmed?.First ?? at, at);
     }
 
-    /// <summary>The agent could not listen in this time. After a stall, messages may be read before this call.</summary>
+    /// <summary>Excludes a period in which the agent could not listen. After a stall, messages may be read before this call.</summary>
     public void Excuse(TimeSpan from, TimeSpan to)
     {
         _since += Part(_begunAt, to);

@@ -3,8 +3,8 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>The time in which a device showed the cause of an alarm. It begins before the alarm, and ends before it too.</summary>
-/// <param name="Id">What answers call the alarm.</param>
+/// <summary>The period in which a device showed the cause of an alarm. It begins and ends earlier than the alarm.</summary>
+/// <param name="Id">The id by which answers refer to the alarm.</param>
 /// <param name="From">When the cause began.</param>
 /// <param name="To">The last window that showed it.</param>
 internal sealed record AlarmPeriod(string Id, DateTimeOffset From, DateTimeOffset To)
@@ -18,7 +18,7 @@ internal sealed record AlarmPeriod(string Id, DateTimeOffset From, DateTimeOffse
     public static AlarmPeriod? Of(LiveAlarm? alarm, string? name, TimeSpan raiseAfter, DateTimeOffset utc) =>
         alarm is not null && IdOf(alarm) is { } id ? new(id, alarm.Time - raiseAfter, utc) { Class = name } : null;
 
-    /// <summary>What answers call an alarm for a class or for unusual behaviour; null for other kinds.</summary>
+    /// <summary>The id by which answers refer to an alarm for a class or for unusual behaviour; null for other kinds.</summary>
     public static string? IdOf(LiveAlarm alarm) =>
         alarm.Kind is "class" or "unusual" ? string.Create(CultureInfo.InvariantCulture, $"a{alarm.Time.ToUnixTimeSeconds()}") : null;
 

@@ -5,19 +5,19 @@ namespace FlameEdge.Live.Devices;
 
 /// <summary>Chooses the values that an alarm or a question names.</summary>
 /// <param name="names">The values of a window.</param>
-/// <param name="ranges">What <c>range</c> knows of them.</param>
+/// <param name="ranges">Their usual ranges, from the check <c>range</c>.</param>
 /// <param name="daily">The other checks; null for none.</param>
 internal sealed class AlarmReasons(string[] names, IReadOnlyList<UsualRange> ranges, DailyChecks? daily)
 {
     private const int MostReasons = 3;
     private const int FewestDigits = 4;
 
-    /// <summary>Up to three values, each once: first the furthest one of each check that is on, then their further ones.</summary>
+    /// <summary>Up to three different values: first the most deviating value of each active check, then the next ones.</summary>
     /// <param name="on">The checks that are on.</param>
-    /// <param name="begun">Those that have just gone on. They come first.</param>
+    /// <param name="begun">The checks that have just gone on. They come first.</param>
     public IReadOnlyList<LiveReason> Of(CheckSet on, CheckSet begun)
     {
-        // The usual range tells more than the bands do.
+        // The usual range is more informative than the bands.
         var checks = on.Each().OrderByDescending(begun.Has).ThenBy(static check => check == Check.Range ? Check.Relation : check);
         var found = checks.SelectMany(check => FindingsOf(check).Take(MostReasons).Index()).OrderBy(static one => one.Index).ToList();
         var chosen = found.Count > 0 ? found.Select(static one => one.Item) : FindingsOf(Check.Range);

@@ -7,38 +7,36 @@ namespace FlameEdge.Live.Devices;
 /// <summary>The text and the severity of a device's alarms.</summary>
 internal static class AlarmWords
 {
-    /// <summary>The severity of what people should look at.</summary>
+    /// <summary>The severity of an alarm that people should look at.</summary>
     public const string Warning = "warning";
 
-    /// <summary>The severity of what people should act on.</summary>
+    /// <summary>The severity of an alarm that people should act on.</summary>
     public const string Major = "major";
 
-    /// <summary>The device has reported its own end.</summary>
+    /// <summary>The text for a device that has reported that it is offline.</summary>
     public const string Offline = "is offline";
 
     private const int FewestDigits = 3;
     private const int MostFields = 3;
     private const int LongestField = 60;
 
-    /// <summary>The device has sent nothing for so long.</summary>
+    /// <summary>The text for a device that sends nothing.</summary>
     public static string Silent(TimeSpan lasted) => $"silent for {TimeWords.Of(lasted)}";
 
-    /// <summary>Its messages have brought no value for so long. Before, they brought these fields.</summary>
+    /// <summary>The text for a device whose messages contain no values. It names the fields that they contained before.</summary>
     public static string NoValues(TimeSpan lasted, IReadOnlyList<string> fields) =>
         $"sends no values for {TimeWords.Of(lasted)}{(fields.Count == 0 ? string.Empty : $": {Lacking(fields)}")}";
 
-    /// <summary>These fields have come without a value for so long.</summary>
+    /// <summary>The text for fields that arrive without a value.</summary>
     public static string NoFields(TimeSpan lasted, IReadOnlyList<string> fields) => $"{Lacking(fields)} for {TimeWords.Of(lasted)}";
 
-    /// <summary>
-    /// The device has shown a class for so long. A class that only a neighbour knows is a warning until a label confirms it.
-    /// </summary>
+    /// <summary>The text and severity for a class. A class that only a neighbour knows is a warning until a label confirms it.</summary>
     public static (string Text, string Severity) Class(string name, TimeSpan lasted, Resemblance? resemblance) =>
         resemblance is null
             ? ($"{name} for {TimeWords.Of(lasted)}", Major)
             : ($"looks like {name}, known from {resemblance.From}: {resemblance.Values}", Warning);
 
-    /// <summary>The device has been unusual for so long. What a neighbour's model makes of it helps to find the cause.</summary>
+    /// <summary>The text and severity for unusual behaviour. The hint of a neighbour's model helps to find the cause.</summary>
     public static (string Text, string Severity) Unusual(TimeSpan lasted, IReadOnlyList<LiveReason> because, NeighbourHint? hint)
     {
         var reason = because is [var first, ..] ? $": {Reason(first)}" : string.Empty;
@@ -48,7 +46,7 @@ internal static class AlarmWords
         return ($"unusual for {TimeWords.Of(lasted)}{reason}{help}", Warning);
     }
 
-    /// <summary>A value outside what is usual.</summary>
+    /// <summary>The text for a value outside its usual range.</summary>
     public static string Reason(LiveReason reason)
     {
         if (reason.Text is { } text)

@@ -7,10 +7,8 @@ namespace FlameEdge.Live.Devices;
 /// <summary>What the words of an answer mean for a dataset. The members are those of <see cref="GivenAnswer"/>.</summary>
 internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClass, string? Before)
 {
-    /// <summary>The meaning, or why there is none.</summary>
-    /// <param name="written">The answer.</param>
-    /// <param name="classes">The classes that can be meant.</param>
-    /// <param name="terms">What is watched.</param>
+    /// <summary>Interprets an answer. Returns its meaning, or the reason why it is rejected.</summary>
+    /// <param name="classes">The classes that the answer may name.</param>
     public static (AnswerMeaning? Meaning, string? Why) Of(AnswerText written, IReadOnlyList<string> classes, MonitorTerms terms)
     {
         var names = new ClassNames([.. classes.Select(ComposedText.Of)]);
@@ -47,7 +45,7 @@ internal sealed record AnswerMeaning(string? Class, bool? IsUsual, bool AddsClas
         );
     }
 
-    /// <summary>An answer about some time with this meaning.</summary>
+    /// <summary>Returns the answer with this meaning filled in.</summary>
     public GivenAnswer AddTo(GivenAnswer answer) =>
         answer with
         {

@@ -4,19 +4,16 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Finds what an answer is about: which devices, which time, which class. Not thread-safe.</summary>
-/// <param name="devices">The devices.</param>
-/// <param name="terms">What they are watched for.</param>
+/// <summary>Finds the devices, the period and the class that an answer refers to. Not thread-safe.</summary>
 internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
 {
-    /// <summary>Answers that are to be kept. There is room for two answers for all devices at once.</summary>
+    /// <summary>Answers that wait to be stored. The queue has room for two answers per device.</summary>
     public RequestQueue<GivenAnswer> Given { get; } = new(2 * Math.Max(DeviceLimit.Few, terms.MaxDevices));
 
-    /// <summary>Takes an answer; why not, or null.</summary>
-    /// <param name="level">The device as a topic's level, or <c>all</c>.</param>
+    /// <summary>Accepts an answer. Returns null, or the reason why it is rejected.</summary>
+    /// <param name="level">The device's topic level, or <c>all</c>.</param>
     /// <param name="text">The answer as it was written.</param>
-    /// <param name="classes">The classes that can be meant.</param>
-    /// <param name="utc">Now.</param>
+    /// <param name="classes">The classes that the answer may name.</param>
     public string? Take(string level, string text, IReadOnlyList<string> classes, DateTimeOffset utc)
     {
         var meant = devices.MeantBy(level);
@@ -73,7 +70,7 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
                 );
         }
 
-        // Of all together, those are meant that have an alarm.
+        // An answer for all devices applies only to those that have an alarm.
         var answered = meant.Where(device => device.Level == level || device.HasBehaviourAlarm);
         return (
             [.. answered.Select(device => written.At is null ? device.Present(isUsual, utc) : Earlier(device, isUsual, utc))],
@@ -81,7 +78,7 @@ internal sealed class AnswerReader(WatchedDevices devices, MonitorTerms terms)
         );
     }
 
-    // What began after the answer was given cannot be meant.
+    // An answer cannot refer to an alarm or question that began after the answer was given.
     private static GivenAnswer Earlier(WatchedDevice device, bool isUsual, DateTimeOffset given)
     {
         var asked = device.HasBehaviourAlarm ? device.Alarm?.Time : device.Question?.Text.Time;

@@ -3,17 +3,15 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What an answer under one device can be about: its alarm, its open question, or its last window.</summary>
-/// <param name="level">The device as a topic's level.</param>
-/// <param name="alarm">Its alarm.</param>
-/// <param name="changes">Its last change.</param>
+/// <summary>The things that an answer for one device can refer to: its alarm, its open question, or its last window.</summary>
+/// <param name="level">The device's topic level.</param>
 internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch changes)
 {
-    // An answer to an alarm is about its newest windows for sure, also about those from before it was raised.
+    // An answer to an alarm always covers the newest windows, including those from before the alarm was raised.
     private const int MostRecent = 16;
     private readonly Queue<HistoryRow> _recent = [];
 
-    /// <summary>What people are asked; null for nothing.</summary>
+    /// <summary>The open question; null for none.</summary>
     public OpenQuestion? Question { get; set; }
 
     /// <summary>The last window since the agent's start; null for none.</summary>
@@ -36,7 +34,7 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
     /// <summary>Takes the last window of an earlier run. On a slow sensor it may be the only one of an alarm.</summary>
     public void Restore(HistoryRow row) => _recent.Enqueue(row);
 
-    /// <summary>When the window came that was the newest at a time; that time itself if the window is not known.</summary>
+    /// <summary>The time of the newest window at or before the given time; the given time if no such window is known.</summary>
     /// <remarks>In whole milliseconds, as the history stores it.</remarks>
     public DateTimeOffset WindowTimeAt(DateTimeOffset time) =>
         _recent.LastOrDefault(row => row.Time <= time) is { } window
@@ -55,7 +53,7 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
         }
     }
 
-    /// <summary>What an answer with a mark is about: the open question, the last change or the last alarm. Else null.</summary>
+    /// <summary>Resolves an answer's id to the open question, the last change or the last alarm; null if none has this id.</summary>
     public GivenAnswer? Asked(string id, bool isUsual, DateTimeOffset utc)
     {
         if (ChangeOf(id) is { } change)
@@ -71,7 +69,7 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
         return alarm.Period is { } period && id == period.Id ? About(period, isUsual, utc) : null;
     }
 
-    /// <summary>What an answer without a time is about: the alarm, else the open question, else the last window.</summary>
+    /// <summary>Resolves an answer without a time: to the alarm, else to the open question, else to the last window.</summary>
     public GivenAnswer Present(bool isUsual, DateTimeOffset utc)
     {
         if (alarm is { IsForBehaviour: true, Period: { } period })
@@ -104,7 +102,7 @@ internal sealed class AnswerTargets(string level, DeviceAlarm alarm, ChangeWatch
         var to = isUsual && alarm.IsForBehaviour ? utc : period.To;
         var answer = new GivenAnswer(level, period.From, to, [.. _recent.Where(row => row.Time >= period.From && row.Time <= to)]);
 
-        // A model may learn of a fault long after it began. That part of it is not the healthy time before.
+        // A model may detect a fault long after it began. The earlier part of the fault must not count as healthy time.
         return changes.Last is { } change && change.From < period.From && change.Overlaps(answer)
             ? answer with
             {

@@ -3,10 +3,10 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What a monitor cannot see, in words for the log, <c>doctor</c> and the dataset's alarm. Not thread-safe.</summary>
+/// <summary>Describes the devices that a monitor cannot see, for the log, <c>doctor</c> and the dataset's alarm. Not thread-safe.</summary>
 internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, DevicePosts posts)
 {
-    // The texts of all datasets share the agent's retained birth.
+    // The texts of all datasets must fit into the agent's retained birth message.
     private const int LongestText = 120;
 
     // The slowest sensors send once a day.
@@ -42,7 +42,7 @@ internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, Dev
         Post();
     }
 
-    /// <summary>A device has sent a value, and there is no place for it.</summary>
+    /// <summary>Records that a new device has sent a value while the monitor is at its device limit.</summary>
     public void Refuse(string name, TimeSpan now)
     {
         if (_refusedAt is null)
@@ -54,11 +54,11 @@ internal sealed class BlindSpots(MonitorTerms terms, WatchedDevices devices, Dev
         Post();
     }
 
-    /// <summary>A device's alarm for missing values has begun, or has another cause.</summary>
+    /// <summary>Logs that a device's alarm for missing values has begun or has a new cause.</summary>
     public void Report(WatchedDevice device) =>
         Log($"cannot see {ReceivedText.Quote(device.Shown)}: {device.AlarmText}; check the sensor and what it sends");
 
-    /// <summary>Ends the report of a full monitor when a place is free, or no further device has sent for long.</summary>
+    /// <summary>Stops reporting a full monitor when a place is free, or when no rejected device has sent for a long time.</summary>
     public void Tick(TimeSpan now)
     {
         if (_refusedAt is { } at && (!devices.IsFull || now - at > s_refusalLasts))

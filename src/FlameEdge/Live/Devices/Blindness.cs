@@ -5,18 +5,18 @@ namespace FlameEdge.Live.Devices;
 /// <param name="Fields">The fields that the alarm names, as bits.</param>
 internal readonly record struct Blindness(BlindnessKind Kind, ulong Fields);
 
-/// <summary>What is missing of a device.</summary>
+/// <summary>The kind of data that is missing from a device.</summary>
 internal enum BlindnessKind
 {
-    /// <summary>It sends nothing.</summary>
+    /// <summary>The device sends nothing.</summary>
     NoMessages,
 
-    /// <summary>It has reported that it is offline.</summary>
+    /// <summary>The device has reported that it is offline.</summary>
     Offline,
 
-    /// <summary>Its messages bring no value of any field.</summary>
+    /// <summary>The device's messages contain no value for any field.</summary>
     NoValues,
 
-    /// <summary>Some of its fields come without a value.</summary>
+    /// <summary>Some of the device's fields arrive without a value.</summary>
     Fields,
 }

@@ -3,7 +3,7 @@ using FlameEdge.Live.Questions;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>A change as a question to people.</summary>
+/// <summary>Builds the question that asks people about a change of a value.</summary>
 internal static class ChangeQuestion
 {
     private const int DigitsOfText = 2;
@@ -26,7 +26,7 @@ internal static class ChangeQuestion
 
     private static double Shown(double number) => NumberWords.Round(number, DigitsOfReason) ?? 0;
 
-    // Many gateways run on UTC, and people would take that for their own time.
+    // Many gateways run on UTC. Without the suffix, people would read the time as local time.
     private static string Clock(DateTimeOffset time, TimeZoneInfo zone)
     {
         var local = TimeZoneInfo.ConvertTime(time, zone);

@@ -4,7 +4,6 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.Devices;
 
 /// <summary>Asks about large changes of a device while no alarm can report them, and follows the last one. Not thread-safe.</summary>
-/// <param name="terms">What the device is watched for.</param>
 /// <param name="stored">The last change of an earlier run; null for none.</param>
 internal sealed class ChangeWatch(MonitorTerms terms, AskedChange? stored)
 {
@@ -21,17 +20,15 @@ internal sealed class ChangeWatch(MonitorTerms terms, AskedChange? stored)
     /// <summary>The last change that people were asked about; null for none.</summary>
     public AskedChange? Last { get; private set; } = stored;
 
-    /// <summary>The place of the value that has changed, while that lasts; else null.</summary>
+    /// <summary>The index of the changed value while the change lasts; otherwise null.</summary>
     public int? Changed => Last is { IsOver: false } && _value >= 0 ? _value : null;
 
     /// <summary>True if the last window belongs to a change that people have called a fault.</summary>
     public bool ShowsFault => Changed is not null && Last is { IsFault: true } && _windowsBack == 0;
 
     /// <summary>Takes a window. Returns the question if this window confirms a change.</summary>
-    /// <param name="window">Its values.</param>
     /// <param name="isLearning">False once alarms report unusual behaviour.</param>
-    /// <param name="now">A clock that is never set.</param>
-    /// <param name="utc">The date.</param>
+    /// <param name="now">A monotonic clock.</param>
     public LiveQuestion? Take(float[] window, bool isLearning, TimeSpan now, DateTimeOffset utc)
     {
         Follow(window, utc);

@@ -9,18 +9,20 @@ internal sealed record ClassMemory
     /// <summary>The class; null if the model was not sure.</summary>
     public string? Class { get; init; }
 
-    /// <summary>How probable the model's class was.</summary>
+    /// <summary>The probability of the model's class.</summary>
     public double? Confidence { get; init; }
 
-    /// <summary>The neighbour whose model named it; null for the device's own.</summary>
+    /// <summary>The neighbour whose model named the class; null for the device's own model.</summary>
     public string? From { get; init; }
 
-    /// <summary>Windows in a row that showed it.</summary>
+    /// <summary>The number of consecutive windows that showed the class.</summary>
     public int InRow { get; init; }
 
     /// <summary>The classes that raise an alarm, or are about to.</summary>
     public HeldClass[]? Held { get; init; }
 }
 
-/// <summary>A class that raises an alarm or is about to, and why a window looked like it while only a neighbour knows it.</summary>
+/// <summary>
+/// A class that raises an alarm or is about to. While only a neighbour knows the class, it also holds why a window resembled it.
+/// </summary>
 internal sealed record HeldClass(string Name, HeldMemory State, Resemblance? Resemblance = null);

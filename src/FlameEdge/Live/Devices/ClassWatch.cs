@@ -3,10 +3,12 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>The class that a model names for a device, and whether one lasts that raises an alarm.</summary>
+/// <summary>
+/// Tracks the class that a model predicts for a device, and whether an alarm class has lasted long enough to raise an alarm.
+/// </summary>
 internal sealed class ClassWatch
 {
-    // On a slow sensor one window lasts longer than raiseAfter, and a borrowed specialist names a healthy window now and then.
+    // On a slow sensor one window lasts longer than raiseAfter, and a borrowed specialist sometimes misclassifies a healthy window.
     private const int FewestUnconfirmed = 3;
     private readonly MonitorTerms _terms;
     private readonly Dictionary<string, HeldState> _states = new(StringComparer.Ordinal);
@@ -15,7 +17,7 @@ internal sealed class ClassWatch
 
     /// <summary>After a start the device counts as showing its last class, until a window shows another or the device is silent.</summary>
     /// <param name="terms">Which classes raise an alarm.</param>
-    /// <param name="memory">What an earlier run knew; null for a new device.</param>
+    /// <param name="memory">The stored state of an earlier run; null for a new device.</param>
     /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>, like all other times here.</param>
     public ClassWatch(MonitorTerms terms, DeviceMemory? memory, TimeSpan now)
     {
@@ -40,10 +42,10 @@ internal sealed class ClassWatch
     /// <summary>The class; null while the model is not sure.</summary>
     public string? Class { get; private set; }
 
-    /// <summary>What the model makes of the last window since the start, however sure it is; null without one.</summary>
+    /// <summary>The model's prediction for the last window of this run, at any confidence; null if there is none.</summary>
     public NamedClass? Named { get; private set; }
 
-    /// <summary>How probable the model's class is; null without one.</summary>
+    /// <summary>The probability of the model's class; null if there is none.</summary>
     public double? Confidence { get; private set; }
 
     /// <summary>The neighbour whose model has named the class; null for the device's own, and without a class.</summary>
@@ -63,15 +65,15 @@ internal sealed class ClassWatch
     /// <summary>True if the last window shows a class that raises an alarm, however briefly.</summary>
     public bool ShowsFault => Class is { } name && name != Corrected && _terms.AlarmClasses.Contains(name);
 
-    /// <summary>How long that class has lasted.</summary>
+    /// <summary>How long the class that raises the alarm has lasted.</summary>
     public TimeSpan Lasted(TimeSpan at) => Alarmed is { } name ? at - (_states[name].Since ?? at) : TimeSpan.Zero;
 
-    /// <summary>Takes what the model makes of a window.</summary>
-    /// <param name="named">The class, and how probable it is; null where there is none.</param>
+    /// <summary>Records the model's prediction for a window.</summary>
+    /// <param name="named">The class and its probability; null if there is none.</param>
     /// <param name="sureAbove">The confidence above which the class counts.</param>
     public void Take(NamedClass? named, double sureAbove)
     {
-        // What a neighbour's model guesses raises no alarm before it has been right here.
+        // A guess of a neighbour's model raises no alarm until that model has been right at this site.
         var before = Class;
         Class = named is { IsGuess: false } known && known.Confidence > sureAbove ? known.Class : null;
         _inRow = Class == before ? Math.Min(_inRow + 1, FewestUnconfirmed) : 1;
@@ -84,16 +86,16 @@ internal sealed class ClassWatch
         }
     }
 
-    /// <summary>Why the last window of a class looked like it, while only a neighbour knows the class; else null.</summary>
+    /// <summary>Why the last window of a class resembled that class, while only a neighbour knows it; otherwise null.</summary>
     public Resemblance? ResemblanceOf(string name) => _resemblances.GetValueOrDefault(name);
 
-    /// <summary>People say that the class of the alarm is wrong.</summary>
+    /// <summary>Records that people have rejected the class of the alarm.</summary>
     public void Correct() => Corrected = Alarmed ?? Corrected;
 
-    /// <summary>The last window no longer shows how the device is.</summary>
+    /// <summary>Discards the prediction, because the last window is out of date.</summary>
     public void Drop() => Take(null, sureAbove: 1);
 
-    /// <summary>Looks at the clock.</summary>
+    /// <summary>Advances the timers that raise and clear alarms for classes.</summary>
     public void Tick(TimeSpan at)
     {
         if (Class is { } name && _terms.AlarmClasses.Contains(name))
@@ -110,7 +112,7 @@ internal sealed class ClassWatch
         Corrected = Corrected is { } wrong && _states[wrong].IsOn ? wrong : null;
     }
 
-    /// <summary>What must be known after a restart.</summary>
+    /// <summary>The state to restore after a restart.</summary>
     public ClassMemory Save(TimeSpan at) =>
         new()
         {

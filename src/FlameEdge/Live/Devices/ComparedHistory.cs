@@ -3,14 +3,13 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Adds to windows of the history how much measured values differ from what a model expects. Without such a model they stay as they are. Thread-safe.</summary>
+/// <summary>Adds the difference between measured and expected values to windows of the history. Thread-safe.</summary>
+/// <remarks>Without a model that predicts values, the windows stay unchanged.</remarks>
 /// <param name="gate">Guards the model and the devices.</param>
-/// <param name="model">The model.</param>
-/// <param name="devices">The devices.</param>
-/// <param name="clock">Now, on the clock of the devices and as a date.</param>
+/// <param name="clock">Returns the time on the devices' clock and the date.</param>
 internal sealed class ComparedHistory(Lock gate, ModelInUse model, WatchedDevices devices, Func<(TimeSpan Now, DateTimeOffset Utc)> clock)
 {
-    /// <summary>How far back windows matter to what the model expects now.</summary>
+    /// <summary>The age of the oldest window that affects the model's present prediction.</summary>
     public TimeSpan Reach
     {
         get
@@ -32,7 +31,7 @@ internal sealed class ComparedHistory(Lock gate, ModelInUse model, WatchedDevice
         }
     }
 
-    /// <summary>Compares all that is known of a device. What comes next is compared with it where a model needs older values.</summary>
+    /// <summary>Compares a device's whole history. If the model needs older values, later windows are compared with this history.</summary>
     public IReadOnlyList<HistoryRow> Recall(string level, IReadOnlyList<HistoryRow> rows)
     {
         lock (gate)

@@ -4,13 +4,13 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Watches all devices of a telemetry dataset and says what is to be posted. Thread-safe; it waits for nothing.</summary>
+/// <summary>Watches all devices of a telemetry dataset and produces the messages to publish. Thread-safe; it never waits.</summary>
 internal sealed class DatasetMonitor : IWindowObserver
 {
-    /// <summary>All devices take a turn at least so often.</summary>
+    /// <summary>The longest interval between two turns. In a turn, the monitor evaluates all devices.</summary>
     public static readonly TimeSpan Turn = TimeSpan.FromSeconds(1);
 
-    // Up to here a turn of all devices costs little more than a turn of one.
+    // Up to this number, a turn of all devices costs little more than a turn of one.
     private const int FewDevices = 64;
 
     private readonly Lock _gate = new();
@@ -26,9 +26,11 @@ internal sealed class DatasetMonitor : IWindowObserver
     private readonly ModelInUse _model = new();
     private readonly Questioner _questions;
 
-    /// <param name="terms">What is watched.</param>
+    /// <param name="terms">The monitor's rules.</param>
     /// <param name="time">The clock.</param>
-    /// <param name="announcement">Makes the message that announces a device, of its level, its name and what a model gives; null where none is wanted.</param>
+    /// <param name="announcement">
+    /// Builds a device's discovery message from its level, its name and the model's outputs; null for no discovery.
+    /// </param>
     public DatasetMonitor(MonitorTerms terms, TimeProvider time, Func<string, string, ModelOutputs, byte[]>? announcement = null)
     {
         _terms = terms;
@@ -47,7 +49,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         Compared = new(_gate, _model, _devices, () => (Now, time.GetUtcNow()));
     }
 
-    /// <summary>What is watched.</summary>
+    /// <summary>The monitor's rules.</summary>
     public MonitorTerms Terms => _terms;
 
     /// <inheritdoc/>
@@ -65,7 +67,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
-    /// <summary>How many devices it watches.</summary>
+    /// <summary>The number of watched devices.</summary>
     public int Count
     {
         get
@@ -77,7 +79,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
-    /// <summary>For how long <see cref="TakeFresh"/> is enough; zero if all devices need a turn.</summary>
+    /// <summary>The time until all devices need a turn; zero if they need one now. Until then, <see cref="TakeFresh"/> is enough.</summary>
     public TimeSpan UntilTurn
     {
         get
@@ -90,22 +92,22 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
-    /// <summary>Called when something is to be posted at once.</summary>
+    /// <summary>Called when a message must be published at once.</summary>
     public Action Hurry { get; set; } = static () => { };
 
     /// <summary>Every window of the last hours.</summary>
     public RecentWindows Recent { get; }
 
-    /// <summary>The model that it uses.</summary>
+    /// <summary>The model that the monitor uses.</summary>
     public ModelSlot Model { get; }
 
     /// <summary>People's answers and commands.</summary>
     public PeoplesRequests Requests { get; }
 
-    /// <summary>What its devices show at present.</summary>
+    /// <summary>The present state of the devices.</summary>
     public DeviceOverview Overview { get; }
 
-    /// <summary>Compares what devices have shown with what a model expects.</summary>
+    /// <summary>Compares the devices' history with the values that a model expects.</summary>
     public ComparedHistory Compared { get; }
 
     /// <summary>Lets devices learn what is usual.</summary>
@@ -116,10 +118,10 @@ internal sealed class DatasetMonitor : IWindowObserver
 
     private TimeSpan Now => _time.GetElapsedTime(_start);
 
-    /// <summary>Windows of its devices since it began.</summary>
+    /// <summary>The number of windows received since the monitor started.</summary>
     public long Windows => Interlocked.Read(ref _windows);
 
-    /// <summary>Goes on with what an earlier run knew.</summary>
+    /// <summary>Restores the devices from the state of an earlier run.</summary>
     public void Restore(IEnumerable<DeviceMemory> memories)
     {
         lock (_gate)
@@ -128,7 +130,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
-    /// <summary>A device has sent a value of every field.</summary>
+    /// <summary>Records that a device has sent a value for every field.</summary>
     public void Hear(string device) => Hear(device, FieldSigns.All);
 
     /// <inheritdoc/>
@@ -147,7 +149,7 @@ internal sealed class DatasetMonitor : IWindowObserver
     {
         lock (_gate)
         {
-            // What has never sent a value is another kind of device, such as a lamp among thermometers.
+            // A sender that has never sent a value is another kind of device, such as a lamp among thermometers.
             var now = Now;
             var heard = _devices.Named(device) ?? (fields.Valued == 0 ? null : Meet(device, now));
             var wasBlind = heard?.IsBlind == true;
@@ -234,7 +236,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         Hurry();
     }
 
-    /// <summary>Announces all devices again: who was told may have forgotten.</summary>
+    /// <summary>Announces all devices again, because a receiver may have lost the announcements.</summary>
     public void AnnounceAgain()
     {
         lock (_gate)
@@ -245,7 +247,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         HurryAll();
     }
 
-    /// <summary>The agent could not listen after the last turn, so this time does not count as silence.</summary>
+    /// <summary>Excludes the time since the last turn from silence, because the agent could not listen.</summary>
     /// <param name="quiet">Time since the last byte of a connection that has ended. It does not count either.</param>
     public void Excuse(TimeSpan quiet = default)
     {
@@ -267,8 +269,8 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
-    /// <summary>What is to be kept, and then what is to be posted, as of now.</summary>
-    /// <param name="isEnding">Keeps what is known of all devices, and posts nothing more.</param>
+    /// <summary>Returns the state that must be stored now, and the messages to publish after that.</summary>
+    /// <param name="isEnding">True to store the state of all devices and publish nothing more.</param>
     public LiveOutput TakeDue(bool isEnding = false)
     {
         lock (_gate)
@@ -287,7 +289,7 @@ internal sealed class DatasetMonitor : IWindowObserver
         }
     }
 
-    /// <summary>What a device shows at present; null for an unknown one.</summary>
+    /// <summary>The present state of a device; null for an unknown device.</summary>
     public DeviceGlance? Glance(string device)
     {
         lock (_gate)

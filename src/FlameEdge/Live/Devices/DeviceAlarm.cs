@@ -2,15 +2,11 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>The one alarm of a device: silence first, then a class, then unusual behaviour, then a test.</summary>
-/// <param name="terms">What the device is watched for.</param>
-/// <param name="shown">Its name in messages.</param>
-/// <param name="silence">Whether it sends values.</param>
-/// <param name="classes">Which class it shows.</param>
-/// <param name="usual">Whether it behaves as usual.</param>
+/// <summary>The single alarm of a device. In order of priority, it reports silence, a class, unusual behaviour or a test.</summary>
+/// <param name="shown">The device's name in messages.</param>
 internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch silence, ClassWatch classes, UsualWatch usual)
 {
-    // A further check posts the alarm anew if the last post is at least so old.
+    // An additional check publishes the alarm again only if the last message is at least this old.
     private static readonly TimeSpan s_postsApart = TimeSpan.FromHours(1);
 
     // The alarm for unusual behaviour that a silence has interrupted.
@@ -25,7 +21,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     /// <summary>The class that raised it; null for another reason.</summary>
     public string? Class { get; private set; }
 
-    /// <summary>The time of the last alarm that people can judge, also after its end.</summary>
+    /// <summary>The period of the last alarm that people can judge. It remains after the alarm has ended.</summary>
     public AlarmPeriod? Period { get; private set; }
 
     /// <summary>True for an alarm about what the device does, which people can judge.</summary>
@@ -39,7 +35,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
 
     private bool ShowsCause => Present?.Kind == "class" ? classes.Class == Class : Present?.Kind == "unusual" && usual.OfLimit > 1;
 
-    /// <summary>Goes on with the alarm of an earlier run.</summary>
+    /// <summary>Restores the alarm of an earlier run.</summary>
     public void Restore(DeviceMemory memory, DateTimeOffset utc)
     {
         Present = memory.Alarm is { Kind: not "test" } alarm ? alarm : null;
@@ -56,7 +52,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
     public void Test(TimeSpan now) => _testUntil = now + terms.RaiseAfter;
 
-    /// <summary>Takes the alarm down for a pause.</summary>
+    /// <summary>Clears the alarm for a pause.</summary>
     public void Hold() => Present = null;
 
     /// <summary>Lengthens the period if the window that has just come shows the cause.</summary>
@@ -162,7 +158,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         Period = AlarmPeriod.Of(Present, Class, terms.RaiseAfter, utc) ?? Period;
     }
 
-    // A further check has gone on, and may show another fault. It stays the same alarm.
+    // Another check has gone on and may show another fault. The alarm keeps its identity.
     private void PostAnew(TimeSpan seen, DateTimeOffset utc)
     {
         if (Present is { Kind: "unusual" } last && usual.Begun.Bits != 0 && (utc - (last.Renewed ?? last.Time)).Duration() >= s_postsApart)
@@ -173,7 +169,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         }
     }
 
-    // Something else is missing, such as the probe of a device that has come back. It stays the same alarm.
+    // The missing data have changed, for example a device is back but its probe is not. The alarm keeps its identity.
     private void NameCause(TimeSpan now)
     {
         if (Present?.Kind == "silent" && silence.Cause is { } cause && cause != _blindness)
@@ -183,7 +179,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         }
     }
 
-    // A label has confirmed a borrowed class. It stays the same alarm.
+    // A label has confirmed a borrowed class. The alarm keeps its identity.
     private void Confirm(TimeSpan seen)
     {
         if (

@@ -1,7 +1,7 @@
 namespace FlameEdge.Live.Devices;
 
-/// <summary>The times of one device. All arguments are of the monitor's clock, which is never set.</summary>
-/// <param name="begunAt">When this run met the device.</param>
+/// <summary>The clocks of one device. All arguments come from the monitor's monotonic clock.</summary>
+/// <param name="begunAt">When this run first saw the device.</param>
 /// <param name="watchedBefore">How long earlier runs have watched it.</param>
 internal sealed class DeviceClock(TimeSpan begunAt, TimeSpan watchedBefore)
 {
@@ -9,22 +9,22 @@ internal sealed class DeviceClock(TimeSpan begunAt, TimeSpan watchedBefore)
     private TimeSpan _windowAt = begunAt;
     private TimeSpan _unheard;
 
-    /// <summary>How long it has been watched in all.</summary>
+    /// <summary>The total time for which the device has been watched.</summary>
     public TimeSpan Age(TimeSpan now) => now + _offset;
 
     /// <summary>
-    /// The clock of <c>raiseAfter</c> and <c>clearAfter</c>. It stands still while the agent cannot listen, so that an old window alone
-    /// raises and ends no alarm. It catches up with the next window.
+    /// The clock of <c>raiseAfter</c> and <c>clearAfter</c>. It stops while the agent cannot listen, so that an old window alone cannot
+    /// raise or end an alarm. It catches up with the next window.
     /// </summary>
     public TimeSpan Seen(TimeSpan now) => now - _unheard;
 
-    /// <summary>A window has come.</summary>
+    /// <summary>Records the arrival of a window.</summary>
     public void NoteWindow(TimeSpan now)
     {
         _windowAt = now;
         _unheard = TimeSpan.Zero;
     }
 
-    /// <summary>The agent could not listen in this time.</summary>
+    /// <summary>Excludes a period in which the agent could not listen.</summary>
     public void Excuse(TimeSpan from, TimeSpan to) => _unheard += to - (from > _windowAt ? from : _windowAt);
 }

@@ -3,9 +3,8 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Does what people want of devices. Not thread-safe.</summary>
-/// <param name="devices">The devices.</param>
-/// <param name="posts">What stands of them.</param>
+/// <summary>Executes people's commands for devices. Not thread-safe.</summary>
+/// <param name="posts">The devices' retained messages.</param>
 /// <param name="sendsHistory">False refuses all requests for a history.</param>
 internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, bool sendsHistory)
 {
@@ -14,13 +13,12 @@ internal sealed class DeviceCommands(WatchedDevices devices, DevicePosts posts, 
 
     private const int MostHistoryRequests = 16;
 
-    /// <summary>Who waits for a device's history.</summary>
+    /// <summary>The pending requests for a device's history.</summary>
     public RequestQueue<HistoryRequest> HistoryRequests { get; } = new(MostHistoryRequests);
 
-    /// <summary>Does it; why not, or null.</summary>
-    /// <param name="level">The device as a topic's level, or <c>all</c>.</param>
+    /// <summary>Executes a command. Returns null, or the reason why it is rejected.</summary>
+    /// <param name="level">The device's topic level, or <c>all</c>.</param>
     /// <param name="text">The command.</param>
-    /// <param name="now">Now.</param>
     public string? Do(string level, string text, TimeSpan now)
     {
         var meant = devices.MeantBy(level);

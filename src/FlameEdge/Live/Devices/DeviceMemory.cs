@@ -5,61 +5,63 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What an agent must not forget of a device that it watches.</summary>
+/// <summary>The state of a watched device that the agent stores across restarts.</summary>
 internal sealed record DeviceMemory
 {
     /// <summary>The device's own name.</summary>
     public required string Name { get; init; }
 
-    /// <summary>Its name as a topic's level.</summary>
+    /// <summary>The device's topic level.</summary>
     [JsonIgnore]
     public string Level => OwnLevel ?? DeviceName.LevelOf(Name);
 
-    /// <summary>Its level, if that does not follow from the name; else null.</summary>
+    /// <summary>The topic level if it does not follow from the name; otherwise null.</summary>
     public string? OwnLevel { get; init; }
 
     /// <summary>The monitor's dataset.</summary>
     public required string Dataset { get; init; }
 
-    /// <summary>False where nothing of it stands at the broker: its monitor has ended.</summary>
+    /// <summary>False if the device has no retained messages because its monitor has ended.</summary>
     public bool IsPosted { get; init; } = true;
 
-    /// <summary>True where it stands announced at the broker.</summary>
+    /// <summary>True if the broker retains a discovery message for the device.</summary>
     public bool IsAnnounced { get; init; }
 
-    /// <summary>How long it has been watched in all.</summary>
+    /// <summary>The total time for which the device has been watched.</summary>
     public double WatchedSeconds { get; init; }
 
-    /// <summary>How long it had been silent, if that had passed the limit. Released agents read this.</summary>
+    /// <summary>How long the device had been silent, if that exceeded the limit. Released agents read this.</summary>
     public double SilentSeconds { get; init; }
 
-    /// <summary>Which of its values had not come.</summary>
+    /// <summary>The values that were missing.</summary>
     public SightMemory? Sight { get; init; }
 
-    /// <summary>Its habit of sending.</summary>
+    /// <summary>The device's usual intervals between messages.</summary>
     public SilenceMemory? Silence { get; init; }
 
-    /// <summary>What is usual for it.</summary>
+    /// <summary>The device's usual behaviour.</summary>
     public UsualMemory? Usual { get; init; }
 
-    /// <summary>The binary state of its daily checks. It is stored apart and more rarely: null leaves the stored one as it is.</summary>
+    /// <summary>
+    /// The binary state of the daily checks. It is stored separately and less often; null leaves the stored state unchanged.
+    /// </summary>
     [JsonIgnore]
     public byte[]? Checks { get; init; }
 
-    /// <summary>Counts the answers, and the times that it has learned anew because of one.</summary>
+    /// <summary>Counts the answers, and how often the device has relearned because of an answer.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Lessons { get; init; }
 
-    /// <summary>The time until that is learned anew, in seconds.</summary>
+    /// <summary>The time until the usual behaviour is learned again, in seconds.</summary>
     public double? FitSeconds { get; init; }
 
-    /// <summary>How unusual it was.</summary>
+    /// <summary>How unusual the device was.</summary>
     public UnusualMemory? Unusual { get; init; }
 
-    /// <summary>Which class it showed.</summary>
+    /// <summary>The class that the device showed.</summary>
     public ClassMemory? Classes { get; init; }
 
-    /// <summary>The alarm that stands at the broker; null for none.</summary>
+    /// <summary>The retained alarm; null for none.</summary>
     public LiveAlarm? Alarm { get; init; }
 
     /// <summary>When the first window of its cause came; null for an alarm that people cannot judge, and in older states.</summary>
@@ -71,10 +73,10 @@ internal sealed record DeviceMemory
     /// <summary>The class that people have corrected and the device still shows; null for none.</summary>
     public string? CorrectedClass { get; init; }
 
-    /// <summary>True where people have judged what led to the alarm.</summary>
+    /// <summary>True if people have judged the cause of the alarm.</summary>
     public bool IsJudged { get; init; }
 
-    /// <summary>What people are asked about it; null for nothing.</summary>
+    /// <summary>The open question; null for none.</summary>
     public OpenQuestion? Question { get; init; }
 
     /// <summary>The last change that people were asked about; null for none.</summary>
@@ -83,16 +85,16 @@ internal sealed record DeviceMemory
     /// <summary>When its last value came; null in older states.</summary>
     public DateTimeOffset? Heard { get; init; }
 
-    /// <summary>Since when it shows what it shows.</summary>
+    /// <summary>When the device's present state began.</summary>
     public DateTimeOffset Since { get; init; }
 
-    /// <summary>Until when people have paused it; null where they have not.</summary>
+    /// <summary>The end of the pause that people have set; null if there is none.</summary>
     public DateTimeOffset? Paused { get; init; }
 
     /// <summary>What was left of that pause, in seconds.</summary>
     public double? PausedSeconds { get; init; }
 
-    /// <summary>What is left of the pause after a start, even one with an old date; null for nothing.</summary>
+    /// <summary>The remaining pause after a start, even if the agent starts with an old date; null if none remains.</summary>
     public TimeSpan? PauseLeft(DateTimeOffset utc)
     {
         if (Paused is not { } until || until <= utc)
@@ -104,7 +106,7 @@ internal sealed record DeviceMemory
         return until - utc < most ? until - utc : most;
     }
 
-    /// <summary>The same without what the device was doing. That is out of date when a monitor that had ended begins again.</summary>
+    /// <summary>A copy without the device's present state, which is out of date when an ended monitor starts again.</summary>
     public DeviceMemory WithoutPresent() =>
         this with
         {
@@ -117,7 +119,7 @@ internal sealed record DeviceMemory
         };
 }
 
-/// <summary>JSON of what is kept, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for the stored state.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -2,10 +2,8 @@ using FlameEdge.Live.Detecting;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What the devices of a monitor show at present, for metrics and replies. Thread-safe.</summary>
+/// <summary>The present state of a monitor's devices, for metrics and replies. Thread-safe.</summary>
 /// <param name="gate">Guards the devices.</param>
-/// <param name="devices">The devices.</param>
-/// <param name="blind">What the monitor does not see.</param>
 internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpots blind)
 {
     /// <inheritdoc cref="BlindSpots.Summary"/>
@@ -33,7 +31,7 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
         }
     }
 
-    /// <summary>All devices, as topics' levels.</summary>
+    /// <summary>The topic levels of all devices.</summary>
     public IReadOnlyList<string> Levels()
     {
         lock (gate)
@@ -42,7 +40,7 @@ internal sealed class DeviceOverview(Lock gate, WatchedDevices devices, BlindSpo
         }
     }
 
-    /// <summary>What is usual for a device, value by value; nothing while that is not known.</summary>
+    /// <summary>The usual range of each value of a device; empty until it is learned.</summary>
     public IReadOnlyList<UsualRange> UsualOf(string level)
     {
         lock (gate)

@@ -3,8 +3,7 @@ using FlameEdge.Live.Questions;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What is to be posted of a dataset's devices: each message when what stands at the broker no longer holds. Not thread-safe.</summary>
-/// <param name="terms">What is watched.</param>
+/// <summary>Queues a message for a dataset's devices whenever a retained message is out of date. Not thread-safe.</summary>
 /// <param name="begun">When watching began.</param>
 internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
 {
@@ -28,15 +27,14 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
             ? [LiveKind.Discovery, LiveKind.State, LiveKind.Alarm, LiveKind.Question]
             : [LiveKind.State, LiveKind.Alarm, LiveKind.Question];
 
-    /// <summary>Makes the message that announces a device, of its level, its name and what a model gives; null where none is wanted.</summary>
+    /// <summary>Builds a device's discovery message from its level, its name and the model's outputs; null for no discovery.</summary>
     public Func<string, string, ModelOutputs, byte[]>? Announcement { get; init; }
 
-    /// <summary>Why the dataset as a whole is not seen; null while it is.</summary>
+    /// <summary>Why the monitor cannot see the dataset as a whole; null while it can.</summary>
     public string? Impairment { get; set; }
 
-    /// <summary>Goes on with a device of an earlier run.</summary>
-    /// <param name="device">The device.</param>
-    /// <param name="wasAnnounced">Whether it stands announced at the broker.</param>
+    /// <summary>Restores a device of an earlier run.</summary>
+    /// <param name="wasAnnounced">True if the broker retains a discovery message for the device.</param>
     public void Restore(WatchedDevice device, bool wasAnnounced)
     {
         Announce(device);
@@ -47,7 +45,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
 
         if (device.Alarm is null)
         {
-            // A kill may have come between the end of an alarm and its message.
+            // The agent may have been killed after an alarm ended and before it published that.
             _due.Add(new(device.Level, LiveKind.Alarm, null));
         }
 
@@ -57,7 +55,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         }
     }
 
-    /// <summary>Takes the alarm of all devices down, which an earlier run may have posted.</summary>
+    /// <summary>Deletes the alarm of all devices, which an earlier run may have published.</summary>
     public void ClearShared() => _due.Add(new(LiveTopic.All, LiveKind.Alarm, null));
 
     /// <summary>Announces a device.</summary>
@@ -69,7 +67,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         }
     }
 
-    /// <summary>Takes what the model in use gives; true where that is something else than before.</summary>
+    /// <summary>Sets the outputs of the model in use. Returns true if they have changed.</summary>
     public bool Learn(ModelOutputs known)
     {
         var areOthers = !known.IsSame(_outputs);
@@ -89,7 +87,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         _isSharedAnnounced = false;
     }
 
-    /// <summary>Takes down everything of a device.</summary>
+    /// <summary>Deletes all retained messages of a device.</summary>
     public void Forget(string level)
     {
         _alarms.Remove(level);
@@ -98,7 +96,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         _due.AddRange(RetainedKinds(terms.IsAnnounced).Select(kind => new LivePost(level, kind, null)));
     }
 
-    /// <summary>Takes down what stands of all devices together where too few are left.</summary>
+    /// <summary>Deletes the retained messages shared by all devices if too few devices are left.</summary>
     public void ForgetShared(int devicesLeft)
     {
         if (devicesLeft < SharedAlarm.Fewest && _isSharedPosted && !_impaired.IsOn)
@@ -109,7 +107,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         }
     }
 
-    /// <summary>Compares what the devices show with what was posted.</summary>
+    /// <summary>Queues messages for all devices whose state differs from what was published.</summary>
     public void Update(IReadOnlyCollection<WatchedDevice> devices, TimeSpan now, DateTimeOffset utc)
     {
         NoteClasses(devices);
@@ -121,7 +119,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         }
         else
         {
-            // The only device of a dataset has the topics of all.
+            // The only device of a dataset uses the topics of 'all'.
             _isSharedPosted = false;
             _isSharedAnnounced = false;
         }
@@ -132,7 +130,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         }
     }
 
-    /// <summary>The same for some devices. What concerns all of them waits for the next <see cref="Update"/>.</summary>
+    /// <summary>Queues messages for the given devices only. Messages about all devices wait for the next <see cref="Update"/>.</summary>
     public void UpdateOnly(IEnumerable<WatchedDevice> devices, TimeSpan now, DateTimeOffset utc)
     {
         _hasNewClasses = false;
@@ -142,7 +140,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         }
     }
 
-    /// <summary>The messages in order; then they count as posted.</summary>
+    /// <summary>Removes and returns the queued messages in order. They then count as published.</summary>
     public IReadOnlyList<LivePost> TakeDue()
     {
         LivePost[] taken = [.. _due];
@@ -202,7 +200,7 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         PostState(device.Level, terms.HasDevices ? state : _impaired.AddTo(state), now, utc, device, alarm?.Kind);
     }
 
-    // True if it is posted.
+    // Returns true if a message was queued.
     private bool PostAlarm(string level, LiveAlarm? alarm, LiveState? state = null)
     {
         if (_alarms.GetValueOrDefault(level) == alarm && !(_hasNewClasses && alarm is not null && AlarmPeriod.IdOf(alarm) is not null))
@@ -244,7 +242,8 @@ internal sealed class DevicePosts(MonitorTerms terms, DateTimeOffset begun)
         }
     }
 
-    // All devices together have no values and no history. Values are chosen only for a message: that takes too long for each turn.
+    // The state of 'all' has no values and no history. Values are chosen only when a message is due, because that is too slow for each
+    // turn.
     private void PostState(
         string level,
         LiveState state,

@@ -2,7 +2,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Lets all devices of a dataset look at the clock, and collects what is to be stored and posted. Not thread-safe.</summary>
+/// <summary>Advances the timers of a dataset's devices, and collects what must be stored and published. Not thread-safe.</summary>
 internal sealed class DeviceTurns(
     WatchedDevices devices,
     DevicePosts posts,
@@ -33,10 +33,10 @@ internal sealed class DeviceTurns(
     /// <summary>When the last turn of all devices was.</summary>
     public TimeSpan TakenAt { get; private set; }
 
-    /// <summary>A device has news for the next turn.</summary>
+    /// <summary>Marks a device as changed for the next turn.</summary>
     public void Note(WatchedDevice device) => _fresh.Add(device);
 
-    /// <summary>The agent could not listen after the last turn.</summary>
+    /// <summary>Excludes the time since the last turn, because the agent could not listen.</summary>
     public void Excuse(TimeSpan now)
     {
         foreach (var device in devices.All)
@@ -48,7 +48,7 @@ internal sealed class DeviceTurns(
         _turnedAt = now;
     }
 
-    /// <summary>The connection has ended. It may have been dead since the broker's last byte, so that time was no silence either.</summary>
+    /// <summary>Excludes the time since the broker's last byte from silence. The ended connection may have been dead since then.</summary>
     public void ExcuseSince(TimeSpan heardAt)
     {
         var from = heardAt > _counted.From ? heardAt : _counted.From;
@@ -65,7 +65,9 @@ internal sealed class DeviceTurns(
         _counted.To = from;
     }
 
-    /// <summary>True while a device would become silent, but the broker has sent nothing since its limit. That time is excused.</summary>
+    /// <summary>
+    /// True while a device has passed its silence limit but the broker has sent nothing since. That time does not count as silence.
+    /// </summary>
     public bool WaitsForBroker(TimeSpan now, TimeSpan heardAt)
     {
         if (_askedAt is { } askedAt ? heardAt >= askedAt : !devices.All.Any(IsUnproven))
@@ -117,7 +119,7 @@ internal sealed class DeviceTurns(
         };
     }
 
-    /// <summary>Takes a turn of only the devices that have news. Its cost does not depend on how many others there are.</summary>
+    /// <summary>Takes a turn of the changed devices only. The cost does not depend on the number of other devices.</summary>
     public LiveOutput TakeFresh(TimeSpan now, DateTimeOffset utc)
     {
         List<WatchedDevice> fresh = [.. _fresh.Where(IsWatched)];
@@ -165,7 +167,7 @@ internal sealed class DeviceTurns(
         return (rows, causes);
     }
 
-    // Returns since when windows have led to a new alarm for a class. They are not usual either.
+    // Returns the start of the windows that led to a new alarm for a class. These windows are not usual either.
     private DateTimeOffset? Tick(WatchedDevice device, TimeSpan now, DateTimeOffset utc)
     {
         var before = device.Alarm;

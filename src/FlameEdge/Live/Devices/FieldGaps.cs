@@ -16,7 +16,7 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
     /// <summary>Fields whose gap has passed the limit.</summary>
     public ulong Blind { get; private set; }
 
-    /// <summary>Goes on where an earlier run stopped. Fields that the dataset no longer has are left out.</summary>
+    /// <summary>Restores the state of an earlier run, without fields that the dataset no longer has.</summary>
     public void Restore(SightMemory memory, TimeSpan now)
     {
         foreach (var (field, name) in names.Index())
@@ -32,7 +32,7 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
         }
     }
 
-    /// <summary>Takes what a message has brought; true if it ends a gap.</summary>
+    /// <summary>Records which fields a message contained. Returns true if this ends a gap.</summary>
     public bool Hear(FieldSigns signs, TimeSpan now)
     {
         Valued |= signs.Valued;
@@ -91,7 +91,7 @@ internal sealed class FieldGaps(IReadOnlyList<string> names)
     /// <summary>The names of some fields.</summary>
     public string[] NamesOf(ulong fields) => [.. names.Where((_, field) => Has(fields, field))];
 
-    /// <summary>What must be known after a restart.</summary>
+    /// <summary>The state to restore after a restart.</summary>
     public SightMemory Save(TimeSpan now) =>
         new()
         {

@@ -1,14 +1,16 @@
 namespace FlameEdge.Live.Devices;
 
-/// <summary>When a device learns anew what is usual: every 8 hours, more often at first, and never without a new window.</summary>
+/// <summary>
+/// Schedules when a device relearns its usual behaviour: every 8 hours, more often at first, and never without a new window.
+/// </summary>
 /// <param name="secondsLeft">The time to the next fit when an earlier run stopped; null if it is not known.</param>
 /// <param name="now">The monitor's clock.</param>
 internal sealed class FitSchedule(double? secondsLeft, TimeSpan now)
 {
-    // Below an hour's rows each few minutes add much.
+    // With less than an hour of rows, a few more minutes improve the fit noticeably.
     private const int EnoughRows = 60;
 
-    // A fit changes little before this part of the history is new: a mode needs a twentieth of the rows. Of a week it is 8 hours.
+    // A fit changes little until 1/21 of the history is new, because a mode needs 1/20 of the rows. For a week, that is 8 hours.
     private const int PartsOfHistory = 21;
     private static readonly TimeSpan s_fits = TimeSpan.FromHours(1);
     private static readonly TimeSpan s_firstFits = TimeSpan.FromMinutes(5);
@@ -24,13 +26,13 @@ internal sealed class FitSchedule(double? secondsLeft, TimeSpan now)
     /// <summary>A window without an alarm has come.</summary>
     public void NoteWindow() => _hasNews = true;
 
-    /// <summary>An answer or another model has changed what the history means.</summary>
+    /// <summary>Makes a fit due at once, because an answer or a new model has changed the meaning of the history.</summary>
     public void Hurry() => _isUrgent = true;
 
-    /// <summary>The device has learned.</summary>
+    /// <summary>Records a fit and schedules the next one.</summary>
     /// <param name="at">The monitor's clock.</param>
-    /// <param name="rows">From how many rows.</param>
-    /// <param name="span">From the first of them to the last.</param>
+    /// <param name="rows">The number of rows in the fit.</param>
+    /// <param name="span">The time from the first row to the last.</param>
     /// <param name="latest">The next fit comes after this time at the latest; null for no such bound.</param>
     public void NoteFit(TimeSpan at, int rows, TimeSpan span, TimeSpan? latest)
     {

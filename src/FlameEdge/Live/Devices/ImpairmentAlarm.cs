@@ -1,6 +1,8 @@
 namespace FlameEdge.Live.Devices;
 
-/// <summary>The alarm of a dataset that the agent does not see as a whole. It is not stored: each run finds the cause anew.</summary>
+/// <summary>
+/// The alarm for a dataset that the agent cannot see as a whole. It is not stored, because each run detects the cause again.
+/// </summary>
 /// <param name="dataset">The telemetry dataset.</param>
 internal sealed class ImpairmentAlarm(string dataset)
 {
@@ -27,7 +29,7 @@ internal sealed class ImpairmentAlarm(string dataset)
         _why = why?[..Math.Min(why.Length, LongestText)];
     }
 
-    /// <summary>The alarm to post under <c>all</c>. One that is there already gets the cause as a second part.</summary>
+    /// <summary>The alarm to publish under <c>all</c>. If an alarm exists already, the cause is appended to its text.</summary>
     public LiveAlarm? AddTo(LiveAlarm? alarm) =>
         (_why, alarm) switch
         {

@@ -5,30 +5,30 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What a monitor has to say.</summary>
-/// <param name="Memories">What must be on disk before it is posted, by the device's level; null for a device that is forgotten.</param>
+/// <summary>The result of a monitor's turn.</summary>
+/// <param name="Memories">Device states to store before publishing, by topic level; null for a forgotten device.</param>
 /// <param name="Rows">Windows for the history.</param>
-/// <param name="Posts">What is to be posted, in order.</param>
+/// <param name="Posts">The messages to publish, in order.</param>
 internal sealed record LiveOutput(
     IReadOnlyList<(string Level, DeviceMemory? Memory)> Memories,
     IReadOnlyList<(string Level, HistoryRow Row)> Rows,
     IReadOnlyList<LivePost> Posts
 )
 {
-    /// <summary>What must be known of questions before one is posted; null where nothing has changed.</summary>
+    /// <summary>The question state to store before a question is published; null if unchanged.</summary>
     public QuestionMemory? Questions { get; init; }
 
     /// <summary>Times that have led to an alarm for a class: the history must not count them as usual.</summary>
     public IReadOnlyList<(string Level, DateTimeOffset From, DateTimeOffset To)> Causes { get; init; } = [];
 }
 
-/// <summary>A message to post.</summary>
-/// <param name="Level">The device as a topic's level.</param>
-/// <param name="Kind">What it is.</param>
-/// <param name="Payload">Its JSON; null where what stands there is taken down.</param>
+/// <summary>A message to publish.</summary>
+/// <param name="Level">The device's topic level.</param>
+/// <param name="Kind">The kind of message.</param>
+/// <param name="Payload">The JSON; null deletes the retained message.</param>
 internal sealed record LivePost(string Level, LiveKind Kind, byte[]? Payload)
 {
-    /// <summary>The same for the history; null where this is no device's state.</summary>
+    /// <summary>The state as an entry of the history; null if the message is not a device's state.</summary>
     public LiveEarlierState? Shown { get; init; }
 
     /// <summary>For a device's alarm or its end, the device's state at that moment. The state's own message may come later.</summary>

@@ -7,7 +7,7 @@ using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>The model that names classes, and how sure it must be of one, or that gives measured values. Not thread-safe.</summary>
+/// <summary>Holds a monitor's model, which predicts classes or measured values, and its confidence threshold. Not thread-safe.</summary>
 internal sealed class ModelInUse
 {
     private IWindowClassifier? _classifier;
@@ -15,19 +15,19 @@ internal sealed class ModelInUse
     /// <summary>The classes that it knows; none without a model.</summary>
     public IReadOnlyList<string> Classes => _classifier?.Classes ?? [];
 
-    /// <summary>What it expects of measured values; null while there is no model.</summary>
+    /// <summary>The predictor of measured values; null without a model.</summary>
     public NumbersInUse? Numbers { get; private set; }
 
     /// <summary>Above this confidence its class counts.</summary>
     public double SureAbove { get; private set; } = Certainty.Unjudged;
 
-    /// <summary>True where it was not compared with all rows held aside.</summary>
+    /// <summary>True if the model has not been scored on all held-out rows.</summary>
     public bool IsUnjudged { get; set; }
 
     /// <summary>The classes that answers can name. A dataset without classes may have a model that knows some.</summary>
     public IReadOnlyList<string> AnswerClasses(MonitorTerms terms) => terms.Classes.Count > 0 ? terms.AllClasses : Classes;
 
-    /// <summary>Uses this one; null for none. The one before is closed.</summary>
+    /// <summary>Switches to this model, or to none for null, and disposes of the previous one.</summary>
     public void Use(IWindowClassifier? model)
     {
         _classifier?.Dispose();
@@ -37,7 +37,7 @@ internal sealed class ModelInUse
         Numbers = model is null ? null : new(model as INumberModel);
     }
 
-    /// <summary>Finds out how sure it must be.</summary>
+    /// <summary>Computes the confidence threshold from held-out rows.</summary>
     public void Judge(IReadOnlyList<LabelledRow> heldAside)
     {
         var answers = new List<(bool IsRight, double Confidence)>();
@@ -55,7 +55,7 @@ internal sealed class ModelInUse
         IsUnjudged = false;
     }
 
-    /// <summary>The class of a window. One that the model fails on, or has no number for, has none; the next one may have.</summary>
+    /// <summary>The class of a window; null if the model fails on this window or returns no finite confidence.</summary>
     public NamedClass? ClassOf(float[] features, string? level = null)
     {
         try

@@ -11,7 +11,7 @@ internal sealed record ModelOutputs(IReadOnlyList<string> Classes)
     /// <summary>The measured values.</summary>
     public IReadOnlyList<NumberLabel> Numbers { get; init; } = [];
 
-    /// <summary>How much later it predicts them; null for at once.</summary>
+    /// <summary>How far ahead the model predicts the values; null for the present.</summary>
     public TimeSpan? Ahead { get; init; }
 
     /// <summary>True until a model is open. The classes are then those of the dataset.</summary>
@@ -21,7 +21,7 @@ internal sealed record ModelOutputs(IReadOnlyList<string> Classes)
     public static ModelOutputs Of(IWindowClassifier model) =>
         model is INumberModel numbers ? new([]) { Numbers = numbers.Labels, Ahead = numbers.Ahead } : new(model.Classes);
 
-    /// <summary>Whether people see the same of both.</summary>
+    /// <summary>True if both look the same to people.</summary>
     public bool IsSame(ModelOutputs other) =>
         IsAssumed == other.IsAssumed
         && Classes.SequenceEqual(other.Classes)

@@ -11,7 +11,7 @@ namespace FlameEdge.Live.Devices;
 /// <param name="clock">The monitor's clock.</param>
 internal sealed class ModelSlot(Lock gate, ModelInUse model, WatchedDevices devices, DevicePosts posts, Func<TimeSpan> clock)
 {
-    /// <summary>True if the model is new, or rows may have been held aside since it was judged.</summary>
+    /// <summary>True if the model is new, or rows may have been held out since it was scored.</summary>
     public bool IsUnjudged
     {
         get
@@ -42,7 +42,7 @@ internal sealed class ModelSlot(Lock gate, ModelInUse model, WatchedDevices devi
         }
     }
 
-    /// <summary>Compares the model with rows that it never learned: they show how sure it must be.</summary>
+    /// <summary>Scores the model on held-out rows to find its confidence threshold.</summary>
     public void Judge(IReadOnlyList<LabelledRow> heldAside)
     {
         lock (gate)

@@ -7,7 +7,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>A monitor's settings as they are worked with.</summary>
+/// <summary>A monitor's settings, parsed and combined with those of its dataset.</summary>
 internal sealed record MonitorTerms
 {
     private static readonly RowForm s_nothing = new([], string.Empty);
@@ -15,10 +15,10 @@ internal sealed record MonitorTerms
     /// <summary>The telemetry dataset.</summary>
     public required string Dataset { get; init; }
 
-    /// <summary>What a window's values stand for.</summary>
+    /// <summary>The meaning of a window's values.</summary>
     public required RowForm Form { get; init; }
 
-    /// <summary>Measured labels of the dataset that no feature shows, by their place: their values follow the features of a window.</summary>
+    /// <summary>The indices of the dataset's measured labels that are not features. Their values follow the features in a window.</summary>
     public IReadOnlyList<int> Labels { get; init; } = [];
 
     /// <summary>The names of a window's values.</summary>
@@ -30,13 +30,13 @@ internal sealed record MonitorTerms
     /// <summary>How many values of a window each field has. Those of one field follow each other.</summary>
     public int ValuesOfField => (Values.Count - Labels.Count) / Math.Max(1, Fields.Count);
 
-    /// <summary>True where topics name devices; else the dataset is one device.</summary>
+    /// <summary>True if topics name devices; otherwise the dataset is one device.</summary>
     public required bool HasDevices { get; init; }
 
     /// <summary>Further devices are not watched.</summary>
     public int MaxDevices { get; init; } = DeviceLimit.Default;
 
-    /// <summary>When a device counts as silent; null for a limit that follows its habits.</summary>
+    /// <summary>The time after which a device counts as silent; null to derive it from the device's usual pauses.</summary>
     public TimeSpan? SilentAfter { get; init; }
 
     public required TimeSpan RaiseAfter { get; init; }
@@ -76,10 +76,10 @@ internal sealed record MonitorTerms
     /// <summary>The dataset's window, as its settings name it.</summary>
     public LiveWindowLength Window { get; init; } = new();
 
-    /// <summary>Questions to people, for the whole dataset; none where something else gives labels.</summary>
+    /// <summary>The daily limit of questions for the whole dataset; 0 if labels come from another source.</summary>
     public int QuestionsPerDay { get; init; }
 
-    /// <summary>True where messages cost money: states are posted when they change, and not once a minute.</summary>
+    /// <summary>True if messages cost money. States are then published only when they change, not once a minute.</summary>
     public bool IsMetered { get; init; }
 
     /// <inheritdoc cref="MonitorHost.SendsHistory"/>
@@ -94,7 +94,7 @@ internal sealed record MonitorTerms
     /// <summary>True in a replay, which needs no messages and no regular writes of its devices.</summary>
     public bool IsReplayed { get; init; }
 
-    /// <summary>True where devices are announced to Home Assistant.</summary>
+    /// <summary>True if devices are announced to Home Assistant.</summary>
     public bool IsAnnounced { get; init; }
 
     /// <summary>Reads checked settings.</summary>
@@ -144,7 +144,7 @@ internal sealed record MonitorTerms
 
     /// <summary>All values of a window.</summary>
     /// <param name="features">Its features.</param>
-    /// <param name="measured">What was measured of the dataset's labels; empty where that is not known.</param>
+    /// <param name="measured">The measured values of the dataset's labels; empty if unknown.</param>
     public float[] Join(float[] features, double[] measured) =>
         Labels.Count == 0
             ? features

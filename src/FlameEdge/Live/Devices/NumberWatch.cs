@@ -11,7 +11,7 @@ internal sealed class NumberWatch
     private WindowComparison? _comparison;
     private ComparedWindow? _last;
 
-    /// <summary>Uses this model from now on, or none; true where it is another one.</summary>
+    /// <summary>Switches to this model, or to none. Returns true if the model has changed.</summary>
     public bool Use(NumbersInUse? numbers)
     {
         if (numbers == _used)
@@ -25,14 +25,14 @@ internal sealed class NumberWatch
         return true;
     }
 
-    /// <summary>Takes a window; its values, and behind them how much each label differs from what was expected.</summary>
+    /// <summary>Returns the window's values, followed by each label's difference from its expected value.</summary>
     public float[] Take(float[] window, TimeSpan now)
     {
         _last = _comparison?.Take([(now, window)])[0];
         return _last is null ? window : [.. window, .. _last.Differences];
     }
 
-    /// <summary>Looks back at what the device has shown; the same windows with their differences.</summary>
+    /// <summary>Reads the device's history, and returns its windows with their differences appended.</summary>
     public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc)
     {
         if (_used?.Model is not { } model || _comparison is null)
@@ -46,7 +46,7 @@ internal sealed class NumberWatch
         return NumbersInUse.With(rows, compared);
     }
 
-    /// <summary>What people are told of the last window; null without a model that gives measured values.</summary>
+    /// <summary>The measured and expected values of the last window; null without a model that predicts measured values.</summary>
     public IReadOnlyDictionary<string, LiveNumber>? Shown =>
         _last is null
             ? null
@@ -64,7 +64,7 @@ internal sealed class NumberWatch
                     StringComparer.Ordinal
                 );
 
-    // A float holds six digits for sure; JSON has no word for what is no number.
+    // A float has six reliable digits. JSON cannot represent NaN or infinity.
     private static double? Rounded(float value) =>
         float.IsFinite(value) ? double.Parse(value.ToString("G6", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture) : null;
 }

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Numbers as people read them in an alarm: few digits, but enough to tell the numbers apart.</summary>
+/// <summary>Formats numbers for alarms with few digits, but enough to keep different numbers distinct.</summary>
 internal static class NumberWords
 {
-    // Nine digits tell any two floats apart.
+    // Nine digits distinguish any two floats.
     private const int MostDigits = 9;
     private const double Smallest = 1e-3;
     private const double Largest = 1e9;
@@ -23,11 +23,11 @@ internal static class NumberWords
         return digits;
     }
 
-    /// <summary>The number with so many digits; null for what is no number, which JSON has no word for.</summary>
+    /// <summary>Rounds to significant digits. Returns null for NaN and infinity, which JSON cannot represent.</summary>
     public static double? Round(double? value, int digits) =>
         value is { } number && double.IsFinite(number) ? double.Parse(Of(number, digits), CultureInfo.InvariantCulture) : null;
 
-    /// <summary>The same as text. From 0.001 to 1e9 it has no exponent, and all digits before the point.</summary>
+    /// <summary>Formats with significant digits. From 0.001 to 1e9, the text has no exponent and all digits before the point.</summary>
     public static string Of(double number, int digits)
     {
         var size = Math.Abs(number);

@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Decides when an alarm that is about to begin or to end is stored: a kill loses at most a minute of its time.</summary>
+/// <summary>Decides when to store an alarm that is about to begin or end, so that a kill loses at most a minute of its timer.</summary>
 /// <param name="usual">Unusual behaviour.</param>
 /// <param name="classes">Classes.</param>
 /// <param name="now">The clock of <see cref="DeviceClock.Seen"/>, like all other times here.</param>
@@ -13,7 +13,7 @@ internal sealed class PendingAlarms(UsualWatch usual, ClassWatch classes, TimeSp
     private TimeSpan? _storedClass = classes.ChangingSince;
     private TimeSpan _storedAt = now;
 
-    /// <summary>True if a change has gone on for a minute since it was stored, or a stored one has not come true.</summary>
+    /// <summary>True if a pending change has not been stored for a minute, or a stored change is no longer pending.</summary>
     public bool IsSaveDue(TimeSpan at) => IsDue(usual.ChangingSince, _storedUsual, at) || IsDue(classes.ChangingSince, _storedClass, at);
 
     /// <summary>The device is being stored.</summary>

@@ -30,10 +30,10 @@ internal sealed class PeoplesRequests(
     /// <inheritdoc cref="IWindowObserver.AnsweredAt"/>
     public long AnsweredAt { get; private set; }
 
-    /// <summary>Who waits for a device's history.</summary>
+    /// <summary>The pending requests for a device's history.</summary>
     public RequestQueue<HistoryRequest> HistoryRequests => _commands.HistoryRequests;
 
-    /// <summary>Answers that are to be kept.</summary>
+    /// <summary>Answers that wait to be stored.</summary>
     public RequestQueue<GivenAnswer> Answers => _answers.Given;
 
     /// <summary>The classes that answers can name.</summary>
@@ -48,7 +48,7 @@ internal sealed class PeoplesRequests(
         }
     }
 
-    /// <summary>Asks people from now on, where an earlier run stopped.</summary>
+    /// <summary>Enables questions, starting from the state of an earlier run.</summary>
     public void BeginToAsk(QuestionMemory known)
     {
         lock (gate)
@@ -86,7 +86,7 @@ internal sealed class PeoplesRequests(
         }
     }
 
-    /// <summary>Takes what people say a device shows; why not, or null.</summary>
+    /// <summary>Accepts an answer about a device. Returns null, or the reason why it is rejected.</summary>
     public string? Answer(string level, string text)
     {
         lock (gate)
@@ -103,7 +103,7 @@ internal sealed class PeoplesRequests(
         return null;
     }
 
-    /// <summary>Does what people want of a device, or of all; why not, or null.</summary>
+    /// <summary>Executes a command for one device or all. Returns null, or the reason why it is rejected.</summary>
     public string? Command(string level, string text)
     {
         lock (gate)

@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Decides when a device's state is worth a message: when it has changed, at most once a second, and else once a minute.</summary>
+/// <summary>Decides when to publish a device's state: after a change, at most once a second, and otherwise once a minute.</summary>
 internal sealed class PostedStates(bool isMetered)
 {
     private static readonly TimeSpan s_soonest = TimeSpan.FromSeconds(1);
@@ -32,7 +32,7 @@ internal sealed class PostedStates(bool isMetered)
     /// <summary>Forgets a device.</summary>
     public void Forget(string level) => _posted.Remove(level);
 
-    // What wavers with every window is no news.
+    // Values that vary with every window do not count as a change.
     private static LiveState Essence(LiveState state) =>
         state with
         {

@@ -21,10 +21,10 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
     private (string Level, OpenQuestion Question, DateTimeOffset Since, double Sure)? _chosen;
     private bool _isChanged;
 
-    /// <summary>Goes on where an earlier run stopped; before that nothing is asked.</summary>
+    /// <summary>Restores the state of an earlier run. No question is asked before this call.</summary>
     public void Begin(QuestionMemory known) => _memory = known;
 
-    /// <summary>People answer: they are asked as often as they want to be.</summary>
+    /// <summary>Records an answer, which restores the configured rate of questions.</summary>
     public void NoteAnswer()
     {
         if (_memory is { Unanswered: > 0 })
@@ -63,7 +63,7 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
         }
     }
 
-    /// <summary>Asks where a question is due; the window that it is about, for the history.</summary>
+    /// <summary>Asks a question if one is due, and returns its window for the history.</summary>
     public (string Level, HistoryRow Row)? Ask(DateTimeOffset utc)
     {
         if (_chosen is not { } found || _memory is null || (utc - found.Since).Duration() < s_burst)
@@ -90,7 +90,7 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
         return (found.Level, new(found.Question.Text.Time, found.Question.Window, false));
     }
 
-    /// <summary>What must be on disk before a question is posted; null where nothing has changed.</summary>
+    /// <summary>The state to store before a question is published; null if unchanged.</summary>
     public QuestionMemory? TakeMemory()
     {
         var changed = _isChanged ? _memory : null;
@@ -104,11 +104,11 @@ internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)
         && (known.AskedAt.Length == 0 || (utc - known.AskedAt[^1]).Duration() >= (known.Unanswered >= IgnoredAfter ? s_week : s_apart))
         && known.AskedAt.Count(at => (utc - at).Duration() < s_day) < terms.QuestionsPerDay;
 
-    // Two windows are alike where no value differs by more than it usually does. Without knowing that, nothing is asked.
+    // Two windows are alike if no value differs by more than its usual range. Nothing is asked until the ranges are known.
     private bool IsNew(WatchedDevice device, float[] window) =>
         device.Usual is { Count: > 0 } usual
         && !_memory!.Windows.Any(asked =>
             asked.Length == window.Length
             && usual.All(range => !(Math.Abs(asked[range.Value] - window[range.Value]) > range.High - range.Low))
-        ); // not null: it is time
+        ); // Not null: IsTime has checked it.
 }

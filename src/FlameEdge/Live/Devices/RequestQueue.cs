@@ -2,15 +2,15 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What people want that needs the disk, until the monitor's next turn. Thread-safe.</summary>
-/// <typeparam name="T">What they want.</typeparam>
-/// <param name="most">More are refused.</param>
+/// <summary>Holds requests that need the disk until the monitor's next turn. Thread-safe.</summary>
+/// <typeparam name="T">The type of request.</typeparam>
+/// <param name="most">The capacity. Further requests are rejected.</param>
 internal sealed class RequestQueue<T>(int most)
 {
     private readonly Lock _gate = new();
     private readonly Queue<T> _waiting = new();
 
-    /// <summary>True where something waits.</summary>
+    /// <summary>True if a request is waiting.</summary>
     public bool HasMore
     {
         get
@@ -22,7 +22,7 @@ internal sealed class RequestQueue<T>(int most)
         }
     }
 
-    /// <summary>Adds some, all or none; false where there is no room.</summary>
+    /// <summary>Adds all requests or none. Returns false if there is no room.</summary>
     public bool TryAdd(params IReadOnlyCollection<T> requests)
     {
         lock (_gate)

@@ -2,10 +2,12 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>One alarm in the place of many: when more than half of a dataset's devices, at least three, alarm for the same kind within a minute.</summary>
+/// <summary>
+/// Replaces many alarms with one if more than half of a dataset's devices, and at least three, raise the same kind within a minute.
+/// </summary>
 internal sealed class SharedAlarm(string dataset)
 {
-    /// <summary>Devices below which each alarms for itself.</summary>
+    /// <summary>With fewer devices, each raises its own alarm.</summary>
     public const int Fewest = 3;
 
     private static readonly TimeSpan s_together = TimeSpan.FromMinutes(1);

@@ -1,8 +1,8 @@
 namespace FlameEdge.Live.Devices;
 
 /// <summary>
-/// When a device counts as silent. Unless a time is set: after twice its longest pause of the last seven days on which it has sent,
-/// and after an hour on the first day.
+/// Decides when a device counts as silent. The default limit is twice its longest pause in the last seven days with messages, and one hour
+/// on the first day.
 /// </summary>
 internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = null)
 {
@@ -31,7 +31,7 @@ internal sealed class SilenceRule(TimeSpan? fixedLimit, SilenceMemory? memory = 
             var longest => 2 * longest > s_least ? 2 * longest : s_least,
         };
 
-    /// <summary>What must be known after a restart.</summary>
+    /// <summary>The state to restore after a restart.</summary>
     public SilenceMemory Save() => new(_day, [.. _longest]) { Outages = _outages.Count == 0 ? null : [.. _outages] };
 
     /// <summary>Notes the time between two values.</summary>

@@ -3,7 +3,9 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Whether the values of a device come. Only a value is a sign of life, and only time in which the agent listens counts.</summary>
+/// <summary>
+/// Detects that a device's values are missing. Only a value is a sign of life, and only time in which the agent listens counts.
+/// </summary>
 internal sealed class SilenceWatch
 {
     // While a value is overdue, a kill loses at most this part of the limit, within these bounds.
@@ -18,7 +20,7 @@ internal sealed class SilenceWatch
     private bool _isInterrupted;
     private bool _isHeard;
 
-    // The longest since the last turn. Only the turn knows whether the agent has stalled.
+    // The longest pause since the last turn. Only the turn can detect that the agent has stalled.
     private SendingPause? _pause;
     private Stored _stored;
     private bool _isStoredOutdated;
@@ -129,7 +131,7 @@ internal sealed class SilenceWatch
         IsSilent = false;
     }
 
-    /// <summary>Looks at the clock.</summary>
+    /// <summary>Advances the timers.</summary>
     /// <param name="now">The monitor's clock.</param>
     /// <param name="day">The day of watching, from 0.</param>
     /// <param name="isPaused">A device that people have paused misses nothing, and its habits are not learned.</param>
@@ -172,7 +174,7 @@ internal sealed class SilenceWatch
         bool HasGrown(TimeSpan lasted, TimeSpan stored) => lasted > usual && lasted - stored >= step / 2;
     }
 
-    /// <summary>What must be known after a restart. From this call on it counts as stored.</summary>
+    /// <summary>Returns the state to restore after a restart, which then counts as stored.</summary>
     public (SightMemory Sight, SilenceMemory Habit) Save(TimeSpan now)
     {
         _stored = StoredOf(now);

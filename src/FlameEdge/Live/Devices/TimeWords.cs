@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Lengths of time as people say them.</summary>
+/// <summary>Formats durations for people.</summary>
 internal static class TimeWords
 {
     /// <summary>Such as <c>30 s</c>, <c>5 min</c>, <c>8 h</c>, <c>3 days</c>.</summary>

@@ -2,7 +2,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>What devices learn from their history and from answers, for those who read the disk. Thread-safe.</summary>
+/// <summary>Passes stored history and answers to the devices, which learn their usual behaviour from them. Thread-safe.</summary>
 /// <param name="gate">Guards the devices.</param>
 /// <param name="devices">The devices.</param>
 /// <param name="clock">The monitor's clock.</param>
