@@ -5,7 +5,7 @@ namespace FlameEdge.Parameters;
 /// <summary>Why a sum did not accept an update.</summary>
 public enum SumRefusal
 {
-    /// <summary>It was added.</summary>
+    /// <summary>The update was added.</summary>
     None,
 
     /// <summary>A value is NaN, infinite or larger than announced.</summary>
@@ -16,7 +16,7 @@ public enum SumRefusal
 }
 
 /// <summary>A weighted sum of updates in whole numbers. The order of the updates does not change the result.</summary>
-/// <remarks>Memory: 8 bytes per value, flat in the number of updates. Not thread-safe.</remarks>
+/// <remarks>Uses 8 bytes per value, whatever the number of updates. Not thread-safe.</remarks>
 public sealed class ExactSum
 {
     private const int MeanTile = 1024;
@@ -40,7 +40,7 @@ public sealed class ExactSum
     /// <summary>Weights added so far.</summary>
     public long Weight { get; private set; }
 
-    /// <summary>Forgets what was added and goes on with another step, in the same memory.</summary>
+    /// <summary>Clears the sum and sets a new step, reusing the memory.</summary>
     public void Restart(SumStep step)
     {
         Array.Clear(_sums);
@@ -49,7 +49,7 @@ public sealed class ExactSum
         _stepsPerUnit = Math.ScaleB(1.0, -step.Exponent);
     }
 
-    /// <summary>Adds weight · values, or refuses the whole update untouched.</summary>
+    /// <summary>Adds weight · values. A rejected update leaves the sum unchanged.</summary>
     public SumRefusal Add(long weight, ReadOnlySpan<float> values)
     {
         ArgumentOutOfRangeException.ThrowIfNotEqual(values.Length, _sums.Length, nameof(values));
@@ -67,7 +67,7 @@ public sealed class ExactSum
         return SumRefusal.None;
     }
 
-    /// <summary>Adds weight · values a tile at a time, each read once; what is refused, or turns out malformed, leaves the sum as it was.</summary>
+    /// <summary>Adds weight · values, reading each tile once. A rejected or malformed update leaves the sum unchanged.</summary>
     /// <exception cref="Diagnostics.PayloadException">Reading a tile failed.</exception>
     public SumRefusal Add(long weight, IValueTiles tiles)
     {
@@ -77,7 +77,7 @@ public sealed class ExactSum
             return SumRefusal.WeightOutOfRange;
         }
 
-        // Integers undo an addition to the bit, so nothing needs to be read twice to be sure of it first.
+        // An integer addition can be undone exactly, so the values need no separate pass to check them.
         var attempt = new TileAddition(this, tiles, FactorOf(weight));
         if (!attempt.Run())
         {
@@ -150,7 +150,9 @@ public sealed class ExactSum
         }
     }
 
-    /// <summary>Writes a model's values plus the mean, each sum rounded to float32; no buffer for the mean itself is needed. Both may be the same.</summary>
+    /// <summary>
+    /// Writes the model's values plus the mean, each rounded to float32, without a buffer for the mean. Both spans may be the same.
+    /// </summary>
     /// <exception cref="InvalidOperationException">Nothing was added.</exception>
     public void AddMean(ReadOnlySpan<float> model, Span<float> next)
     {

@@ -13,7 +13,7 @@ internal static class FixedPoint
     private const double SmallestNormal = 1.1754943508222875e-38;
     private const long NearTheMiddle = 8;
 
-    // A weight below it has 28 bits at most; a sum below the other is exact as a double.
+    // A weight below ShortWeight has at most 28 bits. A sum below ExactDouble is exact as a double.
     private const long ShortWeight = 1L << 28;
     private const long ExactDouble = 1L << 53;
 
@@ -25,17 +25,16 @@ internal static class FixedPoint
 
     private static int HalfLanes => Vector<double>.Count;
 
-    /// <summary>
-    /// sums += values · factor, each product rounded to a whole number, ties to even; or nothing, and false, where a magnitude is above <paramref name="limit"/>
-    /// or a value is not a number. A negated factor takes an addition back, because that rounding is symmetric.
-    /// </summary>
+    /// <summary>Adds values · factor to the sums, rounding each product to an integer, ties to even.</summary>
+    /// <remarks>A negated factor undoes an addition, because this rounding is symmetric.</remarks>
     /// <param name="values">What is added.</param>
     /// <param name="limit">The largest magnitude allowed.</param>
     /// <param name="factor">Weight over step; no product of an allowed value reaches 2^62.</param>
     /// <param name="sums">As many sums.</param>
+    /// <returns>False, with the sums unchanged, if a value is NaN or its magnitude exceeds <paramref name="limit"/>.</returns>
     public static bool TryAccumulate(ReadOnlySpan<float> values, float limit, double factor, Span<long> sums)
     {
-        // Nearly every value is small: look at them while they are added. What was added wrongly is subtracted again, bit for bit, whatever it was.
+        // Nearly all values are small, so they are checked while they are added. A wrong addition is then undone exactly.
         var largest = AddSmall(values, factor, sums);
         if (largest <= limit && largest * Math.Abs(factor) < MagicReach)
         {
@@ -187,8 +186,9 @@ internal static class FixedPoint
         return (highBits << 32) + lowBits;
     }
 
-    // Means of equal weights often lie in the middle between two floats exactly, or so near to it that the quotient cannot tell. The middle has 25 bits: times a short
-    // weight it is exact, and so is its comparison with the sum. False where a sum or a mean is out of the range in which all that holds.
+    // Means of equal weights often lie exactly between two floats, or too close to that midpoint for the quotient to decide. The midpoint
+    // has 25 bits, so its product with a short weight and the comparison with the sum are exact. Returns false if a sum or a mean is
+    // outside the range in which this holds.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool TrySettle(Vector<long> sums, Vector<double> stepsPerUnit, ref Vector<double> quotients)
     {
@@ -225,7 +225,8 @@ internal static class FixedPoint
         }
     }
 
-    // The same question as below for all lanes at once; zeros are left to the scalar answer. A quotient by the reciprocal is off by another bit, which the margin covers.
+    // IsSafelyRounded for all lanes at once; zeros are left to the scalar code. Multiplying by the reciprocal costs one more bit, which the
+    // margin covers.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool AreSafelyRounded(Vector<double> quotients)
     {

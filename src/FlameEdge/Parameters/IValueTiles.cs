@@ -6,10 +6,13 @@ public interface IValueTiles
     /// <summary>Number of values.</summary>
     int Length { get; }
 
-    /// <summary>Values of a tile; every tile but the last is whole, and starts at a multiple of it.</summary>
+    /// <summary>The number of values in a tile. Each tile starts at a multiple of this number, and only the last may be shorter.</summary>
     int TileLength { get; }
 
-    /// <summary>The values from <paramref name="start"/>, as many as <paramref name="buffer"/> holds, in it or in place. They may be anything: the caller checks them.</summary>
+    /// <summary>
+    /// Reads as many values from <paramref name="start"/> as <paramref name="buffer"/> holds. Returns the buffer or the original memory.
+    /// The caller must check the values.
+    /// </summary>
     /// <exception cref="Diagnostics.PayloadException">The bytes behind them are malformed.</exception>
     ReadOnlySpan<float> Read(int start, Span<float> buffer);
 }

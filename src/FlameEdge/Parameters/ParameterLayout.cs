@@ -49,10 +49,10 @@ public sealed class ParameterLayout
     /// <summary>Number of values in the buffer.</summary>
     public int Length { get; }
 
-    /// <summary>What two models must share before anything is exchanged.</summary>
+    /// <summary>The signature that two models must share to exchange parameters.</summary>
     public ModelSignature Signature { get; }
 
-    /// <summary>A layout known by signature and length alone: enough to add models, which is all a middle aggregator does.</summary>
+    /// <summary>Creates a layout from only a signature and a length. This is enough to add models, as a middle aggregator does.</summary>
     public static ParameterLayout Opaque(ModelSignature signature, int length) => new(signature, length);
 
     /// <summary>Lays tensors out one after the other.</summary>
@@ -82,8 +82,8 @@ public sealed class ParameterLayout
         return new ParameterLayout(entries);
     }
 
-    /// <summary>Demands that a buffer has one value for each of the layout's, no more and no fewer.</summary>
-    /// <exception cref="ArgumentException">Its length is another one.</exception>
+    /// <summary>Checks that a buffer has exactly the layout's length.</summary>
+    /// <exception cref="ArgumentException">The length differs.</exception>
     public void RequireLength(ReadOnlySpan<float> values, [CallerArgumentExpression(nameof(values))] string? name = null)
     {
         if (values.Length != Length)

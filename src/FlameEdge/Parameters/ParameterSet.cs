@@ -9,7 +9,7 @@ public sealed class ParameterSet
 {
     private readonly float[] _values;
 
-    /// <summary>All zeros.</summary>
+    /// <summary>Creates a set whose values are all zero.</summary>
     public ParameterSet(ParameterLayout layout)
         : this(layout, new float[layout.Length]) { }
 
@@ -28,7 +28,7 @@ public sealed class ParameterSet
     /// <summary>All values, in layout order.</summary>
     public Span<float> Values => _values;
 
-    /// <summary>The same, where a span cannot go.</summary>
+    /// <summary>The values, for code that cannot hold a span.</summary>
     internal ReadOnlyMemory<float> Memory => _values;
 
     /// <summary>The values of one tensor, row-major.</summary>
@@ -37,6 +37,6 @@ public sealed class ParameterSet
     /// <summary>A copy with a buffer of its own.</summary>
     public ParameterSet Clone() => new(Layout, [.. _values]);
 
-    /// <summary>SHA-256 of the little-endian bytes: two sets with this in common are the same bit for bit.</summary>
+    /// <summary>The SHA-256 of the little-endian bytes. Sets with the same hash are identical bit for bit.</summary>
     public string ContentHash() => Convert.ToHexStringLower(SHA256.HashData(MemoryMarshal.AsBytes<float>(_values)));
 }

@@ -3,7 +3,9 @@ namespace FlameEdge.Parameters;
 /// <summary>Cuts work over a long buffer into ranges for several threads. Results do not depend on how many there are: every value is computed on its own.</summary>
 internal static class Ranges
 {
-    /// <summary>Values of a range: long enough to pay for a thread's start, short enough for both ends to finish together.</summary>
+    /// <summary>
+    /// The number of values in a range: enough to justify starting a thread, and few enough for the threads to finish together.
+    /// </summary>
     public const int Length = 1 << 18;
 
     // More threads than this add nothing once memory is the limit, and the rest of the device has work of its own.
@@ -33,7 +35,7 @@ internal static class Ranges
         }
         finally
         {
-            // Whoever has not found a thread yet runs here and finds nothing left.
+            // A task that has no thread yet runs here and finds no work left.
             Task.WaitAll(others);
         }
 

@@ -1,9 +1,9 @@
 namespace FlameEdge.Parameters;
 
-/// <summary>
-/// The fixed point of an exact sum: terms weight · value are held as whole multiples of 2^<see cref="Exponent"/>. Chosen before any update exists, from the
-/// largest total weight and the largest magnitude that will be accepted, so that no sum of accepted terms leaves an int64.
-/// </summary>
+/// <summary>The fixed-point format of an exact sum. Each term weight · value is stored as a multiple of 2^<see cref="Exponent"/>.</summary>
+/// <remarks>
+/// The step is chosen before the first update, from the largest accepted total weight and magnitude, so that no sum overflows an int64.
+/// </remarks>
 /// <param name="Exponent">log2 of the step.</param>
 /// <param name="WeightLimit">Weights may add up to this, not above.</param>
 /// <param name="LargestValue">A value of larger magnitude is out of range.</param>

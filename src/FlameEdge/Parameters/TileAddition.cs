@@ -3,7 +3,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Parameters;
 
-/// <summary>One update on its way into a sum, by ranges on several threads; it can be taken back.</summary>
+/// <summary>Adds one update to a sum on several threads, and can undo the addition.</summary>
 internal sealed class TileAddition(ExactSum sum, IValueTiles tiles, double factor)
 {
     private readonly int _rangeLength = Math.Max(1, Ranges.Length / tiles.TileLength) * tiles.TileLength;

@@ -3,12 +3,15 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Rounds;
 
-/// <summary>What the model took the rows of each class for.</summary>
-/// <remarks>Immutable; equal where names and counts are. Above <see cref="LargestTable"/> classes only the sums of each class are kept, for the table grows with the square of their number.</remarks>
+/// <summary>Counts the predicted classes for the rows of each actual class.</summary>
+/// <remarks>
+/// Immutable. Matrices are equal if their names and counts are. Above <see cref="LargestTable"/> classes, only the sums of each class are
+/// kept, because the table grows quadratically.
+/// </remarks>
 [JsonConverter(typeof(ConfusionMatrixJson))]
 public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
 {
-    /// <summary>Most classes with a count for each pair.</summary>
+    /// <summary>The maximum number of classes for which each pair has a count.</summary>
     public const int LargestTable = 256;
 
     // A trillion rows: no data has as many, and the sums of millions of devices stay far from the end of a long.
@@ -28,7 +31,7 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     /// <summary>Rows, precision and recall of each class, in the model's order.</summary>
     public IReadOnlyList<ClassScore> Classes { get; }
 
-    /// <summary>True where there is a count for each pair of classes.</summary>
+    /// <summary>True if there is a count for each pair of classes.</summary>
     public bool HasCounts => _counts.Length > 0;
 
     /// <summary>Rows scored.</summary>
@@ -97,7 +100,7 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     public ConfusionMatrix WithoutCounts() => new(Classes, []);
 
     /// <summary>The sum of both; names are those of this one.</summary>
-    /// <exception cref="ArgumentException">They have not equally many classes.</exception>
+    /// <exception cref="ArgumentException">The numbers of classes differ.</exception>
     public ConfusionMatrix Plus(ConfusionMatrix other)
     {
         if (other.Classes.Count != Classes.Count)

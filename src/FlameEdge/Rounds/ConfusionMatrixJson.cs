@@ -5,7 +5,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Rounds;
 
-/// <summary>The JSON of a matrix: an object a class and an array a row, each on one line, so that people can read it in an indented file.</summary>
+/// <summary>Converts a matrix to JSON with one line per class and per row, so that an indented file is easy to read.</summary>
 public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
 {
     // As many as a job may have classes.
@@ -119,7 +119,7 @@ public sealed class ConfusionMatrixJson : JsonConverter<ConfusionMatrix>
         var text = new ArrayBufferWriter<byte>();
         if (writer.Options.Indented)
         {
-            // A raw value stands where the last one ended, unless it brings its own blanks.
+            // The writer does not indent a raw value, so the value must contain its own white space.
             text.Write(
                 Encoding.ASCII.GetBytes(
                     writer.Options.NewLine + new string(writer.Options.IndentCharacter, writer.Options.IndentSize * writer.CurrentDepth)

@@ -30,7 +30,10 @@ public sealed record NumberScore(string Label, string? Unit, long Rows, double M
     [JsonIgnore]
     public string Error => Unit is null ? Text(Mae) : $"{Text(Mae)} {Unit}";
 
-    /// <summary>Says that a simpler answer is as good, such as <c>power: error 0.31 kW, no better than the last value (0.3)</c>. Null if the model is better.</summary>
+    /// <summary>
+    /// A warning that a simple prediction is as good, such as <c>power: error 0.31 kW, no better than the last value (0.3)</c>. Null if the
+    /// model is better.
+    /// </summary>
     [JsonIgnore]
     public string? Doubt => Simpler() is var (name, error) ? $"{Label}: error {Error}, no better than {name} ({Text(error)})" : null;
 

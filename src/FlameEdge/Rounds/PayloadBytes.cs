@@ -5,6 +5,6 @@ namespace FlameEdge.Rounds;
 /// <param name="After">Bytes after the channel's codec.</param>
 public sealed record PayloadBytes(long Before, long After)
 {
-    /// <summary>Both with those of another payload.</summary>
+    /// <summary>Adds the sizes of another payload.</summary>
     public PayloadBytes Plus(long before, long after) => new(Before + before, After + after);
 }

@@ -6,7 +6,7 @@ namespace FlameEdge.Rounds;
 /// <summary>The verdicts of a former run, which a new run repeats.</summary>
 public sealed class ReplayScript(JobResult result)
 {
-    /// <summary>Why an aggregator in the middle is refused that has no update: nothing hostile.</summary>
+    /// <summary>The reason for rejecting a middle aggregator that has no update. It does not count as hostile.</summary>
     internal const string NoQuorumBelow = "no quorum among its own workers";
 
     private readonly Dictionary<int, RoundResult> _rounds = result.Rounds.ToDictionary(round => round.Round);
@@ -23,7 +23,7 @@ public sealed class ReplayScript(JobResult result)
                 .ToHashSet()
             : new HashSet<WorkerId>();
 
-    /// <summary>Workers refused by what was in their update.</summary>
+    /// <summary>The workers that were rejected because of the content of their update.</summary>
     public IReadOnlySet<WorkerId> Hostile(int round) =>
         Round(round) is { } record
             ? record

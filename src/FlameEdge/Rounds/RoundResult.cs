@@ -78,7 +78,7 @@ public sealed record RoundResult
     /// <summary>Largest total weight that this step allows.</summary>
     public long WeightLimit { get; init; }
 
-    /// <summary>The record as it stands once a newer one has followed.</summary>
+    /// <summary>The record without its matrices, which only the newest round keeps.</summary>
     internal RoundResult AsFormer() =>
         Matrix is null && Numbers is null
             ? this

@@ -2,12 +2,12 @@ using System.Buffers;
 
 namespace FlameEdge.State;
 
-/// <summary>Opened content; its bytes must not be touched once it is disposed.</summary>
-/// <param name="bytes">The bytes, wherever they lie.</param>
-/// <param name="owners">What holds them; disposed in this order.</param>
+/// <summary>The content of an opened blob. Do not access its bytes after disposing of it.</summary>
+/// <param name="bytes">The content.</param>
+/// <param name="owners">The objects that own the memory. They are disposed of in this order.</param>
 public sealed class BlobContent(ReadOnlySequence<byte> bytes, params IReadOnlyList<IDisposable> owners) : IDisposable
 {
-    /// <summary>All of it.</summary>
+    /// <summary>The whole content.</summary>
     public ReadOnlySequence<byte> Bytes => bytes;
 
     /// <inheritdoc/>

@@ -6,7 +6,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.State;
 
-/// <summary>Writes files that are there as a whole or not at all.</summary>
+/// <summary>Writes files atomically and durably.</summary>
 public static partial class DurableFile
 {
     /// <summary>Writes or replaces a file durably.</summary>
@@ -39,7 +39,7 @@ public static partial class DurableFile
         }
     }
 
-    /// <summary>Gives a complete file another name, durably; false where that cannot be, and nothing was changed.</summary>
+    /// <summary>Renames a complete file durably. Returns false, and changes nothing, if that is not possible.</summary>
     internal static bool TryRename(SafeFileHandle file, string from, string to)
     {
         // Windows does not rename what is mapped.
@@ -76,7 +76,7 @@ public static partial class DurableFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // An orphan costs space, not truth; the next start sweeps it.
+            // A leftover file only wastes space, and the next start deletes it.
         }
     }
 

@@ -18,7 +18,7 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 
     private readonly string _folder;
 
-    /// <summary>Opens or creates the folder and sweeps what an interrupted write left.</summary>
+    /// <summary>Opens or creates the folder, and deletes the temporary files of interrupted writes.</summary>
     /// <exception cref="StateException">The folder cannot be created.</exception>
     public FileBlobStore(string folder)
     {
@@ -55,7 +55,7 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
                 return bytes;
             }
 
-            // Torn by a failing disk: as good as absent, and in the way of a new copy.
+            // The disk has damaged the file. It counts as absent, and would block a new copy.
             DurableFile.TryDelete(PathOf(hash));
             return null;
         }
@@ -111,7 +111,7 @@ public sealed class FileBlobStore : IBlobStore, IChecksumBlobStore
 
     private static bool IsWhole(string name, ReadOnlySequence<byte> content) => ChecksumName.Fits(name, content) || HashOf(content) == name;
 
-    // Most of those that are asked for are there or were never; a few are deleted meanwhile.
+    // Most requested blobs either exist or never did. A few are deleted between the check and the open.
     private static SafeFileHandle? Opened(string path)
     {
         try

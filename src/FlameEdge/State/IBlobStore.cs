@@ -12,7 +12,9 @@ public interface IBlobStore
     /// <summary>The content, or null where it is missing or does not match its name any more.</summary>
     ValueTask<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken);
 
-    /// <summary>The content as <see cref="ReadAsync"/> has it, but read from where it lies: of a large one no more than a part is in memory.</summary>
+    /// <summary>
+    /// Opens the content like <see cref="ReadAsync"/>, but reads it in place. Only a part of a large blob is in memory at a time.
+    /// </summary>
     async ValueTask<BlobContent?> OpenAsync(string hash, CancellationToken cancellationToken) =>
         await ReadAsync(hash, cancellationToken) is { } bytes ? new BlobContent(new ReadOnlySequence<byte>(bytes)) : null;
 

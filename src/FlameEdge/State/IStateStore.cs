@@ -6,7 +6,7 @@ namespace FlameEdge.State;
 /// <remarks>Thread-safe; one process at a time owns the folder.</remarks>
 public interface IStateStore : IAsyncDisposable
 {
-    /// <summary>A worker's large content, named by its hash; each worker has its own, so that nobody clears away what another still needs.</summary>
+    /// <summary>The blob store of a worker. Each worker has its own, so that it cannot delete a blob that another worker needs.</summary>
     IBlobStore BlobsOf(WorkerId worker);
 
     /// <summary>The document, or null.</summary>
@@ -24,5 +24,7 @@ public interface IStateStore : IAsyncDisposable
 /// <param name="Collection">Letters, digits and underscores.</param>
 /// <param name="Key">Any text without a slash.</param>
 /// <param name="Document">JSON, or null to delete.</param>
-/// <param name="IsManifest">True for what a broken database must be rebuilt from: it is also kept as a file of its own.</param>
+/// <param name="IsManifest">
+/// True if the document is needed to rebuild a damaged database. It is then also stored as a separate file.
+/// </param>
 public sealed record StateChange(string Collection, string Key, ReadOnlyMemory<byte>? Document, bool IsManifest = false);

@@ -2,7 +2,9 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.State;
 
-/// <summary>Restores state whose checksum is right. Its readers trust it, so content of no version can fail anywhere in them.</summary>
+/// <summary>
+/// Reports failures while restoring state with a valid checksum. Readers trust such content, so foreign content can fail anywhere in them.
+/// </summary>
 internal static class StoredContent
 {
     /// <summary>Runs a reader that works in memory only. <paramref name="owner"/> is for the message.</summary>

@@ -6,10 +6,12 @@ namespace FlameEdge.Tasklets;
 /// <summary>Receives what happens in a job, for a terminal, a broker or a test. Its methods must return at once and must not throw.</summary>
 public interface IJobObserver
 {
-    /// <summary>A worker says one line that a person should see.</summary>
+    /// <summary>Receives a line from a worker that should be shown to people.</summary>
     void Say(WorkerId worker, string line);
 
-    /// <summary>A line on the whole job that a person should see, such as what a dataset holds; by default it is ignored.</summary>
+    /// <summary>
+    /// Receives a line about the whole job that should be shown to people, such as a dataset's summary. By default it is ignored.
+    /// </summary>
     void Say(string line) { }
 
     /// <summary>A round is over, and its result is stored.</summary>

@@ -24,7 +24,7 @@ public sealed record JobEnd(
     /// <summary>Classes, features and preprocessing of the rows that the model was learned from; null where the workers agreed on none.</summary>
     public DataDescription? Description { get; init; }
 
-    /// <summary>The same with what each dataset holds, as far as it was reported; null where the workers agreed on nothing.</summary>
+    /// <summary>The description with a summary of each reported dataset; null if the workers agreed on no description.</summary>
     public DescribedData? Data { get; init; }
 
     /// <summary>Why the model may be of no use, or why its score means little. Empty for a job that failed.</summary>

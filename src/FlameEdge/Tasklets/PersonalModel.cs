@@ -9,7 +9,9 @@ namespace FlameEdge.Tasklets;
 /// <param name="Model">Its parameters.</param>
 /// <param name="Shared">The last shared model's score on the client's held-out rows; null where it has none.</param>
 /// <param name="Own">Its own score on them.</param>
-/// <param name="Exporter">Writes it as a file other programs read, while the observer is being told; null where the engine cannot.</param>
+/// <param name="Exporter">
+/// Exports the model for other programs, only during the call of the observer; null if the engine cannot export.
+/// </param>
 public sealed record PersonalModel(
     string Kind,
     ParameterSet Model,

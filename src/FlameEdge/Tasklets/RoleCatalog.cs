@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tasklets;
 
-/// <summary>The programs that roles can name in a job file, with selectors, rules, optimizers and formats of a program's own beside them.</summary>
+/// <summary>The programs that roles can name in a job file, and an application's own selectors, rules, optimizers and formats.</summary>
 public sealed class RoleCatalog : IKindOwner
 {
     private readonly Dictionary<string, Func<RoleContext, IRole>> _factories = new(StringComparer.Ordinal);
@@ -22,7 +22,7 @@ public sealed class RoleCatalog : IKindOwner
         return this;
     }
 
-    /// <summary>Takes what is there for FlameEdge's own: all that follows is the user's.</summary>
+    /// <summary>Marks the present programs as built in. Those added later are the user's.</summary>
     internal RoleCatalog AsBuiltIn()
     {
         _builtIn = [.. _factories.Values];
@@ -33,7 +33,7 @@ public sealed class RoleCatalog : IKindOwner
     internal bool IsOwn(string name) => _factories.TryGetValue(name, out var factory) && !_builtIn.Contains(factory);
 
     /// <summary>Creates the program for a worker.</summary>
-    /// <exception cref="TopologyException">No program of that name is on board.</exception>
+    /// <exception cref="TopologyException">No program of that name is registered.</exception>
     public IRole Create(string name, RoleContext context) =>
         _factories.TryGetValue(name, out var factory)
             ? factory(context)

@@ -17,7 +17,7 @@ public sealed record RoleContext
     /// <summary>The job and all its workers, as they were when this worker started.</summary>
     public required JobPlan Plan { get; init; }
 
-    /// <summary>The same as they are now, where workers may come, go and move while the job runs; null where they do not.</summary>
+    /// <summary>Returns the current plan if workers can join, leave or move while the job runs; otherwise null.</summary>
     public Func<JobPlan>? LatestPlan { get; init; }
 
     /// <summary>This worker.</summary>
@@ -26,10 +26,10 @@ public sealed record RoleContext
     /// <summary>This worker's end of each of its role's channels, opened but not joined.</summary>
     public required IReadOnlyDictionary<ChannelName, IChannel> Channels { get; init; }
 
-    /// <summary>What trains and scores models.</summary>
+    /// <summary>The engine that trains and scores models.</summary>
     public required IEngine Engine { get; init; }
 
-    /// <summary>Where it trains and scores: shared by all workers of the process.</summary>
+    /// <summary>The gate through which all workers of the process train and score.</summary>
     public required ComputeGate Compute { get; init; }
 
     /// <summary>How this worker trains: the job's settings with those of its role.</summary>

@@ -6,7 +6,7 @@ public enum Flow
     /// <summary>The next step of the chain.</summary>
     Next,
 
-    /// <summary>Back to the first step of the innermost loop; its exit test is asked first.</summary>
+    /// <summary>Back to the start of the innermost loop, whose exit test runs first.</summary>
     Again,
 
     /// <summary>Out of the innermost loop.</summary>

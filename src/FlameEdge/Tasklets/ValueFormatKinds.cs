@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tasklets;
 
-/// <summary>Adds formats of your own for models and updates on their way.</summary>
+/// <summary>Registers your own formats for sending models and updates.</summary>
 public static class ValueFormatKinds
 {
     /// <summary>Smallest <see cref="ValueFormat.Id"/> of a format of your own.</summary>

@@ -101,7 +101,7 @@ internal sealed class AddedClasses
         )
         && !s_reserved.Contains(name, StringComparer.OrdinalIgnoreCase);
 
-    // What is damaged must not stop the agent. The rows stay, and count again when the class is added again.
+    // A damaged document must not stop the agent. The rows stay, and count again when their class is added again.
     private static string[] Read(byte[]? json)
     {
         try

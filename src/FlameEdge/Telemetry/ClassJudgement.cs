@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>What an answer says about a class at a device.</summary>
+/// <summary>The meaning of an answer for one class at one device.</summary>
 internal enum ClassJudgement
 {
     /// <summary>The device shows this class.</summary>

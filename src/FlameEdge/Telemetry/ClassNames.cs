@@ -10,7 +10,9 @@ internal sealed class ClassNames(IReadOnlyList<string> classes)
     /// <summary>The classes in words, for a message.</summary>
     public string All => string.Join(", ", classes);
 
-    /// <summary>The class's index; null for none. Spaces and quotes around the name do not count, nor do letters' cases where one class alone is left.</summary>
+    /// <summary>
+    /// The index of a class; null for none. Surrounding spaces and quotes are ignored. Case is ignored if only one class then matches.
+    /// </summary>
     public int? Find(string text)
     {
         var name = Bare(text);

@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>What people say a device showed at some time.</summary>
+/// <summary>A person's answer about a device's behaviour in a period.</summary>
 /// <param name="Level">The device as a topic's level.</param>
 /// <param name="From">Since when.</param>
 /// <param name="To">Until when.</param>
@@ -10,7 +10,7 @@ internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOf
     /// <summary>The class that it showed; null for none.</summary>
     public string? Class { get; init; }
 
-    /// <summary>True for usual behaviour, false for unusual; null where the class says nothing about that.</summary>
+    /// <summary>True for usual behaviour, false for unusual; null if the class implies neither.</summary>
     public bool? IsUsual { get; init; }
 
     /// <summary>True if it is only about the last window of that time.</summary>

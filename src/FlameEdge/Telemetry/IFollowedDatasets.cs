@@ -11,7 +11,7 @@ internal interface IFollowedDatasets
     /// <exception cref="DatasetException">The dataset is not collected here.</exception>
     Task FollowAsync(DatasetSpec dataset, IWindowLearner? learner, bool withPast, CancellationToken cancellationToken);
 
-    /// <summary>Hands the learner what people have answered since it was asked last.</summary>
+    /// <summary>Passes the answers that are new since the last call to the learner.</summary>
     Task TellAnswersAsync(DatasetSpec dataset, CancellationToken cancellationToken);
 
     /// <summary>Makes a neighbour's class one of the dataset, unless it is one. Returns why it is refused, or null.</summary>

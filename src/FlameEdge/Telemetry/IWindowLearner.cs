@@ -1,7 +1,10 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>Learns from a telemetry dataset while it is collected, and names the class of each window. Called from the collecting loop: quick, and never throws.</summary>
-/// <remarks>A device is named by its topic's level. Null stands for a stored window whose device is not known.</remarks>
+/// <summary>Learns from a telemetry dataset while it is collected, and classifies each window.</summary>
+/// <remarks>
+/// The collecting loop calls it, so methods must be quick and must not throw. A device is named by its topic level, or null for a stored
+/// window of an unknown device.
+/// </remarks>
 internal interface IWindowLearner
 {
     /// <summary>The job whose worker learns.</summary>
@@ -10,19 +13,19 @@ internal interface IWindowLearner
     /// <summary>The classes that it can name.</summary>
     IReadOnlyList<string> Classes { get; }
 
-    /// <summary>How well it does; null before the first label.</summary>
+    /// <summary>The learner's scores; null before the first label.</summary>
     LearnerFigures? Figures { get; }
 
-    /// <summary>What the numbers of a window stand for from here on.</summary>
+    /// <summary>Sets the meaning of the values of later windows.</summary>
     void Begin(RowForm form);
 
-    /// <summary>A window is complete, whatever it shows.</summary>
+    /// <summary>Receives each complete window, labelled or not.</summary>
     void See(string device, float[] window);
 
-    /// <summary>What it makes of a window; null where it cannot tell.</summary>
+    /// <summary>Predicts the class of a window; null if it cannot.</summary>
     NamedClass? Name(string? device, ReadOnlySpan<float> window);
 
-    /// <summary>The class of a window is known.</summary>
+    /// <summary>Learns from a window whose class is known.</summary>
     void Learn(string? device, float[] window, string name);
 
     /// <summary>Takes all answers that are stored, the oldest first, and learns those that are new.</summary>

@@ -1,9 +1,12 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>Sees what comes of a telemetry dataset's devices, labelled or not. Called from the collecting loop: quick, and never throws.</summary>
+/// <summary>
+/// Observes the messages and windows of a telemetry dataset, labelled or not. The collecting loop calls it, so methods must be quick and
+/// must not throw.
+/// </summary>
 internal interface IWindowObserver
 {
-    /// <summary>Another number after each answer of people that is kept.</summary>
+    /// <summary>A number that changes with each stored answer.</summary>
     long AnsweredAt => 0;
 
     /// <summary>True if it watches any device, also one from before a restart that has not sent yet.</summary>
@@ -12,7 +15,9 @@ internal interface IWindowObserver
     /// <summary>A device has sent a message, with values or without.</summary>
     void Hear(string device, FieldSigns fields);
 
-    /// <summary>The newest reading of a field of a device that it has heard. Returns false once it needs no more of this device.</summary>
+    /// <summary>
+    /// Receives the newest reading of a field of a known device. Returns false once no more readings of this device are needed.
+    /// </summary>
     bool Preview(string device, int field, double value) => false;
 
     /// <summary>A device, or the broker for it, reports that it is offline.</summary>
@@ -21,10 +26,10 @@ internal interface IWindowObserver
     /// <summary>Why the dataset as a whole is not seen, such as "200 of 210 messages are dropped"; null when it is seen again.</summary>
     void Impair(string? why) { }
 
-    /// <summary>False for a device that was forgotten or never heard: its place may go to another.</summary>
+    /// <summary>False for a forgotten or unknown device, whose place can go to another device.</summary>
     bool Knows(string device) => true;
 
-    /// <summary>The topic level of a device that it has heard. Two devices never have the same.</summary>
+    /// <summary>The topic level of a known device. No two devices have the same level.</summary>
     string LevelOf(string device) => DeviceName.LevelOf(device);
 
     /// <summary>A window is complete.</summary>

@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Objects that stand for one tag, such as <c>{"id":"Oven.Temp","v":180,"q":true}</c>.</summary>
+/// <summary>Reads objects that represent one tag, such as <c>{"id":"Oven.Temp","v":180,"q":true}</c>.</summary>
 internal static class JsonItem
 {
     private static readonly string[] s_nameKeys = ["name", "id", "n", "tag"];

@@ -3,7 +3,10 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>What jobs learn from in a row. Of classes that is all that a window shows; of measured values it is what is known when a label is not.</summary>
+/// <summary>
+/// The features of a row. For classes, these are all values of a window. For measured labels, they are the values that are known before the
+/// label.
+/// </summary>
 internal sealed class LearnedColumns
 {
     private readonly int[] _ofWindow;
@@ -13,7 +16,7 @@ internal sealed class LearnedColumns
     {
         string[] names = [.. WindowFeatures.NamesOf(settings)];
         var terms = NumberTerms.Of(settings);
-        var each = names.Length / Math.Max(1, settings.Fields.Count); // Checks ask before they refuse.
+        var each = names.Length / Math.Max(1, settings.Fields.Count); // The checks call this before they reject settings without fields.
         bool IsLabel(string field) => terms?.Labels.Any(label => label.Column == field) == true;
         _ofWindow = [.. Enumerable.Range(0, names.Length).Where(at => terms?.Ahead is not null || !IsLabel(settings.Fields[at / each]))];
         _ofValues = terms?.Ahead is null

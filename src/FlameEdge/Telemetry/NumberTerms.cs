@@ -13,7 +13,7 @@ internal sealed record NumberTerms(IReadOnlyList<LabelSpec> Labels, TimeSpan? Ah
     /// <summary>How long a value counts at most, until the next one; null if it counts only near its own time.</summary>
     public TimeSpan? Hold { get; init; }
 
-    /// <summary>What sound settings say; null where labels are classes, or there are none.</summary>
+    /// <summary>Reads valid settings; null if labels are classes, or if there are no labels.</summary>
     public static NumberTerms? Of(TelemetrySettings settings) =>
         !settings.LearnsNumbers
             ? null

@@ -3,7 +3,7 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Checks what a telemetry dataset says of measured values.</summary>
+/// <summary>Checks a telemetry dataset's settings for measured values.</summary>
 internal static class NumberTermsChecks
 {
     // Scores of more do not fit the message of a round.
@@ -98,7 +98,7 @@ internal static class NumberTermsChecks
         );
     }
 
-    // Without a rate nobody knows how many windows there will be; then the collector drops and counts what exceeds its memory.
+    // Without a rate, the number of windows is unknown. The collector then drops and counts the windows that exceed its memory.
     private static IEnumerable<(string Key, string Why)> Times(TelemetrySettings settings, NumberTerms terms)
     {
         var apart = WindowBuffer.IsByTime(settings)

@@ -1,7 +1,7 @@
 namespace FlameEdge.Models.Description;
 
 /// <summary>A condition of <c>rows.where</c> that chooses one of several series in a file.</summary>
-/// <param name="Column">The column that tells the series apart, such as <c>tag</c>.</param>
+/// <param name="Column">The column that identifies the series, such as <c>tag</c>.</param>
 /// <param name="Value">What it holds in the rows of the series, such as <c>power</c>.</param>
 internal sealed record ChosenSeries(string Column, string Value)
 {
@@ -11,7 +11,7 @@ internal sealed record ChosenSeries(string Column, string Value)
 
     /// <summary>The choices on which all datasets with several series in that column agree; null for none.</summary>
     /// <param name="reports">All datasets.</param>
-    /// <param name="columns">The columns that tell series apart in any of them.</param>
+    /// <param name="columns">The columns that identify a series in any dataset.</param>
     public static IReadOnlyList<ChosenSeries>? CommonTo(IReadOnlyList<DataReport> reports, IEnumerable<string> columns)
     {
         List<ChosenSeries> common = [];

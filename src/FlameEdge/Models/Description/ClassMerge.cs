@@ -11,7 +11,7 @@ namespace FlameEdge.Models.Description;
 internal sealed record ClassMerge(LabelKind Kind, IReadOnlyList<string> Names, IReadOnlyList<double>? Bands, IReadOnlyList<string> Warnings)
 {
     /// <summary>Merges reports whose labels are all of one kind.</summary>
-    /// <exception cref="DatasetException">They cannot be one.</exception>
+    /// <exception cref="DatasetException">The reports cannot be merged.</exception>
     public static ClassMerge Of(IReadOnlyList<SourceReport> reports)
     {
         var first = reports[0].Report;
@@ -24,7 +24,7 @@ internal sealed record ClassMerge(LabelKind Kind, IReadOnlyList<string> Names, I
         };
     }
 
-    /// <summary>What people call the classes that limits make: <c>≤ 35</c>, <c>35 to 75</c>, <c>&gt; 75</c>.</summary>
+    /// <summary>The names of the bands between the limits: <c>≤ 35</c>, <c>35 to 75</c>, <c>&gt; 75</c>.</summary>
     public static IReadOnlyList<string> NamesOf(IReadOnlyList<double> bands) =>
         bands.Count == 0
             ? ["all"]
@@ -76,7 +76,7 @@ internal sealed record ClassMerge(LabelKind Kind, IReadOnlyList<string> Names, I
         return new(LabelKind.Names, found, null, [.. spellings.Warnings, .. ClassTypos.Of(reports, found)]);
     }
 
-    // A list that someone wrote is the list: what is not in it is left out where rows are loaded. Devices whose settings list other classes add theirs behind.
+    // A configured list is final: rows of other classes are left out when loading. Classes that other datasets list are appended.
     private static List<string> ListOf(IReadOnlyList<SourceReport> reports) =>
         [.. reports.SelectMany(report => report.Report.NamedClasses ?? []).Distinct(StringComparer.Ordinal)];
 }

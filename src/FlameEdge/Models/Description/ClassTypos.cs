@@ -2,13 +2,13 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>Finds classes that are most likely one: their names differ by a letter, and no file has both.</summary>
+/// <summary>Finds probable typos: two class names that differ by one letter and never occur in the same file.</summary>
 internal static class ClassTypos
 {
     // Each pair is compared. People do not write more names than this by hand.
     private const int MostClasses = 100;
 
-    // In shorter names one letter tells classes apart: hot and hit, type A and type B.
+    // In shorter names, one letter distinguishes real classes: hot and hit, type A and type B.
     private const int ShortestName = 5;
 
     /// <summary>A line for each pair.</summary>
@@ -36,10 +36,10 @@ internal static class ClassTypos
         && !Letters(first).SequenceEqual(Letters(second))
         && Marks(first).SequenceEqual(Marks(second), StringComparer.OrdinalIgnoreCase);
 
-    // Names with the same letters are Lookalikes' work.
+    // Lookalikes handles names with the same letters.
     private static IEnumerable<char> Letters(string name) => name.Where(char.IsLetterOrDigit).Select(char.ToLowerInvariant);
 
-    // Numbers and single letters tell classes apart on purpose.
+    // Numbers and single letters distinguish classes on purpose.
     private static IEnumerable<string> Marks(string name) =>
         name.Split([' ', '-', '_'], StringSplitOptions.RemoveEmptyEntries)
             .Where(word => word.Length == 1)

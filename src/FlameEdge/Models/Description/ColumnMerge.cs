@@ -13,7 +13,7 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
             return new([.. named.Report.Columns.Select(column => WithAllValues(column, reports))], []);
         }
 
-        // Older values of the label are the job's wish, whatever columns the files have.
+        // The job defines the older values of the label, independently of the files' columns.
         DescribedFeature[] lags = [.. reports[0].Report.Columns.Where(static column => column.Kind == "lag")];
         if (lags.Length != 0)
         {

@@ -2,41 +2,48 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>What all workers of a job agree on before the first round: classes, features and preprocessing. It travels with the model.</summary>
-/// <remarks>Immutable. Equal descriptions have equal JSON; numbers are written in the shortest form that reads back to the same double.</remarks>
+/// <summary>
+/// The classes, features and preprocessing that all workers of a job agree on before the first round. It is sent with the model.
+/// </summary>
+/// <remarks>
+/// Immutable. Equal descriptions have equal JSON; numbers are written in the shortest form that reads back to the same double.
+/// </remarks>
 public sealed record DataDescription
 {
-    /// <summary>The version of this form.</summary>
+    /// <summary>The format version that this library writes.</summary>
     public const int CurrentVersion = 1;
 
-    /// <summary>The form's version.</summary>
+    /// <summary>The format version of this description.</summary>
     public int Version { get; init; } = CurrentVersion;
 
-    /// <summary>The label column; null where rows come without one (images, telemetry).</summary>
+    /// <summary>The label column; null if rows have none, as with images and telemetry.</summary>
     public string? Label { get; init; }
 
-    /// <summary>Names of the classes 0…n-1; for numbered labels their numbers, for bands such as <c>≤ 35</c>, <c>35 to 75</c>, <c>&gt; 75</c>.</summary>
+    /// <summary>
+    /// The names of the classes 0 to n-1. Numbered labels use their numbers; bands use names such as <c>≤ 35</c>, <c>35 to 75</c>, <c>&gt;
+    /// 75</c>.
+    /// </summary>
     public required IReadOnlyList<string> Classes { get; init; }
 
-    /// <summary>What the labels in the files are.</summary>
+    /// <summary>The kind of labels in the files.</summary>
     public LabelKind Labels { get; init; }
 
-    /// <summary>Upper limits (inclusive) of the bands that make classes of a measured label; null elsewhere.</summary>
+    /// <summary>The inclusive upper limits of the bands that turn a measured label into classes; null without bands.</summary>
     public IReadOnlyList<double>? Bands { get; init; }
 
-    /// <summary>The measured values that are learned, with their common scale; null where labels are classes.</summary>
+    /// <summary>The measured values to learn, with their common scale; null if labels are classes.</summary>
     public IReadOnlyList<DescribedLabel>? Measured { get; init; }
 
-    /// <summary>How much later than its row a learned value was measured, in seconds; null for at once.</summary>
+    /// <summary>How far ahead of its row a value is predicted, in seconds; null for the row's own time.</summary>
     public double? Ahead { get; init; }
 
-    /// <summary>The columns that say when a row was measured; null where that does not matter.</summary>
+    /// <summary>The columns that hold a row's time; null if the time is not needed.</summary>
     public IReadOnlyList<string>? Time { get; init; }
 
-    /// <summary>How long a value counts for later and older values if no other one follows, in seconds; null for a steady rate.</summary>
+    /// <summary>How long a value stays valid as a later or older value if no other follows, in seconds; null for a steady rate.</summary>
     public double? Hold { get; init; }
 
-    /// <summary>The columns that say which series a row belongs to. Older values come from the same series. Null for one series.</summary>
+    /// <summary>The columns that identify a row's series; null for a single series. Older values come from the same series.</summary>
     public IReadOnlyList<string>? Series { get; init; }
 
     /// <summary>What a row must hold to be of the series that the model is for; null if it is for all rows.</summary>
@@ -46,22 +53,25 @@ public sealed record DataDescription
     /// <summary>Texts that mean "missing" in addition to the usual ones; null for none.</summary>
     public IReadOnlyList<string>? Missing { get; init; }
 
-    /// <summary>Every feature is multiplied by it, before it is standardized.</summary>
+    /// <summary>The factor by which every feature is multiplied before it is standardized.</summary>
     public double Scale { get; init; } = 1;
 
-    /// <summary><c>none</c>, <c>local</c> (each device by its own rows), <c>pooled</c> or <c>given</c>. The last two have their figures in <see cref="Features"/>.</summary>
+    /// <summary>
+    /// How features are standardized: <c>none</c>, <c>local</c> (each trainer by its own rows), <c>pooled</c> or <c>given</c>. For the last
+    /// two, <see cref="Features"/> holds the means and deviations.
+    /// </summary>
     public string Standardize { get; init; } = "none";
 
-    /// <summary>Rows of all devices that reported.</summary>
+    /// <summary>The total number of rows in all reported datasets.</summary>
     public long Rows { get; init; }
 
-    /// <summary>The features in the model's order; empty where <see cref="Shape"/> says what a row is.</summary>
+    /// <summary>The features in the model's order; empty if <see cref="Shape"/> describes the rows.</summary>
     public IReadOnlyList<DescribedFeature> Features { get; init; } = [];
 
     /// <summary>Dimensions of one row of an image; null for columns.</summary>
     public IReadOnlyList<int>? Shape { get; init; }
 
-    /// <summary>Mean of each value of <see cref="Shape"/>, where images are standardized by common figures.</summary>
+    /// <summary>The mean of each value of <see cref="Shape"/>, if images are standardized with a common mean and deviation.</summary>
     public IReadOnlyList<double>? Mean { get; init; }
 
     /// <summary>Deviation of each value of <see cref="Shape"/>.</summary>
@@ -70,7 +80,7 @@ public sealed record DataDescription
     /// <summary>How samples are cut into rows; null for files without a window, and for windows by time.</summary>
     public DescribedWindow? Window { get; init; }
 
-    /// <summary>Number of classes of the model; above the number of names where the job asks for more.</summary>
+    /// <summary>The model's number of classes. It exceeds the number of names if the job asks for more.</summary>
     public int? ClassCount { get; init; }
 
     /// <summary>The <see cref="DataRules"/> by which files are read.</summary>
@@ -78,11 +88,11 @@ public sealed record DataDescription
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal int Rules { get; init; }
 
-    /// <summary>Outputs of the model: one a class, or one a measured value.</summary>
+    /// <summary>The number of model outputs: one per class, or one per measured value.</summary>
     [JsonIgnore]
     public int Count => Measured?.Count ?? Math.Max(ClassCount ?? 0, Classes.Count);
 
-    /// <summary>What a job learns from whose datasets hold this: the classes and features of all.</summary>
+    /// <summary>Merges the reports of a job's datasets into one description of their classes and features.</summary>
     /// <param name="reports">One for each dataset, at least one.</param>
     /// <exception cref="Diagnostics.DatasetException">All contradict each other, or no column can be learned from.</exception>
     public static DataDescription Of(IReadOnlyList<DataReport> reports) =>
@@ -92,7 +102,7 @@ public sealed record DataDescription
     [JsonIgnore]
     public IReadOnlyList<int> SampleShape => Shape ?? [Width];
 
-    /// <summary>Values of one row, as the model takes them.</summary>
+    /// <summary>The number of values in one row of the model's input.</summary>
     [JsonIgnore]
     public int Width =>
         Shape is { } shape ? shape.Aggregate(1, (product, dimension) => product * dimension) : Features.Sum(feature => feature.Width);

@@ -2,57 +2,57 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>What one worker's source holds: names and counts, never rows.</summary>
+/// <summary>Describes one worker's data source by names and counts. It never contains rows.</summary>
 public sealed record DataReport
 {
-    /// <summary>The version of this form.</summary>
+    /// <summary>The format version of this report.</summary>
     public int Version { get; init; } = DataDescription.CurrentVersion;
 
-    /// <summary>The source as messages call it, such as <c>press-2.csv</c>.</summary>
+    /// <summary>The name of the source in messages, such as <c>press-2.csv</c>.</summary>
     public required string Source { get; init; }
 
     /// <summary>Rows that the dataset selects.</summary>
     public long Rows { get; init; }
 
-    /// <summary>Further rows that are not learned from: the device scores models on them.</summary>
+    /// <summary>The number of additional rows that are held out from training to score models.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long HeldOut { get; init; }
 
-    /// <summary>True for evaluation data, which have no part in a common scale.</summary>
+    /// <summary>True for evaluation data, which do not contribute to a common scale.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsScored { get; init; }
 
     /// <summary>The label column; null for sources without columns.</summary>
     public string? Label { get; init; }
 
-    /// <summary>What the labels are.</summary>
+    /// <summary>The kind of labels.</summary>
     public LabelKind Labels { get; init; }
 
-    /// <summary>The classes found, trimmed, ordered by code point; of numbered labels the numbers in ascending order; empty for bands.</summary>
+    /// <summary>The classes found, trimmed and ordered by code point. Numbered labels are in ascending order. Empty for bands.</summary>
     public IReadOnlyList<ReportedClass> Classes { get; init; } = [];
 
-    /// <summary>The list of classes that the job or the telemetry's settings name; null where none does.</summary>
+    /// <summary>The classes that the job or the telemetry settings list; null if neither does.</summary>
     public IReadOnlyList<string>? NamedClasses { get; init; }
 
-    /// <summary>The number of classes that the job states; null where it does not.</summary>
+    /// <summary>The number of classes that the job sets; null if it sets none.</summary>
     public int? ClassCount { get; init; }
 
-    /// <summary>Limits of the bands; null elsewhere.</summary>
+    /// <summary>The limits of the bands; null without bands.</summary>
     public IReadOnlyList<double>? Bands { get; init; }
 
-    /// <summary>The measured values that are learned; null where labels are classes.</summary>
+    /// <summary>The measured values to learn; null if labels are classes.</summary>
     public IReadOnlyList<DescribedLabel>? Measured { get; init; }
 
-    /// <summary>How much later than its row a learned value was measured, in seconds; null for at once.</summary>
+    /// <summary>How far ahead of its row a value is predicted, in seconds; null for the row's own time.</summary>
     public double? Ahead { get; init; }
 
-    /// <summary>The columns that say when a row was measured; null where that does not matter.</summary>
+    /// <summary>The columns that hold a row's time; null if the time is not needed.</summary>
     public IReadOnlyList<string>? Time { get; init; }
 
-    /// <summary>How long a value counts for later and older values if no other one follows, in seconds; null for a steady rate.</summary>
+    /// <summary>How long a value stays valid as a later or older value if no other follows, in seconds; null for a steady rate.</summary>
     public double? Hold { get; init; }
 
-    /// <summary>The columns that say which series a row belongs to. Older values come from the same series. Null for one series.</summary>
+    /// <summary>The columns that identify a row's series; null for a single series. Older values come from the same series.</summary>
     public IReadOnlyList<string>? Series { get; init; }
 
     /// <summary>The conditions of <c>rows.where</c> that choose one of several series; null for none.</summary>
@@ -62,7 +62,7 @@ public sealed record DataReport
     /// <summary>Columns that can be features, in the file's order, or those that the job names, in its order.</summary>
     public IReadOnlyList<DescribedFeature> Columns { get; init; } = [];
 
-    /// <summary>True where the job names the features.</summary>
+    /// <summary>True if the job names the features.</summary>
     public bool HasNamedFeatures { get; init; }
 
     /// <summary>
@@ -86,16 +86,21 @@ public sealed record DataReport
     /// <summary>Dimensions of one row of an image; null for columns.</summary>
     public IReadOnlyList<int>? Shape { get; init; }
 
-    /// <summary>Count and exact sums of each value of <see cref="Shape"/>, where images are to be standardized by common figures; null elsewhere.</summary>
+    /// <summary>
+    /// The count and exact sums of each value of <see cref="Shape"/>; null unless images need a common mean and deviation.
+    /// </summary>
     public IReadOnlyList<ExactMoments>? Moments { get; init; }
 
     /// <summary>How samples are cut into rows; null for files without a window, and for windows by time.</summary>
     public DescribedWindow? Window { get; init; }
 
-    /// <summary>What a reader should know of the file, a line each: cells that count as missing, with the line of the first; classes that differ in case.</summary>
+    /// <summary>
+    /// Warnings about the file, one line each. They report cells that count as missing, with the first such line, and classes that differ
+    /// in case.
+    /// </summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
-    /// <summary>The warnings without what the file holds.</summary>
+    /// <summary>The warnings without quotes from the file.</summary>
     internal IReadOnlyList<string> WarningsForOthers
     {
         get => field ?? Warnings;

@@ -1,8 +1,8 @@
 namespace FlameEdge.Models.Description;
 
-/// <summary>What one dataset of a run holds.</summary>
-/// <param name="Source">Its file, or what else it comes from.</param>
-/// <param name="Rows">Rows that it selects.</param>
+/// <summary>A summary of one dataset of a run.</summary>
+/// <param name="Source">The dataset's file or other source.</param>
+/// <param name="Rows">The number of selected rows.</param>
 /// <param name="Classes">Rows of each class.</param>
 /// <param name="LeftOut">Columns that are not learned from, with the reason.</param>
 public sealed record DescribedDataset(

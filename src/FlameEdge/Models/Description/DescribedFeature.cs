@@ -9,28 +9,36 @@ public sealed record DescribedFeature
     /// <summary>The column's name, without blanks around it.</summary>
     public required string Column { get; init; }
 
-    /// <summary><c>value</c>, <c>cycle</c> and <c>compass</c> as in a job; <c>category</c>: a zero or one for each of <see cref="Values"/>; <c>lag</c>: the value that the column had <see cref="Offset"/> seconds before.</summary>
+    /// <summary>
+    /// How the column becomes features. <c>value</c>, <c>cycle</c> and <c>compass</c> work as in a job. <c>category</c> gives 0 or 1 for
+    /// each of <see cref="Values"/>. <c>lag</c> gives the column's value <see cref="Offset"/> seconds earlier.
+    /// </summary>
     public string Kind { get; init; } = "value";
 
-    /// <summary>Period of a cycle; null elsewhere.</summary>
+    /// <summary>The period of a cycle; null for other kinds.</summary>
     public double? Period { get; init; }
 
-    /// <summary>Value at which a cycle starts, or age of a <c>lag</c> in seconds; null elsewhere.</summary>
+    /// <summary>The value at which a cycle starts, or the age of a <c>lag</c> in seconds; null for other kinds.</summary>
     public double? Offset { get; init; }
 
-    /// <summary>Texts of a category, in the features' order; null elsewhere.</summary>
+    /// <summary>The texts of a category, in the order of the features; null for other kinds.</summary>
     public IReadOnlyList<string>? Values { get; init; }
 
-    /// <summary>Mean of each feature of the column, after the scale; null where there is no common one. A category has none.</summary>
+    /// <summary>The mean of each feature of the column, after scaling; null without a common mean, and for a category.</summary>
     public IReadOnlyList<double>? Mean { get; init; }
 
-    /// <summary>Population deviation of each; never 0.</summary>
+    /// <summary>The population standard deviation of each feature; never 0.</summary>
     public IReadOnlyList<double>? Deviation { get; init; }
 
-    /// <summary>Count and exact sums of each feature, after the scale: in a report, where <c>pooled</c> needs a mean and deviation of files that no device can read all of; null elsewhere.</summary>
+    /// <summary>
+    /// The count and exact sums of each feature, after scaling. Set only in a report, if <c>pooled</c> covers files that no single worker
+    /// can read.
+    /// </summary>
     public IReadOnlyList<ExactMoments>? Moments { get; init; }
 
-    /// <summary>What a row must bring for it: the column, or for older values a name of their own, such as <c>power 1h before</c>.</summary>
+    /// <summary>
+    /// The name of the input that a row must supply: the column, or for an older value a name such as <c>power 1h before</c>.
+    /// </summary>
     [JsonIgnore]
     public string Input => Kind == "lag" ? $"{Column} {Durations.Text(TimeSpan.FromSeconds(Offset ?? 0))} before" : Column;
 

@@ -3,26 +3,26 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>A measured value that a job learns to give.</summary>
+/// <summary>A measured value that a job learns to predict.</summary>
 public sealed record DescribedLabel
 {
     /// <summary>The column's name.</summary>
     public required string Column { get; init; }
 
-    /// <summary>The unit of its values; null where none is named.</summary>
+    /// <summary>The unit of the values; null if none is set.</summary>
     public string? Unit { get; init; }
 
-    /// <summary>The value that the model calls 0; null where there is no common scale yet.</summary>
+    /// <summary>The value that corresponds to a model output of 0; null until there is a common scale.</summary>
     public double? Mean { get; init; }
 
-    /// <summary>How much one step of the model is; never 0.</summary>
+    /// <summary>The change of the value that corresponds to a change of 1 in the model's output; never 0.</summary>
     public double? Deviation { get; init; }
 
     /// <summary>Count and exact sums of the values, in a report; null elsewhere.</summary>
     public ExactMoments? Moments { get; init; }
 
     /// <summary>The label with its scale.</summary>
-    /// <exception cref="DatasetException">It has none.</exception>
+    /// <exception cref="DatasetException">The label has no scale.</exception>
     [JsonIgnore]
     public NumberLabel Scaled =>
         Mean is { } mean && Deviation is { } deviation

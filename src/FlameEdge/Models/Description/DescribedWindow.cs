@@ -2,7 +2,7 @@ namespace FlameEdge.Models.Description;
 
 /// <summary>A window of telemetry, or of the rows of a file, from which a row's features are made.</summary>
 /// <param name="Samples">Samples of a window.</param>
-/// <param name="RateHz">Samples a second; null where the configuration names none.</param>
+/// <param name="RateHz">Samples per second; null if the configuration sets no rate.</param>
 public sealed record DescribedWindow(int Samples, double? RateHz = null)
 {
     /// <summary>Rows of a file from the start of one window to the start of the next; null for telemetry.</summary>

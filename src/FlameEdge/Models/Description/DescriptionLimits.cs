@@ -4,10 +4,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>Refuses descriptions and reports that no file could have brought about, before anybody works with them.</summary>
+/// <summary>Rejects descriptions and reports that no real file could produce, before they are used.</summary>
 internal static class DescriptionLimits
 {
-    /// <summary>Most columns that tell series apart.</summary>
+    /// <summary>The maximum number of columns that identify a series.</summary>
     public const int MostSeries = 64;
 
     // Seconds of 366 days.

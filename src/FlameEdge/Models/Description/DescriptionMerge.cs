@@ -2,7 +2,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>Makes one description of the reports of a job's datasets: a pure function, so that every worker that merges the same reports gets the same bytes.</summary>
+/// <summary>Merges the reports of a job's datasets into one description. The same reports give the same bytes on every worker.</summary>
 internal static class DescriptionMerge
 {
     /// <summary>Merges reports.</summary>
@@ -78,7 +78,7 @@ internal static class DescriptionMerge
         );
     }
 
-    // The kind of label, the window and the size of images that most reports have counts. On a tie there is no telling which is right.
+    // The majority of reports decides the kind of label, the window and the image size. On a tie, all reports are rejected.
     private static Dictionary<string, string> Contradicting(IReadOnlyList<SourceReport> reports)
     {
         var cutsFiles = WindowMerge.FirstOf(reports) is not null;

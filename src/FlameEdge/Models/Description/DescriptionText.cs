@@ -7,19 +7,21 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Models.Description;
 
 /// <summary>Writes descriptions and reports as JSON and reads them back within limits.</summary>
-/// <remarks>The bytes that the merging worker wrote are handed on as they are, never written anew: their hash names the description.</remarks>
+/// <remarks>
+/// Forward the bytes that the merging worker wrote, and never serialize them again: their hash identifies the description.
+/// </remarks>
 public static class DescriptionText
 {
-    /// <summary>Most bytes of a description or a report, as of a coordinator's plan.</summary>
+    /// <summary>The maximum size of a description or a report in bytes, the same as for a coordinator's plan.</summary>
     public const int MaxBytes = 8 << 20;
 
-    /// <summary>Most features, and most classes.</summary>
+    /// <summary>The maximum number of features, and of classes.</summary>
     public const int MaxItems = 1 << 16;
 
     /// <summary>Longest name of a column, a class or a category's value, in characters.</summary>
     public const int MaxNameLength = 200;
 
-    /// <summary>Most values of one category.</summary>
+    /// <summary>The maximum number of values in one category.</summary>
     public const int MaxCategoryValues = 1024;
 
     /// <summary>A description as UTF-8 JSON.</summary>
@@ -36,7 +38,7 @@ public static class DescriptionText
     public static string HashOf(ReadOnlySpan<byte> description) => Convert.ToHexStringLower(SHA256.HashData(description));
 
     /// <summary>Reads a description.</summary>
-    /// <exception cref="PayloadException">It is no description, or exceeds a limit.</exception>
+    /// <exception cref="PayloadException">The JSON is not a description, or exceeds a limit.</exception>
     public static DataDescription ReadDescription(ReadOnlySpan<byte> json)
     {
         var description = Read(json, DescriptionJson.Default.DataDescription);
@@ -45,7 +47,7 @@ public static class DescriptionText
     }
 
     /// <summary>Reads a report.</summary>
-    /// <exception cref="PayloadException">It is no report, or exceeds a limit.</exception>
+    /// <exception cref="PayloadException">The JSON is not a report, or exceeds a limit.</exception>
     public static DataReport ReadReport(ReadOnlySpan<byte> json)
     {
         var report = Read(json, DescriptionJson.Default.DataReport);

@@ -3,7 +3,7 @@ using System.Numerics;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>A whole number times a power of two, of any size: what sums and products of doubles are, exactly.</summary>
+/// <summary>An integer of any size times a power of two. It represents sums and products of doubles exactly.</summary>
 internal readonly record struct Dyadic
 {
     /// <summary>Every double is a multiple of two to this power.</summary>
@@ -15,7 +15,7 @@ internal readonly record struct Dyadic
         Exponent = exponent;
     }
 
-    /// <summary>Odd, or 0: so that equal numbers are equal values.</summary>
+    /// <summary>Always odd or 0, so that each number has one representation.</summary>
     public BigInteger Mantissa { get; }
 
     /// <summary>The power of two; 0 for 0.</summary>

@@ -3,12 +3,15 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>Count, sum and sum of squares of a feature's values, exact: added in whatever order, they give the same bits.</summary>
-/// <remarks>So devices can agree on a common mean and deviation without sending a row. A sum of squares of doubles would lose all digits to a large mean; these lose none.</remarks>
+/// <summary>The exact count, sum and sum of squares of a feature's values. The order of addition does not affect the result.</summary>
+/// <remarks>
+/// Workers use them to agree on a common mean and deviation without sending rows. Unlike a sum of doubles, they lose no digits if the mean
+/// is large.
+/// </remarks>
 [JsonConverter(typeof(ExactMomentsJson))]
 public sealed record ExactMoments
 {
-    // Quotients are worked out to this many bits, with one more that says whether anything was cut off; a double holds 53.
+    // Quotients are computed to this many bits, plus one that marks a remainder. A double holds 53.
     private const int WorkingBits = 64;
 
     internal ExactMoments(long count, Dyadic sum, Dyadic squares)
@@ -18,17 +21,19 @@ public sealed record ExactMoments
         Squares = squares;
     }
 
-    /// <summary>Of no values.</summary>
+    /// <summary>The moments of an empty set of values.</summary>
     public static ExactMoments None { get; } = new(0, default, default);
 
-    /// <summary>Values, without missing ones.</summary>
+    /// <summary>The number of values, not counting missing ones.</summary>
     public long Count { get; }
 
-    /// <summary>Their mean, rounded once; 0 of no values.</summary>
+    /// <summary>The mean, rounded once; 0 without values.</summary>
     [JsonIgnore]
     public double Mean => Count == 0 ? 0 : Quotient(Sum, Count);
 
-    /// <summary>Their population deviation, rounded once; 1 where it is 0, so that it can be divided by.</summary>
+    /// <summary>
+    /// The population standard deviation, rounded once. A deviation of 0 is returned as 1, so that it is safe as a divisor.
+    /// </summary>
     [JsonIgnore]
     public double Deviation
     {
@@ -50,7 +55,7 @@ public sealed record ExactMoments
     /// <summary>The moments of both sets of values together.</summary>
     public ExactMoments Plus(ExactMoments other) => new(checked(Count + other.Count), Sum + other.Sum, Squares + other.Squares);
 
-    /// <summary>The share of the values' variance that is left after errors, taken from 1: 1 − n Σe² / (n Σy² − (Σy)²), rounded once; null where all values are equal.</summary>
+    /// <summary>The explained share of the variance, 1 − n Σe² / (n Σy² − (Σy)²), rounded once; null if all values are equal.</summary>
     /// <param name="errors">As many as there are values.</param>
     internal double? ExplainedBut(ExactMoments errors)
     {

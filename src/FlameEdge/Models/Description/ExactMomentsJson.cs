@@ -32,7 +32,7 @@ internal sealed class ExactMomentsJson : JsonConverter<ExactMoments>
                 Dyadic.Parse(squares, SquareBits)
             );
 
-            // Of real values the first is never below 0, by Cauchy and Schwarz.
+            // For real values, n Σx² − (Σx)² is never negative (Cauchy-Schwarz inequality).
             return
                 moments.Count <= LargestCount
                 && ((moments.Squares * moments.Count) - (moments.Sum * moments.Sum)).Mantissa.Sign >= 0

@@ -3,14 +3,14 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>Pieces of the one line that says what is wrong with data.</summary>
+/// <summary>Builds parts of error messages about data.</summary>
 internal static class FaultText
 {
-    /// <summary>An ending for a message: <c>; did you mean 'TEMP'?</c>, or the names there are where none is near.</summary>
+    /// <summary>The end of a message: <c>; did you mean 'TEMP'?</c>, or the known names if none is similar.</summary>
     public static string Hint(string name, IReadOnlyCollection<string> known) =>
         NearestName.Of(name, known) is { } nearest ? $"; did you mean '{nearest}'?" : $"; there are {Listed(known)}";
 
-    /// <summary>The same for the columns of a file, which others do not learn.</summary>
+    /// <summary>A hint for the columns of a file. Other machines receive it without the column names.</summary>
     public static DataText ColumnHint(string name, IReadOnlyCollection<string> columns) =>
         DataText.Of(Hint(name, columns), "; the log of the device names those that there are");
 

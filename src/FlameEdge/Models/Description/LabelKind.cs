@@ -18,7 +18,7 @@ public enum LabelKind
     [JsonStringEnumMemberName("bands")]
     Bands,
 
-    /// <summary>A measured value that is learned itself.</summary>
+    /// <summary>A measured value that the model predicts as a number.</summary>
     [JsonStringEnumMemberName("measured")]
     Measured,
 }

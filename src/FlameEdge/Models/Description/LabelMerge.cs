@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>The common scale of measured labels: all devices must mean the same value, or their models could not be averaged.</summary>
+/// <summary>Finds the common scale of measured labels. Models can be averaged only if all trainers use the same scale.</summary>
 internal static class LabelMerge
 {
     /// <summary>The labels of reports that agree on them; null where labels are classes.</summary>

@@ -3,10 +3,12 @@ using System.Text;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>Names that people take for the same and a program does not: <c>normal</c> and <c>normal.</c>, <c>worn bearing</c> and <c>worn_bearing</c>.</summary>
+/// <summary>
+/// Finds different names that look the same to people: <c>normal</c> and <c>normal.</c>, <c>worn bearing</c> and <c>worn_bearing</c>.
+/// </summary>
 internal static class Lookalikes
 {
-    /// <summary>A line for each group of them. Those that differ in nothing but capitals are <see cref="Spellings"/>' work.</summary>
+    /// <summary>A warning for each group of such names. <see cref="Spellings"/> handles names that differ only in case.</summary>
     /// <param name="what">What the names are of, for messages: <c>class</c>, <c>column</c>.</param>
     /// <param name="names">Each name with a file that has it.</param>
     public static IEnumerable<string> Of(string what, IReadOnlyList<(string File, string Name)> names)

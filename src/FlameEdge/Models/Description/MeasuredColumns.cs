@@ -1,6 +1,6 @@
 namespace FlameEdge.Models.Description;
 
-/// <summary>The columns behind the features of a job, each once however many features are made of it.</summary>
+/// <summary>The columns from which a job's features are made. Each column is listed once.</summary>
 /// <param name="Numbers">Columns that hold numbers, in the order of their first feature.</param>
 /// <param name="Texts">Columns that hold texts, in the same order: compass points and categories.</param>
 public sealed record MeasuredColumns(IReadOnlyList<string> Numbers, IReadOnlyList<string> Texts)
@@ -12,6 +12,6 @@ public sealed record MeasuredColumns(IReadOnlyList<string> Numbers, IReadOnlyLis
         return new([.. byKind[false].Distinct(StringComparer.Ordinal)], [.. byKind[true].Distinct(StringComparer.Ordinal)]);
     }
 
-    /// <summary>True where a feature is made of a text.</summary>
+    /// <summary>True if the feature is made from a text.</summary>
     public static bool IsText(DescribedFeature feature) => feature.Kind is "compass" or "category";
 }

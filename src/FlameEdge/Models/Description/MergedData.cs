@@ -2,7 +2,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>What the reports of a job come to.</summary>
+/// <summary>The result of merging a job's reports.</summary>
 /// <param name="Description">The common description.</param>
 /// <param name="Refused">Datasets that cannot take part, with the reason.</param>
 /// <param name="Warnings">What a person should look at, a line each.</param>

@@ -1,15 +1,15 @@
 namespace FlameEdge.Models;
 
-/// <summary>A measured value that a model learns to give, and the scale in which it learns it.</summary>
+/// <summary>A measured value that a model learns to predict, with the scale of the model's output.</summary>
 /// <param name="Column">The column or field that holds it.</param>
-/// <param name="Unit">Its unit, such as <c>kW</c>; null where none is named.</param>
-/// <param name="Mean">The value that the model calls 0.</param>
-/// <param name="Deviation">How much one step of the model is, above 0.</param>
+/// <param name="Unit">The unit, such as <c>kW</c>; null if none is set.</param>
+/// <param name="Mean">The value that corresponds to an output of 0.</param>
+/// <param name="Deviation">The change of the value per output step of 1; above 0.</param>
 public sealed record NumberLabel(string Column, string? Unit, double Mean, double Deviation)
 {
-    /// <summary>The value in its own unit that an output of the model stands for.</summary>
+    /// <summary>Converts a model output to the measured value in its own unit.</summary>
     public double Of(float output) => Mean + (output * Deviation);
 
-    /// <summary>What a model should give for a value.</summary>
+    /// <summary>Converts a measured value to the output that the model should give.</summary>
     public float Scaled(double value) => (float)((value - Mean) / Deviation);
 }

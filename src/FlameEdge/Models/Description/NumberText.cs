@@ -14,7 +14,7 @@ internal static class NumberText
     // Digits that a long holds whatever they are, and that a double holds exactly below 2^53.
     private const int MaxPlainDigits = 15;
 
-    // The characters '!' to '~' once more, as wide as a Chinese one.
+    // The full-width forms of the characters '!' to '~'.
     private const char FirstWide = '\uFF01',
         LastWide = '\uFF5E';
 
@@ -61,7 +61,7 @@ internal static class NumberText
         if (isNegative)
         {
             digits = -digits;
-            return digits != 0; // A whole number knows no -0.
+            return digits != 0; // An integer cannot represent -0.
         }
 
         return true;
@@ -106,7 +106,7 @@ internal static class NumberText
             && double.IsFinite(value);
     }
 
-    /// <summary>The same text where letters and digits are wide, as Japanese and Chinese keyboards write them: <c>５９．３</c> is 59.3.</summary>
+    /// <summary>Replaces the full-width letters and digits of Japanese and Chinese keyboards: <c>５９．３</c> becomes 59.3.</summary>
     public static ReadOnlySpan<char> WithoutWide(ReadOnlySpan<char> text)
     {
         if (!text.ContainsAnyInRange(FirstWide, LastWide))

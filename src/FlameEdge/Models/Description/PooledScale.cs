@@ -1,9 +1,9 @@
 namespace FlameEdge.Models.Description;
 
-/// <summary>The common mean and deviation of files that no device can read all of: from each report's exact sums.</summary>
+/// <summary>Computes the common mean and deviation from each report's exact sums, for files that no single worker can read.</summary>
 internal static class PooledScale
 {
-    /// <summary>The description with the figures of every feature whose sums all reports that have it brought along; without sums it is as it was.</summary>
+    /// <summary>Adds the mean and deviation of each feature whose reports all contain sums. Other features stay unchanged.</summary>
     public static DataDescription Of(DataDescription description, IReadOnlyList<DataReport> reports)
     {
         var columns = reports
@@ -37,7 +37,7 @@ internal static class PooledScale
             : scaled;
     }
 
-    /// <summary>What a person should know where devices ask for a common scale and there is none, because others do not; null where all is well.</summary>
+    /// <summary>A warning if some datasets ask for a common scale and others prevent it; otherwise null.</summary>
     public static string? Fault(DataDescription description, IReadOnlyList<DataReport> reports) =>
         description.Mean is null
         && description.Features.All(feature => feature.Mean is null)
@@ -46,7 +46,7 @@ internal static class PooledScale
             ? $"{pooled.Source} has standardize: pooled, {other.Source} {other.Standardize}: there is no common scale. Write the same for all; beside onBoard it holds for every device."
             : null;
 
-    // The sums themselves have done their work: they stay out of the description.
+    // The sums are not needed any more, so the description omits them.
     private static DescribedFeature Scaled(DescribedFeature feature, IReadOnlyList<DescribedFeature> reported) =>
         Sum([.. reported.Select(column => column.Moments)], feature.Width) is { } sums
             ? feature with

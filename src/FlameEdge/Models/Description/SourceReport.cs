@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>A report and whom it is from.</summary>
+/// <summary>A report with the name of its dataset.</summary>
 /// <param name="From">The dataset, as the job names it.</param>
 /// <param name="Report">What its source holds. If the rules matter, by <see cref="DataRules.Former"/>: released agents read it.</param>
 internal sealed record SourceReport(string From, DataReport Report)

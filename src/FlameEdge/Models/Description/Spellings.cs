@@ -1,6 +1,6 @@
 namespace FlameEdge.Models.Description;
 
-/// <summary>Names that several files spell with other capitals: one name where no file has both spellings.</summary>
+/// <summary>Merges names that differ only in case, unless one file has both spellings.</summary>
 internal sealed class Spellings
 {
     private readonly Dictionary<string, string> _chosen = new(StringComparer.Ordinal);

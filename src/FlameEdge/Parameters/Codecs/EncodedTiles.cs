@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace FlameEdge.Parameters.Codecs;
 
-/// <summary>Values as they stand in a payload, decoded a tile at a time; <paramref name="body"/> has exactly their size.</summary>
+/// <summary>Decodes the values of a payload one tile at a time. <paramref name="body"/> has exactly their size.</summary>
 internal sealed class EncodedTiles(ReadOnlySequence<byte> body, ValueFormat format, int length) : IValueTiles
 {
     // 16 KB of floats and 32 KB of sums stay in the nearest caches between decoding and adding.
@@ -26,7 +26,7 @@ internal sealed class EncodedTiles(ReadOnlySequence<byte> body, ValueFormat form
 
     public ReadOnlySpan<float> Read(int start, Span<float> buffer)
     {
-        // A tile starts with a block, so what stands before it are whole blocks.
+        // A tile starts at a block boundary, so only whole blocks precede it.
         var bytes = body.Slice(format.BytesOf(start), format.BytesOf(buffer.Length));
         if (bytes.IsSingleSegment)
         {

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 
 namespace FlameEdge.Parameters.Codecs;
 
-/// <summary>Values as they are: IEEE 754 binary32, little-endian.</summary>
+/// <summary>Uncompressed values: IEEE 754 binary32, little-endian.</summary>
 public sealed class Float32Values : ValueFormat
 {
     /// <inheritdoc/>

@@ -11,7 +11,7 @@ namespace FlameEdge.Parameters.Codecs;
 /// </summary>
 public sealed class Int8Values(int block = Int8Values.UsualBlock) : ValueFormat
 {
-    /// <summary>1.6 % more bytes than the codes alone.</summary>
+    /// <summary>The default block length. Its scales add 1.6 % to the size of the codes.</summary>
     public const int UsualBlock = 256;
 
     private const int ScaleBytes = 4;

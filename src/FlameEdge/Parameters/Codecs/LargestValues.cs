@@ -3,12 +3,12 @@ using System.Runtime.Intrinsics;
 
 namespace FlameEdge.Parameters.Codecs;
 
-/// <summary>Where the k largest magnitudes of a long buffer stand.</summary>
+/// <summary>Finds the indices of the k largest magnitudes in a long buffer.</summary>
 public static class LargestValues
 {
     private const uint Magnitude = 0x7FFF_FFFF;
 
-    // Among this many evenly spaced values the k-th largest is known to a few per cent: enough to leave all but few values out at the first sight.
+    // A sample of this many evenly spaced values estimates the k-th largest to a few per cent. That excludes most values in one pass.
     private const int SampleCount = 1 << 14;
 
     /// <summary>
@@ -39,7 +39,7 @@ public static class LargestValues
         return Largest(bits, CollectionsMarshal.AsSpan(candidates), count);
     }
 
-    // A magnitude that a little more than count values reach, judged by a sample; 0 where the sample is too small to tell.
+    // Estimates from a sample a magnitude that slightly more than count values reach. Returns 0 if the sample is too small.
     private static uint Guess(ReadOnlySpan<uint> bits, int count)
     {
         var stride = bits.Length / SampleCount;

@@ -5,14 +5,15 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Parameters.Codecs;
 
 /// <summary>
-/// The first 48 bytes of every parameter payload: magic <c>FEPV</c>, format version (u16), codec (u16), model signature (32 bytes), count (u64); little-endian.
+/// The first 48 bytes of every parameter payload: magic <c>FEPV</c>, format version (u16), codec (u16), model signature (32 bytes), count
+/// (u64); little-endian.
 /// </summary>
 /// <param name="Codec">Low byte: the value format; then one bit for each step before and after it.</param>
-/// <param name="Signature">Whose values they are.</param>
+/// <param name="Signature">The signature of the model that the values belong to.</param>
 /// <param name="Count">Values of the whole model, whatever part of them the payload carries.</param>
 public readonly record struct PayloadHeader(ushort Codec, ModelSignature Signature, ulong Count)
 {
-    /// <summary>Its length.</summary>
+    /// <summary>The length of the header in bytes.</summary>
     public const int Bytes = 48;
 
     /// <summary>Set where only the largest values travel.</summary>
@@ -25,7 +26,7 @@ public readonly record struct PayloadHeader(ushort Codec, ModelSignature Signatu
 
     private static ReadOnlySpan<byte> Magic => "FEPV"u8;
 
-    /// <summary>Appends it.</summary>
+    /// <summary>Appends the header to the output.</summary>
     public void Write(IBufferWriter<byte> output)
     {
         var header = output.GetSpan(Bytes);

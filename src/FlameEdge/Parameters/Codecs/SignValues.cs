@@ -12,7 +12,7 @@ namespace FlameEdge.Parameters.Codecs;
 /// <seealso href="https://arxiv.org/abs/1901.09847">Karimireddy et al. 2019, algorithm 1, with a scale per block</seealso>
 public sealed class SignValues(int block = SignValues.UsualBlock) : ValueFormat
 {
-    /// <summary>0.8 % more bytes than the bits alone.</summary>
+    /// <summary>The default block length. Its scales add 0.8 % to the size of the bits.</summary>
     public const int UsualBlock = 4096;
 
     private const int ScaleBytes = 4;

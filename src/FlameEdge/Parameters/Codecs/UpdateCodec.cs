@@ -7,37 +7,42 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Parameters.Codecs;
 
 /// <summary>
-/// How parameters are written for the wire: a format of values and, before it, what is left out. Stateless; safe to share.
+/// Encodes and decodes parameters for transfer. It can select the largest values before it applies a value format. Thread-safe.
 /// </summary>
-/// <remarks>A payload: <see cref="PayloadHeader"/>; block length (u32) where values share a scale; for top-k the number of values and of index bytes (u32 each) and the
-/// indices; then the values. Its length follows from these, and a payload of any other length is refused before anything is allocated.</remarks>
+/// <remarks>
+/// A payload: <see cref="PayloadHeader"/>; block length (u32) where values share a scale; for top-k the number of values and of index bytes
+/// (u32 each) and the indices; then the values. Its length follows from these, and a payload of any other length is refused before anything
+/// is allocated.
+/// </remarks>
 /// <param name="format">How a value is written.</param>
-/// <param name="topShare">The share of values that travel, in (0, 1]: those of largest magnitude, at least one; null for all.</param>
-/// <param name="isDelta">True where the values are to be added to a model both sides hold.</param>
+/// <param name="topShare">
+/// The share of values to send, in (0, 1]; null for all. Those of the largest magnitude are sent, at least one.
+/// </param>
+/// <param name="isDelta">True if the values are added to a model that both sides hold.</param>
 public sealed class UpdateCodec(ValueFormat format, double? topShare = null, bool isDelta = false)
 {
     private const int Word = 4;
 
-    // What is written, or hashed, at once: whatever the model's size, no more is held beside it.
+    // The number of values written or hashed at once. It bounds the extra memory for a model of any size.
     private const int LargestPiece = 1 << 20;
 
-    /// <summary>Every value as it is: what is stored, and what moves where a job names no codec.</summary>
+    /// <summary>The lossless float32 codec. It is used for storage, and for transfer if a job names no codec.</summary>
     public static UpdateCodec Plain { get; } = new(new Float32Values());
 
-    /// <summary>The name a job gives it.</summary>
+    /// <summary>The codec's name in job files.</summary>
     public string Name { get; } =
         string.Join(
             " + ",
             new[] { isDelta ? "delta" : null, topShare is { } share ? $"top-k {share:0.####%}" : null, format.Name }.OfType<string>()
         );
 
-    /// <summary>True where a value that is not sent now must be kept for later, so that nothing is lost for good.</summary>
+    /// <summary>True if the sender must keep what the payload omits and add it to a later update.</summary>
     public bool KeepsError => topShare is not null || format is SignValues;
 
-    /// <summary>True where the values are to be added to a model both sides hold.</summary>
+    /// <summary>True if the values are added to a model that both sides hold.</summary>
     public bool IsDelta => isDelta;
 
-    /// <summary>True where what is decoded is what was encoded, to the bit.</summary>
+    /// <summary>True if decoding returns exactly the bits that were encoded.</summary>
     public bool IsExact => topShare is null && format is Float32Values && !isDelta;
 
     internal ushort Number => (ushort)(format.Id | (topShare is null ? 0 : PayloadHeader.Sparse) | (isDelta ? PayloadHeader.Delta : 0));
@@ -46,7 +51,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
 
     private int Prefix => PayloadHeader.Bytes + (format.Block > 1 ? Word : 0) + (topShare is null ? 0 : 2 * Word);
 
-    /// <summary>Values of a model of <paramref name="length"/> that travel: the share rounded up, at least one.</summary>
+    /// <summary>The number of values sent for a model of <paramref name="length"/> values: the share rounded up, at least one.</summary>
     public int KeptOf(int length) =>
         topShare is { } share ? Math.Clamp((int)Math.Ceiling((decimal)share * length), Math.Min(1, length), length) : length;
 
@@ -69,7 +74,9 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         WriteValues(Gather(values, indices), output);
     }
 
-    /// <summary>Appends a payload of <paramref name="values"/>, all finite, and leaves in them what it does not carry: the error that belongs into the next update.</summary>
+    /// <summary>
+    /// Appends a payload of <paramref name="values"/>, which must be finite. Replaces them with the encoding error, for the next update.
+    /// </summary>
     public void EncodeKeepingError(ParameterLayout layout, Span<float> values, IBufferWriter<byte> output)
     {
         layout.RequireLength(values);
@@ -93,8 +100,11 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         }
     }
 
-    /// <summary>Appends a payload of what <paramref name="model"/> differs from <paramref name="held"/>, and adds to <paramref name="held"/> what it carries, as a reader of it will.</summary>
-    /// <exception cref="PayloadException">The codec cannot carry it; what <paramref name="held"/> is then is undefined.</exception>
+    /// <summary>
+    /// Appends a payload of <paramref name="model"/> minus <paramref name="held"/>. Then adds the encoded values to
+    /// <paramref name="held"/>, as the receiver will.
+    /// </summary>
+    /// <exception cref="PayloadException">The codec cannot encode the difference. <paramref name="held"/> is then undefined.</exception>
     public void EncodeChange(ParameterLayout layout, Span<float> held, ReadOnlySpan<float> model, IBufferWriter<byte> output)
     {
         layout.RequireLength(held);
@@ -141,7 +151,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         return Convert.ToHexStringLower(hash.GetHashAndReset());
     }
 
-    /// <summary>The layout a whole model was written for, as far as the payload says: signature and length.</summary>
+    /// <summary>Reads the layout of a whole model's payload. Only the signature and the length are known.</summary>
     /// <exception cref="PayloadException">It is no payload of this codec, or claims more values than it holds.</exception>
     public ParameterLayout LayoutOf(ReadOnlySequence<byte> input)
     {
@@ -161,8 +171,10 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         return layout;
     }
 
-    /// <summary>Reads exactly one set of values, zero where none travelled; every value is finite.</summary>
-    /// <exception cref="PayloadException">The bytes are not such a set: foreign, truncated, too long, or not finite. What <paramref name="values"/> hold then is undefined.</exception>
+    /// <summary>Decodes one set of values. Values that were not sent are zero, and all values are finite.</summary>
+    /// <exception cref="PayloadException">
+    /// The bytes are not such a set: foreign, truncated, too long, or not finite. What <paramref name="values"/> hold then is undefined.
+    /// </exception>
     /// <exception cref="ModelMismatchException">They belong to a model of another layout.</exception>
     public void Decode(ReadOnlySequence<byte> input, ParameterLayout layout, Span<float> values)
     {
@@ -208,7 +220,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         var refusal = sum.Add(weight, tiles);
         if (refusal == SumRefusal.ValueOutOfRange)
         {
-            // What diverged is told from what is merely too large.
+            // Throws for values that are not finite, which separates divergence from values that are only too large.
             ReadAll(tiles);
         }
 
@@ -241,7 +253,7 @@ public sealed class UpdateCodec(ValueFormat format, double? topShare = null, boo
         }
     }
 
-    // The largest differences can be told only when all are known.
+    // The largest differences can be selected only after all are computed.
     private void EncodeSparseChange(ParameterLayout layout, Span<float> held, ReadOnlySpan<float> model, IBufferWriter<byte> output)
     {
         var change = new float[held.Length];

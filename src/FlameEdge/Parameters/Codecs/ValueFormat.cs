@@ -2,20 +2,20 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Parameters.Codecs;
 
-/// <summary>How a run of values stands in a payload. Stateless; safe to share.</summary>
+/// <summary>Defines how a sequence of values is encoded in a payload. Stateless and thread-safe.</summary>
 /// <remarks>
-/// A value that is not finite is written as one: it is the reader that refuses a payload, with its reason, so that an update of a training that diverged is
-/// judged like any other.
+/// Values that are not finite are written too. The reader rejects the payload with a reason, so a diverged update gets a verdict like any
+/// other.
 /// </remarks>
 public abstract class ValueFormat
 {
-    /// <summary>The name a job gives it.</summary>
+    /// <summary>The format's name in job files.</summary>
     public abstract string Name { get; }
 
     /// <summary>The low byte of the payload's codec number.</summary>
     public abstract byte Id { get; }
 
-    /// <summary>Values that share a scale and can only be read together; 1 where each stands for itself.</summary>
+    /// <summary>The number of values that share a scale and must be read together; 1 if each value is independent.</summary>
     public virtual int Block => 1;
 
     /// <summary>Bytes of <paramref name="count"/> values.</summary>
