@@ -102,7 +102,8 @@ public sealed class Dataset
         if (HasNumbers != predictsNumbers || (HasNumbers && ClassCount != outputCount))
         {
             throw new DatasetException(
-                $"the dataset '{Name}' has {(HasNumbers ? $"{ClassCount} measured values" : "classes")} as labels; the model was opened for {(predictsNumbers ? $"{outputCount} measured values" : "classes")}"
+                $"the dataset '{Name}' has {(HasNumbers ? $"{ClassCount} measured values" : "classes")} as labels; "
+                    + $"the model was opened for {(predictsNumbers ? $"{outputCount} measured values" : "classes")}"
             );
         }
 

@@ -42,7 +42,8 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
 
     /// <summary>Says that there is no such device.</summary>
     public string Unknown(string level) =>
-        $"'{terms.Dataset}' has no device '{level}'{(NearestName.Of(level, _byName.Values.Select(static device => device.Level)) is { } near ? $"; did you mean '{near}'?" : string.Empty)}";
+        $"'{terms.Dataset}' has no device '{level}'"
+        + (NearestName.Of(level, _byName.Values.Select(static device => device.Level)) is { } near ? $"; did you mean '{near}'?" : string.Empty);
 
     /// <summary>Goes on with those of an earlier run.</summary>
     public void Restore(IEnumerable<DeviceMemory> memories, TimeSpan now, DateTimeOffset utc)

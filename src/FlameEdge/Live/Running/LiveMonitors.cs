@@ -65,19 +65,7 @@ public sealed class LiveMonitors : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
-        var wanted = (
-            from monitor in settings
-            from dataset in datasets
-            where dataset.Name == monitor.Dataset
-            select MonitorTerms.Of(monitor, dataset) with
-            {
-                IsMetered = isMetered,
-                SendsHistory = _host.SendsHistory,
-                IsCluster = _host.IsCluster,
-                Zone = _host.Time.LocalTimeZone,
-                Added = _collector.AddedTo(dataset.Name),
-            }
-        ).ToList();
+        var wanted = TermsOf(settings, datasets, isMetered);
         var announced = settings
             .DistinctBy(static monitor => monitor.Dataset)
             .ToDictionary(static one => one.Dataset, static one => (one.Discovery, one.DiscoveryId), StringComparer.Ordinal);
@@ -312,4 +300,19 @@ public sealed class LiveMonitors : IAsyncDisposable
         // The end of one loop would end the others.
         await Task.Delay(Timeout.InfiniteTimeSpan, _host.Time, cancellationToken);
     }
+
+    private List<MonitorTerms> TermsOf(IReadOnlyList<MonitorSettings> settings, IReadOnlyList<TelemetrySettings> datasets, bool isMetered) =>
+        (
+            from monitor in settings
+            from dataset in datasets
+            where dataset.Name == monitor.Dataset
+            select MonitorTerms.Of(monitor, dataset) with
+            {
+                IsMetered = isMetered,
+                SendsHistory = _host.SendsHistory,
+                IsCluster = _host.IsCluster,
+                Zone = _host.Time.LocalTimeZone,
+                Added = _collector.AddedTo(dataset.Name),
+            }
+        ).ToList();
 }

@@ -57,7 +57,9 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
                     .. Refused,
                     .. strangers.Select(monitor => new MonitorRefusal(
                         $"{monitor.Key}.dataset",
-                        $"the section telemetry has no dataset '{monitor.Dataset}'{(NearestName.Of(monitor.Dataset, datasets) is { } near ? $"; did you mean '{near}'?" : datasets.Count > 0 ? $"; it has {string.Join(", ", datasets)}" : string.Empty)}"
+                        $"the section telemetry has no dataset '{monitor.Dataset}'"
+ + (NearestName.Of(monitor.Dataset, datasets) is { } near ? $"; did you mean '{near}'?"
+ : datasets.Count > 0 ? $"; it has {string.Join(", ", datasets)}" : string.Empty)
                     )),
                 ]
             );
@@ -123,7 +125,10 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
 
     private static bool IsFile(string model) => model.EndsWith(".onnx", StringComparison.OrdinalIgnoreCase);
 
-    private static IEnumerable<(string Key, string Why)> Problems(MonitorSettings settings)
+    private static IEnumerable<(string Key, string Why)> Problems(MonitorSettings settings) =>
+        UnknownKeys(settings).Concat(InvalidValues(settings));
+
+    private static IEnumerable<(string Key, string Why)> UnknownKeys(MonitorSettings settings)
     {
         foreach (
             var (where, keys, type) in new (string, Dictionary<string, JsonElement>?, JsonTypeInfo)[]
@@ -142,7 +147,10 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
                 );
             }
         }
+    }
 
+    private static IEnumerable<(string Key, string Why)> InvalidValues(MonitorSettings settings)
+    {
         if (settings.Dataset.Length == 0)
         {
             yield return ("dataset", "name a dataset of the section telemetry");
@@ -188,7 +196,8 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
         {
             yield return (
                 "model",
-                $"'{model}' is no model; name a job, such as machines, one version of its model, such as machines@3fa1c0de, or an ONNX file in the data folder, such as predictor.onnx"
+                $"'{model}' is no model; name a job, such as machines, one version of its model, such as machines@3fa1c0de, "
+                    + "or an ONNX file in the data folder, such as predictor.onnx"
             );
         }
 
