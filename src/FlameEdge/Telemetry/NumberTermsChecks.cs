@@ -128,8 +128,8 @@ internal static class NumberTermsChecks
                 yield return (
                     key,
                     Text(
-                        $"{time.TotalSeconds} s are {Math.Ceiling(windows)} windows, and the agent remembers {WaitingWindows.MostOfDevice} of a device; write a shorter time, or make windows longer"
-                    )
+                        $"{time.TotalSeconds} s are {Math.Ceiling(windows)} windows, and the agent remembers {WaitingWindows.MostOfDevice} of a device; "
+                    ) + "write a shorter time, or make windows longer"
                 );
             }
             else if (key == "ahead" && Math.Ceiling(windows) * WaitingWindows.BytesOf(settings) > WaitingWindows.MostBytes)
@@ -137,8 +137,8 @@ internal static class NumberTermsChecks
                 yield return (
                     key,
                     Text(
-                        $"{Math.Ceiling(windows)} windows wait for their label, which takes more than {WaitingWindows.MostBytes >> 20} MB; write a shorter time, make windows longer, or name fewer features"
-                    )
+                        $"{Math.Ceiling(windows)} windows wait for their label, which takes more than {WaitingWindows.MostBytes >> 20} MB; "
+                    ) + "write a shorter time, make windows longer, or name fewer features"
                 );
             }
         }

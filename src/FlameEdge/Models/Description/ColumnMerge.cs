@@ -59,7 +59,8 @@ internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IRe
             else if (!IgnoredColumns.Has(reports, column.Key))
             {
                 warnings.Add(
-                    $"column '{column.Key}' is not learned from: only {column.Count()} of {reports.Count} files have it as numbers, the first is {column.First().Source}."
+                    $"column '{column.Key}' is not learned from: only {column.Count()} of {reports.Count} files have it as numbers, "
+                    + $"the first is {column.First().Source}."
                 );
             }
         }

@@ -121,13 +121,20 @@ internal static class DescriptionMerge
         report.Measured is not null && other.Measured is not null
             ? $"{report.Source}: it learns {LabelMerge.Text(report)}, {other.Source} {LabelMerge.Text(other)}. Write the same label and unit for both."
         : report.Shape is null && other.Shape is null
-            ? $"{report.Source}: column '{report.Label}' holds {Holds(report)}, {other.Source} has {Holds(other)}. Write the same in both files, or correct 'label'."
+            ? $"{report.Source}: column '{report.Label}' holds {Holds(report)}, {other.Source} has {Holds(other)}. "
+                    + "Write the same in both files, or correct 'label'."
         : $"{report.Source}: its rows are {Form(report)}, those of {other.Source} are {Form(other)}. Use files of one form.";
 
     private static string Holds(DataReport report)
     {
         var examples = string.Join(", ", report.Classes.Take(3).Select(found => Excerpt.Of(found.Name)));
-        return $"{report.Labels switch { LabelKind.Names => "names", LabelKind.Numbers => "numbers", _ => "a measured value" }}{(examples.Length == 0 ? string.Empty : $" ({examples}{(report.Classes.Count > 3 ? ", …" : string.Empty)})")}";
+        var kind = report.Labels switch
+        {
+            LabelKind.Names => "names",
+            LabelKind.Numbers => "numbers",
+            _ => "a measured value",
+        };
+        return examples.Length == 0 ? kind : $"{kind} ({examples}{(report.Classes.Count > 3 ? ", …" : string.Empty)})";
     }
 
     private static string Form(DataReport report) =>

@@ -62,7 +62,8 @@ internal sealed class Spellings
     private static bool Keep(Spellings found, string what, string file, string[] spellings)
     {
         found.Warnings.Add(
-            $"{file} has {string.Join(" and ", spellings.Select(spelling => $"'{spelling}'"))}: they count as {spellings.Length} names of a {what}. Write one spelling if they mean the same."
+            $"{file} has {string.Join(" and ", spellings.Select(spelling => $"'{spelling}'"))}: "
+                    + $"they count as {spellings.Length} names of a {what}. Write one spelling if they mean the same."
         );
         return true;
     }

@@ -121,7 +121,8 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             if (time.GetElapsedTime(began) >= patience)
             {
                 throw new DatasetException(
-                    $"dataset '{dataset.Id}' has {windows.Count} windows of telemetry after {patience.TotalSeconds:0} s, and a scale needs {EnoughForScale}; {Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
+                    $"dataset '{dataset.Id}' has {windows.Count} windows of telemetry after {patience.TotalSeconds:0} s, and a scale needs {EnoughForScale}; "
+                    + $"{Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
                 );
             }
 
@@ -184,7 +185,8 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         if (!source.Settings.Label.IsGiven && !(await source.StatusAsync(cancellationToken)).IsLearnable)
         {
             throw new DatasetException(
-                $"dataset '{dataset.Id}' has no labels, so no job can learn from it; give it 'classes' and a 'label' in the section telemetry of the agent's configuration, or answer what its devices show"
+                $"dataset '{dataset.Id}' has no labels, so no job can learn from it; "
+                    + "give it 'classes' and a 'label' in the section telemetry of the agent's configuration, or answer what its devices show"
             );
         }
 
@@ -206,7 +208,8 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
             if (time.GetElapsedTime(began) >= patience)
             {
                 throw new DatasetException(
-                    $"dataset '{dataset.Id}' has {rows.Count} rows of telemetry after {patience.TotalSeconds:0} s and needs {source.Settings.Reservoir.Least}; {Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
+                    $"dataset '{dataset.Id}' has {rows.Count} rows of telemetry after {patience.TotalSeconds:0} s and needs {source.Settings.Reservoir.Least}; "
+                    + $"{Advice(await source.StatusAsync(cancellationToken), source.Settings)}"
                 );
             }
 
@@ -235,8 +238,12 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
 
         throw new DatasetException(
             dataset.PredictsNumbers
-                ? $"dataset '{dataset.Id}' has classes as labels, and the job has 'predict: number': remove that, or have the section telemetry of the agent's configuration name a measured 'label' without 'classes'"
-                : $"dataset '{dataset.Id}' has measured values as labels ({string.Join(", ", NumberTerms.Of(source.Settings)!.Labels.Select(static label => label.Column))}){(dataset.IsLive ? ", and a live job learns classes:" : ": add 'predict: number' to the job, or")} have the section telemetry of the agent's configuration name 'classes'"
+                ? $"dataset '{dataset.Id}' has classes as labels, and the job has 'predict: number': remove that, "
+                    + "or have the section telemetry of the agent's configuration name a measured 'label' without 'classes'"
+                : $"dataset '{dataset.Id}' has measured values as labels "
+ + $"({string.Join(", ", NumberTerms.Of(source.Settings)!.Labels.Select(static label => label.Column))})"
+ + (dataset.IsLive ? ", and a live job learns classes:" : ": add 'predict: number' to the job, or")
+ + " have the section telemetry of the agent's configuration name 'classes'"
         ); // They are measured.
     }
 
@@ -251,7 +258,8 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
                 + "check the topic, the rights at the broker, and that the sensors send",
             { Waiting: { } waiting, DroppedPercent: 0 } => $"{waiting}: wait longer ('rounds.patience')",
             { DroppedByField.Count: > 0 } =>
-                $"{status.Messages} messages have come, of which were dropped: {string.Join(", ", status.DroppedByField.Select(drop => $"{drop.Key} {drop.Value}"))}. The log explains each kind",
+                $"{status.Messages} messages have come, of which were dropped: "
+                    + $"{string.Join(", ", status.DroppedByField.Select(drop => $"{drop.Key} {drop.Value}"))}. The log explains each kind",
             _ => $"{status.Messages} messages have come: wait longer ('rounds.patience'), or lower 'reservoir.least'",
         };
 

@@ -81,7 +81,9 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         if (description.Measured is null == settings.LearnsNumbers)
         {
             throw new DatasetException(
-                $"telemetry '{settings.Name}' has {(settings.LearnsNumbers ? "measured values" : "classes")} as labels, and the job learns {(settings.LearnsNumbers ? "classes" : "measured values")}; use the same 'classes' and 'label' in the settings of all devices"
+                $"telemetry '{settings.Name}' has {(settings.LearnsNumbers ? "measured values" : "classes")} as labels, "
+                    + $"and the job learns {(settings.LearnsNumbers ? "classes" : "measured values")}; "
+                    + "use the same 'classes' and 'label' in the settings of all devices"
             );
         }
 
@@ -98,7 +100,8 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
         if (classes.Contains(-1))
         {
             throw new DatasetException(
-                $"telemetry '{settings.Name}' has the class '{settings.Classes[Array.IndexOf(classes, -1)]}'; the job's classes are {string.Join(", ", description.Classes)}. Use the same list in the settings of all devices."
+                $"telemetry '{settings.Name}' has the class '{settings.Classes[Array.IndexOf(classes, -1)]}'; "
+                    + $"the job's classes are {string.Join(", ", description.Classes)}. Use the same list in the settings of all devices."
             );
         }
 

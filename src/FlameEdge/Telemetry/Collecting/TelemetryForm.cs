@@ -59,5 +59,6 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
 
     // No class can have such a name.
     private static string TextOf(NumberTerms numbers) =>
-        $"{string.Join('\n', numbers.Labels.Select(static label => $"{label.Column}\t{label.Unit}"))}\n{(numbers.Ahead is { } ahead ? Durations.Text(ahead) : string.Empty)}";
+        $"{string.Join('\n', numbers.Labels.Select(static label => $"{label.Column}\t{label.Unit}"))}\n"
+                    + $"{(numbers.Ahead is { } ahead ? Durations.Text(ahead) : string.Empty)}";
 }

@@ -129,7 +129,8 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
 
     // What a number in a row stands for, as version 6f28c15 writes and reads it.
     private string Meaning() =>
-        $"{string.Join(',', _form.Features)}|{string.Join(',', _form.Classes)}|{settings.RateHz}|{WindowBuffer.LengthsOf(settings).Samples}|{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}";
+        $"{string.Join(',', _form.Features)}|{string.Join(',', _form.Classes)}|{settings.RateHz}|{WindowBuffer.LengthsOf(settings).Samples}|"
+                    + $"{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}";
 
     private (int Place, TelemetryRow Row)? Read(KeyValuePair<string, byte[]> document, TelemetryForm stored)
     {

@@ -36,7 +36,8 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
         {
             drops.Warn(
                 "label in other case",
-                $"the label {ReceivedText.Quote(text)} on {topic} counts as the class '{settings.Classes[label]}', which differs in upper and lower case only; write both alike"
+                $"the label {ReceivedText.Quote(text)} on {topic} counts as the class '{settings.Classes[label]}', "
+                    + "which differs in upper and lower case only; write both alike"
             );
         }
 
