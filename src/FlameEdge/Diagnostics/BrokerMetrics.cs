@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 
 namespace FlameEdge.Diagnostics;
 
-/// <summary>Reports whether a controller has its broker, until it is disposed.</summary>
+/// <summary>Reports whether a controller is connected to its broker, until it is disposed.</summary>
 internal sealed class BrokerMetrics : IDisposable
 {
     private static ImmutableList<BrokerMetrics> s_controllers = [];

@@ -2,16 +2,19 @@ using System.Diagnostics;
 
 namespace FlameEdge.Diagnostics;
 
-/// <summary>
-/// Named places where a test may kill this process, as a power cut would, to prove that nothing acknowledged is lost.
-/// <c>FLAMEEDGE_CRASH_AT=label</c> or <c>label:n</c> (the n-th time it is reached, from 1) arms one; otherwise it costs a null check.
-/// </summary>
+/// <summary>Named places at which a test can kill this process, like a power cut, to prove that no acknowledged data is lost.</summary>
+/// <remarks>
+/// <c>FLAMEEDGE_CRASH_AT=label</c> arms a place. <c>label:n</c> arms it for the n-th time it is reached, counted from 1. Without the
+/// variable, a place costs one null check.
+/// </remarks>
 public static class CrashPoint
 {
     private static readonly string? s_armed = Environment.GetEnvironmentVariable("FLAMEEDGE_CRASH_AT");
     private static int s_reached;
 
-    /// <summary>Kills this process with SIGKILL where <paramref name="label"/> is armed and its turn has come.</summary>
+    /// <summary>
+    /// Kills this process with SIGKILL if <paramref name="label"/> is armed and has been reached the set number of times.
+    /// </summary>
     public static void Reach(string label)
     {
         if (s_armed is null)

@@ -4,11 +4,11 @@ using System.Text;
 
 namespace FlameEdge.Diagnostics;
 
-/// <summary>A text about data in two forms: whole for the device's own log, and for others without what the data hold.</summary>
+/// <summary>A text about data in two forms: complete for the local log, and without data values for other machines.</summary>
 /// <remarks>
-/// Written as an interpolated string. Whole numbers, such as lines and counts, stand in both forms. Everything else stands in the first form only,
-/// unless its format is <c>shown</c>: names that the job or the data description has. So a forgotten word hides too much, never too little.
-/// A value in quotation marks is shortened to an <see cref="Excerpt"/>.
+/// Write it as an interpolated string. Whole numbers, such as lines and counts, appear in both forms. Other values appear only in the
+/// complete form, unless their format is <c>shown</c>. Use that for names from the job or the data description. A forgotten format thus
+/// hides too much, never too little. A value in quotation marks is shortened to an <see cref="Excerpt"/>.
 /// </remarks>
 [InterpolatedStringHandler]
 internal sealed class DataText

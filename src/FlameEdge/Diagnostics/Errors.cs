@@ -1,6 +1,8 @@
 namespace FlameEdge.Diagnostics;
 
-/// <summary>Base of all errors that a user can correct. The message names what is wrong, where, and what to do. It never contains a password.</summary>
+/// <summary>
+/// Base of all errors that a user can correct. The message names what is wrong, where, and what to do. It never contains a password.
+/// </summary>
 public abstract class FlameEdgeException(string message, Exception? inner = null) : Exception(Passwords.Hide(message), inner);
 
 /// <summary>The job, or another file with settings, cannot work as written.</summary>
@@ -10,7 +12,7 @@ public sealed class TopologyException(string message, Exception? inner = null) :
 public sealed class DatasetException(string message, Exception? inner = null)
     : FlameEdgeException(Excerpt.InQuotes(Passwords.Hide(message)), inner)
 {
-    /// <summary>The message for other machines: without what the data hold. The same where nothing else is said.</summary>
+    /// <summary>The message for other machines, without data values. By default it equals the full message.</summary>
     internal string ForOthers
     {
         get => field ?? Message;
@@ -20,7 +22,7 @@ public sealed class DatasetException(string message, Exception? inner = null)
     /// <summary>True if the rules of an earlier version may accept the data.</summary>
     internal bool DependsOnRules { get; set; }
 
-    /// <summary>An error whose text names what the data hold.</summary>
+    /// <summary>Creates an error whose message quotes data values.</summary>
     internal static DatasetException Of(DataText message, Exception? inner = null) =>
         new(message.Whole, inner) { ForOthers = message.ForOthers };
 }
@@ -35,7 +37,7 @@ public sealed class PayloadException(string message, Exception? inner = null) : 
 /// <summary>A broker or another worker cannot be reached.</summary>
 public sealed class ChannelException(string message, Exception? inner = null) : FlameEdgeException(message, inner)
 {
-    /// <summary>What failed, for who must tell the cases apart: an exit code, a retry.</summary>
+    /// <summary>The kind of failure, for callers that choose an exit code or decide on a retry.</summary>
     public ChannelFault Fault { get; init; }
 
     /// <summary>True if the broker refused a request that it may accept later.</summary>
@@ -54,13 +56,13 @@ public enum ChannelFault
     /// <summary>The embedded broker's port is taken by another program.</summary>
     PortInUse,
 
-    /// <summary>The peer is not there, has left, or runs anew.</summary>
+    /// <summary>The peer is offline, has left, or has restarted.</summary>
     PeerLeft,
 
-    /// <summary>The peer is there and did not take the message in time.</summary>
+    /// <summary>The peer is online, but did not accept the message in time.</summary>
     TimedOut,
 
-    /// <summary>The peer will never take this message: it exceeds its bounds or arrives broken again and again.</summary>
+    /// <summary>The peer will never accept this message, because it exceeds the peer's limits or repeatedly arrives damaged.</summary>
     Refused,
 
     /// <summary>A newer run of this worker has taken its place.</summary>
@@ -70,11 +72,14 @@ public enum ChannelFault
 /// <summary>The state folder cannot be read or written.</summary>
 public sealed class StateException(string message, Exception? inner = null) : FlameEdgeException(message, inner);
 
-/// <summary>Code that a program brings itself has failed: a role, an engine, a selector, a robust rule or an optimizer. The exception that it threw is the inner one.</summary>
+/// <summary>
+/// Custom code has failed: a role, an engine, a selector, a robust rule or an optimizer. The exception that it threw is the inner
+/// exception.
+/// </summary>
 /// <param name="kind">What has failed, such as <c>role</c> or <c>robust rule</c>.</param>
 /// <param name="name">Its name in the job.</param>
 /// <param name="message">What is wrong, and what to do.</param>
-/// <param name="inner">What the code has thrown; null where its result cannot be used.</param>
+/// <param name="inner">What the code has thrown; null if its result cannot be used.</param>
 public sealed class UserCodeException(string kind, string name, string message, Exception? inner = null)
     : FlameEdgeException(message, inner)
 {
@@ -85,12 +90,14 @@ public sealed class UserCodeException(string kind, string name, string message, 
     public string Name { get; } = name;
 }
 
-/// <summary>Too few workers are there for a round. Nothing is lost: the worker starts again from what it has stored, and waits for the others.</summary>
+/// <summary>
+/// Too few workers are online for a round. Nothing is lost: the worker restarts from its stored state and waits for the others.
+/// </summary>
 internal sealed class QuorumMissingException(string message) : FlameEdgeException(message);
 
 /// <summary>The job has failed: it had no quorum, or a worker did not come in time.</summary>
 public sealed class JobFailedException(string message, Exception? inner = null) : FlameEdgeException(message, inner)
 {
-    /// <summary>True where somebody this worker cannot work without did not come in time.</summary>
+    /// <summary>True if a worker that this one depends on did not connect in time.</summary>
     public bool IsTimeout { get; init; }
 }

@@ -5,7 +5,7 @@ namespace FlameEdge.Diagnostics;
 /// <summary>Shortens what a message quotes of a file, so that the remedy at its end stays in sight.</summary>
 internal static class Excerpt
 {
-    /// <summary>Most characters of a quote.</summary>
+    /// <summary>The maximum number of characters in a quote.</summary>
     public const int Longest = 60;
 
     // A longer text with a slash is taken for content, not for a path or a topic.

@@ -12,7 +12,7 @@ internal static class FlameEdgeMeter
     /// <summary>Tag: the job.</summary>
     public const string Job = "flameedge.job.name";
 
-    /// <summary>Tag: the agent. It stands alone, for each agent has its own series.</summary>
+    /// <summary>Tag: the agent. It is used without other tags, because each agent has its own series.</summary>
     public const string Agent = "flameedge.agent.name";
 
     /// <summary>Tag: the telemetry dataset.</summary>

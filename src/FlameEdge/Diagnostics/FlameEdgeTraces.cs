@@ -3,7 +3,7 @@ using System.Diagnostics;
 namespace FlameEdge.Diagnostics;
 
 /// <summary>The activity source <c>FlameEdge</c>. Each round is a trace of its own, because a job may run for weeks.</summary>
-/// <remarks>Where nobody listens, everything here returns null and sends nothing along.</remarks>
+/// <remarks>Without a listener, all methods return null and no trace context is sent.</remarks>
 internal static class FlameEdgeTraces
 {
     /// <summary>The name to listen to.</summary>
@@ -18,7 +18,7 @@ internal static class FlameEdgeTraces
     /// <param name="name">What it does.</param>
     /// <param name="parent">The <c>traceparent</c> that came with the message; null for none.</param>
     /// <param name="job">The job.</param>
-    /// <param name="worker">Who works.</param>
+    /// <param name="worker">The worker.</param>
     /// <param name="round">The round.</param>
     public static Activity? Step(string name, string? parent, string job, string worker, int round) =>
         Begin(name, parent, job, worker, round);
@@ -32,11 +32,11 @@ internal static class FlameEdgeTraces
 
         if (!ActivityContext.TryParse(parent, null, isRemote: true, out var context))
         {
-            // Else it would become part of what the program itself traces around its job.
+            // Otherwise the activity would become part of the host program's own trace.
             Activity.Current = null;
         }
 
-        // At its start, so that a sampler can choose by them.
+        // The tags are set at the start, so that a sampler can use them.
         KeyValuePair<string, object?>[] tags =
         [
             new(FlameEdgeMeter.Job, job),

@@ -33,7 +33,9 @@ internal static class LiveMetrics
     /// <summary>The monitors of this agent have ended.</summary>
     public static void Unwatch(string agent) => s_here.TryRemove(agent, out _);
 
-    /// <summary>True where the monitors of this agent run in this process: nobody else may count for them.</summary>
+    /// <summary>
+    /// True if this agent's monitors run in this process. They record their own metrics, so a controller must not count them again.
+    /// </summary>
     public static bool IsHere(string agent) => s_here.ContainsKey(agent);
 
     /// <summary>Counts windows of a dataset.</summary>

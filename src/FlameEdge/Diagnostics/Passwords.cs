@@ -44,7 +44,10 @@ public static class Passwords
         return shown.Append(text, copied, text.Length - copied).ToString();
     }
 
-    /// <summary>True where a user's name stands before the colon. Without <c>//</c> before it, it begins a word and no path follows: <c>C:\</c> is none.</summary>
+    /// <summary>
+    /// True if a user name precedes the colon. Without a leading <c>//</c>, the name must begin a word and no path may follow, which
+    /// excludes <c>C:\</c>.
+    /// </summary>
     private static bool EndsUser(string text, int colon)
     {
         var start = colon;
@@ -62,7 +65,9 @@ public static class Passwords
             );
     }
 
-    /// <summary>Where the last <c>@</c> of the address stands; below 0 for none. Quotes end it, unless they belong to the password.</summary>
+    /// <summary>
+    /// The index of the last <c>@</c> of the address; negative for none. A quote ends the address, unless it is part of the password.
+    /// </summary>
     private static int EndOfPassword(ReadOnlySpan<char> rest) =>
         Until(rest, s_endsOfQuote).LastIndexOf('@') is var at and >= 0 ? at : Until(rest, s_endsOfWord).LastIndexOf('@');
 

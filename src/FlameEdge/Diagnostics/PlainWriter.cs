@@ -3,14 +3,14 @@ using System.Text;
 
 namespace FlameEdge.Diagnostics;
 
-/// <summary>Writes text that a terminal shows and does not obey. Names in files, jobs and messages may hold anything.</summary>
+/// <summary>Writes text without terminal control characters. Names from files, jobs and messages may contain any character.</summary>
 /// <remarks>Each call is one call of the inner writer, so lines of several threads stay whole. The inner writer stays open.</remarks>
 internal sealed class PlainWriter(TextWriter inner) : TextWriter(inner.FormatProvider)
 {
     private const char Shown = '·';
 
-    // Control codes but tab and line feed, line separators, and marks that turn the direction of writing.
-    // Joiners stay: several scripts need them.
+    // Control codes except tab and line feed, line separators, and text direction marks. Joiners are kept, because several scripts need
+    // them.
     private static readonly SearchValues<char> s_obeyed = SearchValues.Create([
         .. Enumerable
             .Range(0, '\u00a0')
@@ -27,7 +27,7 @@ internal sealed class PlainWriter(TextWriter inner) : TextWriter(inner.FormatPro
     /// <summary>The writer behind <paramref name="writer"/>, for our own colours and for data that go to a file.</summary>
     public static TextWriter Unwrapped(TextWriter writer) => writer is PlainWriter plain ? plain.Inner : writer;
 
-    /// <summary>The text with a dot in place of each character that a terminal would obey. Tabs and line ends stay.</summary>
+    /// <summary>Replaces each terminal control character with a dot. Tabs and line ends are kept.</summary>
     public static string Plain(string text) => !text.AsSpan().ContainsAny(s_obeyed) ? text : string.Create(text.Length, text, Replace);
 
     /// <inheritdoc/>

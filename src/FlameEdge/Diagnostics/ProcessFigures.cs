@@ -3,7 +3,9 @@ using System.Diagnostics.Metrics;
 
 namespace FlameEdge.Diagnostics;
 
-/// <summary>An up-down counter for counts that several objects of a process keep: they are read only when somebody asks, and counts of the same name are added up.</summary>
+/// <summary>
+/// An observable up-down counter over several objects of a process. Their counts are read on demand, and counts of the same name are added.
+/// </summary>
 internal sealed class ProcessFigures
 {
     private readonly string _tag;
@@ -36,7 +38,7 @@ internal sealed class ProcessFigures
     /// <summary>The counter under both names.</summary>
     public IReadOnlyList<Instrument> Instruments { get; }
 
-    /// <summary>Adds what an object counts. It is asked on any thread.</summary>
+    /// <summary>Adds a source of counts. It may be called on any thread.</summary>
     public void Add(Func<IEnumerable<KeyValuePair<string, int>>> source) =>
         ImmutableInterlocked.Update(ref _sources, static (all, one) => all.Add(one), source);
 

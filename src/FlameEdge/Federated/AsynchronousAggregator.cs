@@ -10,10 +10,11 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated;
 
-/// <summary>
-/// The top of an asynchronous job: a round is a step of the model, made when enough updates are buffered, however old the models are that they started from. Settings of its role:
-/// <c>buffer</c>, <c>maxStaleness</c>, <c>concurrency</c>. Its trainers are those of a synchronous job.
-/// </summary>
+/// <summary>The top aggregator of an asynchronous job. A round is one step of the model, made when enough updates are buffered.</summary>
+/// <remarks>
+/// The updates may have started from older models. The role's settings are <c>buffer</c>, <c>maxStaleness</c> and <c>concurrency</c>. It
+/// works with the same trainers as a synchronous job.
+/// </remarks>
 /// <seealso href="https://arxiv.org/abs/2106.06639">Nguyen et al. 2022, algorithm 1</seealso>
 public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(context)
 {
@@ -61,7 +62,7 @@ public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(
 
     private protected override async Task WaitForCohortAsync(CancellationToken cancellationToken)
     {
-        // One is enough to begin with: nobody waits for anybody here.
+        // One trainer is enough to start, because asynchronous workers do not wait for each other.
         await _collector!.JoinAsync(cancellationToken);
         await _inbox!.WaitForAnyAsync(Context.Job.Rounds.Patience, cancellationToken);
     }
@@ -79,7 +80,7 @@ public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(
         CancellationToken cancellationToken
     )
     {
-        // Sends outlive the step here, so the step before is written first.
+        // Sends continue after the step ends, so the previous step must be stored first.
         await committed;
         _buffer!.Restore(terms.Round - 1, _buffer.Count);
         var collected = await _collector!.CollectAsync(terms, model, _buffer, layout, Cohort, CancellationToken.None, cancellationToken);
@@ -98,10 +99,10 @@ public sealed class AsynchronousAggregator(RoleContext context) : TopAggregator(
         return Task.CompletedTask;
     }
 
-    // What is buffered stays, in the state as in the buffer, until it is in a model.
+    // Buffered updates stay in the stored state and in the buffer until they are part of a model.
     private protected override IEnumerable<State.StateChange> Forget(CollectedRound collected, bool isEnough) =>
         isEnough ? _collector!.Intake.Forget(collected) : [];
 
-    // Nothing is summed exactly; the largest value still bounds what is taken.
+    // There is no exact sum here, but the largest allowed value still limits which updates are accepted.
     private protected override SumStep StepOf(int round) => SumStep.For(1, (float)Context.Job.Rounds.LargestValue);
 }

@@ -13,16 +13,19 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated;
 
 /// <summary>
-/// Between two tiers of an asynchronous job: buffers what its group brings, from whichever of the models above it started, and hands a full buffer's mean up. Nobody waits for the slowest.
-/// An update is at most <c>maxStaleness</c> steps of the top behind when it is taken here, and the mean at most the top's when it is taken there. Settings of its role: <c>buffer</c>,
-/// <c>maxStaleness</c>, <c>concurrency</c>. Steps: <c>initialize &gt;&gt; gather &gt;&gt; (fetch &gt;&gt; aggregate &gt;&gt; upload)* &gt;&gt; finish</c>.
+/// A middle aggregator of an asynchronous job. It buffers its group's updates and sends the mean of a full buffer to the tier above.
 /// </summary>
+/// <remarks>
+/// It does not wait for slow workers, and updates may have started from older models. An accepted update is at most <c>maxStaleness</c>
+/// steps behind the top aggregator. The top applies its own limit to the mean. The role's settings are <c>buffer</c>, <c>maxStaleness</c>
+/// and <c>concurrency</c>. Steps: <c>initialize &gt;&gt; gather &gt;&gt; (fetch &gt;&gt; aggregate &gt;&gt; upload)* &gt;&gt; finish</c>.
+/// </remarks>
 /// <seealso href="https://arxiv.org/abs/2106.06639">Nguyen et al. 2022, algorithm 1</seealso>
 public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggregator(context)
 {
     private const string Collection = "buffers";
 
-    // A model older than that is nobody's any more, even where no bound is set.
+    // Older models are forgotten, even if no staleness limit is set.
     private const int RememberedBases = 1000;
     private BufferSettings? _settings;
     private BufferedCollector? _collector;
@@ -84,7 +87,7 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
         return await KeepAsync(request, collected, layout, cancellationToken);
     }
 
-    // What workers below may still start from is written down before they have it: after a crash their updates are known.
+    // Stores the model's hash before the workers get the model, so that their updates are recognised after a crash.
     private async Task BeginAsync(ModelHead head, int round, ParameterLayout layout, CancellationToken cancellationToken)
     {
         if (_run != head.Run)
@@ -97,7 +100,7 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
             _collector!.Restart(stored?.Run == _run ? stored : new() { Run = _run });
         }
 
-        // Here nobody has the model's library: which of its values are running statistics is not known, and the factor weighs these too.
+        // This aggregator has no model library, so it cannot identify running statistics. The staleness factor weighs those too.
         if (_buffer is null)
         {
             var plain = ParameterLayout.Of([("values", [layout.Length], ParameterKind.Trainable)]);
@@ -109,7 +112,7 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
         await Context.State.CommitAsync([Change(_collector.Intake.Consumed)], cancellationToken);
     }
 
-    // What came is handed on as it is where both tiers write alike.
+    // The received model is forwarded unchanged if both tiers use the same codec.
     private OutgoingModel HandDown(ModelRequest request, ParameterLayout layout)
     {
         var head = request.Head;
@@ -150,7 +153,7 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
         CrashPoint.Reach("middle-aggregated");
         if (!isFull)
         {
-            // What is buffered stays for the next model; the top may give its place to another meanwhile.
+            // The buffer is kept for the next model. Meanwhile the top aggregator may give this slot to another worker.
             var saved = await Outbox.SaveAsync(collected.Terms.Round, head, default, verdicts, null, [], cancellationToken);
             CrashPoint.Reach("middle-kept");
             return (saved, default);
@@ -179,13 +182,13 @@ public sealed class AsynchronousMiddleAggregator(RoleContext context) : TierAggr
     }
 }
 
-/// <summary>What an asynchronous aggregator in the middle must not forget.</summary>
+/// <summary>The stored state of an asynchronous middle aggregator.</summary>
 internal sealed record MiddleAggregatorState
 {
     /// <summary>The top's run.</summary>
     public required string Run { get; init; }
 
-    /// <summary>The last update of each worker that went up.</summary>
+    /// <summary>The last update of each worker that was sent to the tier above.</summary>
     public Dictionary<string, long> Taken { get; init; } = new(StringComparer.Ordinal);
 
     /// <summary>SHA-256 of the models that workers may have started from, by round.</summary>

@@ -5,10 +5,12 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Federated;
 
-/// <summary>Learning that ran away: its steps were too long for the values it learns from, and no quorum or deadline mends that.</summary>
+/// <summary>
+/// Detects diverged learning, whose steps were too large for the data. A different quorum or deadline does not help then.
+/// </summary>
 internal static class Divergence
 {
-    /// <summary>How a verdict begins on an update whose values are too large.</summary>
+    /// <summary>The start of the verdict on an update whose values are too large.</summary>
     public const string OutOfRange = "out of range: a value is";
 
     /// <summary>What a codec calls an update that overflowed.</summary>
@@ -17,13 +19,13 @@ internal static class Divergence
     // Standardized values are seldom beyond 10.
     private const float LargestScaled = 100;
 
-    // Guessing has a loss of ln(classes). A model that is sure of a few errors may have more, and is of use all the same.
+    // Guessing has a loss of ln(classes). A useful model with a few confident errors may have a higher loss.
     private const double TimesGuessing = 10;
     private const double MostlyRight = 0.9;
 
-    /// <summary>What is wrong and what to do; null where the round is sound, or failed for other reasons.</summary>
+    /// <summary>What is wrong and what to do; null if the round is sound, or failed for other reasons.</summary>
     /// <param name="round">The last one.</param>
-    /// <param name="rows">Rows as the devices learn from them; null where none are here.</param>
+    /// <param name="rows">Rows as the devices learn from them; null if none are here.</param>
     /// <param name="description">Names their features.</param>
     /// <param name="learningRate">The job's.</param>
     public static string? Of(RoundResult round, Dataset? rows, DataDescription? description, double learningRate)
@@ -55,7 +57,7 @@ internal static class Divergence
             );
     }
 
-    // Whoever guesses a measured value says the mean.
+    // For a measured value, guessing means predicting the mean.
     private static bool IsWorseThanGuessing(RoundResult round, Dataset? rows) =>
         round.Numbers is { } numbers
             ? numbers.Count == 0 || numbers.Any(static number => number.Mae > TimesGuessing * number.Mean?.Mae)

@@ -20,7 +20,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated;
 
-/// <summary>Finds the parts that a job's features have in the rounds of trainers and aggregators, which know the parts and not the features.</summary>
+/// <summary>
+/// Finds the parts that a job's features add to the rounds. Trainers and aggregators know only these parts, not the features.
+/// </summary>
 internal static class Features
 {
     /// <summary>Opens a model for a worker: with its engine, unless the model needs none.</summary>
@@ -36,12 +38,15 @@ internal static class Features
     /// <summary>The model's own way to learn; null if its updates are changes of its values.</summary>
     public static IOwnUpdates? UpdatesOf(JobSpec job, ITrainer trainer) => TreeUpdates.For(job, trainer);
 
-    /// <summary>How a trainer comes to the aggregator that it works with.</summary>
+    /// <summary>How a trainer chooses its aggregator.</summary>
     public static AggregatorChoice AggregatorOf(RoleContext context, IChannel channel) =>
         ReplicaChooser.For(context, channel) ?? new AggregatorChoice(channel, context.FindChannel(FunctionTags.Coordinate));
 
-    /// <summary>A trainer's parts, from outside in around its training, then around the way of its update; null for what the job does not ask for.</summary>
-    /// <remarks>The order of parts that carry something is that in which it is stored: it must stay.</remarks>
+    /// <summary>
+    /// A trainer's parts: first those around its training, from the outside in, then those around its upload. A part that the job does not
+    /// use is null.
+    /// </summary>
+    /// <remarks>Do not change the order. Parts that have state store it in this order.</remarks>
     public static async IAsyncEnumerable<TrainerPart?> OfTrainer(
         LocalModel local,
         IChannel channel,
@@ -60,14 +65,16 @@ internal static class Features
         yield return MaskedUpload.For(local, channel);
     }
 
-    /// <summary>Who takes part in an aggregator's rounds. At most one feature chooses: a job with several is refused when it is read.</summary>
+    /// <summary>
+    /// Decides which workers take part in an aggregator's rounds. A job with more than one such feature is rejected when it is read.
+    /// </summary>
     public static Participation ParticipationOf(RoleContext context, ChannelInbox inbox) =>
         CoordinatedPlan.For(context)
         ?? ReplicaMembers.For(context, inbox)
         ?? SelectedClients.For(context, inbox.Source)
         ?? (Participation)new Everybody();
 
-    /// <summary>What sets the pace of an aggregator's rounds; null where only the deadline counts.</summary>
+    /// <summary>What sets the pace of an aggregator's rounds; null if only the deadline counts.</summary>
     public static IRoundPace? PaceOf(RoleContext context, IChannel channel) => SamplerPace.For(context, channel);
 
     /// <summary>What runs an aggregator's rounds: <paramref name="plain"/>, unless a feature replaces it.</summary>

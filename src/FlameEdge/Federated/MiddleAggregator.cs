@@ -12,12 +12,12 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated;
 
 /// <summary>
-/// Between two tiers: hands the model down to its group and the group's mean, with its sample count, up. Needs no model library.
-/// Steps: <c>initialize &gt;&gt; gather &gt;&gt; (fetch &gt;&gt; aggregate &gt;&gt; upload)* &gt;&gt; finish</c>.
+/// An aggregator between two tiers. It forwards the model to its group, and sends the group's mean and sample count to the tier above. It
+/// needs no model library. Steps: <c>initialize &gt;&gt; gather &gt;&gt; (fetch &gt;&gt; aggregate &gt;&gt; upload)* &gt;&gt; finish</c>.
 /// </summary>
 public sealed class MiddleAggregator(RoleContext context) : TierAggregator(context)
 {
-    // What is left of the upper deadline after this share is for the way up.
+    // The group gets this share of the upper deadline. The rest is for the upload.
     private const double ShareOfDeadline = 0.8;
     private RoundCollector? _collector;
     private IRoundCollector? _rounds;
@@ -84,10 +84,11 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
         return await KeepAsync(collected, head.Base, deadline, update, cancellationToken);
     }
 
-    // An asynchronous top sums nothing and announces no weights: the group has a fixed point of its own.
+    // An asynchronous top aggregator has no exact sum and announces no weights, so the group uses its own fixed-point step.
     private SumStep StepOf(ModelHead head) => head.Ticket == 0 ? head.Step : _collector!.Members.StepFor(_cohort.Count, head.LargestValue);
 
-    // With one codec above and below it hands on what came, so that both tiers hold the same; else it reads the model and writes it anew.
+    // If both tiers use the same codec, the model is forwarded unchanged, so both have the same values. Otherwise it is decoded and encoded
+    // again.
     private OutgoingModel? HandDown(ModelHead head, ReadOnlySequence<byte> body, ParameterLayout layout)
     {
         var above = Context.DownCodecOf(Upper);
@@ -125,7 +126,8 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
         var isValid = collected.Counted.Count >= quorum && collected.Counted.Count > 0;
         if (!isValid && Rounds.WaitsForQuorum && Context.Replay is null && collected.Unrefused >= quorum)
         {
-            // It leaves those above and comes back with its group: a weak group costs them one deadline, not one in each round.
+            // The aggregator leaves the upper tier and returns with its group. A weak group then costs that tier one deadline, not one per
+            // round.
             throw new QuorumMissingException(
                 $"{collected.Counted.Count} of the {quorum} updates that its group needs in round {collected.Terms.Round} arrived in time. It continues when enough workers are online"
             );

@@ -13,10 +13,10 @@ internal sealed class RoundHistory(Checkpoints checkpoints)
     /// <summary>Rounds so far.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Those that ended with a new model.</summary>
+    /// <summary>The number of rounds that ended with a new model.</summary>
     public int Completed { get; private set; }
 
-    /// <summary>True where rounds have ended, and none with a new model.</summary>
+    /// <summary>True if rounds have ended, and none with a new model.</summary>
     public bool IsInVain => Count > 0 && Completed == 0;
 
     /// <summary>One of the newest records.</summary>

@@ -3,7 +3,9 @@ using System.IO.Compression;
 
 namespace FlameEdge.Federated;
 
-/// <summary>The records of a run's rounds as its snapshots have them, one after another. They only grow, and a run may have very many: they are kept deflated, a piece at a time.</summary>
+/// <summary>
+/// The round records of a run, as the text that its snapshots contain. A run may have very many, so they are kept in compressed pieces.
+/// </summary>
 /// <remarks>Thread-safe.</remarks>
 internal sealed class RoundRecords
 {
@@ -46,7 +48,7 @@ internal sealed class RoundRecords
         }
     }
 
-    /// <summary>Gives <paramref name="reader"/> what stands between two places, a part at a time.</summary>
+    /// <summary>Passes the text between two offsets to <paramref name="reader"/>, one piece at a time.</summary>
     public void Read(int from, int to, Action<ReadOnlySpan<byte>> reader)
     {
         var room = ArrayPool<byte>.Shared.Rent(PieceBytes);

@@ -14,7 +14,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated;
 
-/// <summary>A top aggregator's last committed round as one piece of content, so that it can go on elsewhere: its checkpoint, the record of its rounds, its model.</summary>
+/// <summary>
+/// A top aggregator's last committed round as one piece of content, so that the run can continue elsewhere. It holds the checkpoint, the
+/// round records and the model.
+/// </summary>
 public static class RunSnapshot
 {
     /// <summary>The length of the documents, little-endian, comes first.</summary>
@@ -22,12 +25,14 @@ public static class RunSnapshot
 
     private const int LargestHead = 256 << 20;
 
-    /// <summary>The newest committed round of <paramref name="worker"/>, or null where it has none.</summary>
+    /// <summary>Takes a snapshot of the newest committed round of <paramref name="worker"/>; null if it has none.</summary>
     public static async Task<byte[]?> TakeAsync(IStateStore state, WorkerId worker, CancellationToken cancellationToken) =>
         (await new SnapshotSource(state, worker).TakeAsync(cancellationToken))?.ToArray();
 
-    /// <summary>Puts a snapshot into the state a worker is about to start from. A state that is further already stays as it is.</summary>
-    /// <exception cref="PayloadException">It is none, or another worker's.</exception>
+    /// <summary>
+    /// Restores a snapshot into a worker's state before the worker starts. A state that is at the same round or later stays unchanged.
+    /// </summary>
+    /// <exception cref="PayloadException">The content is not a snapshot, or belongs to another worker.</exception>
     public static async Task PutAsync(IStateStore state, WorkerId worker, ReadOnlyMemory<byte> content, CancellationToken cancellationToken)
     {
         var (head, model, held) = Read(worker, content);
@@ -93,14 +98,14 @@ public static class RunSnapshot
     }
 
     /// <summary>The model of a snapshot, in the float32 format of <see cref="UpdateCodec.Plain"/>.</summary>
-    /// <exception cref="PayloadException">It is no snapshot.</exception>
+    /// <exception cref="PayloadException">The content is not a snapshot.</exception>
     public static ReadOnlyMemory<byte> ModelOf(ReadOnlyMemory<byte> content) => Split(content, "the tool").Model;
 
-    /// <summary>The same without what the job's optimizer keeps beside it from round to round.</summary>
+    /// <summary>The model of a snapshot, without the state that the job's optimizer keeps between rounds.</summary>
     /// <param name="content">The snapshot.</param>
     /// <param name="job">Its job.</param>
     /// <param name="layout">The tensors of the job's model.</param>
-    /// <exception cref="PayloadException">It is no snapshot, or another model's.</exception>
+    /// <exception cref="PayloadException">The content is not a snapshot, or holds another model.</exception>
     public static ParameterSet ModelOf(ReadOnlyMemory<byte> content, JobSpec job, ParameterLayout layout)
     {
         using var trainer = OpenWithoutEngine(content, job);
@@ -109,8 +114,8 @@ public static class RunSnapshot
         return new(layout, kept.Values[..layout.Length].ToArray());
     }
 
-    /// <summary>The last committed round, and the data description of the run; null where its workers agreed on none.</summary>
-    /// <exception cref="PayloadException">It is no snapshot.</exception>
+    /// <summary>The last committed round, and the data description of the run; null if its workers agreed on none.</summary>
+    /// <exception cref="PayloadException">The content is not a snapshot.</exception>
     public static (int Round, DataDescription? Description) OriginOf(ReadOnlyMemory<byte> content)
     {
         var head = Split(content, "the tool").Head;
@@ -120,13 +125,13 @@ public static class RunSnapshot
         return (head.Checkpoint.Deserialize(FederatedJson.Default.Checkpoint)?.Round ?? 0, description);
     }
 
-    /// <summary>The records of its rounds, the oldest first.</summary>
-    /// <exception cref="PayloadException">It is no snapshot.</exception>
+    /// <summary>The round records of a snapshot, oldest first.</summary>
+    /// <exception cref="PayloadException">The content is not a snapshot.</exception>
     public static IReadOnlyList<RoundResult> RoundsOf(ReadOnlyMemory<byte> content) =>
         [.. Split(content, "the tool").Head.Rounds.Values.Select(ReadRound).OrderBy(static round => round.Round)];
 
-    /// <summary>Where a snapshot stands: the run and its last committed round.</summary>
-    /// <exception cref="PayloadException">It is none, or another worker's.</exception>
+    /// <summary>The run and the last committed round of a snapshot.</summary>
+    /// <exception cref="PayloadException">The content is not a snapshot, or belongs to another worker.</exception>
     public static (string Run, int Round) StandingOf(WorkerId worker, ReadOnlyMemory<byte> content)
     {
         var checkpoint = FederatedJson.Read(
@@ -195,14 +200,16 @@ public static class RunSnapshot
 }
 
 /// <summary>The documents of a snapshot.</summary>
-/// <param name="Worker">Whose it is.</param>
+/// <param name="Worker">The aggregator that the snapshot belongs to.</param>
 /// <param name="Key">The checkpoint's key.</param>
-/// <param name="Checkpoint">Where it stands.</param>
-/// <param name="Rounds">The records up to there.</param>
-/// <param name="ModelBytes">Length of the model, where what the workers below hold follows it; null where the model is the rest.</param>
-/// <param name="Selection">What it knows of its workers and whom it chose last; null where everybody takes part.</param>
+/// <param name="Checkpoint">The checkpoint.</param>
+/// <param name="Rounds">The round records up to the checkpoint.</param>
+/// <param name="ModelBytes">
+/// The length of the model, if the workers' copy of the model follows it; null if the model is all that follows.
+/// </param>
+/// <param name="Selection">The selector's knowledge of the workers and its last choice; null if all workers take part.</param>
 /// <param name="Sampling">Threshold and deadline of its sampler; null without one.</param>
-/// <param name="Description">Classes and features of the run; null where its workers agreed on none.</param>
+/// <param name="Description">Classes and features of the run; null if its workers agreed on none.</param>
 internal sealed record SnapshotHead(
     string Worker,
     string Key,

@@ -7,7 +7,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated;
 
-/// <summary>Takes one snapshot (<see cref="RunSnapshot"/>) of an aggregator after another. The records of former rounds are read once, so that a later snapshot costs what was added.</summary>
+/// <summary>
+/// Takes successive snapshots (<see cref="RunSnapshot"/>) of an aggregator. Earlier round records are read only once, so a later snapshot
+/// costs only what is new.
+/// </summary>
 /// <param name="state">The aggregator's state.</param>
 /// <param name="worker">The aggregator.</param>
 internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
@@ -16,7 +19,7 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
     private RoundRecords _records = new();
     private (string Run, int Round, byte[]? Record) _followed = (string.Empty, 0, null);
 
-    /// <summary>The newest committed round, or null where there is none.</summary>
+    /// <summary>The newest committed round, or null if there is none.</summary>
     public async Task<TakenSnapshot?> TakeAsync(CancellationToken cancellationToken)
     {
         var own = (await state.ListAsync(Checkpoints.Collection, cancellationToken))
@@ -85,7 +88,7 @@ internal sealed class SnapshotSource(IStateStore state, WorkerId worker)
         );
         var newest = checkpoint.Round == 0 ? [] : Entry(checkpoint.Round, await RecordAsync(checkpoint.Round, cancellationToken));
 
-        // The checkpoint stands before the rounds, and has no text that looks like theirs.
+        // The checkpoint comes before the rounds, and cannot contain the text that is searched for here.
         var head = FederatedJson.Write(documents, FederatedJson.Default.SnapshotHead);
         var cut = head.AsSpan().IndexOf("\"rounds\":{}"u8) + "\"rounds\":{"u8.Length;
         var text = new SnapshotText(

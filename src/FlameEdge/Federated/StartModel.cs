@@ -11,7 +11,7 @@ namespace FlameEdge.Federated;
 /// <exception cref="PayloadException">It is no snapshot.</exception>
 internal sealed class StartModel(ReadOnlyMemory<byte> snapshot) : IStartModel
 {
-    /// <summary>What agents list under <c>supports</c> whose aggregators can start from such a model.</summary>
+    /// <summary>An agent lists this under <c>supports</c> if its aggregators can start from such a model.</summary>
     public const string Support = "start";
 
     private ReadOnlyMemory<byte> _snapshot = snapshot;

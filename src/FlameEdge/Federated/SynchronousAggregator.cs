@@ -13,7 +13,7 @@ namespace FlameEdge.Federated;
 /// <seealso href="https://arxiv.org/abs/1602.05629">McMahan et al. 2017, algorithm 1, server</seealso>
 public sealed class SynchronousAggregator(RoleContext context) : TopAggregator(context)
 {
-    // Classes and scale are known: an aggregator that begins anew need not wait long for a device that is away.
+    // After a restart the classes and the scale are known, so the aggregator need not wait long for an offline agent.
     private static readonly TimeSpan s_returning = TimeSpan.FromSeconds(10);
     private RoundCollector? _collector;
     private UpdateRows? _updates;

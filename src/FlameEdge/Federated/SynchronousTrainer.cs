@@ -82,7 +82,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         await _aggregator.JoinAsync(new PeerCard(_local.WeightOf(_local.Rows.Count)), cancellationToken);
     }
 
-    // Also a simulation stores an update that the next one builds on, or whose noise the privacy ledger has counted.
+    // Even a simulation stores an update if the next one builds on it, or if the privacy ledger has counted its noise.
     private IStateStore StateOfUpdates(bool isCarriedOn) =>
         Context.Simulation is null || isCarriedOn || Context.Job.Privacy?.Kind == PrivacySpec.Client
             ? Context.State
@@ -240,7 +240,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
         }
     }
 
-    // The update travels while it is being kept; the channel holds its last piece back until it is.
+    // The update is sent while it is being stored. The channel holds back its last piece until it is stored.
     private async Task UploadAsync(CancellationToken cancellationToken)
     {
         _feed!.BeginUpload();
@@ -260,7 +260,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
             return;
         }
 
-        // A piece of it may still be under way, so the next change is written elsewhere.
+        // A piece of the update may still be in transit, so the next change needs a new buffer.
         Change = new ParameterSet(Change!.Layout);
         _writer!.Abandon();
     }
@@ -299,7 +299,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     {
         if (!_carried!.IsEmpty)
         {
-            // As it was kept: what was trained of an update that nobody kept has not happened.
+            // Restores the stored state, which discards the training of an update that was never stored.
             _carried.Load(await _writer!.CarriedAsync(end.Run, cancellationToken));
         }
 

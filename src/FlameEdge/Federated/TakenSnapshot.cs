@@ -2,7 +2,7 @@ using System.Security.Cryptography;
 
 namespace FlameEdge.Federated;
 
-/// <summary>A snapshot (<see cref="RunSnapshot"/>) in the parts that it consists of: the whole is made where somebody wants it.</summary>
+/// <summary>A snapshot (<see cref="RunSnapshot"/>) kept in parts. They are joined only on demand.</summary>
 internal sealed class TakenSnapshot
 {
     private readonly byte[] _model;
@@ -12,7 +12,7 @@ internal sealed class TakenSnapshot
     /// <param name="round">Its last committed round.</param>
     /// <param name="text">The documents.</param>
     /// <param name="model">The model.</param>
-    /// <param name="held">What the workers below hold; null where that is the model.</param>
+    /// <param name="held">What the workers below hold; null if that is the model.</param>
     public TakenSnapshot(string run, int round, SnapshotText text, byte[] model, byte[]? held)
     {
         Run = run;

@@ -9,12 +9,13 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated;
 
 /// <summary>
-/// Between two tiers: hands the model down to its group and what the group makes of it up. Needs no model library. What is collected how, its kinds say.
-/// Steps: <c>initialize &gt;&gt; gather &gt;&gt; (fetch &gt;&gt; aggregate &gt;&gt; upload)* &gt;&gt; finish</c>.
+/// The base class of aggregators between two tiers. It forwards the model to its group and sends the group's result to the tier above.
+/// Derived classes define how updates are collected. It needs no model library. Steps: <c>initialize &gt;&gt; gather &gt;&gt; (fetch
+/// &gt;&gt; aggregate &gt;&gt; upload)* &gt;&gt; finish</c>.
 /// </summary>
 public abstract class TierAggregator : IRole
 {
-    // What is left of the time for the last model's score is for the way up.
+    // The group gets this share of the time for the last model's score. The rest is for the upload.
     private const double ShareOfLastScore = 0.8;
     private readonly RoleContext _context;
     private IChannel? _lower;
@@ -83,31 +84,33 @@ public abstract class TierAggregator : IRole
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>Opens what collects.</summary>
+    /// <summary>Opens the collector.</summary>
     private protected abstract void Open(CancellationToken cancellationToken);
 
-    /// <summary>Closes it again; it may never have been opened.</summary>
+    /// <summary>Closes the collector, which may never have been opened.</summary>
     private protected abstract ValueTask CloseAsync();
 
-    /// <summary>Joins its group and waits for those it cannot begin without; the samples it presents itself above with.</summary>
+    /// <summary>
+    /// Joins the group and waits for the workers that it needs to start. Returns the sample count to announce to the tier above.
+    /// </summary>
     private protected abstract Task<long> GatherGroupAsync(CancellationToken cancellationToken);
 
-    /// <summary>It is about to present itself above: workers may come.</summary>
+    /// <summary>Admits workers, just before the aggregator joins the tier above.</summary>
     private protected abstract Task OpenGroupAsync(CancellationToken cancellationToken);
 
-    /// <summary>What became of an update it sent up.</summary>
+    /// <summary>Handles the verdict on an update that this aggregator sent.</summary>
     private protected virtual void Hear(int round, VerdictHead verdict)
     {
-        // Most kinds go on with the next model, whatever was said.
+        // Most aggregators continue with the next model, whatever the verdict is.
     }
 
-    /// <summary>Collects what the group makes of a model, and keeps it; null where the model is given back.</summary>
+    /// <summary>Collects and stores the group's result for a model; null if the model is declined.</summary>
     private protected abstract Task<(OutboxEntry Entry, ReadOnlySequence<byte> Body)?> CollectAsync(
         ModelRequest request,
         CancellationToken cancellationToken
     );
 
-    /// <summary>Workers below that must have heard that the job is over before it leaves.</summary>
+    /// <summary>The number of workers below that must receive the end of the job before this aggregator leaves.</summary>
     private protected abstract int HearerCount { get; }
 
     private Task InitializeAsync(CancellationToken cancellationToken)
@@ -124,7 +127,8 @@ public abstract class TierAggregator : IRole
         return Task.CompletedTask;
     }
 
-    // It presents itself above when its group stands, with the group's samples: so the top knows the weights before the first round. Workers that choose among equals hear of it before the top does.
+    // Joins the tier above only after its group has gathered, so the top aggregator knows the sample weights before the first round.
+    // Workers that choose among replicas see this aggregator before the top does.
     private async Task GatherAsync(CancellationToken cancellationToken)
     {
         var samples = await GatherGroupAsync(cancellationToken);
@@ -224,7 +228,7 @@ public abstract class TierAggregator : IRole
 
     private async Task UploadAsync(CancellationToken cancellationToken)
     {
-        // Neither is null: the step before has seen to both.
+        // Neither is null: the previous step has set both.
         if (
             !await Sender.SendAsync(
                 _request!.From,

@@ -17,12 +17,15 @@ using FlameEdge.Waiting;
 namespace FlameEdge.Federated;
 
 /// <summary>
-/// The top of a job: collects a round's updates, makes the next model of them as the job's optimizer says, scores it, and keeps a checkpoint after each round.
-/// Steps: <c>initialize &gt;&gt; gather &gt;&gt; (aggregate &gt;&gt; evaluate &gt;&gt; commit)* &gt;&gt; finish</c>. What a round is, its kinds say.
+/// The base class of a job's top aggregator. It collects a round's updates and makes the next model with the job's optimizer.
 /// </summary>
+/// <remarks>
+/// It scores the model and stores a checkpoint after each round. Derived classes define what a round is. Steps: <c>initialize &gt;&gt;
+/// gather &gt;&gt; (aggregate &gt;&gt; evaluate &gt;&gt; commit)* &gt;&gt; finish</c>.
+/// </remarks>
 public abstract class TopAggregator : IRole
 {
-    // The job is over but for the last model's score: no worker should wait long for it.
+    // Only the last model's score is left, so workers should not wait long for it.
     private static readonly TimeSpan s_lastScore = TimeSpan.FromMinutes(1);
     private readonly Checkpoints _checkpoints;
     private readonly RoundHistory _rounds;
@@ -60,19 +63,19 @@ public abstract class TopAggregator : IRole
 
     private protected ServerStep Server => _step!;
 
-    /// <summary>True where a round has ended before this process began, or in it.</summary>
+    /// <summary>True if a round has ended before this process began, or in it.</summary>
     private protected bool HasBegun => _rounds.Count > 0;
 
     private RoundSpec Rounds => _context.Job.Rounds;
 
     private bool IsOver => _rounds.Count >= Rounds.Count || IsGivenUp || _budget?.IsSpent(_rounds) == true;
 
-    // What is scored and handed out at the end; behind it may be what travels with it.
+    // The model itself, which is scored and returned at the end. The optimizer's shared values may follow it in the buffer.
     private Span<float> Model => _model!.Values[.._trainer!.Layout.Length];
 
     private bool IsGivenUp => _failures >= Rounds.MaxFailures;
 
-    // A model that never moved is no result, however few rounds were asked for.
+    // A job whose model never changed has failed, however few rounds it has.
     private bool HasFailed => IsGivenUp || _rounds.IsInVain;
 
     /// <inheritdoc/>
@@ -107,31 +110,31 @@ public abstract class TopAggregator : IRole
         GC.SuppressFinalize(this);
     }
 
-    /// <summary>Opens what collects; afterwards <see cref="Samples"/> and <see cref="Cohort"/> hold.</summary>
+    /// <summary>Opens the collector. Afterwards <see cref="Samples"/> and <see cref="Cohort"/> are valid.</summary>
     private protected abstract void Open(ChannelInbox inbox, CancellationToken cancellationToken);
 
-    /// <summary>Who should take part, as of now.</summary>
+    /// <summary>The workers that should currently take part.</summary>
     private protected abstract IReadOnlyList<WorkerId> Cohort { get; }
 
     /// <summary>Samples the members announced, part of a checkpoint.</summary>
     private protected abstract Dictionary<string, long> Samples { get; }
 
-    /// <summary>The last update of each worker that was counted, part of a checkpoint; null where a round's number tells.</summary>
+    /// <summary>The last counted update of each worker, part of a checkpoint; null if the round number is enough.</summary>
     private protected virtual Dictionary<string, long>? Taken => null;
 
-    /// <summary>Tells a coordinator that the job is over.</summary>
+    /// <summary>Notifies a coordinator that the job is over.</summary>
     private protected virtual Task EndCoordinationAsync(Message end, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Waits for those it cannot begin without.</summary>
+    /// <summary>Waits for the workers that are needed to start.</summary>
     private protected abstract Task WaitForCohortAsync(CancellationToken cancellationToken);
 
-    /// <summary>A round that ended before this process began.</summary>
+    /// <summary>Receives a round that ended before this process began.</summary>
     private protected virtual void Know(RoundResult round)
     {
-        // Most kinds look ahead only.
+        // Most aggregators do not need earlier rounds.
     }
 
-    /// <summary>Collects a round, and says whether it suffices for the next model.</summary>
+    /// <summary>Collects a round's updates, and returns whether they are enough for the next model.</summary>
     private protected abstract Task<(CollectedRound Collected, bool IsEnough)> CollectAsync(
         RoundTerms terms,
         OutgoingModel model,
@@ -140,7 +143,7 @@ public abstract class TopAggregator : IRole
         CancellationToken cancellationToken
     );
 
-    /// <summary>True where no model of a round is still on its way when the round is over.</summary>
+    /// <summary>True if no model of a round is still on its way when the round is over.</summary>
     private protected virtual bool EndsSends => true;
 
     /// <summary>Makes the next model of what was collected.</summary>
@@ -154,13 +157,15 @@ public abstract class TopAggregator : IRole
     /// <summary>The fixed point of a round's sum.</summary>
     private protected abstract SumStep StepOf(int round);
 
-    /// <summary>The changes that forget what a round was made of.</summary>
+    /// <summary>The state changes that delete a round's updates.</summary>
     private protected abstract IEnumerable<State.StateChange> Forget(CollectedRound collected, bool isEnough);
 
-    /// <summary>True where the updates that have not come would be enough: none of them was refused.</summary>
+    /// <summary>
+    /// True if the round could still succeed with the updates that were not refused, including those that have not arrived.
+    /// </summary>
     private protected abstract bool CanStillSucceed(CollectedRound collected);
 
-    /// <summary>Why rounds in a row came to nothing, for whoever reads the job's end.</summary>
+    /// <summary>What the failed rounds lacked, for the job's final message.</summary>
     private protected abstract string Shortage { get; }
 
     private async Task InitializeAsync(CancellationToken cancellationToken)
@@ -195,7 +200,7 @@ public abstract class TopAggregator : IRole
 
             if (IsGivenUp && _rounds.Count < Rounds.Count)
             {
-                // Who resumes a job that was given up has repaired something: it deserves as many attempts as a new one.
+                // A user who resumes a failed job has probably repaired something, so the job gets as many attempts as a new one.
                 _failures = 0;
             }
 
@@ -240,7 +245,8 @@ public abstract class TopAggregator : IRole
     private static bool IsInVain(List<RoundResult> rounds) =>
         rounds.Count > 0 && rounds.TrueForAll(round => round.Outcome == RoundOutcome.NoQuorum);
 
-    // Who resumes a job whose rounds are used up without a quorum has repaired something: there is no model to lose. What clients have spent of their privacy stays spent.
+    // A resumed job that used up its rounds without any quorum starts again, because there is no model to lose. This excludes jobs with
+    // privacy, whose spent budget stays spent.
     private bool MustBeginAnew(List<RoundResult> former) => _budget is null && former.Count >= Rounds.Count && IsInVain(former);
 
     private async Task<ITrainer> OpenModelAsync(CancellationToken cancellationToken)
@@ -276,7 +282,8 @@ public abstract class TopAggregator : IRole
         var before = (_channel as IMeteredChannel)?.Traffic ?? default;
         if (_writer!.Held is not null || _budget is not null)
         {
-            // The checkpoint has it too, and it is about to change. Or its noise is drawn: a crash must not send a second model of the same updates after it.
+            // Waits for the checkpoint, for either of two reasons. It includes the workers' copy of the model, which is about to change. Or
+            // noise was drawn, and a crash must not release a second model from the same updates.
             await _committing;
         }
 
@@ -311,7 +318,7 @@ public abstract class TopAggregator : IRole
         _cohort = _collected.Cohort;
         if (!_isValid && Rounds.WaitsForQuorum && _context.Replay is null && CanStillSucceed(_collected))
         {
-            // What has come is stored: the same round begins again with it.
+            // The received updates are stored, so the repeated round starts with them.
             throw new QuorumMissingException(
                 $"round {number} ended {Shortage}: {_collected.Counted.Count} arrived. It is repeated when enough workers are online"
             );
@@ -319,7 +326,8 @@ public abstract class TopAggregator : IRole
 
         if (_isValid)
         {
-            // Not in place where the model of this round may itself still be on its way to somebody. The one before it is on nobody's, if sends end with their round.
+            // The model is not changed in place while it may still be in transit. The previous model's buffer is free if sends end with
+            // their round.
             var next = outgoing.IsView ? _former ?? new ParameterSet(_model!.Layout) : _model!;
             await StepAsync(_collected, _model!, next, cancellationToken);
             _former = outgoing.IsView && EndsSends ? _model : null;
@@ -401,7 +409,8 @@ public abstract class TopAggregator : IRole
         }
     }
 
-    // The next model is on its way while this round is being written; the channel holds its last piece back until it is, so that nobody acts on what a crash would undo.
+    // The next model is sent while this round is being stored. The channel holds back its last piece until then, so that no worker acts on
+    // a round that a crash would undo.
     private Task CommitAsync(CancellationToken cancellationToken)
     {
         CrashPoint.Reach("round-aggregated");
@@ -491,7 +500,7 @@ public abstract class TopAggregator : IRole
         }
     }
 
-    // Whoever is away learns of the end from the job's retained state.
+    // Offline workers learn of the end from the job's retained state.
     private Task SayGoodbyeAsync(EndHead end, CancellationToken cancellationToken)
     {
         var head = FederatedJson.Write(end, FederatedJson.Default.EndHead);

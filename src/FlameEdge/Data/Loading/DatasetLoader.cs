@@ -11,19 +11,21 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Loading;
 
-/// <summary>Turns the description of a dataset into its rows: reads or generates the source, cuts the part, standardizes.</summary>
+/// <summary>Loads the rows of a dataset. It reads or generates the source, selects the part, and standardizes the features.</summary>
 /// <remarks>
-/// Thread-safe. One instance serves a process: what its datasets share (parsed files, generated rows, pooled statistics) is made once and
-/// kept as long as it fits <paramref name="cacheBytes"/>; a file that changes on disk is read again. A dataset copies its rows, so it holds nothing of the cache.
-/// Equal descriptions give equal datasets, bit for bit, in every process.
+/// Thread-safe. One instance serves a process. Parsed files, generated rows and pooled statistics are computed once, and cached while they
+/// fit <paramref name="cacheBytes"/>. A file that changes on disk is read again. A dataset copies its rows, so it holds no reference to the
+/// cache. Equal descriptions give equal datasets, bit for bit, in every process.
 /// </remarks>
-/// <param name="cacheBytes">Memory for shared sources, in bytes; 256 MiB where nothing is said.</param>
+/// <param name="cacheBytes">Memory for shared sources, in bytes; 256 MiB by default.</param>
 public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBytes)
 {
-    /// <summary>Memory for shared sources where nothing is said: MNIST needs 52 MiB, nine stations of four hourly years 33 MiB.</summary>
+    /// <summary>
+    /// The default memory for shared sources. MNIST needs 52 MiB; four years of hourly data from nine stations need 33 MiB.
+    /// </summary>
     public const long DefaultCacheBytes = 256L << 20;
 
-    // Each further attempt needs another worker that shares the file and is stopped.
+    // A retry happens only if another worker that reads the same file is stopped.
     private const int MostAttempts = 16;
 
     private static readonly string[] s_formats = ["csv", "idx", "vibration"];
@@ -32,7 +34,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
 
     private readonly SharedCache _cache = new(cacheBytes);
 
-    // The rows of one call, fetched before it began. The cache may give them up at any time.
+    // Rows that were fetched before this call began. They are held here, because the cache may evict them at any time.
     private readonly (string Key, RowTable Rows)? _fetched;
 
     private DatasetLoader(SharedCache cache, string key, RowTable rows)
@@ -43,7 +45,9 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
     }
 
     /// <summary>Reads a dataset's source and reports what it holds: names and counts, never rows.</summary>
-    /// <exception cref="DatasetException">The source is missing, broken or not what the dataset says; the message names the place and the remedy.</exception>
+    /// <exception cref="DatasetException">
+    /// The source is missing, broken or does not match the dataset's settings. The message names the place and the remedy.
+    /// </exception>
     public DataReport Survey(DatasetSpec dataset)
     {
         ChosenRows chosen;
@@ -76,8 +80,12 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         return report;
     }
 
-    /// <summary>Loads a dataset by its own description. Features: [rows, features], scaled and standardized in double, then rounded once to float.</summary>
-    /// <exception cref="DatasetException">The source is missing, broken or not what the dataset says; the message names the place and the remedy.</exception>
+    /// <summary>
+    /// Loads a dataset by its own description. Features: [rows, features], scaled and standardized in double, then rounded once to float.
+    /// </summary>
+    /// <exception cref="DatasetException">
+    /// The source is missing, broken or does not match the dataset's settings. The message names the place and the remedy.
+    /// </exception>
     public Dataset Load(DatasetSpec dataset)
     {
         var chosen = Open(dataset);
@@ -108,8 +116,13 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
         return new DescribedRows(rows, [.. report.Warnings, .. leftOut]) { WarningsForOthers = [.. report.WarningsForOthers, .. leftOut] };
     }
 
-    /// <summary>The description with the mean and deviation of every feature, where the dataset is standardized by <c>pooled</c> or <c>given</c> figures.</summary>
-    /// <exception cref="DatasetException">This process cannot read the whole pool, or other figures are given than the description has features.</exception>
+    /// <summary>
+    /// The description with the mean and deviation of every feature, where the dataset is standardized by <c>pooled</c> or <c>given</c>
+    /// figures.
+    /// </summary>
+    /// <exception cref="DatasetException">
+    /// This process cannot read the whole pool, or the number of given figures differs from the number of features.
+    /// </exception>
     public DataDescription Complete(DatasetSpec dataset, DataDescription description) =>
         dataset.Standardize.Kind switch
         {
@@ -120,8 +133,13 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             _ => description,
         };
 
-    /// <summary>Loads a dataset by the rules of version 6f28c15, for runs that it began: strict numbers, every numeric column, classes and columns in the order of this source alone.</summary>
-    /// <exception cref="DatasetException">The source is missing, broken or not what the dataset says; the message names the place and the remedy.</exception>
+    /// <summary>
+    /// Loads a dataset by the rules of version 6f28c15, for runs that this version began. Numbers are parsed strictly and every numeric
+    /// column is used. Classes and columns have the order of this source alone.
+    /// </summary>
+    /// <exception cref="DatasetException">
+    /// The source is missing, broken or does not match the dataset's settings. The message names the place and the remedy.
+    /// </exception>
     public Dataset LoadReleased(DatasetSpec dataset) =>
         dataset.Source is { Window: not null } or { Ignore.Count: > 0 }
             ? Load(dataset) // That version did not know these keys.
@@ -130,12 +148,12 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
                 OpenReleased(dataset.Source ?? throw Fault(dataset, "it has only a name; give it a source"), dataset.Part?.Column)
             );
 
-    /// <summary>The same of rows that are in memory already, whatever the description says of a source.</summary>
-    /// <exception cref="DatasetException">The description asks of the rows what they cannot be.</exception>
+    /// <summary>Loads a dataset from rows that are already in memory. The dataset's source is ignored.</summary>
+    /// <exception cref="DatasetException">The dataset's settings do not fit the rows.</exception>
     public Dataset Load(DatasetSpec dataset, Dataset held) => Cut(dataset, HeldRows.Of(held));
 
-    /// <summary>The same, scaled by the figures of a common description where it has some.</summary>
-    /// <exception cref="DatasetException">As above.</exception>
+    /// <summary>Loads a dataset from rows in memory, scaled by the figures of a common description if it has any.</summary>
+    /// <exception cref="DatasetException">The dataset's settings do not fit the rows.</exception>
     public Dataset Load(DatasetSpec dataset, Dataset held, DataDescription description)
     {
         var table = HeldRows.Of(held);
@@ -155,7 +173,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             loader = new(_cache, key, _cache.Get(key, () => rows, BytesOf));
         }
 
-        // A format of a user's own may never end: its worker stops all the same.
+        // A custom format may never return. Its worker must still be able to stop.
         var reading = Task.Run(() => loader.Read(dataset, read, cancellationToken), cancellationToken);
         return await (dataset.Source?.Own is null ? reading : reading.WaitAsync(cancellationToken));
     }
@@ -241,7 +259,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             )?.Of(rows), // A table whose labels are described has their values.
         };
 
-    // Copied only where they are not all: of millions of rows this is a tenth of the memory.
+    // Copies the labels only for a subset of the rows. With millions of rows, a copy is a tenth of the memory.
     private static int[] LabelsOf(RowTable table, int[] rows)
     {
         var same = 0;
@@ -331,7 +349,7 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             ? _cache.Get(KeyOf(kind, source), () => OwnRows.Open(kind, source), BytesOf)
             : OwnRows.Open(kind, source);
 
-    // By site, whoever asks: the pooled rows and a site's own share one making.
+    // Cached by site, so that the pooled rows and a site's own rows are generated only once.
     private VibrationSample[] GenerateSite(VibrationSettings settings, int site) =>
         Cached(
             $"vibration {settings with { Site = site, Sites = 0 }}",
@@ -356,7 +374,8 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
             $"there is no standardization '{FaultText.Short(dataset.Standardize.Kind)}'{FaultText.Hint(dataset.Standardize.Kind, s_standardizeKinds)}"
         );
 
-    // The devices' sums are the scale. Where this process reads the very same rows, its own figures count: they are those of version 6f28c15 to the last bit.
+    // The agents' sums define the scale. If this process reads the same rows, it uses its own figures, which match version 6f28c15 to the
+    // last bit.
     private DataDescription Agreed(DatasetSpec dataset, DataDescription description, FeatureStatistics sums)
     {
         try
@@ -379,7 +398,8 @@ public sealed class DatasetLoader(long cacheBytes = DatasetLoader.DefaultCacheBy
                 $"it has {table.FeatureCount} features, the pool has {statistics.Mean.Length}; name the same features in both"
             );
 
-    // By a description the columns of all sources are matched by name; without one by place, as the released version does.
+    // With a description, the columns of all sources are matched by name. Without one they are matched by position, as in the released
+    // version.
     private FeatureStatistics Pooled(DatasetSpec dataset, DataDescription? description)
     {
         var pool = dataset.Standardize.Pool;

@@ -3,13 +3,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Loading;
 
-/// <summary>A text that is equal for sources with equal rows; records compare their lists by reference and so cannot be keys themselves.</summary>
+/// <summary>
+/// A cache key that is equal for sources with equal rows. The records cannot be keys, because they compare lists by reference.
+/// </summary>
 internal static class SourceKey
 {
     /// <summary>The key of a source, the state of its files included.</summary>
     public static string Of(SourceSpec source) => Of(source, path => SourceFile.Stamp(source.Folder, path));
 
-    /// <summary>The key of a source with what <paramref name="file"/> says of each path.</summary>
+    /// <summary>The key of a source, in which <paramref name="file"/> gives the text for each path.</summary>
     public static string Of(SourceSpec source, Func<string, string> file)
     {
         var key = new StringBuilder();
@@ -42,7 +44,7 @@ internal static class SourceKey
         return key.ToString();
     }
 
-    // Counts and lengths stand before the texts, so that no text can pretend to be two.
+    // Each text has a length prefix and each list a count, so one text cannot look like two.
     private static void Add(StringBuilder key, params object?[] values)
     {
         key.Append(values.Length).Append('[');

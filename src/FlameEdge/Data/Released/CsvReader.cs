@@ -7,8 +7,9 @@ namespace FlameEdge.Data.Released;
 
 /// <summary>Reads a comma separated file record by record: UTF-8, RFC 4180 quotes, every record as wide as the header.</summary>
 /// <remarks>
-/// Strict on purpose: a ragged or half quoted line is where a file was cut or joined, and silently shifted columns are the costliest
-/// fault data can have. One record is in memory at a time; it is refused above <see cref="MaxRecordChars"/>, so a binary file cannot eat memory.
+/// The reader is strict on purpose. A ragged or half-quoted line shows that a file was cut or joined, and silently shifted columns are
+/// costly. Only one record is in memory at a time. A record above <see cref="MaxRecordChars"/> is rejected, so a binary file cannot exhaust
+/// the memory.
 /// </remarks>
 internal sealed class CsvReader : IDisposable
 {
@@ -110,7 +111,7 @@ internal sealed class CsvReader : IDisposable
         return true;
     }
 
-    // Appends one field; true where a comma follows, so that the record goes on.
+    // Appends one field; true if a comma follows, so that the record goes on.
     private bool ReadField()
     {
         if (Peek() == '"')

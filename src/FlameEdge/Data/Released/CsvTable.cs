@@ -17,10 +17,10 @@ internal sealed record CsvColumns(
     bool FindNumbers
 )
 {
-    /// <summary>A text that differs wherever the parsed table would.</summary>
+    /// <summary>A cache key that differs whenever the parsed table would.</summary>
     public string Key => $"{Joined(Numbers)}|{Joined(Texts)}|{Joined(Required)}|{FindNumbers}";
 
-    // A length before each name, so that no name can pretend to be two.
+    // Each name has a length prefix, so one name cannot look like two.
     private static string Joined(IReadOnlyList<string> names) =>
         string.Concat(names.Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal).Select(name => $"{name.Length}:{name}"));
 }
@@ -29,7 +29,7 @@ internal sealed record CsvColumns(
 /// <remarks>Immutable once read; shared by every dataset of a process that reads the same columns.</remarks>
 internal sealed class CsvTable
 {
-    /// <summary>Most bytes of numbers and text indices one file may keep.</summary>
+    /// <summary>The maximum number of bytes of numbers and text indices one file may keep.</summary>
     private const long MaxBytes = 1L << 31;
 
     // Memory is counted after so many rows.
@@ -63,22 +63,22 @@ internal sealed class CsvTable
             return table;
         });
 
-    /// <summary>A column of numbers, NaN where the field is empty: [rows].</summary>
+    /// <summary>A column of numbers, NaN if the field is empty: [rows].</summary>
     public double[] Numbers(string column) => _numbers[column].Values;
 
-    /// <summary>True where every field of the column is a number or empty.</summary>
+    /// <summary>True if every field of the column is a number or empty.</summary>
     public bool IsNumeric(string column) => _numbers.ContainsKey(column);
 
-    /// <summary>True where a numeric column holds at least one number.</summary>
+    /// <summary>True if a numeric column holds at least one number.</summary>
     public bool HasNumber(string column) => _numbers[column].HasAny;
 
     /// <summary>A column of texts.</summary>
     public TextColumn Texts(string column) => _texts[column];
 
-    /// <summary>Where a row stands, for messages: <c>file:line</c>.</summary>
+    /// <summary>The position of a row for messages: <c>file:line</c>.</summary>
     public string Place(int row) => $"{Path}:{_lines[row]}";
 
-    /// <summary>Where a distinct text of a column first stands among the kept rows; the file alone where it was dropped.</summary>
+    /// <summary>The position of the first kept row with this text; only the file if all such rows were dropped.</summary>
     public string PlaceOf(TextColumn column, int code)
     {
         var row = Enumerable.Range(0, Count).Cast<int?>().FirstOrDefault(row => column.Code(row!.Value) == code); // The range has no nulls.

@@ -32,10 +32,10 @@ internal abstract class FeatureColumn(int width)
     /// <summary>Number of features.</summary>
     public int Width => width;
 
-    /// <summary>Reads the features of a row: [width], NaN where missing.</summary>
+    /// <summary>Reads the features of a row: [width], NaN if missing.</summary>
     public abstract void Read(int row, Span<double> features);
 
-    /// <summary>True where the column is read as text.</summary>
+    /// <summary>True if the column is read as text.</summary>
     public static bool IsText(FeatureSpec feature) => Checked(feature).Kind == "compass";
 
     /// <summary>What messages call the features of a column.</summary>

@@ -14,7 +14,7 @@ internal sealed class RowCondition(RowsSpec rows, CsvTable table)
 
     private readonly (double[] Values, double Bound)[] _before = [.. rows.Before.Select(bound => (table.Numbers(bound.Key), bound.Value))];
 
-    /// <summary>True where the row passes all of them; one that lacks a compared number does not.</summary>
+    /// <summary>True if the row passes all of them; one that lacks a compared number does not.</summary>
     public bool Holds(int row)
     {
         foreach (var (column, code) in _where)
@@ -28,7 +28,7 @@ internal sealed class RowCondition(RowsSpec rows, CsvTable table)
         return (_from.Length == 0 || Compare(_from, row) >= 0) && (_before.Length == 0 || Compare(_before, row) < 0);
     }
 
-    // Like a date: the first column that differs decides. Null where a number is missing, which is neither before nor after.
+    // Like a date: the first column that differs decides. Null if a number is missing, which is neither before nor after.
     private static int? Compare((double[] Values, double Bound)[] bounds, int row)
     {
         foreach (var (values, bound) in bounds)

@@ -78,7 +78,7 @@ internal static class VibrationFeatures
         }
 
         var count = samples.Length;
-        var rms = Math.Max(Math.Sqrt(square / count), 1e-12); // A dead sensor divides by nothing.
+        var rms = Math.Max(Math.Sqrt(square / count), 1e-12); // Avoids a division by zero for a dead sensor.
         features.AddRange([
             mean,
             rms,

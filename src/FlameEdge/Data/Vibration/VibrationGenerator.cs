@@ -23,7 +23,7 @@ internal static class VibrationGenerator
         {
             var random = new PortableRandom(settings.Seed, settings.Test ? HeldOutWindows : OwnWindows, (ulong)site, (ulong)index);
 
-            // Held out, every class is equally frequent everywhere: any machine may fail tomorrow in a way it never has.
+            // In held-out windows all classes are equally frequent, because any machine may get a fault that it never had.
             var state = settings.Test ? (VibrationClass)(index % machine.Mix.Length) : machine.Draw(random);
             var wear = settings.Windows == 1 ? 0 : settings.Drift * index / (settings.Windows - 1);
             var signal = VibrationSignal.Measure(machine, state, settings.Severity, wear, random);

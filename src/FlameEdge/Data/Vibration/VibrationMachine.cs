@@ -57,7 +57,7 @@ internal sealed record VibrationMachine(
         return (VibrationClass)(Mix.Length - 1);
     }
 
-    // Faults take turns over the sites, so that any three neighbours together have seen everything.
+    // The faults rotate over the sites, so that any three neighbouring sites together have all classes.
     private static double[] MixOf(double skew, int site)
     {
         var mix = new double[ClassCount];

@@ -4,8 +4,8 @@ namespace FlameEdge.Data.Vibration;
 
 /// <summary>The acceleration a sensor on a machine measures during one window.</summary>
 /// <remarks>
-/// Rotation harmonics over noise and hum; on top of it what the fault adds. The load of the moment scales the mechanical parts and
-/// slows the machine a little. Faults range from barely begun to plain, so classes overlap as they do on a shop floor.
+/// The signal is rotation harmonics, noise and hum, plus the fault. The current load scales the mechanical parts and slows the machine a
+/// little. Faults range from slight to clear, so classes overlap as they do in a real plant.
 /// </remarks>
 internal sealed class VibrationSignal
 {
@@ -30,18 +30,18 @@ internal sealed class VibrationSignal
         SpeedHz = machine.SpeedHz * (1 - (0.03 * (_load - 1))) * (1 + (0.01 * random.Normal()));
     }
 
-    /// <summary>Rotations per second during the window, as a tachometer tells.</summary>
+    /// <summary>Rotations per second during the window, as a tachometer measures them.</summary>
     public double SpeedHz { get; }
 
     /// <summary>[<see cref="Length"/>], m/s².</summary>
     public double[] Samples { get; } = new double[Length];
 
     /// <summary>Measures a window.</summary>
-    /// <param name="machine">Whose.</param>
+    /// <param name="machine">The machine to measure.</param>
     /// <param name="state">What is wrong with it.</param>
     /// <param name="severity">How large a fault is usually.</param>
     /// <param name="wear">Relative growth of gain and noise so far.</param>
-    /// <param name="random">Of this window alone.</param>
+    /// <param name="random">The random numbers for this window alone.</param>
     public static VibrationSignal Measure(
         VibrationMachine machine,
         VibrationClass state,
@@ -86,7 +86,8 @@ internal sealed class VibrationSignal
         }
     }
 
-    // Strikes come with the balls, slip a little, and are stronger where the load presses: amplitude modulation at the speed.
+    // Each ball causes a strike, with slight slip. Strikes are stronger in the load zone, which modulates the amplitude at the rotation
+    // speed.
     private void AddStrikes(double amplitude)
     {
         var angle = 1 / (RingSeconds * RateHz);

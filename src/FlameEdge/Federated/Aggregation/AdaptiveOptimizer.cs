@@ -4,7 +4,8 @@ using FlameEdge.Parameters;
 namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>
-/// An own step size per value: m ← β₁ m + (1 − β₁) D; v by the rule; x ← x + η m / (√v + τ). As published: no bias correction, τ outside the root, D (not m) in v.
+/// An optimizer with a step size for each value: m ← β₁ m + (1 − β₁) D; the derived class updates v; x ← x + η m / (√v + τ). As published,
+/// there is no bias correction, τ is outside the root, and v uses D, not m.
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/2003.00295">Reddi et al. 2021, algorithm 2</seealso>
 public abstract class AdaptiveOptimizer : ServerOptimizer
@@ -18,7 +19,7 @@ public abstract class AdaptiveOptimizer : ServerOptimizer
     private readonly Memory<float> _first;
     private readonly Memory<float> _second;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="eta">η, above 0.</param>
     /// <param name="beta1">β₁, in [0, 1).</param>
     /// <param name="tau">τ, above 0: the degree of adaptivity.</param>
@@ -58,6 +59,6 @@ public abstract class AdaptiveOptimizer : ServerOptimizer
         }
     }
 
-    /// <summary>The rule's v from D²; <paramref name="squares"/> may be overwritten.</summary>
+    /// <summary>Updates v from D². <paramref name="squares"/> may be overwritten.</summary>
     protected abstract void AddSquares(Span<float> squares, Span<float> v);
 }

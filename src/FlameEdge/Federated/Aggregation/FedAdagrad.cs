@@ -3,7 +3,7 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>Squared changes add up: v ← v + D².</summary>
+/// <summary>The FedAdagrad optimizer, which sums the squared changes: v ← v + D².</summary>
 /// <seealso href="https://arxiv.org/abs/2003.00295">Reddi et al. 2021, algorithm 2, FedAdagrad</seealso>
 public sealed class FedAdagrad : AdaptiveOptimizer
 {

@@ -3,13 +3,13 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>Squared changes fade: v ← β₂ v + (1 − β₂) D².</summary>
+/// <summary>The FedAdam optimizer, which keeps a moving average of the squared changes: v ← β₂ v + (1 − β₂) D².</summary>
 /// <seealso href="https://arxiv.org/abs/2003.00295">Reddi et al. 2021, algorithm 2, FedAdam</seealso>
 public sealed class FedAdam : AdaptiveOptimizer
 {
     private readonly float _beta2;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="eta">η, above 0.</param>
     /// <param name="beta1">β₁, in [0, 1).</param>
     /// <param name="beta2">β₂, in [0, 1).</param>

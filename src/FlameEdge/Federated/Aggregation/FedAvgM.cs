@@ -12,7 +12,7 @@ public sealed class FedAvgM : ServerOptimizer
     private readonly bool _nesterov;
     private readonly Memory<float> _momentum;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="eta">η, above 0.</param>
     /// <param name="beta">β, in [0, 1).</param>
     /// <param name="nesterov">True for a step that looks one momentum ahead.</param>

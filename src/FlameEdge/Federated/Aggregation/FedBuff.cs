@@ -3,10 +3,13 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>Buffered asynchronous aggregation: buffer += d / √(1 + staleness); at K updates the mean buffer / K is the server's change of a round.</summary>
+/// <summary>
+/// Buffered asynchronous aggregation: buffer += d / √(1 + staleness); at K updates the mean buffer / K is the server's change of a round.
+/// </summary>
 /// <remarks>
-/// Staleness is the number of steps the model made since the update's base. The sum is divided by K, not by the sum of factors, and samples do not weigh, as
-/// published. Buffers of the model (batch-norm statistics) are averaged without the factor. A bound on staleness is an addition to the paper. Not thread-safe.
+/// Staleness is the number of steps that the model has made since the update's base. As published, the sum is divided by K, not by the sum
+/// of factors, and updates are not weighted by samples. Buffers of the model (batch-norm statistics) are averaged without the factor. The
+/// limit on staleness is an addition to the paper. Not thread-safe.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2106.06639">Nguyen et al. 2022, algorithm 1; the factor as in its experiments</seealso>
 public sealed class FedBuff
@@ -18,7 +21,7 @@ public sealed class FedBuff
     private readonly int _goal;
     private readonly long _maxStaleness;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="optimizer">Makes the step; the paper's is <see cref="FedAvg"/> with its η.</param>
     /// <param name="goal">K, at least 1.</param>
     /// <param name="maxStaleness">Updates of larger staleness are refused; null for no bound.</param>
@@ -35,7 +38,7 @@ public sealed class FedBuff
         State = [new StateVector("buffer", _buffer), .. optimizer.State];
     }
 
-    /// <summary>The buffer and the optimizer's own; a checkpoint keeps <see cref="Version"/> and <see cref="Count"/> beside them.</summary>
+    /// <summary>The buffer and the optimizer's state. A checkpoint also stores <see cref="Version"/> and <see cref="Count"/>.</summary>
     public IReadOnlyList<StateVector> State { get; }
 
     /// <summary>Steps the model has made.</summary>

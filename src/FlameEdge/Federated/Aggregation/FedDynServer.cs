@@ -10,7 +10,7 @@ public sealed class FedDynServer : ServerOptimizer
     private readonly float _alpha;
     private readonly Memory<float> _h;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="alpha">α, above 0; that of the clients.</param>
     public FedDynServer(ParameterLayout layout, double alpha = 0.01)
         : base(layout)

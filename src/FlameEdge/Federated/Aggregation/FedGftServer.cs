@@ -3,10 +3,13 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>The server's part of FedGFT: x ← x + η D, and the clients' mean terms go out with the next model, which tells every client how the bias of all moves.</summary>
-/// <seealso href="https://arxiv.org/abs/2305.09931">Wang et al. 2023</seealso>
-/// <param name="layout">The model's.</param>
+/// <summary>
+/// The server's part of FedGFT: x ← x + η D. The mean of the clients' fairness terms is sent with the next model, so each client knows how
+/// the overall bias changes.
+/// </summary>
+/// <param name="layout">The model's layout.</param>
 /// <param name="eta">η of the server, above 0.</param>
+/// <seealso href="https://arxiv.org/abs/2305.09931">Wang et al. 2023</seealso>
 public sealed class FedGftServer(ParameterLayout layout, double eta = 1) : IServerOptimizer
 {
     private readonly FedAvg _average = new(layout, eta);

@@ -2,13 +2,16 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>v follows D² by steps that do not depend on their distance: v ← v − (1 − β₂) D² sign(v − D²), sign(0) = 0.</summary>
+/// <summary>
+/// The FedYogi optimizer. It moves v towards D² in steps that do not depend on their distance: v ← v − (1 − β₂) D² sign(v − D²), sign(0) =
+/// 0.
+/// </summary>
 /// <seealso href="https://arxiv.org/abs/2003.00295">Reddi et al. 2021, algorithm 2, FedYogi</seealso>
 public sealed class FedYogi : AdaptiveOptimizer
 {
     private readonly float _beta2;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="eta">η, above 0.</param>
     /// <param name="beta1">β₁, in [0, 1).</param>
     /// <param name="beta2">β₂, in [0, 1).</param>

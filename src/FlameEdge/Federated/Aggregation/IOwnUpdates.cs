@@ -4,7 +4,7 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>A way to learn whose updates are no changes of the model. They have a layout and an optimizer of their own.</summary>
+/// <summary>A learning method whose updates are not changes of the model. The updates have their own layout and optimizer.</summary>
 internal interface IOwnUpdates
 {
     /// <summary>The values of an update.</summary>

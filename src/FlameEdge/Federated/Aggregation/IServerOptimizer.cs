@@ -4,16 +4,18 @@ namespace FlameEdge.Federated.Aggregation;
 /// <remarks>Buffers of a model (running statistics of batch normalisation) have no gradient: every optimizer averages them plainly.</remarks>
 public interface IServerOptimizer
 {
-    /// <summary>How updates weigh in the mean it is given.</summary>
+    /// <summary>How updates are weighted in the mean that the optimizer receives.</summary>
     UpdateWeighting Weighting { get; }
 
-    /// <summary>What a checkpoint keeps; empty for none.</summary>
+    /// <summary>The vectors that a checkpoint stores; empty for none.</summary>
     IReadOnlyList<StateVector> State { get; }
 
-    /// <summary>What travels to the clients beside the model (SCAFFOLD's control variate); empty for nothing.</summary>
+    /// <summary>The values that are sent to the clients with the model, such as SCAFFOLD's control variate; empty for none.</summary>
     ReadOnlyMemory<float> Shared { get; }
 
-    /// <summary>Makes <paramref name="model"/> the next one.</summary>
-    /// <exception cref="ArgumentException">A length is not that of the layout, or a value of the round is not finite; nothing was changed.</exception>
+    /// <summary>Updates <paramref name="model"/> in place to the next model.</summary>
+    /// <exception cref="ArgumentException">
+    /// A length is not that of the layout, or a value of the round is not finite; nothing was changed.
+    /// </exception>
     void Step(in RoundChange round, Span<float> model);
 }

@@ -6,7 +6,7 @@ namespace FlameEdge.Federated.Aggregation;
 internal readonly record struct LayoutRun(int Offset, int Length, ParameterKind Kind)
 {
     /// <summary>The runs of a layout, in order, without gaps.</summary>
-    /// <exception cref="ArgumentException">The layout does not tell its tensors, so nobody can know which are buffers.</exception>
+    /// <exception cref="ArgumentException">The layout lists no tensors, so its buffers cannot be identified.</exception>
     public static IReadOnlyList<LayoutRun> Of(ParameterLayout layout)
     {
         if (layout is { Length: > 0, Entries.Count: 0 })

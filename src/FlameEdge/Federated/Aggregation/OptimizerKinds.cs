@@ -9,7 +9,7 @@ public static class OptimizerKinds
     /// <summary>Gives an optimizer a name in job files: <c>optimizer: { kind: my-optimizer, rate: 0.1 }</c>.</summary>
     /// <param name="owner">The catalog of roles, or one of kinds.</param>
     /// <param name="kind">The name.</param>
-    /// <param name="server">Makes the server's side of its settings, for a model's tensors.</param>
+    /// <param name="server">Creates the server's optimizer from its settings and the model's layout.</param>
     public static T AddOptimizer<T>(this T owner, string kind, Func<KindSettings, ParameterLayout, IServerOptimizer> server)
         where T : IKindOwner
     {
@@ -17,6 +17,6 @@ public static class OptimizerKinds
         return owner;
     }
 
-    // Settings are tried before any model is known.
+    // Settings are checked with this layout before any model is known.
     private static ParameterLayout Smallest => ParameterLayout.Of([("weight", (IReadOnlyList<int>)[1], ParameterKind.Trainable)]);
 }

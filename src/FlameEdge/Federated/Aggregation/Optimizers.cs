@@ -63,15 +63,15 @@ internal static class Optimizers
 /// <param name="Server">Makes the next model.</param>
 internal sealed record Optimizer(Func<OptimizerSpec, ParameterLayout, IServerOptimizer> Server)
 {
-    /// <summary>What a client does around its local steps; null where it does nothing but train.</summary>
+    /// <summary>What a client does around its local steps; null if it does nothing but train.</summary>
     public Func<OptimizerSpec, TrainingSpec, ParameterLayout, IClientCorrection>? Client { get; init; }
 
-    /// <summary>How strongly the client's steps are pulled towards the received model; null for what the job's training says.</summary>
+    /// <summary>How strongly the client's steps are pulled towards the received model; null to use the job's training settings.</summary>
     public Func<OptimizerSpec, double>? Pull { get; init; }
 
-    /// <summary>What travels behind the model; null for nothing.</summary>
+    /// <summary>The tensors that are sent after the model; null for none.</summary>
     public Func<ParameterLayout, IEnumerable<(string Name, IReadOnlyList<int> Shape, ParameterKind Kind)>>? Beside { get; init; }
 
-    /// <summary>True where the next model is the last one plus the mean of the updates, but for the server's rate.</summary>
+    /// <summary>True if the next model is the last one plus the mean of the updates, but for the server's rate.</summary>
     public bool IsMean { get; init; }
 }

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>An optimizer of a program's own. What is wrong with it is reported under its name.</summary>
+/// <summary>Wraps a custom optimizer, and reports its failures under its name.</summary>
 internal sealed class OwnOptimizer : IServerOptimizer
 {
     private readonly OwnKind _kind;

@@ -1,9 +1,9 @@
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>What the updates of one round came to: the server's side of an algorithm needs nothing else.</summary>
+/// <summary>The combined updates of one round. A server optimizer needs no other input.</summary>
 public readonly ref struct RoundChange
 {
-    /// <summary>Means of a round's changes, of the model's length.</summary>
+    /// <summary>Creates the value from the mean of a round's changes, which has the model's length.</summary>
     public RoundChange(ReadOnlySpan<float> mean) => Mean = mean;
 
     /// <summary>Mean of the clients' changes (trained − received), weighted as the optimizer asks.</summary>
@@ -12,7 +12,7 @@ public readonly ref struct RoundChange
     /// <summary>Mean of the second vector of each update, for algorithms that send one (SCAFFOLD's change of control variate); else empty.</summary>
     public ReadOnlySpan<float> MeanSecond { get; init; }
 
-    /// <summary>Mean of all that came behind the change, whatever the algorithm sends there; else empty.</summary>
+    /// <summary>Mean of all values that the algorithm sends after the change; empty if there are none.</summary>
     public ReadOnlySpan<float> MeanBeside { get; init; }
 
     /// <summary>Mean of the updates' work ‖a‖₁ with the same weights, for FedNova: its τ_eff.</summary>

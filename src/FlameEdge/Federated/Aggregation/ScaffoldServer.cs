@@ -9,7 +9,7 @@ public sealed class ScaffoldServer : ServerOptimizer
     private readonly float _eta;
     private readonly Memory<float> _c;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="eta">η of the server, above 0.</param>
     public ScaffoldServer(ParameterLayout layout, double eta = 1)
         : base(layout)

@@ -3,7 +3,10 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>What all optimizers of a server have in common: the door, and the plain mean of buffers. A rule gives the step of trained values.</summary>
+/// <summary>
+/// The base class of server optimizers. It checks the arguments and averages the model's buffers. A derived class defines the step for
+/// trainable values.
+/// </summary>
 public abstract class ServerOptimizer : IServerOptimizer
 {
     private readonly IReadOnlyList<LayoutRun> _runs;
@@ -11,7 +14,7 @@ public abstract class ServerOptimizer : IServerOptimizer
     private readonly List<StateVector> _state = [];
 
     /// <summary>An optimizer of models of <paramref name="layout"/>.</summary>
-    /// <exception cref="ArgumentException">The layout does not tell its tensors.</exception>
+    /// <exception cref="ArgumentException">The layout lists no tensors.</exception>
     protected ServerOptimizer(ParameterLayout layout) => (_layout, _runs) = (layout, LayoutRun.Of(layout));
 
     /// <inheritdoc/>
@@ -23,7 +26,7 @@ public abstract class ServerOptimizer : IServerOptimizer
     /// <inheritdoc/>
     public virtual ReadOnlyMemory<float> Shared => default;
 
-    /// <summary>True where every update carries a second vector.</summary>
+    /// <summary>True if every update carries a second vector.</summary>
     protected virtual bool NeedsSecond => false;
 
     /// <inheritdoc/>
@@ -61,10 +64,12 @@ public abstract class ServerOptimizer : IServerOptimizer
         }
     }
 
-    /// <summary>The rule itself, for a range of trained values that begins at <paramref name="offset"/>: <paramref name="model"/> becomes the next one.</summary>
+    /// <summary>
+    /// Updates <paramref name="model"/> in place, for a range of trainable values that begins at <paramref name="offset"/>.
+    /// </summary>
     protected abstract void StepTrained(in RoundChange round, int offset, Span<float> model);
 
-    /// <summary>A vector of the model's length that goes on from round to round.</summary>
+    /// <summary>Adds a vector of the model's length that is kept between rounds.</summary>
     protected Memory<float> AddState(string name, float initial = 0)
     {
         var values = new float[_layout.Length];
@@ -73,7 +78,7 @@ public abstract class ServerOptimizer : IServerOptimizer
         return values;
     }
 
-    /// <summary>Demands a setting that is finite and within its range.</summary>
+    /// <summary>Returns a setting as a float. Throws if it is not finite or is out of range.</summary>
     protected static float Require(double value, bool holds, string name, string range) =>
         holds && double.IsFinite(value) ? (float)value : throw new ArgumentOutOfRangeException(name, value, $"must be {range}");
 

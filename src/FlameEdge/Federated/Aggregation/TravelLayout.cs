@@ -5,7 +5,8 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Aggregation;
 
 /// <summary>
-/// What travels in a round, in one buffer: the model, and behind it what its optimizer sends along. Aggregators add and average all of it alike, so that those in the middle need not know the algorithm.
+/// The layout of a round's buffer: the model, followed by the optimizer's shared values. Aggregators average all values alike, so middle
+/// aggregators need not know the algorithm.
 /// </summary>
 internal static class TravelLayout
 {

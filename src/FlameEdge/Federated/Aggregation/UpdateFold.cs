@@ -1,14 +1,14 @@
 namespace FlameEdge.Federated.Aggregation;
 
-/// <summary>What became of an asynchronous update.</summary>
+/// <summary>The result of adding an asynchronous update to the buffer.</summary>
 public enum UpdateFold
 {
-    /// <summary>It is in the buffer, which has room for more.</summary>
+    /// <summary>The update is buffered, and the buffer has room for more.</summary>
     Buffered,
 
-    /// <summary>It is in the buffer, which is now full: the model may take its step.</summary>
+    /// <summary>The update has filled the buffer, so the model can take its step.</summary>
     Full,
 
-    /// <summary>It was left out: computed from too old a model.</summary>
+    /// <summary>The update was rejected, because it was computed from too old a model.</summary>
     TooStale,
 }

@@ -3,9 +3,9 @@ namespace FlameEdge.Federated.Aggregation;
 /// <summary>How much a client's update counts in a round's mean.</summary>
 public enum UpdateWeighting
 {
-    /// <summary>As much as its samples.</summary>
+    /// <summary>Each update is weighted by its number of samples.</summary>
     Samples,
 
-    /// <summary>As much as any other.</summary>
+    /// <summary>All updates have the same weight.</summary>
     Uniform,
 }

@@ -6,11 +6,11 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Agreement;
 
 /// <summary>
-/// A channel that was read before its role starts: what came meanwhile is kept for the role, in order, and reports on data that come later are answered here.
-/// So roles know nothing of the agreement.
+/// A channel that is read before its role starts. Events that arrive meanwhile are kept in order for the role. Later data reports are
+/// answered here, so roles need not know of the agreement.
 /// </summary>
 /// <param name="inner">The channel; disposed with this one.</param>
-/// <param name="mark">What the worker shows of itself when it joins: one of <see cref="PeerCard"/>'s.</param>
+/// <param name="mark">The marker that the worker announces when it joins: one of the constants of <see cref="PeerCard"/>.</param>
 /// <param name="time">The clock of waits.</param>
 internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider time) : IChannel, IMeteredChannel
 {
@@ -19,10 +19,10 @@ internal sealed class AgreeingChannel(IChannel inner, string mark, TimeProvider 
     private IAsyncEnumerator<ChannelEvent>? _events;
     private Task<bool>? _next;
 
-    /// <summary>Takes reports that come while the role runs; it must be quick. Null where no reports are taken.</summary>
+    /// <summary>Takes reports that come while the role runs; it must be quick. Null if no reports are taken.</summary>
     public Action<MessageArrived>? LateReport { get; set; }
 
-    /// <summary>Hears of peers that come while the role runs; it must be quick. Null where that does not matter.</summary>
+    /// <summary>Called for peers that join while the role runs; it must be quick. May be null.</summary>
     public Action<Peer>? Joined { get; set; }
 
     public ChannelEndpoint Endpoint => inner.Endpoint;

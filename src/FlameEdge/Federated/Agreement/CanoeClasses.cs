@@ -7,7 +7,10 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>The classes that a Canoe job names: a file that writes them as text is numbered by them.</summary>
 internal static class CanoeClasses
 {
-    /// <summary>The report with the job's list, where the file's classes are on it. Names that only stand beside other texts, such as translations, count in the order of the labels.</summary>
+    /// <summary>
+    /// Adds the job's class list to the report if it includes all of the file's classes. Names that only accompany other texts, such as
+    /// translations, count in the order of the labels.
+    /// </summary>
     public static DataReport AddTo(DataReport report, JobSpec job) =>
         job.Canoe.Classes is { Count: > 0 } names
         && report is { Labels: LabelKind.Names, NamedClasses: null }

@@ -6,7 +6,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>The mean and deviation that a job's description carries: those of the first dataset that asks for common ones. Others that ask for the same get the same; one that asks for different ones finds them alone.</summary>
+/// <summary>
+/// The mean and deviation in a job's description, taken from the first dataset that asks for common figures. Datasets with the same
+/// settings share them. A dataset with other settings computes its own.
+/// </summary>
 internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
 {
     private readonly DatasetSpec? _first = plan

@@ -13,7 +13,8 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Federated.Agreement;
 
 /// <summary>
-/// One worker's part in the agreement on a job's data, before its role starts: trainers report, aggregators merge or hand on, and all load their rows by the answer.
+/// One worker's part in the agreement on a job's data, before its role starts. Trainers send reports, aggregators merge or forward them,
+/// and all load their rows by the answer.
 /// </summary>
 internal sealed partial class DataAgreement(
     JobPlan plan,
@@ -37,7 +38,7 @@ internal sealed partial class DataAgreement(
     /// <summary>The worker's channels, as its role uses them.</summary>
     public IReadOnlyDictionary<ChannelName, IChannel> Channels => _agreed;
 
-    /// <summary>What the workers agreed on; null where each device goes by its own file.</summary>
+    /// <summary>The description that the workers agreed on; null if each agent uses only its own file.</summary>
     public DataDescription? Description { get; private set; }
 
     /// <summary>The model that this worker is to start from; null for none.</summary>
@@ -53,10 +54,10 @@ internal sealed partial class DataAgreement(
 
     private int Rules => Description?.Rules ?? DataRules.Former;
 
-    // Under these, devices send nothing about their data.
+    // With privacy or secure aggregation, agents send nothing about their data.
     private bool IsSecret => HeldScores.IsSecret(Job);
 
-    /// <summary>Agrees, where there is something to agree on.</summary>
+    /// <summary>Runs the agreement, if the job needs one.</summary>
     /// <exception cref="DatasetException">The worker's data cannot be read, or contradict those of the others.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -145,13 +146,13 @@ internal sealed partial class DataAgreement(
         return found;
     }
 
-    // No device may have all files of a pool: each brings the sums of its own.
+    // No single agent may have all files of a pool, so each reports the sums of its own.
     private async Task<SourceReport?> SurveyAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         (await BothRules.SurveyAsync(datasets, dataset with { ReportsSums = !dataset.IsScored && !IsSecret }, cancellationToken))?.With(
             report => CanoeClasses.AddTo(report, Job)
         );
 
-    // Its own sums would be a scale of its own.
+    // The worker's own sums are left out, because they would give it a different scale.
     private async Task DescribeAloneAsync(CancellationToken cancellationToken)
     {
         var dataset = worker.Dataset ?? (ChannelOf(FunctionTags.Distribute) is null ? null : Job.Evaluation);
@@ -177,7 +178,7 @@ internal sealed partial class DataAgreement(
         }
     }
 
-    // A trainer.
+    // The part of a trainer.
     private async Task ReportAsync(IChannel channel, CancellationToken cancellationToken)
     {
         if (await OpenReportAsync(cancellationToken) is not { } report)
@@ -197,7 +198,7 @@ internal sealed partial class DataAgreement(
         }
     }
 
-    // The top: it alone decides, and remembers what it decided.
+    // The top aggregator decides alone, and stores its decision.
     private async Task MergeAsync(IChannel channel, CancellationToken cancellationToken)
     {
         _group = new GroupReports(plan, Open(channel, PeerCard.Agrees), time, logger);
@@ -249,7 +250,7 @@ internal sealed partial class DataAgreement(
         return new(DescriptionText.Write(description), merged.Refused);
     }
 
-    // Who starts from a model keeps its classes, features and scale for as long as it knows all that the devices have.
+    // A run that starts from a model keeps the model's classes, features and scale, as long as they cover the agents' data.
     private DataAnswer Continue(DataAnswer merged)
     {
         if (Start?.Description is not { } known || merged.Description.Length == 0)
@@ -267,7 +268,7 @@ internal sealed partial class DataAgreement(
         return merged;
     }
 
-    // Between two tiers: what its group holds goes up, the answer comes down.
+    // A middle aggregator sends its group's reports up, and forwards the answer down.
     private async Task HandOnAsync(IChannel above, IChannel below, CancellationToken cancellationToken)
     {
         _group = new GroupReports(plan, Open(below, PeerCard.Agrees), time, logger);
@@ -337,12 +338,12 @@ internal sealed partial class DataAgreement(
         var card = new PeerCard(Job.CountsAlike ? 1 : reports.Sum(report => report.Report.Rows));
         var answer = await _request.AskAsync(card, IsSecret ? [] : reports, _group!.Rules, cancellationToken); // The ring is its group.
 
-        // Who speaks for the ring is for the role to decide.
+        // The role decides later which member represents the ring.
         await above.LeaveAsync(cancellationToken);
         return answer ?? DataAnswer.Own;
     }
 
-    // What this worker has to ask about; null where its own settings leave nothing open.
+    // The report that this worker must send; null if its own settings leave nothing open.
     private async Task<SourceReport?> OpenReportAsync(CancellationToken cancellationToken) =>
         worker.Dataset is { } id
         && await SurveyAsync(id, cancellationToken) is { } found

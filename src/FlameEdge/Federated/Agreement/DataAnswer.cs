@@ -1,7 +1,7 @@
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>What becomes of reports on data.</summary>
-/// <param name="Description">The common description as it was merged; empty where each device goes by its own file.</param>
+/// <summary>The answer to data reports.</summary>
+/// <param name="Description">The common description as it was merged; empty if each device goes by its own file.</param>
 /// <param name="Refused">Datasets that cannot take part, with the reason.</param>
 internal sealed record DataAnswer(byte[] Description, IReadOnlyDictionary<string, string> Refused)
 {

@@ -22,7 +22,7 @@ internal sealed record DataEvent(
     IReadOnlyDictionary<string, string> LeftOut
 )
 {
-    // A retained message of ours holds no more; events keep to the same bound.
+    // The limit of FlameEdge's retained messages, which events also keep.
     private const int MaxBytes = 4096;
 
     /// <summary>The event, with as many names as fit.</summary>

@@ -3,7 +3,7 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>One line for people on what a worker learns from.</summary>
+/// <summary>One readable line that describes a worker's data.</summary>
 internal static class DataLine
 {
     private const int NamesShown = 12;

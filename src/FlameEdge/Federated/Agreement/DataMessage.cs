@@ -17,7 +17,7 @@ internal sealed record DataHead(string Step)
     /// <summary>Downwards: what all workers learn from.</summary>
     public const string Description = "description";
 
-    /// <summary>True where the run has no common description: each device goes by its own file.</summary>
+    /// <summary>True if the run has no common description: each device goes by its own file.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Own { get; init; }
 
@@ -25,14 +25,14 @@ internal sealed record DataHead(string Step)
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public int Rules { get; init; }
 
-    /// <summary>Why the receiver's data cannot take part, by the name of its dataset; null where all can.</summary>
+    /// <summary>Why the receiver's data cannot take part, by the name of its dataset; null if all can.</summary>
     public IReadOnlyDictionary<string, string>? Refused { get; init; }
 }
 
 /// <summary>Messages about data, read and written.</summary>
 internal static class DataMessage
 {
-    /// <summary>Most bytes of the reports of one group.</summary>
+    /// <summary>The maximum number of bytes of the reports of one group.</summary>
     public const int MaxReportBytes = 64 << 20;
 
     /// <summary>A message with reports, upwards.</summary>
@@ -56,7 +56,7 @@ internal static class DataMessage
             Body = new(description),
         };
 
-    /// <summary>The step of a message; null where it is no message about data.</summary>
+    /// <summary>The step of a message; null if it is no message about data.</summary>
     public static DataHead? HeadOf(Message message)
     {
         try

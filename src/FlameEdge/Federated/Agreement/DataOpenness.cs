@@ -3,16 +3,19 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>Whether the workers of a job must agree on classes, features or a scale before they train. Where its text settles them, no message is sent.</summary>
+/// <summary>
+/// Decides whether a job's workers must agree on classes, features or a scale before they train. If the job file settles these, no message
+/// is sent.
+/// </summary>
 internal static class DataOpenness
 {
-    /// <summary>True where the job's text alone does not settle it: the sides that answer reports stand ready.</summary>
+    /// <summary>True if the job file alone does not settle the data, so that aggregators must be ready to answer reports.</summary>
     public static bool MayBeOpen(JobPlan plan) => LacksShape(plan.Job) || plan.Workers.Any(worker => MayBeOpen(plan.Job, worker));
 
-    /// <summary>True where the job's text does not settle what one worker learns from.</summary>
+    /// <summary>True if the job's text does not settle what one worker learns from.</summary>
     public static bool MayBeOpen(JobSpec job, WorkerPlan worker) => worker.Dataset is { } id && MayBeOpen(job.Datasets[id]);
 
-    /// <summary>True where a worker has to ask, having read its file.</summary>
+    /// <summary>True if a worker has to ask, having read its file.</summary>
     public static bool IsOpen(JobSpec job, DatasetSpec dataset, DataReport report) =>
         LacksShape(job)
         || (report.Shape is null && !report.HasNamedFeatures)
@@ -27,7 +30,7 @@ internal static class DataOpenness
         || IsPooled(dataset)
         || (dataset.Source is null && report.Standardize == "pooled");
 
-    // A dataset on board of a device says nothing of itself before it is read.
+    // Nothing is known about a dataset on board until it is read.
     private static bool MayBeOpen(DatasetSpec dataset) =>
         dataset.Source is not { } source
         || IsPooled(dataset)

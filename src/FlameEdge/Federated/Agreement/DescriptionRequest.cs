@@ -8,7 +8,9 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>The lower side of an agreement: reports what this worker's data, or its group's, hold, and waits for the common description.</summary>
+/// <summary>
+/// The lower side of an agreement: reports what this worker's data, or its group's, hold, and waits for the common description.
+/// </summary>
 internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec rounds, TimeProvider time, ILogger logger) : IAsyncDisposable
 {
     // A report or its answer may be lost with a connection; both are small.
@@ -16,7 +18,7 @@ internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec roun
     private readonly BackgroundSends _sends = new(channel, time, logger, CancellationToken.None);
 
     /// <summary>Asks until there is an answer.</summary>
-    /// <returns>The answer; null where those above know no descriptions, or the job is over.</returns>
+    /// <returns>The answer; null if those above know no descriptions, or the job is over.</returns>
     /// <exception cref="JobFailedException">No worker is above for <see cref="RoundSpec.Patience"/>, or it stays silent.</exception>
     public async Task<DataAnswer?> AskAsync(
         PeerCard card,
@@ -75,7 +77,7 @@ internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec roun
     /// <inheritdoc/>
     public ValueTask DisposeAsync() => _sends.DisposeAsync();
 
-    // A worker that answers later may have lost what its predecessor knew.
+    // A worker that joins later may have lost the reports that its predecessor had.
     private void ReportToNewcomers(Message message) =>
         channel.Joined = peer =>
         {

@@ -23,14 +23,14 @@ internal sealed class DescriptionStore(IStateStore state, string key)
     public async Task<int> RulesAsync(CancellationToken cancellationToken) =>
         await state.ReadAsync(Rules, key, cancellationToken) is null ? DataRules.Former : DataRules.Current;
 
-    /// <summary>The stored description as it was written; null where there is none.</summary>
+    /// <summary>The stored description as it was written; null if there is none.</summary>
     public async Task<byte[]?> ReadAsync(CancellationToken cancellationToken) => await state.ReadAsync(Collection, key, cancellationToken);
 
     /// <summary>Makes a description durable.</summary>
     public async Task WriteAsync(byte[] description, CancellationToken cancellationToken) =>
         await state.CommitAsync([new StateChange(Collection, key, description, IsManifest: true)], cancellationToken);
 
-    /// <summary>True where workers ran here before there were descriptions: the run goes on by the rules it began with.</summary>
+    /// <summary>True if workers ran here before there were descriptions: the run goes on by the rules it began with.</summary>
     public async Task<bool> IsOlderAsync(CancellationToken cancellationToken) =>
         await ReadAsync(cancellationToken) is null && (await state.ListAsync(Incarnations, cancellationToken)).Count > 0;
 

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>The upper side of an agreement: collects what the devices of a group hold, and answers each of them, whenever it comes.</summary>
+/// <summary>The upper side of an agreement. It collects the data reports of a group, and answers each one, even a late one.</summary>
 internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel, TimeProvider time, ILogger logger) : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, SourceReport> _reports = new(StringComparer.Ordinal);
@@ -52,13 +52,13 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         plan.Members(channel.Endpoint.Channel, channel.Endpoint.Group, channel.Endpoint.OtherRole)
             .Where(worker => worker.Id != channel.Endpoint.Self);
 
-    // Workers that sum around a ring come up with one of them.
+    // The workers of a ring are represented by one member.
     private ChannelSpec? Ring =>
         channel.Endpoint.Role == channel.Endpoint.OtherRole
             ? null
             : plan.Job.Graph.Channels.FirstOrDefault(spec => spec.Has(channel.Endpoint.OtherRole, FunctionTags.RingAllReduce));
 
-    /// <summary>Waits for the group, and for the reports of those that have something to ask. Who is late gets the answer when it comes.</summary>
+    /// <summary>Waits for the group and for the reports that are due. A late worker gets the answer when its report arrives.</summary>
     public async Task GatherAsync(CancellationToken cancellationToken)
     {
         await channel.JoinAsync(new PeerCard(0), cancellationToken);
@@ -97,7 +97,10 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
         }
     }
 
-    /// <summary>How long the group is still waited for: for all and their reports; after a deadline for those present; after another one for those who reported.</summary>
+    /// <summary>
+    /// The time left to wait for the group. At first it waits for all members and their reports. After one deadline it waits only for the
+    /// reports of those present, and after a second one it stops.
+    /// </summary>
     public TimeSpan LeftOf(TimeSpan elapsed)
     {
         var ring = Ring;
@@ -125,8 +128,8 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
             ring is null ? workers.Count() : workers.Select(worker => plan.Find(worker)?.Groups[ring.Name]).Distinct().Count();
     }
 
-    /// <summary>Sends the description to all who reported, and from now on to everyone who does.</summary>
-    /// <param name="description">The bytes as they were merged; empty where each device goes by its own file.</param>
+    /// <summary>Sends the description to all workers that have reported, and to each that reports later.</summary>
+    /// <param name="description">The bytes as they were merged; empty if each device goes by its own file.</param>
     /// <param name="refused">Datasets that cannot take part, with the reason.</param>
     public void Answer(byte[] description, IReadOnlyDictionary<string, string> refused)
     {

@@ -5,7 +5,7 @@ namespace FlameEdge.Federated.Agreement;
 /// <summary>Whether a model that was made for one description of data can go on with data of another.</summary>
 internal static class KnownData
 {
-    /// <summary>What the present data have and the model does not know; null where it knows all.</summary>
+    /// <summary>What the present data have and the model does not know; null if it knows all.</summary>
     /// <param name="known">What the model was made for.</param>
     /// <param name="present">What the devices hold now.</param>
     public static string? Lack(DataDescription known, DataDescription present)
@@ -41,7 +41,7 @@ internal static class KnownData
     private static bool AreAlike(DescribedWindow? known, DescribedWindow? present) =>
         (known?.Samples, known?.RateHz) == (present?.Samples, present?.RateHz);
 
-    // Its scale is the model's: whatever the present rows would give, it goes on with the one that it has.
+    // The scale is not compared, because the model keeps its own, whatever the current rows would give.
     private static IEnumerable<string> LabelsOf(DataDescription description) =>
         (description.Measured ?? []).Select(static label => $"the label '{label.Column}'{(label.Unit is null ? "" : $" in {label.Unit}")}");
 

@@ -6,7 +6,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Agreement;
 
-/// <summary>The agreement among equals: all report to the lowest member present, which decides for them; where it leaves, the next one does.</summary>
+/// <summary>
+/// The agreement in a ring. All members report to the lowest member present, which decides. If that member leaves, the next one decides.
+/// </summary>
 internal sealed class RingAgreement(AgreeingChannel channel, GroupReports group, RoundSpec rounds, TimeProvider time)
 {
     private static readonly TimeSpan s_repeatAfter = TimeSpan.FromSeconds(10);
@@ -67,7 +69,7 @@ internal sealed class RingAgreement(AgreeingChannel channel, GroupReports group,
             {
                 asked = null;
             }
-            // Back from the dead, it knows of no report.
+            // A member that has restarted has no reports, so it is asked again.
             group.Take(item);
         }
     }

@@ -2,7 +2,7 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv.Times;
 
-/// <summary>The rows of a file to predict that are not of the series that the model has learned from.</summary>
+/// <summary>Finds the rows of a prediction file that belong to another series than the one that the model learned from.</summary>
 internal sealed class OtherSeries
 {
     private readonly CsvTable _table;
@@ -10,7 +10,9 @@ internal sealed class OtherSeries
     private readonly bool _isOtherThroughout;
 
     /// <summary>Binds the model's choice to a file. A file without the column has no such rows.</summary>
-    /// <remarks>Neither has a file without any row of the chosen series: the user means to apply the model to another one.</remarks>
+    /// <remarks>
+    /// If no row belongs to the chosen series, all rows are predicted, because the user wants to apply the model to another series.
+    /// </remarks>
     public OtherSeries(DataDescription description, CsvTable table)
     {
         _table = table;

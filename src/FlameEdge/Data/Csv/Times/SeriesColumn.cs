@@ -3,7 +3,7 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Data.Csv.Times;
 
-/// <summary>A column that tells several series in one file apart, such as <c>tag</c> beside time and value.</summary>
+/// <summary>A column that distinguishes several series in one file, such as <c>tag</c> beside time and value.</summary>
 /// <param name="Name">The column.</param>
 /// <param name="Values">Its first different texts.</param>
 internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
@@ -31,7 +31,7 @@ internal sealed record SeriesColumn(string Name, IReadOnlyList<string> Values)
         return found.FirstOrDefault();
     }
 
-    /// <summary>The column whose series take turns at the start of some rows; null if there is none.</summary>
+    /// <summary>The column whose series alternate at the start of some rows; null if there is none.</summary>
     /// <param name="rows">The file.</param>
     /// <param name="series">Some of its rows, in the file's order.</param>
     public static SeriesColumn? TakingTurns(TimedRows rows, int[] series)

@@ -1,6 +1,6 @@
 namespace FlameEdge.Data.Csv.Times;
 
-/// <summary>Recognises series whose rows take turns in one file, although their times differ.</summary>
+/// <summary>Detects series whose rows alternate in one file, although their times differ.</summary>
 internal static class SeriesTurns
 {
     private const int FewestTurns = 10;

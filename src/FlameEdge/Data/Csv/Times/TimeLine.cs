@@ -3,7 +3,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Data.Csv.Times;
 
-/// <summary>The rows of one file in time: finds the row that was measured so much earlier or later than another one.</summary>
+/// <summary>The time line of one file. It finds a row's partner: the row that was measured a given time earlier or later.</summary>
 /// <param name="Path">The file.</param>
 /// <param name="Times">Seconds of each row; NaN if it has none.</param>
 /// <param name="Stretches">Rows of one series, in the order of their times. A partner is always of the same stretch.</param>
@@ -18,7 +18,7 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     /// <summary>How long a value counts if no other one follows; null if it counts only near its own time.</summary>
     public TimeSpan? Hold { get; init; }
 
-    /// <summary>Rows of a time that occurs again with other values. They have no partner, and are none.</summary>
+    /// <summary>Rows whose time occurs again with other values. They have no partner and are never a partner.</summary>
     public HashSet<int> Doubled { get; init; } = [];
 
     /// <summary>Rows without a value, which the search for a partner passes over.</summary>
@@ -30,13 +30,13 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     /// <summary>The first line whose time is before that of the row above it; null if there is none.</summary>
     public int? LineOfStepBack { get; init; }
 
-    /// <summary>The columns whose texts say which series a row belongs to.</summary>
+    /// <summary>The columns that identify the series of a row.</summary>
     public IReadOnlyList<string> Series { get; init; } = [];
 
     /// <summary>Those of them in which <c>rows.where</c> chooses one series.</summary>
     public IReadOnlyList<string> Chosen { get; init; } = [];
 
-    /// <summary>What a reader should know, a line each.</summary>
+    /// <summary>Warnings, one line each.</summary>
     public IReadOnlyList<DataText> Notes { get; init; } = [];
 
     /// <summary>True if <see cref="Models.Description.DataRules.Former"/> may find other partners.</summary>
@@ -45,7 +45,7 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
     /// <summary>Roughly the memory this holds.</summary>
     public long Bytes => (Times.Length * 12L) + ((Doubled.Count + Passed.Count + Twins.Count) * 24L);
 
-    /// <summary>True where rows lie near enough to each other to tell one so far away.</summary>
+    /// <summary>True if the rows are close enough in time to find a partner at this offset.</summary>
     public bool CanShift(TimeSpan offset) => Hold is not null || Math.Abs(offset.TotalSeconds) > Tolerance;
 
     /// <summary>For each row its partner: the row whose value counts at its time plus an offset; -1 where there is none.</summary>
@@ -92,7 +92,7 @@ internal sealed record TimeLine(string Path, double[] Times, IReadOnlyList<int[]
         return found;
     }
 
-    /// <summary>The same for a table that has these rows in this order, and no twins.</summary>
+    /// <summary>The time line of a table that has these rows in this order, without repeated rows.</summary>
     public TimeLine Reordered(int[] rows)
     {
         var places = new int[Times.Length];

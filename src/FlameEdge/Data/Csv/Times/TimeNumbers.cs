@@ -14,7 +14,7 @@ internal static class TimeNumbers
 
     private static readonly double[] s_units = [1, 1e3, 1e6, 1e9];
 
-    // What yyyyMMdd, yyyyMMddHH, yyyyMMddHHmm and yyyyMMddHHmmss lack of the longest form.
+    // The factors that extend yyyyMMdd, yyyyMMddHH, yyyyMMddHHmm and yyyyMMddHHmmss to the longest form.
     private static readonly double[] s_lacking = [1e6, 1e4, 1e2, 1];
 
     /// <summary>The seconds of each number. Numbers of no known form are seconds already.</summary>
@@ -75,7 +75,7 @@ internal static class TimeNumbers
         return time <= 240_000 && minute < 60 && second < 60 ? OfDate(date) + (hour * 3600) + (minute * 60) + second : double.NaN;
     }
 
-    // Days of a spreadsheet have a time of day behind the point; a counter of seconds has none.
+    // Spreadsheet days have the time of day as a fraction. A counter of seconds has no fraction.
     private static double[] OfDays(double[] values, double lastWrong)
     {
         var isDays =
@@ -101,7 +101,7 @@ internal static class TimeNumbers
         return 0;
     }
 
-    // Four of five. Seconds since 1970 can look like dates, but in far fewer cells.
+    // True if four of five cells fit. Seconds since 1970 can look like dates, but in far fewer cells.
     private static bool AreMost(double[] values, Func<double, bool> fits)
     {
         var filled = 0L;

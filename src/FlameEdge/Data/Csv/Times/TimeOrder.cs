@@ -29,11 +29,11 @@ internal sealed class TimeOrder(TimedRows rows, bool holds, bool isPredicted)
     /// <summary>For each place in the file that gets another row, that row. A series keeps the places that it has.</summary>
     public Dictionary<int, int> Moved { get; } = [];
 
-    /// <summary>What a reader should know, a line each.</summary>
+    /// <summary>Warnings, one line each.</summary>
     public List<DataText> Notes { get; } = [];
 
     /// <summary>Orders all series of the file.</summary>
-    /// <exception cref="DatasetException">Most rows of a series share their time with a row of other values.</exception>
+    /// <exception cref="DatasetException">The maximum number of rows of a series share their time with a row of other values.</exception>
     public void Add(List<int[]> series)
     {
         var rising = series.ToLookup(rows.AreRising);

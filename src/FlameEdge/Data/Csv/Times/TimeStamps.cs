@@ -5,13 +5,13 @@ using FlameEdge.Models.Description;
 namespace FlameEdge.Data.Csv.Times;
 
 /// <summary>When the rows of a file were measured, in seconds from a moment that all of them share.</summary>
-/// <param name="Seconds">The time of each row, NaN where it has none.</param>
+/// <param name="Seconds">The time of each row, NaN if it has none.</param>
 /// <param name="DependsOnRules">True if <see cref="DataRules.Former"/> may give other times.</param>
 internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
 {
     private const DateTimeStyles Styles = DateTimeStyles.AssumeUniversal | DateTimeStyles.AllowWhiteSpaces;
 
-    // A longer step is a wrong time, and says nothing about the order of day and month.
+    // A longer step is a wrong time, and is no evidence for the order of day and month.
     private const double LongestStep = 400.0 * TimeSpan.SecondsPerDay;
 
     private static readonly string[] s_days =
@@ -123,7 +123,8 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
             (monthFirst[row], dayFirst[row], yearFirst[row]) = times;
         }
 
-        // 3/4/2025 is read as the whole column makes sense: all cells are times, they go one way, and else lie nearer together.
+        // The order in 3/4/2025 is chosen for the whole column. The best order makes all cells valid, then keeps one direction, then has
+        // the smallest steps.
         var former = FormerFit(dayFirst).CompareTo(FormerFit(monthFirst)) < 0 ? dayFirst : monthFirst;
         var best = table.HasFormerRules ? former : new[] { monthFirst, dayFirst, yearFirst }.MinBy(Fit) ?? former;
         if (best.Count(double.IsNaN) * 2L <= best.Length)
@@ -158,7 +159,7 @@ internal sealed record TimeStamps(double[] Seconds, bool DependsOnRules)
 
     private static double SecondsOf(DateTimeOffset time) => (time - DateTimeOffset.UnixEpoch).TotalSeconds;
 
-    // The less, the better. Faults are cells that are no times, and steps against the direction of the file.
+    // Lower is better. Faults are cells that are not times, and steps against the direction of the file.
     private static (int Faults, bool IsFalling, double Way, double Span) Fit(double[] times)
     {
         var missing = 0;

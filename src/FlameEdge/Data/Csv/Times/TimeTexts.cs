@@ -120,7 +120,7 @@ internal static partial class TimeTexts
     public static string? WithYearFirst(string text) =>
         text is [_, _, '-' or '/' or '.', _, _, '-' or '/' or '.', _, _, .. "" or [' ' or ',' or 'T', ..]] ? $"20{text}" : null;
 
-    // Asked of every cell, so it uses no pattern.
+    // Runs for every cell, so it uses no regular expression.
     private static bool MayBeSpecial(ReadOnlySpan<char> text) =>
         text.Length >= 5
         && (
@@ -136,7 +136,7 @@ internal static partial class TimeTexts
             || (text.IndexOf(':') is >= 0 and var colon && text.LastIndexOf('/') > colon)
         );
 
-    // An offset in figures counts more than a name behind it.
+    // A numeric offset overrides a zone name after it.
     private static (string Text, double? Hours) WithoutZone(string text)
     {
         if (Zone().Match(text) is not { Success: true, Index: >= ShortestDate } zone)

@@ -58,7 +58,7 @@ internal sealed record TimedFile(CsvTable? Ordered, TimeLine Line)
 
     /// <summary>A file to predict. Its rows keep their places.</summary>
     /// <param name="description">What the model has learned from.</param>
-    /// <param name="time">The columns that say when a row was measured.</param>
+    /// <param name="time">The columns with the time of each row.</param>
     /// <param name="table">The file.</param>
     /// <param name="others">Its rows that are not predicted.</param>
     /// <exception cref="DatasetException">The columns hold no times, or the file mixes several series.</exception>

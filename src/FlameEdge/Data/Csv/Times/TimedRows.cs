@@ -64,6 +64,6 @@ internal sealed record TimedRows(CsvTable Table, double[] Times, NumberValues[] 
         return series;
     }
 
-    /// <summary>Where a row stands, for warnings: the file's name and the line.</summary>
+    /// <summary>The position of a row for warnings: the file's name and the line.</summary>
     public string Place(int row) => $"{Table.Name}:{Table.LineOf(row)}";
 }

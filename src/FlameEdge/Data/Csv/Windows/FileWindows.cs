@@ -3,7 +3,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv.Windows;
 
-/// <summary>The windows of one file. As in telemetry, a window shows one thing without a break, and a shorter rest gives none.</summary>
+/// <summary>
+/// The windows of one file. As in telemetry, a window covers one unbroken stretch. A remainder shorter than a window is dropped.
+/// </summary>
 /// <remarks>Immutable. A place is an index into the rows that were given.</remarks>
 internal sealed class FileWindows
 {
@@ -20,7 +22,7 @@ internal sealed class FileWindows
     /// <param name="table">The file.</param>
     /// <param name="rows">Its rows that count, ascending.</param>
     /// <param name="window">Length and step.</param>
-    /// <param name="series">The column that tells several signals apart, whose rows may be mixed; null for one signal.</param>
+    /// <param name="series">The column that distinguishes several signals, whose rows may be mixed; null for one signal.</param>
     /// <param name="follows">True if the row at the second place continues the one at the first.</param>
     public FileWindows(CsvTable table, int[] rows, WindowSpec window, TextColumn? series, Func<int, int, bool> follows)
     {

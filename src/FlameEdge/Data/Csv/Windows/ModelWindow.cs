@@ -11,7 +11,7 @@ namespace FlameEdge.Data.Csv.Windows;
 /// <param name="Places">Where each input of the model is among the values of a window.</param>
 internal sealed record ModelWindow(WindowSpec Window, IReadOnlyList<string> Columns, WindowRecipe Recipe, int[] Places)
 {
-    /// <summary>Finds it by the names of the model's inputs; null if some of them need more than one window.</summary>
+    /// <summary>Derives the window from the names of the model's inputs; null if some inputs need more than one window.</summary>
     public static ModelWindow? Of(DataDescription description)
     {
         if (description is not { Window: { } described, Ahead: null } || description.Features.Any(static one => one.Kind != "value"))

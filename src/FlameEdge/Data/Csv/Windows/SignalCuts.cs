@@ -2,8 +2,8 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Data.Csv.Windows;
 
-/// <summary>Where the signal of a source breaks: at a new class, file or part, and at a row that <c>require</c> has dropped.</summary>
-/// <remarks>Partitions that deal out single rows would destroy a signal. They deal out its windows.</remarks>
+/// <summary>The breaks in a source's signal: at a new class, file or part, and at a row that <c>require</c> has dropped.</summary>
+/// <remarks>Partitions that distribute single rows would destroy a signal, so they distribute its windows.</remarks>
 /// <param name="Column">The column that names the parts; null for none.</param>
 /// <param name="Blocks">Number of parts that are stretches of rows.</param>
 internal sealed record SignalCuts(string? Column, int Blocks = 1)

@@ -48,7 +48,7 @@ internal sealed class SourceWindows
     /// <summary>The samples.</summary>
     public CsvRows Rows { get; }
 
-    /// <summary>The column that tells several signals in a file apart; null for none.</summary>
+    /// <summary>The column that distinguishes several signals in a file; null for none.</summary>
     public string? SeriesColumn { get; }
 
     /// <summary>The columns that are cut.</summary>
@@ -57,13 +57,13 @@ internal sealed class SourceWindows
     /// <summary>[windows]: the last of <see cref="Rows"/> in each.</summary>
     public IReadOnlyList<int> LastRows => _lastRows;
 
-    /// <summary>[windows]: two share rows if these are less than a window apart.</summary>
+    /// <summary>[windows]: the start of each. Two windows share rows if their starts are less than a window apart.</summary>
     public IReadOnlyList<int> Starts => _starts;
 
     /// <summary>[windows, labels]: the mean of each measured label; empty for plain classes.</summary>
     public IReadOnlyList<double> Means => _means;
 
-    /// <summary>What gave no window, a line each.</summary>
+    /// <summary>Warnings about rows that gave no window, one line each.</summary>
     public IReadOnlyList<DataText> Warnings => _warnings;
 
     /// <summary>Roughly the memory this holds, without the files.</summary>
@@ -79,7 +79,7 @@ internal sealed class SourceWindows
     /// <summary>The values of a window: all features of the first column, then of the next.</summary>
     public ReadOnlySpan<float> ValuesOf(int window) => _values.AsSpan(window * Width, Width);
 
-    // A program can make a source that no job file gives.
+    // A program can build a source that no job file would allow.
     private static void Check(SourceSpec source, WindowSpec window, CsvRows rows)
     {
         if (window.Problem is var (key, wanted))

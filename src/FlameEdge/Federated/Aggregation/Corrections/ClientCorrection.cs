@@ -2,7 +2,7 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Corrections;
 
-/// <summary>What the clients' parts have in common: the door, and which values are trained at all.</summary>
+/// <summary>The base class of the clients' parts of algorithms. It checks the arguments and knows which values are trainable.</summary>
 public abstract class ClientCorrection : IClientCorrection
 {
     private readonly List<StateVector> _state = [];
@@ -46,13 +46,13 @@ public abstract class ClientCorrection : IClientCorrection
         return Finish(work, change, second);
     }
 
-    /// <summary>Writes the correction; false where there is none, which is the rule of algorithms that only pull.</summary>
+    /// <summary>Writes the correction. Returns false if there is none, as in algorithms that have only a proximal term.</summary>
     protected virtual bool Correct(ReadOnlySpan<float> shared, Span<float> correction) => false;
 
-    /// <summary>Moves the state and writes the rest of the update; <paramref name="change"/> is trained − received already.</summary>
+    /// <summary>Updates the state and writes the rest of the update. <paramref name="change"/> already holds trained − received.</summary>
     protected virtual double Finish(in LocalWork work, Span<float> change, Span<float> second) => 1;
 
-    /// <summary>A vector of the model's length that goes on from round to round.</summary>
+    /// <summary>Adds a vector of the model's length that is kept between rounds.</summary>
     protected Memory<float> AddState(string name)
     {
         var values = new float[Layout.Length];

@@ -10,7 +10,7 @@ public sealed class FedDynClient : ClientCorrection
 {
     private readonly Memory<float> _gradient;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="alpha">α, above 0.</param>
     public FedDynClient(ParameterLayout layout, double alpha = 0.01)
         : base(layout)

@@ -3,10 +3,12 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Corrections;
 
-/// <summary>The client's part of FedNova: sends (y − x) / ‖a‖₁ and ‖a‖₁, the sum of what its local steps made of each gradient.</summary>
+/// <summary>
+/// The client's part of FedNova. It sends (y − x) / ‖a‖₁ and ‖a‖₁, the sum of the weights that its local steps gave to the gradients.
+/// </summary>
 /// <remarks>
-/// For τ steps, ‖a‖₁ is τ for plain SGD; Σ (1 − ρᵏ)/(1 − ρ), k = 1..τ, with momentum ρ; Σ (1 − lr μ)ᵏ, k = 0..τ−1, with a proximal term μ. The local rule must be SGD
-/// without Nesterov. Goes with <see cref="FedNovaServer"/>.
+/// For τ steps, ‖a‖₁ is τ for plain SGD; Σ (1 − ρᵏ)/(1 − ρ), k = 1..τ, with momentum ρ; Σ (1 − lr μ)ᵏ, k = 0..τ−1, with a proximal term μ.
+/// The local rule must be SGD without Nesterov. Goes with <see cref="FedNovaServer"/>.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2007.07481">Wang et al. 2020, section 4, equations 8 and 9</seealso>
 public sealed class FedNovaClient : ClientCorrection
@@ -14,7 +16,7 @@ public sealed class FedNovaClient : ClientCorrection
     private readonly double _momentum;
     private readonly double _decay;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="learningRate">Size of the local steps, above 0.</param>
     /// <param name="momentum">ρ of the local steps, in [0, 1).</param>
     /// <param name="mu">Proximal μ, at least 0; lr μ must stay below 1.</param>

@@ -1,6 +1,6 @@
 namespace FlameEdge.Federated.Aggregation.Corrections;
 
-/// <summary>What a client did between two models.</summary>
+/// <summary>The result of a client's local training in one round.</summary>
 public readonly ref struct LocalWork
 {
     /// <summary>The model it received.</summary>

@@ -12,7 +12,7 @@ public sealed class ScaffoldClient : ClientCorrection
     private readonly Memory<float> _own;
     private readonly float[] _shared;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="learningRate">Size of the local steps, above 0.</param>
     public ScaffoldClient(ParameterLayout layout, double learningRate)
         : base(layout)

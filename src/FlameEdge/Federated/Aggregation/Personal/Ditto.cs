@@ -3,10 +3,12 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Federated.Aggregation.Personal;
 
-/// <summary>A personal model beside the shared one, held near it: v ← v − lr (∇F(v) + λ (v − w)), w the model received this round.</summary>
+/// <summary>
+/// A personal model beside the shared one, held near it: v ← v − lr (∇F(v) + λ (v − w)), w the model received this round.
+/// </summary>
 /// <remarks>
-/// A trainer pulls towards what it loaded, here v: opened with proximal λ, it needs the constant λ (v − w) on top, which <see cref="Begin"/> writes. The shared
-/// model is trained as ever. Not thread-safe; one per client.
+/// A trainer's proximal term pulls towards the model that it loaded, which is v here. So the trainer also needs the constant λ (v − w),
+/// which <see cref="Begin"/> writes. The shared model is trained as usual. Not thread-safe; use one per client.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2012.04221">Li et al. 2021, algorithm 1</seealso>
 public sealed class Ditto
@@ -14,7 +16,7 @@ public sealed class Ditto
     private readonly ParameterLayout _layout;
     private readonly float[] _personal;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="lambda">λ, at least 0; 0 is training alone.</param>
     /// <param name="start">The personal model at the start.</param>
     public Ditto(ParameterLayout layout, double lambda, ReadOnlySpan<float> start)
@@ -27,10 +29,10 @@ public sealed class Ditto
         State = [new StateVector("personal", _personal)];
     }
 
-    /// <summary>λ: what the personal model's trainer is opened with as its proximal strength.</summary>
+    /// <summary>λ, the proximal strength for the personal model's trainer.</summary>
     public double Lambda { get; }
 
-    /// <summary>The personal model: what the trainer loads, what predictions use, what a checkpoint keeps.</summary>
+    /// <summary>The personal model. The trainer loads it, predictions use it, and a checkpoint stores it.</summary>
     public ReadOnlySpan<float> Personal => _personal;
 
     /// <summary>What a checkpoint keeps.</summary>

@@ -11,7 +11,7 @@ public sealed class LocalHeads
     private readonly List<ParameterEntry> _personal;
     private readonly float[] _values;
 
-    /// <param name="layout">The model's.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="names">Personal tensors: each name is a tensor's, or the beginning of names before a dot (<c>head</c> for <c>head.weight</c>).</param>
     /// <param name="start">The model at the start, of which the personal layers are taken.</param>
     /// <exception cref="ArgumentException">A name means no tensor, or nothing is left to share.</exception>
@@ -40,7 +40,7 @@ public sealed class LocalHeads
     /// <summary>What a checkpoint keeps: of the model's length, used at the personal layers only.</summary>
     public IReadOnlyList<StateVector> State { get; }
 
-    /// <summary>Puts the client's own layers into a received model: what the trainer loads, and what predicts here.</summary>
+    /// <summary>Copies the client's personal layers into a received model, for training and for local predictions.</summary>
     public void Personalize(Span<float> model)
     {
         _layout.RequireLength(model);

@@ -4,7 +4,9 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Federated.Aggregation.Personal;
 
-/// <summary>A trainer's part in personal models: it makes its own one around the shared one's training, and reports it at the end.</summary>
+/// <summary>
+/// The trainer's part for personal models. It updates the personal model around the shared model's training, and reports it at the end.
+/// </summary>
 internal sealed class PersonalPart(LocalModel local, PersonalTraining training) : TrainerPart
 {
     private int _lastRound;
@@ -12,8 +14,8 @@ internal sealed class PersonalPart(LocalModel local, PersonalTraining training) 
     /// <inheritdoc/>
     public override IReadOnlyList<StateVector> Carried => training.State;
 
-    /// <summary>The part of a job that asks for personal models, null in another. It keeps back the rows that score them.</summary>
-    /// <exception cref="TopologyException">The model has no such tensor, or the engine cannot.</exception>
+    /// <summary>Creates the part, and holds out the rows that score the models. Null if the job has no personal models.</summary>
+    /// <exception cref="TopologyException">The model has no such tensor, or the engine does not support the method.</exception>
     public static PersonalPart? For(LocalModel local)
     {
         var context = local.Context;

@@ -9,12 +9,12 @@ using FlameEdge.Topology;
 namespace FlameEdge.Federated.Aggregation.Personal;
 
 /// <summary>
-/// A client's own model around its rounds. What it carries from round to round is kept with the update it belongs to (<see cref="CarriedVectors"/>), so that a killed client repeats a round from the
-/// same model. Not thread-safe.
+/// Trains a client's personal model. Its state is stored with each update (<see cref="CarriedVectors"/>), so a killed client repeats a
+/// round from the same model. Not thread-safe.
 /// </summary>
 internal sealed class PersonalTraining : IDisposable
 {
-    // Of the vector beside the model.
+    // Indexes into the vector of flags and scores that is stored beside the model.
     private const int Begun = 0,
         SharedAccuracy = 1,
         SharedLoss = 2,
@@ -36,13 +36,13 @@ internal sealed class PersonalTraining : IDisposable
     private readonly ITrainer? _apart;
     private readonly Memory<float> _own;
 
-    /// <param name="spec">The job's.</param>
-    /// <param name="context">The client's.</param>
-    /// <param name="layout">The model's.</param>
+    /// <param name="spec">The job's settings for personal models.</param>
+    /// <param name="context">The client's context.</param>
+    /// <param name="layout">The model's layout.</param>
     /// <param name="data">The rows that are learned from.</param>
     /// <param name="heldOut">Those that score the models; null for none.</param>
     /// <param name="open">Opens another trainer for them.</param>
-    /// <exception cref="TopologyException">The model has no such tensor, or the engine cannot.</exception>
+    /// <exception cref="TopologyException">The model has no such tensor, or the engine does not support the method.</exception>
     public PersonalTraining(
         PersonalSpec spec,
         RoleContext context,
@@ -69,7 +69,7 @@ internal sealed class PersonalTraining : IDisposable
                 _ditto = new Ditto(layout, spec.Lambda, _scratch);
                 _own = _ditto.State[0].Values;
 
-                // The pull is the optimizer's of the shared model otherwise.
+                // Without this, the trainer would use the proximal strength of the shared model's optimizer.
                 _apart = open(context.Training with { Proximal = spec.Lambda });
                 break;
             default:
@@ -109,14 +109,14 @@ internal sealed class PersonalTraining : IDisposable
         return _scratch;
     }
 
-    /// <summary>Ends a round of the shared model's trainer: makes the own model, and takes from the change what stays here.</summary>
+    /// <summary>Ends a round: updates the personal model, and removes the personal layers from the change.</summary>
     public void Complete(ITrainer trainer, ReadOnlySpan<float> received, Span<float> change, int round, CancellationToken cancellationToken)
     {
         if (_heads is not null)
         {
             trainer.Save(_scratch);
             _heads.Complete(_scratch, change);
-            _scratch.CopyTo(_own); // Its other layers as well: predicting here takes both.
+            _scratch.CopyTo(_own); // Copies the shared layers too, because local predictions need both.
         }
         else if (_ditto is not null)
         {
@@ -136,7 +136,7 @@ internal sealed class PersonalTraining : IDisposable
         Score(_apart ?? trainer, received, cancellationToken);
     }
 
-    /// <summary>The own model as the last durable round left it; null where the client never took part.</summary>
+    /// <summary>The own model as the last durable round left it; null if the client never took part.</summary>
     public PersonalModel? Finish(ITrainer trainer, CancellationToken cancellationToken)
     {
         if (_story[Begun] == 0)
@@ -199,7 +199,7 @@ internal sealed class PersonalTraining : IDisposable
                 _story[place],
                 _story[place + 1],
                 float.IsNaN(_story[place + 2]) ? null : _story[place + 2]
-            ); // Nothing is told without held-out rows.
+            ); // Not null: scores are reported only if there are held-out rows.
     }
 
     private int PlaceOf(int at, int label) => Numbers + (NumberFigures * ((2 * label) + (at == OwnAccuracy ? 1 : 0)));

@@ -57,8 +57,8 @@ public sealed class Bulyan : IRobustRule
         }
     }
 
-    // The nearest to the median are neighbours in sorted order: drop the farther end until enough are gone. Numbers kept and dropped are of one parity with all,
-    // so two ends equally far from an even number's median never compete for the last place.
+    // The values nearest to the median are adjacent when sorted, so the farther end is dropped until enough are gone. The kept count has
+    // the same parity as the total. So two ends equally far from the median of an even count never compete for the last place.
     private static float MeanAroundMedian(UpdateTile sorted, int column, int count, int kept)
     {
         var median = (sorted[(count - 1) / 2][column] + sorted[count / 2][column]) / 2;

@@ -2,7 +2,7 @@ using System.Numerics.Tensors;
 
 namespace FlameEdge.Federated.Aggregation.Robust;
 
-/// <summary>Updates that are in memory anyway.</summary>
+/// <summary>Updates that are already in memory.</summary>
 public sealed class MemoryRows : IUpdateRows
 {
     private readonly IReadOnlyList<ReadOnlyMemory<float>> _rows;

@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Aggregation.Robust;
 
-/// <summary>A robust rule of a program's own. What is wrong with it is reported under its name.</summary>
+/// <summary>Wraps a custom robust rule, and reports its failures under its name.</summary>
 internal sealed class OwnRobustRule : IRobustRule
 {
     private readonly OwnKind _kind;

@@ -17,9 +17,12 @@ internal static class RobustRules
         ["geometric-median"] = static _ => new GeometricMedian(),
     };
 
-    /// <summary>What takes the place of the mean; null for the mean.</summary>
-    /// <param name="spec">The job's.</param>
-    /// <param name="refused">Updates that were refused for their content. The rule then expects so many fewer hostile ones among the rest; otherwise unreadable updates could keep a round below the rule's minimum.</param>
+    /// <summary>The rule that replaces the mean; null to use the mean.</summary>
+    /// <param name="spec">The job's settings for the rule.</param>
+    /// <param name="refused">
+    /// Updates that were refused for their content. The rule then expects so many fewer hostile ones among the rest; otherwise unreadable
+    /// updates could keep a round below the rule's minimum.
+    /// </param>
     /// <exception cref="TopologyException">There is none of this kind.</exception>
     public static IRobustRule? Of(RobustSpec? spec, int refused = 0)
     {

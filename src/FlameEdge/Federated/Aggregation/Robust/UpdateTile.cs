@@ -2,7 +2,10 @@ using System.Numerics.Tensors;
 
 namespace FlameEdge.Federated.Aggregation.Robust;
 
-/// <summary>A window over all updates: the same stretch of values of each row, in double, where sums and distances of float values neither overflow nor lose digits.</summary>
+/// <summary>
+/// A window over the same range of values in all updates. It uses doubles, so sums and distances of floats neither overflow nor lose
+/// digits.
+/// </summary>
 internal sealed class UpdateTile
 {
     private const int Width = 1024;
