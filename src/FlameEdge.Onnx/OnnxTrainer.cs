@@ -82,7 +82,7 @@ public sealed class OnnxTrainer : ITrainer, IModelExporter, IGradientSource, IGr
     }
 
     /// <inheritdoc/>
-    /// <remarks>The first correction, and the first step without one again, builds the training graph anew.</remarks>
+    /// <remarks>The training graph is rebuilt whenever the correction is turned on or off.</remarks>
     public void SetCorrection(ReadOnlySpan<float> correction)
     {
         if (!correction.IsEmpty)

@@ -3,11 +3,15 @@ using System.Runtime.InteropServices;
 
 namespace FlameEdge.Onnx;
 
-/// <summary>Keeps ONNX Runtime to itself: since 1.29 its published libraries write an identity of the device into the user's cache and report to their maker, unless told otherwise.</summary>
+/// <summary>
+/// Turns off ONNX Runtime's telemetry. Since 1.29, its published libraries by default store a device id in the user's cache and report to
+/// their maker.
+/// </summary>
 /// <seealso href="https://github.com/microsoft/onnxruntime/pull/27379"/>
 internal static partial class Telemetry
 {
-    // It asks the C library, which does not see what .NET sets, and it asks once, before anything else of it runs: hence so early.
+    // The runtime reads the variable once, at its start, from the C library, which does not see what .NET sets. So call setenv as early as
+    // possible.
     [ModuleInitializer]
     [System.Diagnostics.CodeAnalysis.SuppressMessage(
         "Usage",
@@ -18,7 +22,7 @@ internal static partial class Telemetry
     {
         if (!OperatingSystem.IsWindows())
         {
-            // Whoever has set it already, to whatever, is obeyed.
+            // A value that is already set stays unchanged.
             _ = SetEnvironment("ORT_DISABLE_TELEMETRY", "1", overwrite: 0);
         }
     }

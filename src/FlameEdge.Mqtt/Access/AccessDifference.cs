@@ -1,12 +1,12 @@
 namespace FlameEdge.Mqtt.Access;
 
 /// <summary>How the rights at a running broker differ from those wanted.</summary>
-/// <param name="Changed">Users to be given their rights: new ones, and those that hold others.</param>
+/// <param name="Changed">The users that are new, or whose rights differ.</param>
 /// <param name="Unlisted">Users of this fleet that hold rights and are not on the list.</param>
 /// <param name="Lines">The differences of the changed users, one line each.</param>
 internal sealed record AccessDifference(IReadOnlyList<UserAccess> Changed, IReadOnlyList<HeldAccess> Unlisted, IReadOnlyList<string> Lines)
 {
-    /// <summary>Compares both.</summary>
+    /// <summary>Compares the wanted rights with those at the broker.</summary>
     public static AccessDifference Of(AccessList wanted, IReadOnlyList<HeldAccess> held)
     {
         var known = held.ToDictionary(user => user.Access.User, StringComparer.Ordinal);
@@ -26,7 +26,7 @@ internal sealed record AccessDifference(IReadOnlyList<UserAccess> Changed, IRead
         return new AccessDifference(changed, [.. held.Where(user => wanted.Find(user.Access.User) is null)], lines);
     }
 
-    /// <summary>How many rights a user has, for people.</summary>
+    /// <summary>The number of a user's rights, as text.</summary>
     public static string Count(UserAccess user) => $"{user.Write.Count + user.Read.Count} rights";
 
     private static IEnumerable<string> Compare(UserAccess wanted, HeldAccess present) =>

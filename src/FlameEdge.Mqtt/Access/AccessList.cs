@@ -5,11 +5,11 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>Who may write and read which topics at a broker. Everything else is forbidden.</summary>
+/// <summary>The topics that each user may write and read at a broker. Everything else is forbidden.</summary>
 /// <param name="Users">One entry per user, in the order of their names.</param>
 public sealed record AccessList(IReadOnlyList<UserAccess> Users)
 {
-    /// <summary>What a user may do; null for one that is not listed.</summary>
+    /// <summary>The rights of a user; null if the user is not listed.</summary>
     public UserAccess? Find(string user) => Users.FirstOrDefault(entry => entry.User == user);
 
     /// <summary>Refuses filters that a broker would reject, or read as other filters.</summary>

@@ -3,28 +3,33 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>Who needs rights at a broker, and for which jobs.</summary>
+/// <summary>The members of a fleet that need rights at a broker, and their jobs.</summary>
 public sealed record AccessRequest
 {
     /// <summary>The first level of every topic.</summary>
     public string Prefix { get; init; } = "flameedge";
 
-    /// <summary>The agents that may run any part of the jobs: those eligible, not those chosen, so that moving a worker changes nothing at the broker.</summary>
+    /// <summary>
+    /// All agents that may run a part of the jobs, not only those that run one now. So moving a worker needs no change at the broker.
+    /// </summary>
     public required IReadOnlyList<AgentId> Agents { get; init; }
 
-    /// <summary>Who hands out work.</summary>
+    /// <summary>The controllers, which assign work to agents.</summary>
     public IReadOnlyList<AgentId> Controllers { get; init; } = [];
 
-    /// <summary>Who submits jobs and configures agents.</summary>
+    /// <summary>The operators, which submit jobs and configure agents.</summary>
     public IReadOnlyList<AgentId> Operators { get; init; } = [];
 
-    /// <summary>People and dashboards that see what sensors show, and answer.</summary>
+    /// <summary>People and dashboards that watch sensors and answer questions.</summary>
     public IReadOnlyList<AgentId> People { get; init; } = [];
 
     /// <summary>The jobs whose channels the agents may read.</summary>
     public IReadOnlyList<JobPlan> Jobs { get; init; } = [];
 
-    /// <summary>Lets agents read the channels of whatever job is submitted later. Each may then read what others of the fleet send; it still writes under its own name alone.</summary>
+    /// <summary>
+    /// Lets agents read the channels of every job, including later ones. Each agent can then read what the others send, but still writes
+    /// only under its own name.
+    /// </summary>
     public bool AnyJob { get; init; }
 
     /// <summary>Topics agents learn from, with <c>%u</c> for the agent's own name.</summary>

@@ -12,14 +12,14 @@ public static class AccessRules
     private static readonly string[] s_agentNotices = ["alive", "birth", "state", "metrics", "event"];
     private static readonly string[] s_jobNotices = ["spec", "state", "round", "event"];
 
-    // What stands retained of an agent: a controller clears it when the agent is forgotten.
+    // An agent's retained messages, which a controller clears when the agent is forgotten.
     private static readonly string[] s_clearedNotices = ["birth", "state", "alive", "config"];
 
     // A person's answer or command concerns one device.
     private static readonly string[] s_wishes = ["answer", "command"];
 
-    /// <summary>The rights of everybody named.</summary>
-    /// <exception cref="TopologyException">A name cannot stand in a topic, or stands for two parts; or a telemetry filter is none.</exception>
+    /// <summary>Returns the rights of all members in the request.</summary>
+    /// <exception cref="TopologyException">A name is not valid in a topic or is used twice, or a telemetry filter is invalid.</exception>
     public static AccessList For(AccessRequest request)
     {
         ArgumentNullException.ThrowIfNull(request);
@@ -63,7 +63,7 @@ public static class AccessRules
                 $"{prefix}/fleet/{name}/config",
                 $"{prefix}/fleet/{name}/birth",
                 $"{prefix}/fleet/+/alive",
-                // Answers and commands, and its own retained messages: it takes down those that it does not know.
+                // The agent reads answers and commands. It also reads its own retained messages, to delete those that it does not know.
                 $"{prefix}/live/{name}/#",
                 announcements,
                 "homeassistant/status",
@@ -84,7 +84,7 @@ public static class AccessRules
                 $"{prefix}/data/+/spec/default/{name}/+/+",
                 // It clears the presence of workers whose agent was lost.
                 $"{prefix}/here/+/+/+/+/+",
-                // And what a forgotten agent told of its sensors.
+                // It also clears the sensor messages of a forgotten agent.
                 $"{prefix}/live/#",
                 .. Announcements(discovery),
             ],
@@ -122,7 +122,7 @@ public static class AccessRules
             ]
         );
 
-    // People and dashboards: they see sensors and answer, and touch no work.
+    // People and dashboards may watch sensors and answer questions, but cannot control jobs.
     private static UserAccess OfPerson(string prefix, string discovery, string name) =>
         new(
             name,
@@ -139,13 +139,13 @@ public static class AccessRules
             : throw new TopologyException($"the sensor '{name}' has no topics: name them, such as --sensor-topics 'tele/%u/#'");
     }
 
-    /// <summary>Everything but what models travel on.</summary>
+    /// <summary>The filters for fleet, job and presence messages, without the channels that carry models.</summary>
     private static string[] Watching(string prefix) => [$"{prefix}/fleet/#", $"{prefix}/job/#", $"{prefix}/here/#"];
 
     private static IEnumerable<string> Own(string prefix, string name) =>
         s_agentNotices.Select(notice => $"{prefix}/fleet/{name}/{notice}");
 
-    // People may read everything below it.
+    // People may read everything below the discovery prefix.
     private static void RequireDiscovery(AccessRequest request)
     {
         var why =
@@ -160,7 +160,7 @@ public static class AccessRules
 
     private static void RequireUsable(List<string> names)
     {
-        // A wildcard in a user's name would widen every rule it stands in.
+        // A wildcard in a user's name would widen every rule that contains the name.
         if (names.FirstOrDefault(name => !SafeName.IsSafe(name)) is { } unsafeName)
         {
             throw new TopologyException(

@@ -5,12 +5,15 @@ namespace FlameEdge.Mqtt.Access;
 /// <summary>Changes the rights of a running mosquitto with its dynamic security plugin.</summary>
 public static class DynamicSecurity
 {
-    /// <summary>Creates roles and clients where they are missing and makes each role what it should be; others are left alone. It may be done again at any time.</summary>
+    /// <summary>
+    /// Creates missing roles and clients, and gives each role exactly its rights. Other roles and clients stay unchanged. The call is safe
+    /// to repeat.
+    /// </summary>
     /// <param name="options">The broker, and the files of an administrator.</param>
     /// <param name="administrator">The administrator's name; it needs the plugin's role <c>admin</c>.</param>
     /// <param name="list">The rights.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    /// <returns>What the plugin refused, one line each; empty where all is as it should be.</returns>
+    /// <returns>The commands that the plugin refused, one line each; empty on success.</returns>
     /// <exception cref="ChannelException">The broker cannot be reached, refuses the administrator, or has no such plugin.</exception>
     public static async Task<IReadOnlyList<string>> ApplyAsync(
         MqttOptions options,

@@ -3,16 +3,19 @@ using System.Text.Json;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>Commands for mosquitto's dynamic security plugin: one role and one client per user, without passwords, because certificates identify.</summary>
+/// <summary>
+/// Writes commands for mosquitto's dynamic security plugin. Each user gets one role and one client, without a password, because
+/// certificates identify users.
+/// </summary>
 public sealed class DynamicSecurityAccess : IAccessWriter
 {
     /// <summary>The topic the plugin takes commands on.</summary>
     public const string CommandTopic = "$CONTROL/dynamic-security/v1";
 
-    /// <summary>The topic it answers on.</summary>
+    /// <summary>The topic on which the plugin answers.</summary>
     public const string AnswerTopic = CommandTopic + "/response";
 
-    /// <summary>What the names of FlameEdge's roles begin with; the user's name follows.</summary>
+    /// <summary>The start of the names of FlameEdge's roles. The user's name follows.</summary>
     internal const string RolePrefix = "flameedge-";
 
     /// <inheritdoc/>
@@ -36,7 +39,10 @@ public sealed class DynamicSecurityAccess : IAccessWriter
             }
         });
 
-    /// <summary>Commands that delete users and their roles. The clients go first: mosquitto crashes where a role is deleted that a connected client still has.</summary>
+    /// <summary>
+    /// Commands that delete users and their roles. Clients are deleted first, because mosquitto crashes if a connected client's role is
+    /// deleted.
+    /// </summary>
     internal static string Deletion(IReadOnlyList<string> users) =>
         Commands(json =>
         {
@@ -66,7 +72,9 @@ public sealed class DynamicSecurityAccess : IAccessWriter
         return Encoding.UTF8.GetString(buffer.ToArray()) + "\n";
     }
 
-    /// <summary>Creating fails where it exists and changes nothing; modifying then says what it should be.</summary>
+    /// <summary>
+    /// Writes one command. A create command fails harmlessly if the item exists; the modify command after it sets the content.
+    /// </summary>
     private static void Command(Utf8JsonWriter json, string command, string? role, string? client, UserAccess? access)
     {
         json.WriteStartObject();

@@ -3,7 +3,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>What mosquitto's dynamic security plugin answers.</summary>
+/// <summary>Parses the answers of mosquitto's dynamic security plugin.</summary>
 internal static class DynamicSecurityReading
 {
     /// <summary>What was refused, one line each.</summary>
@@ -31,10 +31,10 @@ internal static class DynamicSecurityReading
                 };
         });
 
-    /// <summary>A client's user name; it has one, or the plugin would not know it.</summary>
+    /// <summary>A client's user name, which the plugin requires for every client.</summary>
     public static string NameOfClient(JsonElement client) => Reading(() => client.GetProperty("username").GetString()!);
 
-    /// <summary>The roles that groups have, or clients for which FlameEdge did not make them.</summary>
+    /// <summary>The roles that are assigned to a group, or to a client other than the one that FlameEdge made them for.</summary>
     public static HashSet<string?> SharedRoles(IEnumerable<JsonElement> clients, IEnumerable<JsonElement> groups) =>
         [
             .. clients.SelectMany(client =>
@@ -43,14 +43,14 @@ internal static class DynamicSecurityReading
             .. groups.SelectMany(group => Names(group, "roles", "rolename")),
         ];
 
-    /// <summary>What a role gives; null for one that is not FlameEdge's.</summary>
+    /// <summary>The rights that a role grants; null if FlameEdge did not create the role.</summary>
     /// <param name="role">The role.</param>
     /// <param name="clients">All clients, by their names.</param>
     /// <param name="shared">The roles that others have too.</param>
     public static HeldAccess? Of(JsonElement role, IReadOnlyDictionary<string, JsonElement> clients, IReadOnlySet<string?> shared) =>
         Reading(() =>
         {
-            var name = role.GetProperty("rolename").GetString()!; // As above.
+            var name = role.GetProperty("rolename").GetString()!; // The plugin requires a name for every role.
             if (!name.StartsWith(DynamicSecurityAccess.RolePrefix, StringComparison.Ordinal))
             {
                 return null;
@@ -65,7 +65,7 @@ internal static class DynamicSecurityReading
                         IsAllowed: acl.GetProperty("allow").GetBoolean()
                     )
                 )
-                .ToList(); // As above.
+                .ToList(); // The plugin requires a topic for every rule.
             var acls = rules.Where(rule => rule.IsAllowed).ToLookup(rule => rule.Type, rule => rule.Topic, StringComparer.Ordinal);
             var access = new UserAccess(
                 name[DynamicSecurityAccess.RolePrefix.Length..],

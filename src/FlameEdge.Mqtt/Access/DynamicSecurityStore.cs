@@ -15,7 +15,7 @@ namespace FlameEdge.Mqtt.Access;
 /// <summary>The rights in mosquitto's dynamic security plugin.</summary>
 internal sealed class DynamicSecurityStore : IAccessStore
 {
-    // Some 250 KB of commands for jobs of usual size: brokers bound the size of a packet.
+    // About 250 KB of commands for jobs of usual size. Brokers limit the size of a packet.
     private const int UsersPerCommand = 20;
 
     private const int RolesPerAnswer = 50;
@@ -103,7 +103,7 @@ internal sealed class DynamicSecurityStore : IAccessStore
         List<string> refusals = [];
         foreach (var part in users.Chunk(UsersPerCommand))
         {
-            // What exists already is made what it should be by the command that follows.
+            // "already exists" is harmless, because the following command updates the item.
             refusals.AddRange(
                 DynamicSecurityReading.Refusals(
                     await AskAsync(new DynamicSecurityAccess().Write(new AccessList(part)), cancellationToken),
@@ -134,7 +134,7 @@ internal sealed class DynamicSecurityStore : IAccessStore
         await _connection.DisposeAsync();
     }
 
-    /// <summary>Several fleets may share a broker, each under a prefix of its own.</summary>
+    /// <summary>True if the user belongs to this fleet. Several fleets may share a broker, each with its own prefix.</summary>
     private bool IsOfFleet(UserAccess access) => access.Write.Contains(new TopicScheme(_options.Prefix).Alive(new AgentId(access.User)));
 
     private async Task<List<JsonElement>> ListAsync(string command, string items, CancellationToken cancellationToken)

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>EMQX's <c>acl.conf</c>: Erlang terms, the first that fits decides.</summary>
+/// <summary>Writes EMQX's <c>acl.conf</c>. Its rules are Erlang terms, and the first matching rule decides.</summary>
 internal sealed class EmqxAccess : IAccessWriter
 {
     public string Product => "emqx";

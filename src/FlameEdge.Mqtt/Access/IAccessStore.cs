@@ -3,15 +3,15 @@ namespace FlameEdge.Mqtt.Access;
 /// <summary>The rights at a running broker, as its administrator reads and changes them.</summary>
 internal interface IAccessStore : IAsyncDisposable
 {
-    /// <summary>What the broker does to clients whose rights change, for people; null where they notice nothing.</summary>
+    /// <summary>A note for people about the effect on clients whose rights change; null if there is no effect.</summary>
     string? Notice { get; }
 
-    /// <summary>What the users of this fleet hold: those listed, and those that FlameEdge made before.</summary>
+    /// <summary>Reads the rights of this fleet's users: the listed ones, and those that FlameEdge created earlier.</summary>
     /// <param name="list">The rights that are wanted.</param>
     /// <param name="cancellationToken">Gives up.</param>
     Task<IReadOnlyList<HeldAccess>> ReadAsync(AccessList list, CancellationToken cancellationToken);
 
-    /// <summary>Creates users where they are missing and gives each exactly these rights.</summary>
+    /// <summary>Creates missing users, and gives each user exactly these rights.</summary>
     /// <returns>What was refused, one line each.</returns>
     Task<IReadOnlyList<string>> GiveAsync(IReadOnlyList<UserAccess> users, CancellationToken cancellationToken);
 

@@ -5,13 +5,13 @@ using FlameEdge.Topology.Checks;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>What an agent must be able to read to run any part of a job that may be given to it.</summary>
+/// <summary>The filters that an agent must be allowed to read, so that it can run any worker of a job that it may get.</summary>
 internal static class JobReading
 {
-    // Workers that may run anywhere each need a filter at every agent: beyond so many per group, one filter for the whole group keeps lists small.
+    // A movable worker needs a filter at every agent. Above this number per group, one filter for the whole group keeps the lists small.
     private const int NamedWorkers = 16;
 
-    /// <summary>For one job.</summary>
+    /// <summary>The filters for one job.</summary>
     public static IEnumerable<string> Of(string prefix, JobPlan plan, AgentId agent)
     {
         var job = plan.Job.Name.Value;
@@ -42,7 +42,7 @@ internal static class JobReading
         }
     }
 
-    /// <summary>For whatever job comes.</summary>
+    /// <summary>The filters for all jobs, including later ones.</summary>
     public static IEnumerable<string> OfAny(string prefix) =>
         [$"{prefix}/job/+/+/state", $"{prefix}/here/+/+/+/+/+", $"{prefix}/data/+/+/+/+/+/+"];
 

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>mosquitto's <c>acl_file</c>. Reading is judged there at every delivery, not when somebody subscribes.</summary>
+/// <summary>Writes mosquitto's <c>acl_file</c>. Mosquitto checks read rights at every delivery, not when a client subscribes.</summary>
 internal sealed class MosquittoAccess : IAccessWriter
 {
     public string Product => "mosquitto";

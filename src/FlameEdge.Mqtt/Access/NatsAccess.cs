@@ -2,7 +2,10 @@ using System.Text;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>The users of a NATS server: a level of a topic is a word of a subject, and whoever uses MQTT there needs some of its inner subjects.</summary>
+/// <summary>
+/// Writes the users of a NATS server. Each topic level becomes a token of a subject. MQTT clients also need some of the server's internal
+/// subjects.
+/// </summary>
 internal sealed class NatsAccess : IAccessWriter
 {
     public string Product => "nats";
@@ -21,14 +24,16 @@ internal sealed class NatsAccess : IAccessWriter
             text.Append($"    {{ user: \"CN={user.User}\", permissions: {{\n");
             text.Append($"      publish: {{ allow: [{Subjects(user.Write)}] }}\n");
 
-            // With QoS 1 a subscription is fed from a stream of the server's over subjects of its own.
+            // With QoS 1, the server feeds a subscription from a stream, over internal subjects.
             text.Append($"      subscribe: {{ allow: [{Subjects(user.Read)}, \"$MQTT.sub.>\"] }}\n    }} }}\n");
         }
 
         return text.Append("  ]\n}\n").ToString();
     }
 
-    /// <summary>A filter in the server's words: where a plain dot would leave an empty word, a word of one slash keeps the level, and a dot within a level is two slashes.</summary>
+    /// <summary>
+    /// Converts a filter to a NATS subject. An empty level becomes a slash, and a dot within a level becomes two slashes.
+    /// </summary>
     internal static string Subject(string filter)
     {
         var subject = new StringBuilder(filter.Length + 2);
@@ -59,7 +64,7 @@ internal sealed class NatsAccess : IAccessWriter
         : filter.Split('/').Any(static level => level is "*" or ">") ? "* and > are wildcards there"
         : null;
 
-    /// <summary>In MQTT <c>a/#</c> names <c>a</c> too; the server's wildcard names only what is below.</summary>
+    /// <summary>In MQTT, <c>a/#</c> also matches <c>a</c>. The NATS wildcard matches only lower levels, so both are listed.</summary>
     private static IEnumerable<string> Levels(string filter) =>
         filter.EndsWith("/#", StringComparison.Ordinal) ? [filter[..^2], filter] : [filter];
 }

@@ -6,7 +6,7 @@ namespace FlameEdge.Mqtt.Access;
 /// <summary>RabbitMQ's topic permissions, as a script of its tool: one expression for writing and one for reading per user.</summary>
 internal sealed partial class RabbitMqAccess : IAccessWriter
 {
-    /// <summary>Where the MQTT plugin publishes.</summary>
+    /// <summary>The exchange to which the MQTT plugin publishes.</summary>
     internal const string Exchange = "amq.topic";
 
     public string Product => "rabbitmq";
@@ -32,17 +32,25 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
         return text.ToString();
     }
 
-    /// <summary>A client's subscriptions are queues named after its id, which is the user's name or begins with it and an underscore, which no name has.</summary>
+    /// <summary>
+    /// The patterns for a user's subscription queues, which are named after the client id. The id is the user's name, optionally followed
+    /// by an underscore and more. No name contains an underscore.
+    /// </summary>
     internal static (string Configure, string Use) OwnQueues(string user)
     {
         var queues = $"mqtt-subscription-{user}(_[a-z0-9]+)?qos[01]";
         return ($"^{queues}$", $"^(amq\\.topic|{queues})$");
     }
 
-    /// <summary>One expression over routing keys, in which a level is a word. A filter's own wildcards reach the broker as <c>*</c> and <c>#</c>: the first may stand where any word may.</summary>
+    /// <summary>
+    /// Builds one regular expression over routing keys, in which each level is a word. A subscription's wildcards reach the broker as
+    /// <c>*</c> and <c>#</c>; <c>*</c> is allowed wherever any word is.
+    /// </summary>
     internal static string Expression(IEnumerable<string> filters) => $"^({string.Join('|', filters.Select(Part))})$";
 
-    /// <summary>The filters of an expression that <see cref="Expression"/> has made; of any other, its parts as they stand.</summary>
+    /// <summary>
+    /// Recovers the filters from a result of <see cref="Expression"/>. For any other expression, it returns the parts unchanged.
+    /// </summary>
     internal static IReadOnlyList<string> Filters(string expression) =>
         expression.StartsWith("^(", StringComparison.Ordinal)
         && expression.EndsWith(")$", StringComparison.Ordinal)
@@ -67,7 +75,7 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
                 )
         );
 
-    /// <summary>Between two parts, not within the name of a level.</summary>
+    /// <summary>Matches an unescaped <c>|</c>, which separates two filters.</summary>
     [GeneratedRegex(@"(?<!\\)\|", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex Alternatives();
 

@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>What RabbitMQ's management plugin answers about users and their rights.</summary>
+/// <summary>Parses the answers of RabbitMQ's management plugin about users and their rights.</summary>
 internal static class RabbitMqReading
 {
     private const string Host = "/";
@@ -48,7 +48,9 @@ internal static class RabbitMqReading
         return held;
     }
 
-    /// <summary>Dots within a level look like slashes in an expression: where it is the wanted one, its filters are known.</summary>
+    /// <summary>
+    /// In an expression, a dot within a level looks like a slash. So if the expression is the wanted one, the wanted filters are returned.
+    /// </summary>
     private static IReadOnlyList<string> Filters(string expression, IReadOnlyList<string>? wanted) =>
         wanted is not null && expression == RabbitMqAccess.Expression(wanted) ? wanted : RabbitMqAccess.Filters(expression);
 
@@ -58,7 +60,7 @@ internal static class RabbitMqReading
         return (configure, use, use);
     }
 
-    /// <summary>FlameEdge makes users without a password and without tags: others are somebody else's.</summary>
+    /// <summary>FlameEdge creates users without a password and without tags, and does not delete other users.</summary>
     private static string? ObstacleOf(string user, Dictionary<string, JsonElement> accounts) =>
         accounts.TryGetValue(user, out var account) && (Text(account, "password_hash").Length > 0 || HasTags(account))
             ? $"FlameEdge did not make this user, who has a password or tags; take its rights away with 'rabbitmqctl clear_topic_permissions {user}' and 'rabbitmqctl clear_permissions {user}'"

@@ -156,7 +156,7 @@ internal sealed class RabbitMqStore : IAccessStore
         }
         else
         {
-            // Who has no password is let in by certificate alone.
+            // A user without a password can log in only with a certificate.
             await PutAsync($"users/{user.User}", ("password_hash", string.Empty), ("tags", string.Empty));
         }
 

@@ -4,11 +4,13 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Mqtt.Access;
 
-/// <summary>Takes a user out of a rights file that an <see cref="IAccessWriter"/> has written; what people have added for others stays.</summary>
+/// <summary>
+/// Removes a user from a rights file that an <see cref="IAccessWriter"/> has written. Manual entries for other users stay.
+/// </summary>
 internal static class RetiredUser
 {
-    /// <summary>The file without the user; null where the user is not in it.</summary>
-    /// <exception cref="TopologyException">It is no such file.</exception>
+    /// <summary>Returns the text without the user; null if the user is not in it.</summary>
+    /// <exception cref="TopologyException">The text is malformed, or the product has no rights file.</exception>
     public static string? TakeFrom(string text, string product, string user) =>
         product switch
         {
@@ -24,11 +26,11 @@ internal static class RetiredUser
             _ => throw new TopologyException($"the rights of {product} stand in no file; take them away with --apply ADMIN"),
         };
 
-    /// <summary>The lines of a user's part of mosquitto's <c>acl_file</c>; none where the user is not in it.</summary>
+    /// <summary>The lines of a user's part of mosquitto's <c>acl_file</c>; empty if the user is not in it.</summary>
     public static IReadOnlyList<string> PartOfMosquitto(string text, string user) =>
         Split(text, line => IsOfMosquitto(line, user), BeginsOfMosquitto).Part;
 
-    /// <summary>Who has a part in mosquitto's <c>acl_file</c>.</summary>
+    /// <summary>The users in mosquitto's <c>acl_file</c>.</summary>
     public static IReadOnlySet<string> NamesOfMosquitto(string text) =>
         text.Split('\n').Where(BeginsOfMosquitto).Select(line => line["user ".Length..].Trim()).ToHashSet(StringComparer.Ordinal);
 

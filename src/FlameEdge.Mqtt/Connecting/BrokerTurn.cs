@@ -1,7 +1,9 @@
 namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>Counts how often a program has left a node of a cluster. The count selects the address of all its connections.</summary>
-/// <remarks>One connection leads. Another one follows once the first is connected, so it receives sensors' messages meanwhile.</remarks>
+/// <remarks>
+/// One connection leads. The other follows only once the leader is connected, and keeps receiving sensors' messages until then.
+/// </remarks>
 internal sealed class BrokerTurn
 {
     private readonly Lock _gate = new();
@@ -14,7 +16,7 @@ internal sealed class BrokerTurn
     /// <summary>Leaves the present address for the next.</summary>
     public void Move() => Interlocked.Increment(ref _number);
 
-    /// <summary>The follower connects in the present turn. The task completes when the leader is connected to another node.</summary>
+    /// <summary>Registers the follower at the present turn. The task completes when the leader is connected to another node.</summary>
     public Task Follow(int addresses)
     {
         lock (_gate)
@@ -24,7 +26,9 @@ internal sealed class BrokerTurn
         }
     }
 
-    /// <summary>The leader is connected in the present turn. Behind one address, each turn may lead to another node.</summary>
+    /// <summary>
+    /// Records that the leader is connected in the present turn. Behind a single address, each turn may reach another node.
+    /// </summary>
     public void Settle()
     {
         lock (_gate)

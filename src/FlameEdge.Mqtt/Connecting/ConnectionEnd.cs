@@ -5,11 +5,11 @@ using MQTTnet.Exceptions;
 namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>Why a connection ended.</summary>
-/// <param name="Kind">Who ended it.</param>
-/// <param name="Reason">The same for people.</param>
+/// <param name="Kind">The kind of cause.</param>
+/// <param name="Reason">The cause as text for people.</param>
 internal sealed record ConnectionEnd(LossKind Kind, string Reason)
 {
-    /// <summary>What the client library knows of an end.</summary>
+    /// <summary>Derives the cause from the client library's event.</summary>
     public static ConnectionEnd Of(MqttClientDisconnectedEventArgs ended) =>
         ended switch
         {
@@ -25,7 +25,7 @@ internal sealed record ConnectionEnd(LossKind Kind, string Reason)
             _ => new(LossKind.Broker, $"the broker closed it: {ended.Reason}"),
         };
 
-    /// <summary>What an error says of the end.</summary>
+    /// <summary>Derives the cause from an exception.</summary>
     public static ConnectionEnd Of(Exception exception)
     {
         var cause = exception;

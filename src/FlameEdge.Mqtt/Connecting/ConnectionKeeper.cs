@@ -10,11 +10,11 @@ namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>Connects a client, and connects it again whenever the connection is lost.</summary>
 /// <param name="clientId">The MQTT client id.</param>
-/// <param name="options">Where and how patiently.</param>
-/// <param name="name">Who else uses the agent's name.</param>
+/// <param name="options">The broker and the timeouts.</param>
+/// <param name="name">Detects other clients with the agent's name.</param>
 /// <param name="connector">Makes the connections.</param>
 /// <param name="current">The connection in use.</param>
-/// <param name="refusedTopics">Forgotten after a loss: the rights may be others.</param>
+/// <param name="refusedTopics">Cleared after a loss, because the rights may have changed.</param>
 /// <param name="time">The clock of retries.</param>
 /// <param name="logger">Where losses and returns are logged.</param>
 /// <param name="tasks">Owns the reconnecting. Stopping it closes the connection for good.</param>
@@ -32,7 +32,7 @@ internal sealed partial class ConnectionKeeper(
 {
     private const int LoggedFactor = 10;
 
-    // The node that it leaves may be silent.
+    // A short timeout, because the node that the client leaves may not answer.
     private static readonly TimeSpan s_leaving = TimeSpan.FromMilliseconds(500);
 
     private readonly ReconnectPolicy _policy = options.NewReconnectPolicy();
@@ -49,7 +49,7 @@ internal sealed partial class ConnectionKeeper(
     private string At => options.OtherBrokers.Count > 0 ? $" at {BrokerAddress.NameOf(options.Address)}" : string.Empty;
 
     /// <summary>Connects for the first time and keeps connected from then on.</summary>
-    /// <exception cref="ChannelException">The broker cannot be reached within the start's bound, or refuses this client.</exception>
+    /// <exception cref="ChannelException">The broker cannot be reached within the start timeout, or refuses this client.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         using var deadline = new Deadline(options.StartTimeout, time, cancellationToken);
@@ -82,10 +82,12 @@ internal sealed partial class ConnectionKeeper(
             .AddTimeout(options.ConnectTimeout)
             .Build();
 
-    /// <summary>The bound cuts the last attempt off: what an earlier one was told says more.</summary>
+    /// <summary>The start timeout cuts the last attempt off, so an earlier attempt's error is more useful.</summary>
     private static Exception MoreTelling(Exception? known, Exception latest) => latest is TimeoutException ? known ?? latest : latest;
 
-    /// <summary>At the start a refusal is final, unless the broker says that it passes: a wrong password does not get better.</summary>
+    /// <summary>
+    /// At the start, a refusal is final unless the broker marks it as temporary. Retrying a wrong password does not help.
+    /// </summary>
     private async Task<MqttConnection> ConnectOrRefuseAsync(Action<Exception> failed, CancellationToken cancellationToken)
     {
         try
@@ -150,7 +152,7 @@ internal sealed partial class ConnectionKeeper(
                 FailureLog.Of(logger, $"Connecting {clientId} again")(exception);
             }
 
-            // The group takes only a cancellation for a normal end.
+            // The task group treats only a cancellation as a normal end.
             tasks.Stopping.ThrowIfCancellationRequested();
             CountFailure();
             throw;
@@ -160,7 +162,7 @@ internal sealed partial class ConnectionKeeper(
     private static string ReasonOf(Exception failure) =>
         failure is CredentialsException or MqttRefusedException ? failure.Message.TrimEnd('.') : ConnectFault.ReasonOf(failure);
 
-    // The 1st, the 10th, the 100th and so on: a broker may be away for days.
+    // Logs the 1st, the 10th, the 100th failure and so on, because a broker may be down for days.
     private void CountFailure()
     {
         if (++_failures == _nextLogged)
@@ -200,7 +202,7 @@ internal sealed partial class ConnectionKeeper(
         }
         else if (!_hasToldOfName)
         {
-            // Once: the two may throw each other out for days.
+            // Log it once, because the two clients may disconnect each other for days.
             _hasToldOfName = true;
             LogTakenOver(clientId, pause.TotalSeconds);
         }

@@ -5,10 +5,10 @@ using Polly.Timeout;
 
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>Tells the network's and the broker's errors from ours.</summary>
+/// <summary>Separates errors of the network and the broker from bugs in this program.</summary>
 internal static class ConnectionTrouble
 {
-    /// <summary>Whether an error is the network's or the broker's, rather than ours.</summary>
+    /// <summary>True if the network or the broker caused the error.</summary>
     public static bool Is(Exception exception) =>
         exception
             is MqttRefusedException

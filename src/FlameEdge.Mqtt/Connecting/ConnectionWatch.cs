@@ -1,20 +1,25 @@
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>Notices when a connection is dead: the broker sends nothing at all, or does not acknowledge a packet.</summary>
-/// <remarks>It counts its own looks, not time: a device that was suspended, or is short of processor time, must not take a good connection for a dead one.</remarks>
-/// <param name="progressed">Called whenever a message, a part of one or an acknowledgement has come. Answers to signs of life do not count: they say nothing of what is on its way.</param>
+/// <summary>Detects a dead connection: the broker sends nothing at all, or does not acknowledge a packet.</summary>
+/// <remarks>
+/// It counts its own checks, not time. So a computer that was suspended or is overloaded does not mistake a good connection for a dead one.
+/// </remarks>
+/// <param name="progressed">
+/// Called whenever a message, a part of one or an acknowledgement arrives. Answers to pings do not count, because they show no progress of
+/// messages.
+/// </param>
 /// <param name="time">The clock that large packets are timed by.</param>
 internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
 {
-    /// <summary>Looks in one keep-alive period. A broker that is silent for two periods is given up.</summary>
+    /// <summary>The checks in one keep-alive period. The connection ends if the broker is silent for two periods.</summary>
     private const int LooksPerPeriod = 8;
 
-    // A little before the period is over: the broker ends connections that are late.
+    // Ping shortly before the period ends, because the broker disconnects late clients.
     private const int AskAfter = LooksPerPeriod - 1;
 
     private const int BeingWritten = -1;
 
-    // A packet this old is not late but lost.
+    // A packet that is unacknowledged for this long counts as lost.
     private static readonly TimeSpan s_answerBound = TimeSpan.FromSeconds(60);
     private static readonly TimeSpan s_withoutKeepAlive = TimeSpan.FromSeconds(10);
 
@@ -28,16 +33,16 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
     /// <summary>The keep-alive period agreed with the broker; zero for none.</summary>
     public TimeSpan KeepAlive { get; set; }
 
-    /// <summary>True while a large packet is half-way here.</summary>
+    /// <summary>True while a large packet is partly received.</summary>
     public bool IsReceiving { get; private set; }
 
-    /// <summary>How long the last large packet took to come, once it had begun.</summary>
+    /// <summary>The time from the first to the last byte of the last large packet.</summary>
     public TimeSpan PacketTime { get; private set; }
 
     /// <summary>When bytes last came from the broker, answers to pings included (a timestamp).</summary>
     public long HeardAt => Interlocked.Read(ref _heardAt);
 
-    /// <summary>Time between two looks.</summary>
+    /// <summary>The time between two checks.</summary>
     public TimeSpan LookEvery => (KeepAlive > TimeSpan.Zero ? KeepAlive : s_withoutKeepAlive) / LooksPerPeriod;
 
     /// <summary>Bytes have come from the broker.</summary>
@@ -92,7 +97,7 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
 
         lock (_gate)
         {
-            // It is not late before it is written, however long that takes.
+            // The timeout starts only when the packet is written, however long the writing takes.
             _unanswered[identifier] = BeingWritten;
         }
     }
@@ -108,8 +113,8 @@ internal sealed class ConnectionWatch(Action progressed, TimeProvider time)
         progressed();
     }
 
-    /// <summary>Looks once: why the connection must be given up; null where it need not.</summary>
-    /// <param name="mustAsk">True where the broker should be asked whether it is there.</param>
+    /// <summary>Checks the connection once. Returns the reason to end it; null if it is healthy.</summary>
+    /// <param name="mustAsk">True if a ping is due.</param>
     public string? Look(out bool mustAsk)
     {
         var quiet = Interlocked.Increment(ref _looksSinceHeard);

@@ -6,7 +6,7 @@ namespace FlameEdge.Mqtt.Connecting;
 
 /// <summary>Makes the connections of one client, with the version of MQTT that the broker accepts.</summary>
 /// <param name="clientId">The MQTT client id.</param>
-/// <param name="options">Where and how.</param>
+/// <param name="options">The broker and the connection settings.</param>
 /// <param name="configure">Makes the options of the n-th connection in a version of MQTT.</param>
 /// <param name="create">Makes the n-th connection, not connected yet.</param>
 /// <param name="prepare">What a new connection does before it counts as connected.</param>
@@ -20,7 +20,7 @@ internal sealed partial class Connector(
     ILogger logger
 )
 {
-    // The next node may be there. If none answers so soon, the line is slow, and later passes wait longer.
+    // A short timeout, because the next node may be available. If no node answers in time, the line is slow, and later passes wait longer.
     private static readonly TimeSpan s_openInFirstPass = TimeSpan.FromSeconds(2);
 
     private int _count;
@@ -104,7 +104,7 @@ internal sealed partial class Connector(
         {
             NetworkMetrics.Connection(exception is MqttRefusedException or CredentialsException ? "refused" : "failed");
 
-            // Cancelled by its time limit, the library speaks of a closed connection.
+            // After a timeout, the library reports a closed connection. Report the timeout instead.
             failed(cancellationToken.IsCancellationRequested ? new TimeoutException("no answer", exception) : exception);
             await connection.DisposeAsync();
             throw;

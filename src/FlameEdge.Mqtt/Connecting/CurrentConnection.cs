@@ -1,6 +1,6 @@
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>The connection that may be used at present. Who needs one while there is none waits for the next.</summary>
+/// <summary>Holds the connection in use. While there is none, callers wait for the next.</summary>
 internal sealed class CurrentConnection(TimeProvider time)
 {
     private readonly Lock _gate = new();
@@ -25,7 +25,7 @@ internal sealed class CurrentConnection(TimeProvider time)
     /// <summary>When a connection last came or went (a timestamp).</summary>
     public long ChangedAt { get; private set; } = time.GetTimestamp();
 
-    /// <summary>Waits until there is one.</summary>
+    /// <summary>Waits for a usable connection.</summary>
     public Task<MqttConnection> WaitAsync(CancellationToken cancellationToken)
     {
         lock (_gate)
@@ -34,7 +34,7 @@ internal sealed class CurrentConnection(TimeProvider time)
         }
     }
 
-    /// <summary>A connection may be used from here on.</summary>
+    /// <summary>Makes a connection available to callers.</summary>
     public void Set(MqttConnection connection)
     {
         lock (_gate)
@@ -45,7 +45,7 @@ internal sealed class CurrentConnection(TimeProvider time)
         }
     }
 
-    /// <summary>A connection may not be used any more.</summary>
+    /// <summary>Withdraws a connection, if it is the present one.</summary>
     public void Forget(MqttConnection connection)
     {
         lock (_gate)

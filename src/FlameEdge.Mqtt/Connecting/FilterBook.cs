@@ -1,14 +1,14 @@
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>The filters that somebody in this process holds, to be subscribed to on every new connection. Not thread-safe.</summary>
+/// <summary>Counts the holders of each filter in this process. Every new connection subscribes to these filters. Not thread-safe.</summary>
 internal sealed class FilterBook
 {
     private readonly Dictionary<string, int> _holders = [];
 
-    /// <summary>All of them.</summary>
+    /// <summary>The filters with at least one holder.</summary>
     public IReadOnlyCollection<string> Held => _holders.Keys;
 
-    /// <summary>One more holds each of these.</summary>
+    /// <summary>Adds a holder to each filter.</summary>
     public void Hold(IEnumerable<string> filters)
     {
         foreach (var filter in filters)
@@ -17,7 +17,7 @@ internal sealed class FilterBook
         }
     }
 
-    /// <summary>One fewer holds each of these; returns those that nobody holds any more.</summary>
+    /// <summary>Removes a holder from each filter. Returns the filters that have none left.</summary>
     public IReadOnlyList<string> Release(IEnumerable<string> filters)
     {
         List<string> unused = [];
@@ -33,6 +33,6 @@ internal sealed class FilterBook
         return unused;
     }
 
-    /// <summary>True where somebody holds it.</summary>
+    /// <summary>True if the filter has a holder.</summary>
     public bool Holds(string filter) => _holders.ContainsKey(filter);
 }

@@ -2,21 +2,23 @@ using System.Numerics;
 
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>Measures how fast the broker acknowledges what is sent, so that no packet takes long. While a large one is on its way nothing else is,
-/// signs of life included, and brokers end connections without them.</summary>
+/// <summary>
+/// Measures how fast the broker acknowledges packets, and limits their size so that none takes long. A large packet blocks pings, and
+/// brokers end connections without pings.
+/// </summary>
 internal sealed class LineSpeed(TimeProvider time)
 {
-    // Until the speed is known: at 3 KB/s this is on its way for 11 s, which the usual keep-alive of 10 s allows.
+    // The size until the speed is known. At 3 KB/s it takes 11 s, which the default keep-alive of 10 s allows.
     private const int FirstBytes = 32 * 1024;
 
-    // Below this the time of a round trip says more than the speed.
+    // For fewer bytes, the measured time reflects latency rather than speed.
     private const int LeastSample = 16 * 1024;
     private const int LeastBytes = 4 * 1024;
     private const int MostBytes = 1 << 30;
 
     private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(4);
 
-    // A line that becomes slower is noticed within this.
+    // A slower line is noticed within this time.
     private static readonly TimeSpan s_window = TimeSpan.FromSeconds(10);
 
     private readonly Lock _gate = new();
@@ -24,7 +26,7 @@ internal sealed class LineSpeed(TimeProvider time)
     private long _acknowledged;
     private long _since;
 
-    /// <summary>The largest packet to send. Powers of two: a message that is sent again is then mostly cut as before.</summary>
+    /// <summary>The largest packet to send. It is a power of two, so a repeated message is usually split as before.</summary>
     public int PacketBytes { get; private set; } = FirstBytes;
 
     /// <summary>How long the broker last took to acknowledge a small packet.</summary>
@@ -43,7 +45,7 @@ internal sealed class LineSpeed(TimeProvider time)
     }
 
     /// <summary>A packet is no longer under way.</summary>
-    /// <param name="bytes">Its bytes; 0 where it was not acknowledged.</param>
+    /// <param name="bytes">The packet's size; 0 if it was not acknowledged.</param>
     public void Done(long bytes)
     {
         lock (_gate)

@@ -1,13 +1,16 @@
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>Notices that another client uses the name of this one: a broker lets only one of them in, and some do not say why the other was thrown out.</summary>
+/// <summary>
+/// Detects that another client uses this client's name. A broker admits only one of them, and some brokers disconnect the other without a
+/// reason.
+/// </summary>
 /// <remarks>Shared by the connections of a session.</remarks>
 internal sealed class NameClaim(TimeProvider time)
 {
-    // Two clients that each wait up to a minute throw each other out within this.
+    // Two clients that each wait up to a minute disconnect each other within this time.
     private static readonly TimeSpan s_recent = TimeSpan.FromMinutes(2);
 
-    // After so long without a further loss the other one is taken to have stopped.
+    // After this time without another loss, the other client counts as stopped.
     private static readonly TimeSpan s_settled = TimeSpan.FromMinutes(5);
 
     private readonly Lock _gate = new();

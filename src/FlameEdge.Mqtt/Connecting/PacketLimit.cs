@@ -15,7 +15,9 @@ internal sealed class PacketLimit(Action<int, int> lowered)
     /// <summary>The smallest payload that was refused as too large; <see cref="int.MaxValue"/> without one.</summary>
     public int RefusedBytes => _refusedBytes;
 
-    /// <summary>The next power of two below it, as most limits are; <see cref="int.MaxValue"/> without one.</summary>
+    /// <summary>
+    /// The next power of two below the refused size, because most limits are powers of two; <see cref="int.MaxValue"/> without a refusal.
+    /// </summary>
     public int Bytes => _refusedBytes is var refused and < int.MaxValue ? 1 << BitOperations.Log2((uint)refused - 1) : int.MaxValue;
 
     /// <summary>The broker has refused a payload of this size as too large.</summary>

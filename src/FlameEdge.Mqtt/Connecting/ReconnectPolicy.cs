@@ -1,14 +1,19 @@
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>How long a client waits before it connects again. Clients that a broker's restart has thrown out together come back one after the other.</summary>
+/// <summary>
+/// Computes the pause before a reconnect. Random pauses spread out the clients that a broker's restart disconnected together.
+/// </summary>
 /// <remarks>For one connection. Pure: it reads no clock, and its randomness has a seed.</remarks>
 /// <param name="first">The first pause while a program starts; doubled each time.</param>
 /// <param name="atMost">The longest pause while a program starts.</param>
-/// <param name="isSet">True where the user has set the two: then they hold for every pause.</param>
+/// <param name="isSet">True if the user has set both pauses. They then apply to every reconnect.</param>
 /// <param name="random">Spreads the clients.</param>
 internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSet, Random random)
 {
-    /// <summary>A connection that lasts so long is a success. If this were longer, a broker that restarts every 30 s would starve its clients.</summary>
+    /// <summary>
+    /// A connection that lasts this long counts as a success. If this were longer, a broker that restarts every 30 s would starve its
+    /// clients.
+    /// </summary>
     public static readonly TimeSpan Proved = TimeSpan.FromSeconds(10);
 
     // 1,000 connections that come back evenly within 7 s are about 140 a second.
@@ -28,7 +33,7 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
     /// <summary>Attempts after a loss that follow each other within a second, because another node of a cluster may be there.</summary>
     public int QuickAttempts { get; init; }
 
-    /// <summary>The pause after a failed attempt while the program starts: somebody waits for it.</summary>
+    /// <summary>The pause after a failed attempt while the program starts. It is short, because a person is waiting.</summary>
     public TimeSpan AtStart()
     {
         var pause = Grown();
@@ -74,7 +79,7 @@ internal sealed class ReconnectPolicy(TimeSpan first, TimeSpan atMost, bool isSe
         return isLeft;
     }
 
-    // Only connections that end too soon double the pause: an outage of the broker must not keep its clients away for longer.
+    // Only short-lived connections double the pause. A broker's outage must not delay its clients' return.
     private (TimeSpan Least, TimeSpan Most) Doubled()
     {
         var factor = 1 << Math.Clamp(_unproved - 1, 0, 3);

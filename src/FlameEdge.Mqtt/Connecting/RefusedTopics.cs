@@ -1,9 +1,12 @@
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>Topics on which the broker has refused our messages for good. Some brokers end the connection after each refusal, so nothing more is sent there for a while.</summary>
+/// <summary>
+/// The topics on which the broker has permanently refused messages. They are not tried for a while, because some brokers disconnect after
+/// each refusal.
+/// </summary>
 internal sealed class RefusedTopics(TimeProvider time)
 {
-    // Rights may be changed meanwhile.
+    // Refusals expire, because the rights may change.
     private static readonly TimeSpan s_remembered = TimeSpan.FromMinutes(5);
 
     // An agent without any rights still posts on few topics.
@@ -12,7 +15,7 @@ internal sealed class RefusedTopics(TimeProvider time)
     private readonly Lock _gate = new();
     private readonly Dictionary<string, (long Since, string Refusal)> _topics = [];
 
-    /// <summary>What the broker said of a topic; null where a message may be tried.</summary>
+    /// <summary>The broker's recent refusal for a topic; null if a message may be tried.</summary>
     public string? Find(string topic)
     {
         lock (_gate)
@@ -35,7 +38,7 @@ internal sealed class RefusedTopics(TimeProvider time)
         }
     }
 
-    /// <summary>The rights may be others: brokers end connections when they change them.</summary>
+    /// <summary>Clears all refusals after a lost connection, because brokers end connections when rights change.</summary>
     public void Forget()
     {
         lock (_gate)

@@ -2,10 +2,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>Tries again later what the broker refused for now.</summary>
+/// <summary>Retries topics that the broker refused temporarily.</summary>
 /// <param name="first">The first pause; doubled each time.</param>
 /// <param name="atMost">The longest pause.</param>
-/// <param name="attempt">Tries one topic; true where it need not be tried again.</param>
+/// <param name="attempt">Tries one topic. Returns true if no further retry is needed.</param>
 /// <param name="time">The clock.</param>
 /// <param name="tasks">Owns the attempts, and gets their failures.</param>
 internal sealed class RetryLater(
@@ -21,7 +21,7 @@ internal sealed class RetryLater(
     private readonly Wakeup _added = new();
     private Task? _trying;
 
-    /// <summary>Adds a topic; false where it waits already.</summary>
+    /// <summary>Adds a topic. Returns false if it is already waiting.</summary>
     public bool Add(string topic)
     {
         lock (_gate)

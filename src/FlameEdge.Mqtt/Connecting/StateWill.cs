@@ -5,9 +5,12 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>The last will of an agent's second connection: the broker posts the state <c>lost</c> in the agent's place. Its own state follows when the connection is back.</summary>
+/// <summary>
+/// The last will of an agent's second connection, with which the broker publishes the state <c>lost</c>. The agent publishes its own state
+/// again after reconnecting.
+/// </summary>
 /// <param name="agent">The agent.</param>
-/// <param name="postAgain">Posts the agent's own state, where it has one.</param>
+/// <param name="postAgain">Publishes the agent's own state, if it has one.</param>
 /// <param name="time">The clock.</param>
 /// <param name="tasks">Owns the posting, and gets its failures.</param>
 internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> postAgain, TimeProvider time, TaskGroup tasks)
@@ -18,7 +21,7 @@ internal sealed class StateWill(AgentId agent, Func<CancellationToken, Task> pos
     private readonly Wakeup _connected = new();
     private Task? _posting;
 
-    /// <summary>The message. Readers take the incarnation 0 for older than any state that the agent posts itself.</summary>
+    /// <summary>The will's message. Readers treat incarnation 0 as older than any state that the agent publishes itself.</summary>
     public byte[] Message { get; } = Encoding.UTF8.GetBytes($$"""{"agent":"{{agent}}","incarnation":0,"state":"lost"}""");
 
     /// <summary>The connection may be used again.</summary>

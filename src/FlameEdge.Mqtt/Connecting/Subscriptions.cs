@@ -52,7 +52,7 @@ internal sealed partial class Subscriptions
     /// <summary>Called when the broker begins to refuse a held filter.</summary>
     public Action<RefusedFilter>? Refused { get; set; }
 
-    /// <summary>One more holds each of these.</summary>
+    /// <summary>Adds a holder to each filter.</summary>
     public void Hold(IReadOnlyCollection<string> added)
     {
         lock (_gate)
@@ -61,7 +61,7 @@ internal sealed partial class Subscriptions
         }
     }
 
-    /// <summary>One fewer holds each of these; returns those that nobody holds any more.</summary>
+    /// <summary>Removes a holder from each filter. Returns the filters that have none left.</summary>
     public IReadOnlyList<string> Release(IReadOnlyCollection<string> removed)
     {
         lock (_gate)
@@ -72,7 +72,7 @@ internal sealed partial class Subscriptions
         }
     }
 
-    /// <summary>Those of some filters that are still held.</summary>
+    /// <summary>Returns those of the given filters that are still held.</summary>
     public string[] StillHeld(IReadOnlyCollection<string> known)
     {
         lock (_gate)
@@ -81,7 +81,7 @@ internal sealed partial class Subscriptions
         }
     }
 
-    /// <summary>Subscribes a new connection to all that is held; returns what that was.</summary>
+    /// <summary>Subscribes a new connection to all held filters, and returns them.</summary>
     public async Task<string[]> RenewAsync(MqttConnection connection, CancellationToken cancellationToken)
     {
         string[] held;
@@ -94,7 +94,10 @@ internal sealed partial class Subscriptions
         return held;
     }
 
-    /// <summary>Subscribes a new connection to what was added meanwhile, and makes it the current one in the same breath as it has seen the last filter added.</summary>
+    /// <summary>
+    /// Subscribes a new connection to the filters that were added meanwhile. It becomes the current connection under the same lock, so no
+    /// filter is missed.
+    /// </summary>
     /// <param name="connection">The new connection.</param>
     /// <param name="renewed">What <see cref="RenewAsync"/> returned.</param>
     /// <param name="cancellationToken">Gives up.</param>
@@ -118,7 +121,7 @@ internal sealed partial class Subscriptions
         }
     }
 
-    /// <summary>Subscribes to held filters. One that is refused keeps neither the connection nor the other filters away.</summary>
+    /// <summary>Subscribes to held filters. A refused filter blocks neither the connection nor the other filters.</summary>
     public async Task SubscribeAsync(MqttConnection connection, IReadOnlyCollection<string> held, CancellationToken cancellationToken)
     {
         var refusals = await connection.TrySubscribeAsync(held, cancellationToken);

@@ -3,7 +3,9 @@ using System.Net.WebSockets;
 
 namespace FlameEdge.Mqtt.Connecting;
 
-/// <summary>A web server or a proxy has answered, but has not opened a WebSocket. So the address and the firewall are right.</summary>
+/// <summary>
+/// Explains an HTTP answer that did not open a WebSocket. Such an answer shows that the address and the firewall are right.
+/// </summary>
 internal static class WebRefusal
 {
     private const int SwitchingProtocols = 101;

@@ -5,7 +5,10 @@ namespace FlameEdge.Mqtt.Direct;
 /// <summary>How agents reach each other without the broker, on channels with the backend <c>tcp</c>.</summary>
 public sealed class DirectOptions
 {
-    /// <summary>Where peers find this agent, <c>host</c> or <c>host:port</c> (a port that something forwards here); null for the address by which it reaches the broker.</summary>
+    /// <summary>
+    /// The address that peers connect to, as <c>host</c>, or <c>host:port</c> for a forwarded port. If null, the local address that reaches
+    /// the broker is used.
+    /// </summary>
     public string? Announce { get; set; }
 
     /// <summary>The address to listen on; null for the one by which this agent reaches the broker.</summary>
@@ -20,16 +23,19 @@ public sealed class DirectOptions
     /// <summary>How long one attempt to connect may take.</summary>
     public TimeSpan ConnectTimeout { get; set; } = TimeSpan.FromSeconds(3);
 
-    /// <summary>How long two agents may take to know each other, once connected. Who has been met before it was announced waits for its presence no longer.</summary>
+    /// <summary>
+    /// The timeout for two connected agents to authenticate each other. It also limits the wait for the presence of a peer that connects
+    /// before it is announced.
+    /// </summary>
     public TimeSpan HandshakeTimeout { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Strangers that may be shaking hands at once; more are turned away.</summary>
+    /// <summary>The maximum number of incoming handshakes at the same time. Further connections are closed.</summary>
     public int MaximumHandshakes { get; set; } = 64;
 
-    /// <summary>How often a connection says that it lives.</summary>
+    /// <summary>The time between two heartbeats on a connection.</summary>
     public TimeSpan HeartbeatEvery { get; set; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Silence, or a piece of 64 KiB that cannot be written, after which a connection is given up.</summary>
+    /// <summary>A connection is closed if nothing arrives for this time, or if writing 64 KiB takes longer.</summary>
     public TimeSpan SilentAfter { get; set; } = TimeSpan.FromSeconds(15);
 
     /// <summary>First pause before an agent that was not reached is tried again; doubled, with jitter, up to <see cref="RetryAtMost"/>.</summary>
@@ -38,7 +44,9 @@ public sealed class DirectOptions
     /// <summary>The longest pause between attempts.</summary>
     public TimeSpan RetryAtMost { get; set; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>Bytes of bulk that may wait for one agent; what comes on top is dropped, and asked for again.</summary>
+    /// <summary>
+    /// The bytes of bulk packets that may wait for one agent. Further packets are dropped, and the receiver requests them again.
+    /// </summary>
     public long QueueBytes { get; set; } = 16 * 1024 * 1024;
 
     /// <summary>Bytes of bulk that may wait for all agents together.</summary>

@@ -10,7 +10,9 @@ internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint
 {
     private static readonly WorkerId?[] s_everybody = [null];
 
-    /// <summary>Sends; those whom only the broker reaches are left over (null: all of the role).</summary>
+    /// <summary>
+    /// Sends a packet directly. Returns the workers that only the broker can reach; a null entry means all workers of the role.
+    /// </summary>
     public IReadOnlyList<WorkerId?> Send(WorkerId? to, ReadOnlySequence<byte> packet, bool isBulk)
     {
         IReadOnlyList<WorkerId> addressees = to is { } one ? [one] : [.. peers().Select(peer => peer.Worker)];
@@ -30,7 +32,7 @@ internal sealed class DirectSender(MqttSession session, ChannelEndpoint endpoint
                 continue;
             }
 
-            // Where so much waits already that it is dropped, its receivers will ask for it.
+            // If the queues are full, the packet is dropped, and its receivers request it again.
             copy ??= session.Direct.Copy(packet, isBulk);
             if (
                 copy is not null

@@ -3,10 +3,10 @@ using System.Net.Sockets;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>Which of this machine's addresses looks towards a host.</summary>
+/// <summary>Finds the local address through which this machine reaches a host.</summary>
 internal static class LocalAddress
 {
-    // Nothing is sent there: to connect a datagram socket only asks the routing table.
+    // Nothing is sent to this port. Connecting a datagram socket only queries the routing table.
     private const int AnyPort = 9;
 
     /// <exception cref="SocketException">The host has no address, or there is no way to it.</exception>

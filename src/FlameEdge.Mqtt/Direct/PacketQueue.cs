@@ -2,10 +2,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>Packets for one agent: answers before bulk, and never more than fits. Its link's lock guards it.</summary>
+/// <summary>A bounded queue of packets for one agent, with answers before bulk packets. The link's lock guards it.</summary>
 internal sealed class PacketQueue(long bulkBytes)
 {
-    // Answers and small messages; thousands of them.
+    // Room for thousands of answers and small messages.
     private const long SmallBytes = 2 * 1024 * 1024;
 
     private readonly Queue<QueuedPacket> _small = [];
@@ -13,7 +13,7 @@ internal sealed class PacketQueue(long bulkBytes)
     private long _waitingSmall;
     private long _waitingBulk;
 
-    /// <summary>Adds and holds a packet; false where there is no room.</summary>
+    /// <summary>Adds and holds a packet. Returns false if the queue is full.</summary>
     public bool TryAdd(QueuedPacket packet)
     {
         ref var waiting = ref packet.IsBulk ? ref _waitingBulk : ref _waitingSmall;
@@ -30,7 +30,7 @@ internal sealed class PacketQueue(long bulkBytes)
         return true;
     }
 
-    /// <summary>The next to go, the taker's to release; null where nothing waits.</summary>
+    /// <summary>Returns the next packet, which the caller must release; null if the queue is empty.</summary>
     public QueuedPacket? Take()
     {
         if (_small.TryDequeue(out var packet))

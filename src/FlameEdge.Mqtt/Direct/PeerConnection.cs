@@ -6,27 +6,27 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>One TLS connection to an agent. One at a time writes, one at a time reads.</summary>
+/// <summary>One TLS connection to an agent. It allows one writer and one reader at a time.</summary>
 internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId agent, string session, bool isDialed, TimeProvider time)
     : IDisposable
 {
-    // What is written at once: on the slowest link it is through before it is taken for stuck.
+    // The size of one write. Even on the slowest link, it completes before the connection counts as stuck.
     private const int PieceBytes = 64 * 1024;
 
     private readonly byte[] _head = new byte[PeerFrame.HeaderBytes + PeerFrame.LongestTopic];
     private long _heardAt = time.GetTimestamp();
     private long _writingSince;
 
-    /// <summary>Who is at the other end.</summary>
+    /// <summary>The agent at the other end.</summary>
     public AgentId Agent => agent;
 
-    /// <summary>The run of its process.</summary>
+    /// <summary>The session id of that agent's process.</summary>
     public string Session => session;
 
-    /// <summary>True where this side opened it.</summary>
+    /// <summary>True if this side opened the connection.</summary>
     public bool IsDialed => isDialed;
 
-    /// <summary>True where nothing has come, or could be written, for so long.</summary>
+    /// <summary>True if nothing has arrived, or a write has been blocked, for longer than the given time.</summary>
     public bool IsStuck(TimeSpan atMost) =>
         time.GetElapsedTime(Interlocked.Read(ref _heardAt)) > atMost
         || (Interlocked.Read(ref _writingSince) is var since and not 0 && time.GetElapsedTime(since) > atMost);
@@ -49,7 +49,9 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
     }
 
     /// <summary>Reads the next packet into memory that <paramref name="take"/> must not keep; false at the end of the connection.</summary>
-    /// <exception cref="Diagnostics.PayloadException">It is longer than <paramref name="longestPacket"/>, or makes no sense.</exception>
+    /// <exception cref="Diagnostics.PayloadException">
+    /// The packet is longer than <paramref name="longestPacket"/>, or is malformed.
+    /// </exception>
     public async Task<bool> ReadAsync(int longestPacket, Action<string, ReadOnlyMemory<byte>> take, CancellationToken cancellationToken)
     {
         var start = new byte[PeerFrame.HeaderBytes];
@@ -76,7 +78,7 @@ internal sealed class PeerConnection(Socket socket, SslStream stream, AgentId ag
         }
     }
 
-    /// <summary>Ends it without a word; whoever reads or writes fails.</summary>
+    /// <summary>Closes the socket at once. Pending reads and writes fail.</summary>
     public void Dispose()
     {
         socket.Dispose();

@@ -5,7 +5,9 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>How packets follow one another on a connection: little-endian, the length of what follows (u32), the length of the topic (u16), topic, packet.</summary>
+/// <summary>
+/// The frame of a packet: the length of the rest (u32), the length of the topic (u16), the topic, the packet. Numbers are little-endian.
+/// </summary>
 internal static class PeerFrame
 {
     /// <summary>Bytes before the topic.</summary>
@@ -17,10 +19,10 @@ internal static class PeerFrame
     /// <summary>The longest packet, its header included.</summary>
     public const int LongestPacket = 1024 * 1024 + PacketHeader.Size;
 
-    /// <summary>The longest life sign, which is all that is read of somebody not known yet.</summary>
+    /// <summary>The longest greeting. No more is read from a peer before it is authenticated.</summary>
     public const int LongestGreeting = 512;
 
-    /// <summary>Writes what stands before the packet; its length.</summary>
+    /// <summary>Writes the header and the topic, and returns their length.</summary>
     public static int WriteHead(Span<byte> to, string topic, int packetBytes)
     {
         var topicBytes = Encoding.UTF8.GetBytes(topic, to[HeaderBytes..]);
@@ -29,8 +31,8 @@ internal static class PeerFrame
         return HeaderBytes + topicBytes;
     }
 
-    /// <summary>The lengths of topic and packet; checked before anybody allocates by them.</summary>
-    /// <exception cref="PayloadException">They contradict each other or a bound.</exception>
+    /// <summary>Reads and checks the lengths of topic and packet, before memory is allocated for them.</summary>
+    /// <exception cref="PayloadException">The lengths contradict each other or exceed a limit.</exception>
     public static (int Topic, int Packet) ReadHead(ReadOnlySpan<byte> head, int longestPacket)
     {
         long following = BinaryPrimitives.ReadUInt32LittleEndian(head);

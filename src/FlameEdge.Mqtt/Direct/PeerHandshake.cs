@@ -11,7 +11,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>How two agents come to know each other: mutual TLS, then each says its name and the run of its process with the life sign it also posts at the broker.</summary>
+/// <summary>
+/// Authenticates two agents to each other. After mutual TLS, each sends its name and session id, in the form of its heartbeat at the
+/// broker.
+/// </summary>
 internal sealed class PeerHandshake(
     AgentId self,
     string session,
@@ -23,14 +26,14 @@ internal sealed class PeerHandshake(
 {
     private readonly string _aliveTopic = topics.Alive(self);
 
-    /// <summary>What a side says first, and now and then.</summary>
+    /// <summary>The first message of each side. It is repeated as a heartbeat.</summary>
     public byte[] Greeting { get; } =
         JsonSerializer.SerializeToUtf8Bytes(new AliveNote(session, 1, AliveNote.Online), PresenceJson.Default.AliveNote);
 
     /// <summary>The topic of <see cref="Greeting"/>.</summary>
     public string GreetingTopic => _aliveTopic;
 
-    /// <summary>Connects to an agent where its presence says.</summary>
+    /// <summary>Connects to an agent at the address in its presence note.</summary>
     public async Task<PeerConnection> DialAsync(AgentId agent, HereNote note, CancellationToken cancellationToken)
     {
         var address = note.Peer ?? throw new ChannelException("it accepts no direct connections");
@@ -80,9 +83,9 @@ internal sealed class PeerHandshake(
         }
     }
 
-    /// <summary>Welcomes who has connected, or throws.</summary>
-    /// <param name="socket">The connection; disposed where it fails.</param>
-    /// <param name="judge">Why an agent of that name, run and certificate is not believed; null where it is.</param>
+    /// <summary>Authenticates an incoming connection, or throws.</summary>
+    /// <param name="socket">The connection. It is disposed on failure.</param>
+    /// <param name="judge">Returns the reason to reject an agent with this name, session and certificate; null to accept it.</param>
     /// <param name="cancellationToken">Gives up.</param>
     public async Task<PeerConnection> AcceptAsync(
         Socket socket,

@@ -7,14 +7,17 @@ using Polly.Retry;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>The way to one agent: its connections, of which one is written to, what waits for it, and the attempts to reach it.</summary>
-/// <remarks>A packet that was on a connection when that broke is lost; the transfer protocol asks for it again. Nobody waits here for a peer: one that is stuck fills its own queue.</remarks>
+/// <summary>The link to one agent: its connections, its queue, and the attempts to connect. Only one connection is written to.</summary>
+/// <remarks>
+/// A packet on a broken connection is lost, and the transfer protocol requests it again. Senders never wait: a stuck peer only fills its
+/// own queue.
+/// </remarks>
 internal sealed partial class PeerLink : IAsyncDisposable
 {
-    // Two that open at the same time, one that comes back before the old is noticed: more is nonsense.
+    // Both sides may connect at the same time, and may reconnect before a loss is noticed. More connections are never needed.
     private const int MaximumConnections = 4;
 
-    // Then it is left alone until there is something to send.
+    // After these attempts, the link waits until there is a packet to send.
     private const int MaximumAttempts = 10;
 
     private readonly AgentId _self;
@@ -40,14 +43,14 @@ internal sealed partial class PeerLink : IAsyncDisposable
     private bool _isClosed;
 
     /// <param name="self">This agent.</param>
-    /// <param name="agent">The other.</param>
+    /// <param name="agent">The other agent.</param>
     /// <param name="handshake">Opens connections.</param>
-    /// <param name="received">Told every frame; must be quick, and copy what it keeps.</param>
+    /// <param name="received">Called with every frame. It must be quick, and copy what it keeps.</param>
     /// <param name="relay">Publishes at the broker.</param>
-    /// <param name="sent">Told the bytes of every packet that went straight to the agent.</param>
-    /// <param name="options">Bounds.</param>
+    /// <param name="sent">Called with the size of every packet that was sent directly.</param>
+    /// <param name="options">The limits and timeouts.</param>
     /// <param name="time">The clock of retries.</param>
-    /// <param name="logger">Hears of losses and returns.</param>
+    /// <param name="logger">Logs lost and restored connections.</param>
     public PeerLink(
         AgentId self,
         AgentId agent,
@@ -90,8 +93,10 @@ internal sealed partial class PeerLink : IAsyncDisposable
     /// <summary>The agent at the other end.</summary>
     public AgentId Agent => _agent;
 
-    /// <summary>Takes a packet for the agent; false where it must go over the broker, because the agent is not reached at present.</summary>
-    /// <param name="present">What the agent has posted last.</param>
+    /// <summary>
+    /// Queues a packet for the agent. Returns false if the agent is unreachable, so that the packet must go through the broker.
+    /// </summary>
+    /// <param name="present">The agent's latest presence note.</param>
     /// <param name="packet">The packet; its bytes are held for as long as they are needed.</param>
     public bool TrySend(HereNote present, QueuedPacket packet)
     {
@@ -114,7 +119,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         return true;
     }
 
-    /// <summary>Takes over a connection that has been established; who waited for one goes on.</summary>
+    /// <summary>Takes over an established connection, and wakes the writer that waits for one.</summary>
     public void Add(PeerConnection connection)
     {
         PeerConnection? surplus;
@@ -143,7 +148,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         }
     }
 
-    /// <summary>Time has passed: says that this side lives, and gives up what is stuck.</summary>
+    /// <summary>Schedules a heartbeat, and closes stuck connections.</summary>
     public void Beat()
     {
         lock (_gate)
@@ -214,7 +219,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     private async Task CarryAsync(QueuedPacket packet)
     {
-        // The second try is for a connection that was lost without anybody having noticed.
+        // The second attempt covers a connection that was lost unnoticed.
         for (var attempt = 0; attempt < 2; attempt++)
         {
             if (await ReachAsync() is not { } connection)
@@ -255,7 +260,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
         }
     }
 
-    /// <summary>The connection to write to, after one attempt to open it where there is none; null where that fails.</summary>
+    /// <summary>Returns the connection to write to. If there is none, it tries once to open one, and returns null on failure.</summary>
     private async Task<PeerConnection?> ReachAsync()
     {
         Task attempt;
@@ -285,7 +290,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     private async Task DialAsync(CancellationToken stopping)
     {
-        await Task.Yield(); // Begun under the lock.
+        await Task.Yield(); // The caller holds the lock.
         try
         {
             await _redial.ExecuteAsync(async token => await AttemptAsync(token), stopping);
@@ -306,7 +311,7 @@ internal sealed partial class PeerLink : IAsyncDisposable
                 return;
             }
 
-            present = _note!; // Nobody dials before somebody sends.
+            present = _note!; // TrySend sets the note before any dialing.
         }
 
         try
@@ -343,13 +348,13 @@ internal sealed partial class PeerLink : IAsyncDisposable
 
     private async Task ReadAsync(PeerConnection connection, CancellationToken stopping)
     {
-        await Task.Yield(); // Begun under the lock.
+        await Task.Yield(); // The caller holds the lock.
         var why = "an unexpected error";
         try
         {
             while (await connection.ReadAsync(PeerFrame.LongestPacket, (topic, packet) => _received(this, topic, packet), stopping))
             {
-                // Until it ends.
+                // Read until the connection ends.
             }
 
             why = "closed by the other side";
@@ -380,7 +385,10 @@ internal sealed partial class PeerLink : IAsyncDisposable
         }
     }
 
-    /// <summary>Both sides must choose the same: of the newest run of the other process the connection that the agent of the smaller name has opened last.</summary>
+    /// <summary>
+    /// Chooses the connection to write to, by a rule that gives both sides the same result. Within the peer's newest session, it prefers
+    /// the latest connection opened by the agent with the smaller name.
+    /// </summary>
     private void Choose()
     {
         var doesDial = string.CompareOrdinal(_self.Value, _agent.Value) < 0;

@@ -5,7 +5,7 @@ using FlameEdge.Channels.Presence;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>Where peers connect to this agent.</summary>
+/// <summary>Accepts direct connections from other agents.</summary>
 internal sealed class PeerListener : IDisposable
 {
     private readonly TcpListener _listener;
@@ -16,13 +16,13 @@ internal sealed class PeerListener : IDisposable
         Address = address;
     }
 
-    /// <summary>What is announced.</summary>
+    /// <summary>The address that is announced to peers.</summary>
     public PeerAddress Address { get; }
 
     /// <summary>Begins to listen.</summary>
-    /// <param name="options">Where, and what is announced of it.</param>
+    /// <param name="options">The address and ports to listen on and to announce.</param>
     /// <param name="broker">The broker's host.</param>
-    /// <param name="fingerprint">Of the certificate shown; null where an authority vouches for it.</param>
+    /// <param name="fingerprint">The fingerprint of this agent's certificate; null if an authority issued it.</param>
     /// <param name="cancellationToken">Gives up.</param>
     /// <exception cref="SocketException">No port of the range is free, or the address is not this machine's.</exception>
     public static async Task<PeerListener> StartAsync(
@@ -40,7 +40,7 @@ internal sealed class PeerListener : IDisposable
         return new PeerListener(listener, Announced(seen, port, fingerprint));
     }
 
-    /// <summary>The next that connects.</summary>
+    /// <summary>Waits for the next connection.</summary>
     public ValueTask<Socket> AcceptAsync(CancellationToken cancellationToken) => _listener.AcceptSocketAsync(cancellationToken);
 
     public void Dispose() => _listener.Dispose();
@@ -65,7 +65,7 @@ internal sealed class PeerListener : IDisposable
 
     private static PeerAddress Announced(string announce, int port, string? fingerprint)
     {
-        // A colon more is an address of IPv6.
+        // A text with more than one colon is an IPv6 address.
         var colon = announce.IndexOf(':', StringComparison.Ordinal);
         return
             colon > 0

@@ -9,10 +9,10 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>An agent among its peers: it listens, knows who may come in, and keeps one way to each.</summary>
+/// <summary>Manages an agent's direct connections. It listens, authenticates peers, and keeps one link to each.</summary>
 internal sealed partial class PeerNode : IAsyncDisposable
 {
-    // What is told of those who are turned away; more is only noise.
+    // The maximum number of different refusals that are logged.
     private const int Complaints = 64;
     private const string UnknownAddress = "an unknown address";
     private static readonly TimeSpan s_restartPause = TimeSpan.FromSeconds(1);
@@ -49,7 +49,10 @@ internal sealed partial class PeerNode : IAsyncDisposable
     /// <summary>Bytes of packets so far; those that went over the broker not included.</summary>
     public MqttTraffic Traffic => new(Interlocked.Read(ref _sent), Interlocked.Read(ref _received));
 
-    /// <summary>Begins to listen, where it does not yet; what to announce, or null where it cannot: then it may still reach others.</summary>
+    /// <summary>
+    /// Starts to listen, unless it already does. Returns the address to announce; null if it cannot listen. It can then still connect to
+    /// others.
+    /// </summary>
     public async Task<PeerAddress?> ListenAsync(CancellationToken cancellationToken)
     {
         using var held = await _listening.EnterAsync(cancellationToken);
@@ -70,7 +73,10 @@ internal sealed partial class PeerNode : IAsyncDisposable
         return _listener?.Address;
     }
 
-    /// <summary>A copy of a packet for <see cref="TrySend"/>, the caller's to release; null where so much is under way already that this one is dropped.</summary>
+    /// <summary>
+    /// Copies a packet for <see cref="TrySend"/>. The caller must release the copy. Returns null if the queues are full and the packet is
+    /// dropped.
+    /// </summary>
     public SharedPacket? Copy(ReadOnlySequence<byte> packet, bool isBulk)
     {
         if (Interlocked.Add(ref _queuedBytes, packet.Length) > _options.TotalQueueBytes && isBulk)
@@ -83,10 +89,10 @@ internal sealed partial class PeerNode : IAsyncDisposable
         return new SharedPacket(packet, length => Interlocked.Add(ref _queuedBytes, -length));
     }
 
-    /// <summary>Takes a packet for an agent; false where it must go over the broker.</summary>
+    /// <summary>Queues a packet for an agent. Returns false if it must go through the broker.</summary>
     public bool TrySend(AgentId agent, HereNote note, QueuedPacket packet) => LinkTo(agent) is { } link && link.TrySend(note, packet);
 
-    /// <summary>Somebody's presence has changed: who waited to be known may be.</summary>
+    /// <summary>Wakes the handshakes that wait for a peer's presence note.</summary>
     public void PresenceChanged() => _presence.Send();
 
     public async ValueTask DisposeAsync()
@@ -189,8 +195,10 @@ internal sealed partial class PeerNode : IAsyncDisposable
         }
     }
 
-    /// <summary>Believed is who stands in the plan of a channel here, is present on it as the broker tells, with this very run, and shows the certificate that belongs to it.
-    /// Whoever is quicker than the news of his presence is waited for, as long as a handshake may take.</summary>
+    /// <summary>
+    /// Accepts a peer that is in a channel's plan, has a presence note with this session id, and presents its own certificate. If the note
+    /// has not arrived yet, it waits until the handshake times out.
+    /// </summary>
     private async Task<string?> JudgeAsync(AgentId agent, string run, X509Certificate2 shown, CancellationToken cancellationToken)
     {
         while (true)

@@ -5,14 +5,14 @@ using FlameEdge.Mqtt.Connecting;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>Errors that are a peer's or the network's, rather than ours.</summary>
+/// <summary>Recognizes errors that a peer or the network caused.</summary>
 internal static class PeerTrouble
 {
     public static bool Is(Exception exception) =>
         exception is AuthenticationException or CryptographicException or PayloadException or ChannelException
         || ConnectionTrouble.Is(exception);
 
-    /// <summary>What to tell of it: of TLS's errors the inner one says more.</summary>
+    /// <summary>The text to log for an error. For TLS errors, the inner exception has the detail.</summary>
     public static string Of(Exception exception) =>
         exception switch
         {

@@ -6,9 +6,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>What an agent shows its peers, and whom it believes.</summary>
-/// <remarks>With an identity of the fleet (a certificate and the file of its authority): the same, and a peer's certificate must come from that authority and bear the
-/// peer's name. Without: a certificate of this process alone, whose fingerprint stands in the agent's presence; then a peer is who the broker says.</remarks>
+/// <summary>Provides an agent's certificate for direct connections, and verifies the certificates of peers.</summary>
+/// <remarks>
+/// An agent with a certificate and a file of authorities uses these. A peer's certificate must then come from that authority and carry the
+/// peer's name. Otherwise the agent uses a self-signed certificate, and publishes its fingerprint in its presence note. A peer's identity
+/// then depends on the broker.
+/// </remarks>
 internal sealed class PeerTrust : IDisposable
 {
     private static readonly TimeSpan s_lifetime = TimeSpan.FromDays(3650);
@@ -25,7 +28,7 @@ internal sealed class PeerTrust : IDisposable
         Fingerprint = _own is null ? null : FingerprintOf(_own);
     }
 
-    /// <summary>What is announced of the certificate; null where the authority vouches for it.</summary>
+    /// <summary>The announced fingerprint of the certificate; null if an authority issued it.</summary>
     public string? Fingerprint { get; }
 
     /// <summary>The certificate to show, read anew for every connection.</summary>
@@ -33,13 +36,13 @@ internal sealed class PeerTrust : IDisposable
     public SslStreamCertificateContext Certificate() =>
         SslStreamCertificateContext.Create(_own ?? _credentials.Certificate()!, additionalCertificates: null, offline: true); // One of the two is there.
 
-    /// <summary>True where it may belong to an agent of this fleet; which one, its greeting has yet to say.</summary>
+    /// <summary>True if the certificate may belong to an agent of this fleet. The greeting names that agent later.</summary>
     public bool MayBeOfFleet(X509Certificate2? shown) => shown is not null && (_own is not null || IsIssued(shown));
 
-    /// <summary>Why a certificate is not the agent's; null where it is.</summary>
+    /// <summary>Why a certificate is not the agent's; null if it is.</summary>
     /// <param name="shown">The certificate.</param>
-    /// <param name="agent">Whose it should be.</param>
-    /// <param name="announced">The fingerprint in the agent's presence; null where there is none.</param>
+    /// <param name="agent">The expected owner.</param>
+    /// <param name="announced">The fingerprint in the agent's presence note; null if there is none.</param>
     public string? Fault(X509Certificate2? shown, AgentId agent, string? announced)
     {
         if (shown is null)
@@ -65,7 +68,8 @@ internal sealed class PeerTrust : IDisposable
 
     public void Dispose() => _own?.Dispose();
 
-    private bool IsIssued(X509Certificate2 shown) => FleetCertificates.IsIssued(shown, _credentials.Authorities()!, _time); // Asked only where there is a file of them.
+    // Called only with a file of authorities.
+    private bool IsIssued(X509Certificate2 shown) => FleetCertificates.IsIssued(shown, _credentials.Authorities()!, _time);
 
     private static X509Certificate2 SelfSigned(AgentId agent, TimeProvider time)
     {

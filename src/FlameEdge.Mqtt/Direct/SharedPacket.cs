@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace FlameEdge.Mqtt.Direct;
 
-/// <summary>The bytes of a packet on its way to several peers: one copy, given back when the last has gone.</summary>
+/// <summary>One copy of a packet for several peers. Its buffer returns to the pool when the last holder releases it.</summary>
 internal sealed class SharedPacket
 {
     private readonly byte[] _rented;
@@ -11,7 +11,7 @@ internal sealed class SharedPacket
     private int _holders = 1;
 
     /// <param name="packet">What is copied.</param>
-    /// <param name="released">Told its bytes when nobody holds it any more.</param>
+    /// <param name="released">Called with the packet's size when the last holder releases it.</param>
     public SharedPacket(ReadOnlySequence<byte> packet, Action<int> released)
     {
         _released = released;
@@ -22,10 +22,10 @@ internal sealed class SharedPacket
 
     public ReadOnlyMemory<byte> Bytes => _rented.AsMemory(0, _length);
 
-    /// <summary>One more holds it.</summary>
+    /// <summary>Adds a holder.</summary>
     public void Hold() => Interlocked.Increment(ref _holders);
 
-    /// <summary>One fewer holds it; its bytes must not be read any more by who calls this.</summary>
+    /// <summary>Removes a holder. The caller must not read the bytes afterwards.</summary>
     public void Release()
     {
         if (Interlocked.Decrement(ref _holders) == 0)

@@ -7,7 +7,9 @@ namespace FlameEdge.Mqtt.Identity;
 /// <param name="Until">Its last moment.</param>
 internal sealed record CertificateLife(DateTimeOffset From, DateTimeOffset Until)
 {
-    /// <summary>A certificate begins so long before it is issued: a device whose clock is a little behind can use it at once.</summary>
+    /// <summary>
+    /// A certificate is valid from this long before it is issued, so that a computer with a slow clock can use it at once.
+    /// </summary>
     public static readonly TimeSpan ClockSlack = TimeSpan.FromMinutes(5);
 
     // Of the usual 30 days, an operator has 15 to answer, and is warned in the last 7.

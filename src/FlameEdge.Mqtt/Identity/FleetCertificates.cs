@@ -3,12 +3,12 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace FlameEdge.Mqtt.Identity;
 
-/// <summary>Judges certificates by the fleet's authority.</summary>
+/// <summary>Verifies certificates against the fleet's authority.</summary>
 internal static class FleetCertificates
 {
     private static readonly Oid s_clientAuthentication = new("1.3.6.1.5.5.7.3.2");
 
-    /// <summary>How a certificate is looked at: without fetching anything that a stranger's certificate points to.</summary>
+    /// <summary>A chain policy that downloads nothing, because an untrusted certificate could name any address.</summary>
     public static X509ChainPolicy Offline() =>
         new()
         {
@@ -17,11 +17,11 @@ internal static class FleetCertificates
             TrustMode = X509ChainTrustMode.CustomRootTrust,
         };
 
-    /// <summary>True where one of these authorities has issued it, for a client, and it is valid now.</summary>
+    /// <summary>True if one of these authorities issued the certificate for a client, and it is valid now.</summary>
     public static bool IsIssued(X509Certificate2 shown, X509Certificate2Collection authorities, TimeProvider time) =>
         IsIssued(shown, authorities, time.GetUtcNow());
 
-    /// <summary>The same at another time.</summary>
+    /// <summary>True if one of these authorities issued the certificate for a client, and it is valid at the given time.</summary>
     public static bool IsIssued(X509Certificate2 shown, X509Certificate2Collection authorities, DateTimeOffset at)
     {
         using var chain = new X509Chain { ChainPolicy = Offline() };

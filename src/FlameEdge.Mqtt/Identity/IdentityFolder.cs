@@ -4,17 +4,17 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Mqtt.Identity;
 
-/// <summary>The files of an authority: written whole or not at all, keys for their owner alone.</summary>
+/// <summary>The files of an authority. They are written atomically, and only their owner can read the keys.</summary>
 internal sealed class IdentityFolder(string path)
 {
     public const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite;
     public const UnixFileMode Readable = OwnerOnly | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
     private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
 
-    /// <summary>The authority's certificate, which everybody may read.</summary>
+    /// <summary>The path of the authority's certificate, which is public.</summary>
     public string AuthorityCertificate => Path.Combine(path, "ca.pem");
 
-    /// <summary>True where either file of an authority is there.</summary>
+    /// <summary>True if the authority's certificate or key exists.</summary>
     public bool HasAuthority => File.Exists(AuthorityCertificate) || File.Exists(AuthorityKey);
 
     private string AuthorityKey => Path.Combine(path, "ca.key");
@@ -70,7 +70,7 @@ internal sealed class IdentityFolder(string path)
     /// <summary>Deletes a name's key, which its next certificate does not fit.</summary>
     public void DeleteKey(string name) => Delete(Path.Combine(Issued, $"{name}.key"));
 
-    /// <summary>Deletes a name's former certificates that have expired: renewals would add to them without end.</summary>
+    /// <summary>Deletes a name's expired former certificates. Otherwise renewals would add files without limit.</summary>
     public void DeleteExpired(string name, DateTimeOffset now) =>
         FormerOf(name).Where(former => former.Expires < now).ToList().ForEach(former => Delete(former.CertificateFile));
 
@@ -89,7 +89,7 @@ internal sealed class IdentityFolder(string path)
         }
     }
 
-    /// <summary>Puts the newest certificate that was set aside in its place again; false where there is none.</summary>
+    /// <summary>Restores the newest certificate that was set aside. Returns false if there is none.</summary>
     public bool BringBack(string name)
     {
         if (All().Where(former => former.Name == name).MaxBy(former => former.Expires) is not { } newest)
@@ -101,7 +101,7 @@ internal sealed class IdentityFolder(string path)
         return true;
     }
 
-    /// <summary>The present certificate of a name; null where it has none.</summary>
+    /// <summary>The present certificate of a name; null if it has none.</summary>
     public IssuedIdentity? Find(string name) => Read(Path.Combine(Issued, $"{name}.pem"), name, Path.Combine(Issued, $"{name}.key"));
 
     public IEnumerable<IssuedIdentity> All()
@@ -209,7 +209,7 @@ internal sealed class IdentityFolder(string path)
             var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
             if (!OperatingSystem.IsWindows())
             {
-                // From its first byte: there is no moment in which others could read a key.
+                // Set the mode at creation, so that other users can never read a key.
                 options.UnixCreateMode = mode;
             }
 

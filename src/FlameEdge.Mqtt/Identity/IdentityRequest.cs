@@ -12,13 +12,13 @@ public sealed record IdentityRequest(string Name)
     private static readonly Oid s_serverAuthentication = new("1.3.6.1.5.5.7.3.1");
     private static readonly Oid s_clientAuthentication = new("1.3.6.1.5.5.7.3.2");
 
-    /// <summary>True for a broker; false for whoever connects to one.</summary>
+    /// <summary>True for a broker; false for a client.</summary>
     public bool IsServer { get; init; }
 
-    /// <summary>Names and addresses the broker is reached by. A server without any is reached by its own name.</summary>
+    /// <summary>The broker's host names and addresses. If the list is empty, a broker's own name is used.</summary>
     public IReadOnlyList<string> Hosts { get; init; } = [];
 
-    /// <summary>How long it is valid.</summary>
+    /// <summary>How long the certificate is valid. The default is 30 days.</summary>
     public TimeSpan Lifetime { get; init; } = TimeSpan.FromDays(30);
 
     /// <summary>The request an authority signs.</summary>

@@ -8,25 +8,28 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Mqtt.Identity;
 
 /// <summary>A file with users and hashes of their passwords. Mosquitto's <c>password_file</c> has the same form.</summary>
-/// <remarks>One user per line, <c>NAME:$7$ITERATIONS$SALT$HASH</c>: PBKDF2 with HMAC-SHA-512 (RFC 8018 §5.2), salt and hash in base64. The file is read anew at every question, so that
-/// a change holds from the next connect on.</remarks>
+/// <remarks>
+/// One user per line, <c>NAME:$7$ITERATIONS$SALT$HASH</c>: PBKDF2 with HMAC-SHA-512 (RFC 8018 §5.2), salt and hash in base64. The file is
+/// read for every check, so a change applies from the next connect on.
+/// </remarks>
 /// <param name="path">The file.</param>
 public sealed class PasswordBook(string path)
 {
-    // Tens of milliseconds, which a guesser pays for every guess.
+    // A hash takes tens of milliseconds, which slows down guessing.
     private const int Iterations = 100_000;
     private const int MostIterations = 10_000_000;
-    private const int SaltBytes = 12; // What mosquitto takes.
+    private const int SaltBytes = 12; // The size that mosquitto accepts.
     private const int HashBytes = 64;
 
-    // What an unknown name is compared with, so that the time of the answer does not tell who is known.
+    // Unknown names are compared with this entry, so that the response time does not reveal which users exist.
     private static readonly Entry s_nobody = new(Iterations, new byte[SaltBytes], new byte[HashBytes]);
 
-    // Who was right before pays no more: a fleet that comes back all at once must not wait for hashes. Under a key of this process's own, the passwords themselves are not kept.
+    // Caches successful checks, so that a fleet that reconnects at once need not wait for hashes. It holds HMACs under a key of this
+    // process, not the passwords.
     private readonly ConcurrentDictionary<string, (byte[] Hash, byte[] Mark)> _right = new(StringComparer.Ordinal);
     private readonly byte[] _key = RandomNumberGenerator.GetBytes(32);
 
-    /// <summary>True where the user has this password.</summary>
+    /// <summary>True if the user has this password.</summary>
     /// <exception cref="StateException">The file cannot be read.</exception>
     public bool IsRight(string user, ReadOnlySpan<byte> password)
     {
@@ -52,8 +55,10 @@ public sealed class PasswordBook(string path)
         return true;
     }
 
-    /// <summary>Gives a user a password, its first or another; the file is made where there is none, readable by its owner alone.</summary>
-    /// <exception cref="StateException">The name cannot be a user's, the password is empty, or the file cannot be read or written.</exception>
+    /// <summary>Sets or changes a user's password. A missing file is created. Only its owner can read the file.</summary>
+    /// <exception cref="StateException">
+    /// The name cannot be a user's, the password is empty, or the file cannot be read or written.
+    /// </exception>
     public void Set(string user, string password)
     {
         if (!SafeName.IsSafe(user) || string.IsNullOrEmpty(password))
@@ -78,7 +83,7 @@ public sealed class PasswordBook(string path)
         );
     }
 
-    /// <summary>Throws what a question would throw.</summary>
+    /// <summary>Checks that the file can be read and is valid.</summary>
     /// <exception cref="StateException">The file cannot be read.</exception>
     public void Check() => _ = Read();
 

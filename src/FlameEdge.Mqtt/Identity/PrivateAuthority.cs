@@ -13,7 +13,7 @@ namespace FlameEdge.Mqtt.Identity;
 /// </code></remarks>
 public sealed class PrivateAuthority
 {
-    /// <summary>The longest life of a certificate; the authority's own.</summary>
+    /// <summary>The longest lifetime of a certificate, which is also the lifetime of the authority.</summary>
     public static readonly TimeSpan Longest = TimeSpan.FromDays(3650);
 
     private readonly IdentityFolder _folder;
@@ -29,7 +29,10 @@ public sealed class PrivateAuthority
     internal IdentityFolder Folder => _folder;
 
     /// <summary>Makes an authority in a folder that has none.</summary>
-    /// <exception cref="StateException">There is one already: it is never overwritten, every certificate of the fleet hangs on it. Or the folder cannot be written.</exception>
+    /// <exception cref="StateException">
+    /// The folder cannot be written, or already has an authority. An authority is never overwritten, because all certificates of the fleet
+    /// depend on it.
+    /// </exception>
     public static PrivateAuthority Create(string path, TimeProvider time)
     {
         ArgumentNullException.ThrowIfNull(time);
@@ -61,8 +64,8 @@ public sealed class PrivateAuthority
         return new PrivateAuthority(folder, time);
     }
 
-    /// <summary>The authority of a folder.</summary>
-    /// <exception cref="StateException">There is none.</exception>
+    /// <summary>Opens the authority in a folder.</summary>
+    /// <exception cref="StateException">The folder has no authority.</exception>
     public static PrivateAuthority Open(string path, TimeProvider time)
     {
         ArgumentNullException.ThrowIfNull(time);
@@ -73,9 +76,9 @@ public sealed class PrivateAuthority
     }
 
     /// <summary>Issues a first certificate for a name.</summary>
-    /// <param name="wanted">Whose, what for and how long.</param>
-    /// <returns>Where certificate and key stand.</returns>
-    /// <exception cref="TopologyException">The name cannot be a topic level, or a host is none.</exception>
+    /// <param name="wanted">The certificate's name, purpose and lifetime.</param>
+    /// <returns>The new certificate, with the paths of its files.</returns>
+    /// <exception cref="TopologyException">The name cannot be a topic level, or a host is invalid.</exception>
     /// <exception cref="StateException">The name has a certificate that is valid: rotate it.</exception>
     public IssuedIdentity Issue(IdentityRequest wanted)
     {
@@ -92,8 +95,10 @@ public sealed class PrivateAuthority
         return Write(wanted);
     }
 
-    /// <summary>Refuses a name whose device was retired and still has a valid certificate: whoever has its key would get the new device's rights.</summary>
-    /// <exception cref="StateException">It is such a name.</exception>
+    /// <summary>
+    /// Refuses the name of a retired device whose certificate is still valid. The old key would get the new device's rights.
+    /// </summary>
+    /// <exception cref="StateException">The name is retired and still has a valid certificate.</exception>
     internal void RequireNotRetired(string name)
     {
         if (
@@ -108,11 +113,11 @@ public sealed class PrivateAuthority
         }
     }
 
-    /// <summary>True where the name had a certificate and has none now.</summary>
+    /// <summary>True if the name had a certificate and has none now.</summary>
     internal bool IsRetired(string name) => _folder.Find(name) is null && _folder.FormerOf(name).Any();
 
     /// <summary>Retires a device: its key is deleted, and its name gets no new certificate before the present one has expired.</summary>
-    /// <returns>When the name is free again; null where it has no certificate here.</returns>
+    /// <returns>The time at which the name is free again; null if it has no certificate here.</returns>
     /// <exception cref="StateException">The folder cannot be written.</exception>
     public DateTimeOffset? Retire(string name)
     {
@@ -122,7 +127,7 @@ public sealed class PrivateAuthority
     }
 
     /// <summary>Takes a retired device back: its certificate counts again, and can be rotated. The key is on the device alone.</summary>
-    /// <returns>False where there was no such device.</returns>
+    /// <returns>False if there is no such retired device.</returns>
     /// <exception cref="StateException">The folder cannot be written.</exception>
     public bool TakeBack(string name)
     {
@@ -228,7 +233,7 @@ public sealed class PrivateAuthority
         using var authority = _folder.ReadAuthority();
         var now = _time.GetUtcNow();
 
-        // Never outside the authority's own life, which the slack may be.
+        // Keep the validity within the authority's own. The clock slack could otherwise start it earlier.
         var first = new DateTimeOffset(authority.NotBefore.ToUniversalTime(), TimeSpan.Zero);
         var last = new DateTimeOffset(authority.NotAfter.ToUniversalTime(), TimeSpan.Zero);
         if (now < first || now >= last)

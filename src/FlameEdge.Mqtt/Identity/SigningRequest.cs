@@ -8,7 +8,7 @@ namespace FlameEdge.Mqtt.Identity;
 /// <param name="Key">The public key. The request proves that its sender has the private one.</param>
 internal sealed record SigningRequest(string Subject, PublicKey Key)
 {
-    /// <summary>Most characters of a request. Ours have about 350.</summary>
+    /// <summary>The maximum number of characters in a request. FlameEdge's requests have about 350.</summary>
     public const int MostLength = 4096;
 
     /// <summary>What a text must be, for messages.</summary>
@@ -41,10 +41,10 @@ internal sealed record SigningRequest(string Subject, PublicKey Key)
         }
     }
 
-    /// <summary>SHA-256 of a public key, which tells keys apart.</summary>
+    /// <summary>The SHA-256 fingerprint of a public key.</summary>
     public static string FingerprintOf(PublicKey key) => Convert.ToHexStringLower(SHA256.HashData(key.ExportSubjectPublicKeyInfo()));
 
-    /// <summary>The same for the key of the certificate in a file.</summary>
+    /// <summary>The fingerprint of the key of the certificate in a file.</summary>
     /// <exception cref="Diagnostics.StateException">The file holds no certificate.</exception>
     public static string FingerprintIn(string file)
     {

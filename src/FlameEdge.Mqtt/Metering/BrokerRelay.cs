@@ -7,8 +7,10 @@ using MQTTnet.Exceptions;
 
 namespace FlameEdge.Mqtt.Metering;
 
-/// <summary>Stands before a broker's port, passes on whatever comes and counts it: every byte of every client, both ways, headers and pings included, whichever broker it is.</summary>
-/// <remarks>Without TLS only: what is encrypted cannot be told apart. TCP's own headers are not counted.</remarks>
+/// <summary>
+/// A TCP relay in front of any broker. It counts every byte of every client in both directions, including MQTT headers and pings.
+/// </summary>
+/// <remarks>It works only without TLS, because encrypted bytes cannot be classified. TCP headers are not counted.</remarks>
 public sealed class BrokerRelay : IAsyncDisposable
 {
     private const int PieceBytes = 16 * 1024;
@@ -32,7 +34,7 @@ public sealed class BrokerRelay : IAsyncDisposable
         _tasks.StartAndRestart(s_acceptPause, TimeProvider.System, AcceptAsync);
     }
 
-    /// <summary>Where clients find it.</summary>
+    /// <summary>The address at which clients connect to the relay.</summary>
     public Uri Uri => new($"mqtt://127.0.0.1:{((IPEndPoint)_listener.LocalEndpoint).Port}");
 
     /// <summary>Bytes so far, by what they are for.</summary>
@@ -47,7 +49,7 @@ public sealed class BrokerRelay : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts a relay before <paramref name="broker"/>.</summary>
+    /// <summary>Starts a relay in front of <paramref name="broker"/>.</summary>
     /// <param name="broker">mqtt://host:port.</param>
     /// <param name="prefix">The first level of the topics.</param>
     /// <exception cref="ChannelException">The address is encrypted.</exception>

@@ -19,10 +19,10 @@ internal static class NetworkMetrics
 
     /// <summary>A message was sent, or a packet of one.</summary>
     /// <param name="bytes">Its size.</param>
-    /// <param name="isDirect">True where it went to another agent without the broker.</param>
+    /// <param name="isDirect">True if it went directly to another agent.</param>
     public static void Sent(long bytes, bool isDirect) => Add(bytes, "transmit", isDirect);
 
-    /// <summary>The same for one that was received.</summary>
+    /// <summary>Counts a received message, or a packet of one.</summary>
     public static void Received(long bytes, bool isDirect) => Add(bytes, "receive", isDirect);
 
     /// <summary>A connection was opened, refused or lost, or could not be opened.</summary>

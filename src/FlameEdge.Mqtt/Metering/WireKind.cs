@@ -1,7 +1,9 @@
 namespace FlameEdge.Mqtt.Metering;
 
-/// <summary>What bytes on the wire are for.</summary>
-/// <param name="Name"><c>data</c>, <c>here</c>, <c>notice</c>, <c>session</c> (connecting, subscribing, acknowledging), <c>keep-alive</c>, or <c>other</c>.</param>
+/// <summary>The purpose of bytes on an MQTT connection.</summary>
+/// <param name="Name">
+/// <c>data</c>, <c>here</c>, <c>notice</c>, <c>session</c> (connecting, subscribing, acknowledging), <c>keep-alive</c>, or <c>other</c>.
+/// </param>
 /// <param name="Channel">The channel of <c>data</c> and <c>here</c>; empty elsewhere.</param>
 public readonly record struct WireKind(string Name, string Channel = "")
 {
@@ -11,6 +13,6 @@ public readonly record struct WireKind(string Name, string Channel = "")
     /// <summary>Pings and their answers.</summary>
     public static WireKind KeepAlive { get; } = new("keep-alive");
 
-    /// <summary>A publish on a topic that is none of ours, or has only an alias.</summary>
+    /// <summary>A message on a topic that is not FlameEdge's, or with only a topic alias.</summary>
     public static WireKind Other { get; } = new("other");
 }

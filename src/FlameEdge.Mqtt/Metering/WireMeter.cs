@@ -3,7 +3,7 @@ using System.Text;
 
 namespace FlameEdge.Mqtt.Metering;
 
-/// <summary>Reads one direction of an MQTT connection as it passes and says what its bytes are for. Bytes may come in pieces of any size.</summary>
+/// <summary>Classifies the bytes of one direction of an MQTT connection. They may arrive in pieces of any size.</summary>
 /// <remarks>Not thread-safe; keeps no more than the head of one packet: its fixed header and topic.</remarks>
 internal sealed class WireMeter(TopicScheme topics, Action<WireKind, int> tally)
 {
@@ -14,8 +14,8 @@ internal sealed class WireMeter(TopicScheme topics, Action<WireKind, int> tally)
     private WireKind _kind;
     private int _rest;
 
-    /// <summary>More bytes have passed.</summary>
-    /// <exception cref="MQTTnet.Exceptions.MqttProtocolViolationException">They are no MQTT.</exception>
+    /// <summary>Counts the next bytes.</summary>
+    /// <exception cref="MQTTnet.Exceptions.MqttProtocolViolationException">The bytes are not valid MQTT.</exception>
     public void Feed(ReadOnlySpan<byte> bytes)
     {
         while (!bytes.IsEmpty)

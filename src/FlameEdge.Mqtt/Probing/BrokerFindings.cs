@@ -58,7 +58,7 @@ public sealed record BrokerFindings
     /// <summary><c>true</c> if messages arrive on the longest topics of FlameEdge: 8 levels, 256 bytes.</summary>
     public bool CarriesLongTopics { get; init; }
 
-    /// <summary>What FlameEdge needs and the broker does not do, one sentence each; empty where all fits.</summary>
+    /// <summary>The needs of FlameEdge that the broker does not meet, one sentence each; empty if it meets all.</summary>
     [JsonIgnore]
     public IReadOnlyList<string> UnmetNeeds => [.. ClusterFaults, .. BrokerNeeds.UnmetBy(this)];
 
@@ -71,7 +71,7 @@ public sealed record BrokerFindings
     /// <summary>Speed to one receiver in packets of 256 KiB, in MB a second.</summary>
     public required double MegabytesPerSecond { get; init; }
 
-    /// <summary>As the profile file has it.</summary>
+    /// <summary>Returns the findings as the JSON of a profile file.</summary>
     public string ToJson() =>
         Encoding.UTF8.GetString(JsonSerializer.SerializeToUtf8Bytes(this, FindingsJson.Default.BrokerFindings)) + "\n";
 }

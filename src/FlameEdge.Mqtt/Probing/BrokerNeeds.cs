@@ -1,6 +1,6 @@
 namespace FlameEdge.Mqtt.Probing;
 
-/// <summary>What FlameEdge needs of a broker, whatever its make.</summary>
+/// <summary>The features that FlameEdge needs from any broker.</summary>
 internal static class BrokerNeeds
 {
     /// <summary>Levels and bytes of the longest topics.</summary>
@@ -12,7 +12,7 @@ internal static class BrokerNeeds
     // An agent's configuration may have 64 KiB, and is signed.
     private const int PacketBytes = 66 * 1024;
 
-    // An agent with two jobs, asked for by wildcards.
+    // The number for an agent with two jobs that subscribes with wildcards.
     private const int Subscriptions = 20;
 
     /// <summary>Each need that a broker does not meet, with what follows from it.</summary>

@@ -25,9 +25,11 @@ public sealed class BrokerProbe
 
     /// <summary>Probes a broker; takes up to two and a half minutes.</summary>
     /// <param name="options">The broker.</param>
-    /// <param name="name">As whom: the user's name where the broker knows users; null for one of its own.</param>
+    /// <param name="name">The user name, if the broker has users; null for the options' user or a random name.</param>
     /// <param name="cancellationToken">Gives up.</param>
-    /// <exception cref="ChannelException">It cannot be reached, refuses us, gives no right to probe, or stops answering.</exception>
+    /// <exception cref="ChannelException">
+    /// The broker cannot be reached, refuses the login, gives no right to probe, or stops answering.
+    /// </exception>
     public static async Task<BrokerFindings> RunAsync(MqttOptions options, string? name, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(options);
@@ -106,7 +108,7 @@ public sealed class BrokerProbe
         };
     }
 
-    /// <summary>Brokers acknowledge what they refuse: only what comes back was allowed.</summary>
+    /// <summary>Checks the rights with an echo, because brokers also acknowledge messages that they refuse.</summary>
     private async Task RequireRightsAsync(ProbeClient sender, CancellationToken cancellationToken)
     {
         Exception? refusal = null;

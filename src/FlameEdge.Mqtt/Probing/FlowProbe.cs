@@ -2,13 +2,13 @@ using FlameEdge.Mqtt.Connecting;
 
 namespace FlameEdge.Mqtt.Probing;
 
-/// <summary>How fast and how much at once a broker carries.</summary>
+/// <summary>Measures a broker's speed and its largest packet.</summary>
 internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
 {
     /// <summary>The largest packet tried.</summary>
     public const int MostBytes = 16 * 1024 * 1024;
 
-    /// <summary>Every broker takes this.</summary>
+    /// <summary>Every broker accepts a packet of this size.</summary>
     private const int LeastBytes = 1024;
 
     // Topic and lengths around a payload.
@@ -17,12 +17,12 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
     private const int Chunks = 32;
     private const int ChunkBytes = 256 * 1024;
 
-    // A packet under way for longer than this holds up whatever waits behind it: no more is tried.
+    // Larger packets are not tried, because a packet that takes longer delays all others behind it.
     private static readonly TimeSpan s_longestPacket = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_bisectionBound = TimeSpan.FromSeconds(40);
     private static readonly TimeSpan s_bound = TimeSpan.FromSeconds(60);
 
-    // What the broker has acknowledged it either delivers or drops.
+    // The time to wait for an acknowledged packet. After it, the packet counts as dropped.
     private static readonly TimeSpan s_delivery = TimeSpan.FromSeconds(10);
 
     private enum Fate
@@ -32,7 +32,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
         TooSlow,
     }
 
-    /// <summary>There and back for a small message, the median.</summary>
+    /// <summary>The median round-trip time of a small message.</summary>
     public async Task<TimeSpan> RoundTripAsync(CancellationToken cancellationToken)
     {
         var topic = $"{desk.Root}/echo";
@@ -55,7 +55,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
         return times[RoundTrips / 2];
     }
 
-    /// <summary>Through the broker to one receiver, in bytes a second.</summary>
+    /// <summary>The throughput from the sender to one receiver, in bytes per second.</summary>
     public async Task<double> ThroughputAsync(CancellationToken cancellationToken)
     {
         var topic = $"{desk.Root}/bulk";
@@ -73,9 +73,12 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
             : throw new TimeoutException("packets that were acknowledged did not arrive");
     }
 
-    /// <summary>The largest packet that arrives, found by halving; <c>IsLimit</c> where the broker refused or dropped a larger one, rather than the link being slow.</summary>
-    /// <param name="announced">What the broker says it takes; null where it says nothing.</param>
-    /// <param name="bytesPerSecond">What the link carries.</param>
+    /// <summary>
+    /// Finds the largest packet that arrives, by bisection. <c>IsLimit</c> is true if the broker refused or dropped a larger one, and false
+    /// if the link was too slow.
+    /// </summary>
+    /// <param name="announced">The limit that the broker announces; null if it announces none.</param>
+    /// <param name="bytesPerSecond">The link's measured speed.</param>
     /// <param name="cancellationToken">Gives up.</param>
     public async Task<(int Bytes, bool IsLimit)> LargestAsync(int? announced, double bytesPerSecond, CancellationToken cancellationToken)
     {
@@ -86,7 +89,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
         var failed = int.MaxValue;
         var isLimit = false;
 
-        // Down in halves to one that arrives, then between the two to a sixteenth.
+        // Halve the size until a packet arrives. Then bisect until the gap is a sixteenth of the size.
         while (failed - arrived > arrived / 16 && tried > LeastBytes && TimeProvider.System.GetElapsedTime(start) < s_bisectionBound)
         {
             var fate = await SendAsync(tried, cancellationToken);
@@ -126,7 +129,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
         var topic = $"{desk.Root}/large";
         try
         {
-            // A connection for each: too large a packet ends it.
+            // Use a new connection each time, because an oversized packet ends it.
             await using var client = await desk.NextAsync(cancellationToken);
             await client.SubscribeAsync(topic, cancellationToken);
             await client

@@ -7,7 +7,7 @@ using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt.Probing;
 
-/// <summary>A client of a probe: one connection and what came over it.</summary>
+/// <summary>One connection of a probe, with a record of the messages that it received.</summary>
 internal sealed class ProbeClient : IAsyncDisposable
 {
     private const int Attempts = 4;
@@ -80,7 +80,7 @@ internal sealed class ProbeClient : IAsyncDisposable
     /// <summary>How many packets came on a topic.</summary>
     public int CountOf(string topic) => _received.Count(message => message.Topic == topic);
 
-    /// <summary>True when so many packets have come on a topic within the bound.</summary>
+    /// <summary>True if this number of packets arrives on a topic before the timeout.</summary>
     public async Task<bool> HasAsync(string topic, int count, TimeSpan bound, CancellationToken cancellationToken)
     {
         var start = _time.GetTimestamp();

@@ -2,12 +2,12 @@ using MQTTnet.Formatter;
 
 namespace FlameEdge.Mqtt.Probing;
 
-/// <summary>What the parts of a probe share: as whom and under which topics it acts, and its clients.</summary>
+/// <summary>Creates the clients of a probe, and holds the user name and topics that they share.</summary>
 /// <param name="options">The broker.</param>
 /// <param name="name">The user; client ids are this name, an underscore and a number, as the rights of every user allow.</param>
 internal sealed class ProbeClients(MqttOptions options, string name)
 {
-    /// <summary>What does not come within this does not come.</summary>
+    /// <summary>A message that has not arrived within this time counts as lost.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
     private int _clients;
@@ -19,7 +19,7 @@ internal sealed class ProbeClients(MqttOptions options, string name)
     /// <summary>All its topics lie below this one.</summary>
     public string Root { get; } = $"{options.Prefix}/fleet/{name}/probe";
 
-    /// <summary>The same for every agent of the fleet, which a wildcard stands for.</summary>
+    /// <summary>The same root with a wildcard in place of the name.</summary>
     public string AnyRoot { get; } = $"{options.Prefix}/fleet/+/probe";
 
     public MqttProtocolVersion Version { get; set; } = MqttProtocolVersion.V500;
@@ -41,15 +41,15 @@ internal sealed class ProbeClients(MqttOptions options, string name)
         }
     }
 
-    /// <summary>A client that nobody knows yet, without a session.</summary>
+    /// <summary>Connects a client with a new id and no persistent session.</summary>
     public Task<ProbeClient> NextAsync(CancellationToken cancellationToken) =>
         ConnectAsync($"{name}_{++_clients}", will: null, isLasting: false, TimeSpan.Zero, cancellationToken);
 
-    /// <summary>A client with a session under an id of its own, and where one is named with a last will, which the broker may hold back.</summary>
+    /// <summary>Connects a client with a persistent session, and optionally with a last will that may be delayed.</summary>
     public Task<ProbeClient> LastingAsync(string id, string? will, TimeSpan willDelay, CancellationToken cancellationToken) =>
         ConnectAsync($"{name}_{id}", will, isLasting: true, willDelay, cancellationToken);
 
-    /// <summary>Takes such a client's session away again.</summary>
+    /// <summary>Deletes the persistent session of a client.</summary>
     public async Task ForgetAsync(string id, CancellationToken cancellationToken)
     {
         await using var last = await ConnectAsync($"{name}_{id}", will: null, isLasting: false, TimeSpan.Zero, cancellationToken);

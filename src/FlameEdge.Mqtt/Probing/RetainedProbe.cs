@@ -1,20 +1,20 @@
 namespace FlameEdge.Mqtt.Probing;
 
-/// <summary>How a broker keeps retained messages and whom it tells of them.</summary>
+/// <summary>Tests how a broker stores and delivers retained messages.</summary>
 internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
 {
     private readonly string _topic = $"{desk.Root}/kept";
 
-    // The shortest a broker can be told.
+    // The shortest expiry that MQTT allows.
     private static readonly TimeSpan s_expiry = TimeSpan.FromSeconds(1);
 
-    /// <summary>True where a retained message comes to who asks by its topic.</summary>
+    /// <summary>True if a subscription to a topic receives its retained message.</summary>
     public Task<bool> ByTopicAsync(CancellationToken cancellationToken) => ComesAsync(_topic, cancellationToken);
 
-    /// <summary>True where it comes to who asks by a wildcard.</summary>
+    /// <summary>True if a wildcard subscription receives the retained message.</summary>
     public Task<bool> ByWildcardAsync(CancellationToken cancellationToken) => ComesAsync($"{desk.AnyRoot}/kept", cancellationToken);
 
-    /// <summary>True where a client that comes back to its session and subscribes anew is told again.</summary>
+    /// <summary>True if a client that resumes its session and subscribes again receives the retained message again.</summary>
     public async Task<bool> AfterReconnectAsync(CancellationToken cancellationToken)
     {
         const string Id = "back";
@@ -38,7 +38,7 @@ internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
         return comes;
     }
 
-    /// <summary>True where a message is forgotten when its time is over; never in MQTT 3.1.1, which cannot say so.</summary>
+    /// <summary>True if the broker deletes an expired message. Always false in MQTT 3.1.1, which has no expiry.</summary>
     public async Task<bool> ExpiresAsync(CancellationToken cancellationToken)
     {
         if (!desk.IsNew)
@@ -52,7 +52,7 @@ internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
         await using var late = await desk.NextAsync(cancellationToken);
         await late.SubscribeAsync(passing, cancellationToken);
 
-        // What comes after the question ends the wait for an answer.
+        // This message follows any retained one, so its arrival ends the wait.
         await sender.PublishAsync(passing, "end");
         await late.HasAsync(passing, 1, ProbeClients.Patience, cancellationToken);
         var hasPassed = late.CountOf(passing) == 1 && !await late.HasAsync(passing, 2, TimeSpan.FromMilliseconds(200), cancellationToken);
@@ -60,7 +60,7 @@ internal sealed class RetainedProbe(ProbeClients desk, ProbeClient sender)
         return hasPassed;
     }
 
-    /// <summary>Takes down what was retained.</summary>
+    /// <summary>Deletes the retained message.</summary>
     public Task ClearAsync() => sender.PublishAsync(_topic, [], retain: true);
 
     private async Task<bool> ComesAsync(string filter, CancellationToken cancellationToken)

@@ -1,11 +1,11 @@
 namespace FlameEdge.Mqtt.Probing;
 
-/// <summary>What a broker does for a client that is away.</summary>
+/// <summary>Tests a broker's persistent sessions and last wills.</summary>
 internal sealed class SessionProbe(ProbeClients desk, ProbeClient sender)
 {
     private static readonly TimeSpan s_delay = TimeSpan.FromSeconds(2);
 
-    /// <summary>True where what was sent meanwhile reaches a client that comes back.</summary>
+    /// <summary>True if a client receives the messages that were sent while it was disconnected.</summary>
     public async Task<bool> ResumesAsync(CancellationToken cancellationToken)
     {
         const string Id = "away";
@@ -28,11 +28,13 @@ internal sealed class SessionProbe(ProbeClients desk, ProbeClient sender)
         return came;
     }
 
-    /// <summary>True where a last will is posted when a connection breaks.</summary>
+    /// <summary>True if the broker publishes a last will when a connection breaks.</summary>
     public Task<bool> SpeaksWillsAsync(CancellationToken cancellationToken) =>
         DiesAsync("will", TimeSpan.Zero, topic => sender.HasAsync(topic, 1, ProbeClients.Patience, cancellationToken), cancellationToken);
 
-    /// <summary>True where a will is held back as long as it asks for, and posted then; never in MQTT 3.1.1, which cannot ask.</summary>
+    /// <summary>
+    /// True if the broker publishes a last will only after the requested delay. Always false in MQTT 3.1.1, which has no delay.
+    /// </summary>
     public async Task<bool> DelaysWillsAsync(CancellationToken cancellationToken) =>
         desk.IsNew
         && await DiesAsync(

@@ -3,10 +3,12 @@ using MQTTnet.Protocol;
 
 namespace FlameEdge.Mqtt.Probing;
 
-/// <summary>What subscriptions a broker grants.</summary>
+/// <summary>Tests which subscriptions a broker grants.</summary>
 internal sealed class SubscriptionProbe(ProbeClients desk, ProbeClient sender)
 {
-    /// <summary>How many of those tried a session may hold: brokers that hold few refuse, hang up or fall silent.</summary>
+    /// <summary>
+    /// Counts the subscriptions that one session can hold. At its limit, a broker refuses, disconnects or stops answering.
+    /// </summary>
     public async Task<int> CountAsync(int most, CancellationToken cancellationToken)
     {
         await using var many = await desk.NextAsync(cancellationToken);
@@ -26,14 +28,14 @@ internal sealed class SubscriptionProbe(ProbeClients desk, ProbeClient sender)
         return taken;
     }
 
-    /// <summary>The quality of service granted to who asks for 2: 0, 1 or 2.</summary>
+    /// <summary>The quality of service that the broker grants when 2 is requested: 0, 1 or 2.</summary>
     public async Task<int> GrantedAsync(CancellationToken cancellationToken)
     {
         await using var client = await desk.NextAsync(cancellationToken);
         return (int)await client.Connection.GrantedAsync($"{desk.Root}/granted", MqttQualityOfServiceLevel.ExactlyOnce, cancellationToken);
     }
 
-    /// <summary>True where a message arrives on a topic as long as FlameEdge's longest.</summary>
+    /// <summary>True if a message arrives on a topic as long as FlameEdge's longest.</summary>
     public async Task<bool> CarriesLongTopicsAsync(CancellationToken cancellationToken)
     {
         var missing = BrokerNeeds.TopicLevels - desk.Root.Split('/').Length;
@@ -56,7 +58,7 @@ internal sealed class SubscriptionProbe(ProbeClients desk, ProbeClient sender)
         return hasCome;
     }
 
-    /// <summary>True where members of a shared subscription each get a part.</summary>
+    /// <summary>True if each member of a shared subscription gets a part of the messages.</summary>
     public async Task<bool> SharesAsync(CancellationToken cancellationToken)
     {
         const int Packets = 10;
@@ -95,7 +97,7 @@ internal sealed class SubscriptionProbe(ProbeClients desk, ProbeClient sender)
         }
         catch (Exception exception) when (!cancellationToken.IsCancellationRequested && ConnectionTrouble.Is(exception))
         {
-            // So far and no further.
+            // The broker's limit is reached. The results so far remain valid.
         }
     }
 }

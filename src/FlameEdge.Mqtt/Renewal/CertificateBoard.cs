@@ -12,13 +12,13 @@ internal sealed class CertificateBoard(MqttSession session)
     // Ten times the largest fleet that was measured.
     private const int MostMembers = 10_000;
 
-    // Retained messages come in one go after a subscription; silence of this length is their end.
+    // Retained messages arrive together after a subscription. A pause of this length marks their end.
     private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
 
     private readonly CertificateTopics _topics = new(session.Options.Prefix);
     private readonly ConcurrentDictionary<string, MemberCertificate> _members = new(StringComparer.Ordinal);
 
-    /// <summary>The members that have reported, the one whose certificate ends first at the top.</summary>
+    /// <summary>The members that have reported, ordered by the expiry of their certificates.</summary>
     public IReadOnlyList<MemberCertificate> Members =>
         [.. _members.Values.OrderBy(member => member.Life.Until).ThenBy(member => member.Name, StringComparer.Ordinal)];
 

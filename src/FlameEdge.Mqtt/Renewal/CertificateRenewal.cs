@@ -68,7 +68,7 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
         }
     }
 
-    // A turn lasts until its time is over.
+    // Posts the note or a request, then waits until the caller's timeout.
     private async Task TurnAsync(CertificateLife? life, bool isDue, CancellationToken cancellationToken)
     {
         if (life is not null)
@@ -122,7 +122,8 @@ internal sealed partial class CertificateRenewal(MqttSession session, Credential
         }
     }
 
-    // mosquitto grants every subscription and then delivers nothing; other brokers end the connection. So another one tries it.
+    // Tests the read right on a separate connection. Without the right, mosquitto grants the subscription but delivers nothing, and other
+    // brokers disconnect.
     private async Task<bool> FindRightsAsync(CertificateNote note, CancellationToken cancellationToken)
     {
         var echo = new Wakeup();

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt.Renewal;
 
-/// <summary>A controller's part: it measures the certificates of its fleet, and answers requests if it has the authority.</summary>
+/// <summary>Runs in a controller. It measures the fleet's certificates, and answers renewal requests if it has the authority.</summary>
 /// <param name="session">The controller's connection.</param>
 /// <param name="authority">The authority; null if it stays with the operator.</param>
 /// <param name="isRetired">Asks the controller whether a member was retired.</param>

@@ -76,13 +76,14 @@ internal sealed class RenewalAuthority
         var newest = _authority.Folder.Find(member);
         var newestKey = newest is null ? null : SigningRequest.FingerprintIn(newest.CertificateFile);
 
-        // A repeated request gets what the first one got.
+        // A repeated request gets the same certificate as the first one.
         if (newest is not null && newestKey == answer.Key && newest.Expires > life.Until)
         {
             return answer with { Certificate = File.ReadAllText(newest.CertificateFile) };
         }
 
-        // A stolen key is worth nothing after 'identity rotate'. A newer certificate comes from another copy of this folder.
+        // After 'identity rotate', a stolen key must not get a renewal. A certificate that is newer than the stored one comes from another
+        // copy of this folder.
         if (newest is not null && newestKey != SigningRequest.FingerprintOf(present.PublicKey) && newest.Issued >= life.From)
         {
             var remedy = $"give it a new one with 'flame-edge identity rotate {member}' or 'identity approve'";

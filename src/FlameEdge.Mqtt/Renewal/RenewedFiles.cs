@@ -6,7 +6,9 @@ using FlameEdge.State;
 
 namespace FlameEdge.Mqtt.Renewal;
 
-/// <summary>What a member stores of its renewals. It lies in the state folder, the only one that a service can write.</summary>
+/// <summary>
+/// Stores a member's renewed certificate and its next key. They are in the state folder, the only one that a service can write.
+/// </summary>
 /// <remarks><code>
 /// renewed.pem       certificate and key in one file, so that a kill leaves a pair that fits
 /// next.SERIAL.key   the key for which the certificate SERIAL asks
@@ -19,7 +21,9 @@ internal sealed class RenewedFiles(string folder)
     /// <summary>The file with the renewed certificate and its key.</summary>
     public string Pair => Path.Combine(folder, "renewed.pem");
 
-    /// <summary>The key that follows a certificate. It is on disk before it is asked for, so that an answer fits after a restart.</summary>
+    /// <summary>
+    /// The key for the next certificate. It is stored before the request is sent, so that the answer still fits after a restart.
+    /// </summary>
     /// <exception cref="StateException">The folder cannot be written.</exception>
     public ECDsa NextKey(X509Certificate2 present)
     {
@@ -51,7 +55,7 @@ internal sealed class RenewedFiles(string folder)
             return null;
         }
 
-        // Within its own life: one that has expired is still the one to name in the error.
+        // Verify at the middle of its lifetime, so that the error can still name an expired certificate.
         var life = CertificateLife.Of(renewed);
         return FleetCertificates.IsIssued(renewed, authorities, life.Until - (life.Length / 2)) ? life.From : null;
     }

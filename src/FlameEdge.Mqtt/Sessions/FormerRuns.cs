@@ -5,8 +5,8 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <summary>Finds the newest run of a worker whose presence is still posted at the broker.</summary>
 /// <param name="control">The control connection.</param>
 /// <param name="topics">The topics of presence.</param>
-/// <param name="ownSign">The topic of this agent's life sign.</param>
-/// <param name="book">What should stand at the broker.</param>
+/// <param name="ownSign">The topic of this agent's heartbeat.</param>
+/// <param name="book">The retained messages that this agent has published.</param>
 /// <param name="options">How long the broker has to answer.</param>
 /// <param name="time">The clock.</param>
 internal sealed class FormerRuns(
@@ -18,13 +18,16 @@ internal sealed class FormerRuns(
     TimeProvider time
 )
 {
-    // Retained messages may come behind live ones. Brokers that do not repeat them for a known subscription must not delay a start by more than this.
+    // Retained messages may arrive after live ones. Some brokers do not repeat them for a known subscription, so this limits the delay of a
+    // start.
     private static readonly TimeSpan s_retainedBehind = TimeSpan.FromMilliseconds(500);
 
     private readonly Lock _gate = new();
     private SeenPresence[] _looking = [];
 
-    /// <summary>The incarnation of the newest run on any of a worker's ends; 0 for none, or where the broker does not answer in time. One question for all of them.</summary>
+    /// <summary>
+    /// The newest incarnation on any of a worker's ends, read with one request. Returns 0 if there is none, or on timeout.
+    /// </summary>
     public async Task<long> NewestAsync(IReadOnlyList<ChannelEndpoint> ends, CancellationToken cancellationToken)
     {
         string[] notes = [.. ends.Select(end => topics.Here(end, end.Agent, end.Self))];
@@ -36,7 +39,7 @@ internal sealed class FormerRuns(
 
         try
         {
-            // Our own life sign is asked for last.
+            // Subscribe to the own heartbeat last.
             await control.SubscribeAsync([.. notes, ownSign], cancellationToken);
             await control.PublishAsync(ownSign, book.Find(ownSign), retain: true, cancellationToken);
             await look.Answered.WaitAsync(options.ConnectTimeout, time, cancellationToken);
@@ -44,7 +47,7 @@ internal sealed class FormerRuns(
         }
         catch (TimeoutException)
         {
-            // A broker that does not echo may still have told.
+            // The notes may have arrived even without an echo.
         }
         finally
         {
@@ -68,7 +71,7 @@ internal sealed class FormerRuns(
         }
     }
 
-    /// <summary>Our own life sign has come back.</summary>
+    /// <summary>Handles the echo of this agent's heartbeat.</summary>
     public void Echo(bool isRetained)
     {
         foreach (var look in _looking)

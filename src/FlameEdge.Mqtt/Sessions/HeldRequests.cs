@@ -12,7 +12,7 @@ internal sealed partial class HeldRequests(ILogger logger)
     /// <summary>As many as mosquitto keeps for a client by default.</summary>
     public const int Most = 1000;
 
-    /// <summary>Monitors read no more of a request.</summary>
+    /// <summary>Monitors read at most this number of bytes of a request.</summary>
     public const int LongestBytes = 1024;
 
     private readonly List<LiveMessage> _held = [];

@@ -9,10 +9,10 @@ namespace FlameEdge.Mqtt.Sessions;
 
 /// <summary>Passes every message of the broker to the parts of a session that it concerns.</summary>
 /// <param name="agent">The session's agent.</param>
-/// <param name="topics">Tells the kinds of messages apart.</param>
+/// <param name="topics">Parses the topics.</param>
 /// <param name="channels">Take packets and presence.</param>
-/// <param name="presence">Watches what stands under the agent's own name.</param>
-/// <param name="runs">Life signs of other runs.</param>
+/// <param name="presence">Watches the retained messages under the agent's own name.</param>
+/// <param name="runs">Recognizes the heartbeats of other runs.</param>
 /// <param name="former">Waits for workers' notes.</param>
 /// <param name="board">Takes notices.</param>
 /// <param name="live">Takes live data.</param>
@@ -31,7 +31,7 @@ internal sealed class MessageRouter(
     MqttTopicFeed feed
 )
 {
-    /// <summary>Called with every message; quick.</summary>
+    /// <summary>Routes one message. It runs for every message, so it must be quick.</summary>
     public void Take(MqttApplicationMessage message)
     {
         own.Take(message);
@@ -59,7 +59,7 @@ internal sealed class MessageRouter(
                 live.Take(data.Topic, message);
                 if (data.Topic.Kind == LiveKind.HomeAssistant)
                 {
-                    feed.Take(message); // Not ours alone.
+                    feed.Take(message); // Home Assistant's topic is not FlameEdge's own, so the feed gets it too.
                 }
 
                 break;

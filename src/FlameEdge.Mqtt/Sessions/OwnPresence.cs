@@ -6,14 +6,17 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>What the broker shows of this agent: its life sign and the notes of its workers. Other values in their places are corrected, unless a newer run has posted them.</summary>
-/// <param name="topic">The topic of the life sign.</param>
+/// <summary>
+/// Maintains this agent's retained heartbeat and its workers' presence notes. It restores them if they are overwritten, except by a newer
+/// run.
+/// </summary>
+/// <param name="topic">The topic of the heartbeat.</param>
 /// <param name="session">A random name for this run of the process.</param>
 /// <param name="options">The run, and whether it is a visit.</param>
-/// <param name="name">Who else uses the agent's name.</param>
-/// <param name="runs">Life signs of other runs.</param>
-/// <param name="book">What should stand at the broker.</param>
-/// <param name="poster">Posts it again.</param>
+/// <param name="name">Detects other clients with the agent's name.</param>
+/// <param name="runs">Recognizes the heartbeats of other runs.</param>
+/// <param name="book">The retained messages that this agent has published.</param>
+/// <param name="poster">Publishes them again.</param>
 /// <param name="logger">Where a newer run is logged.</param>
 internal sealed partial class OwnPresence(
     string topic,
@@ -26,10 +29,10 @@ internal sealed partial class OwnPresence(
     ILogger logger
 )
 {
-    /// <summary>Called when the last will of an earlier connection has come in the place of the life sign.</summary>
+    /// <summary>Called when the last will of an earlier connection has replaced the heartbeat.</summary>
     public Action? FoundOwnWill { get; set; }
 
-    /// <summary>The life sign as a connection posts it.</summary>
+    /// <summary>Builds the heartbeat of a connection.</summary>
     /// <param name="connection">Counts the connections of this run from 1.</param>
     /// <param name="state">A state of <see cref="AliveNote"/>.</param>
     public byte[] SignOf(int connection, string state) =>
@@ -38,21 +41,21 @@ internal sealed partial class OwnPresence(
             PresenceJson.Default.AliveNote
         );
 
-    /// <summary>Posts everything that is retained on a new connection, the life sign first.</summary>
+    /// <summary>Publishes all retained messages on a new connection, the heartbeat first.</summary>
     public Task AnnounceAsync(MqttConnection connection)
     {
         book.Keep(topic, SignOf(connection.Number, AliveNote.Online));
         return poster.AnnounceAsync(connection, first: topic);
     }
 
-    /// <summary>A life sign stands under this agent's name; true where it is ours.</summary>
+    /// <summary>Handles a heartbeat under this agent's name. Returns true if this session sent it.</summary>
     /// <param name="found">The message.</param>
-    /// <param name="sign">What it says; null where it cannot be read.</param>
+    /// <param name="sign">The parsed message; null if it cannot be read.</param>
     public bool FoundSign(byte[] found, AliveNote? sign)
     {
         if (sign is null || runs.MustAnswer(sign))
         {
-            // The broker also keeps the last will of the agent's former start for it.
+            // The last will of the agent's previous start also counts as its own.
             var isOwn = sign?.Session == session || (sign is { State: AliveNote.Lost } && sign.Run == options.Run);
             poster.Correct(topic, found, isOwn);
             if (isOwn && sign is { State: AliveNote.Lost })
@@ -69,7 +72,7 @@ internal sealed partial class OwnPresence(
         return sign?.Session == session;
     }
 
-    /// <summary>A note stands in the place of one of our workers' notes.</summary>
+    /// <summary>Handles a presence note on the topic of one of this agent's workers.</summary>
     public void FoundNote(string where, byte[] found)
     {
         if (
@@ -79,7 +82,7 @@ internal sealed partial class OwnPresence(
             && other.Incarnation > own.Incarnation
         )
         {
-            // A newer run of the worker stands there: this one must not push it aside.
+            // A newer run of the worker published this note, so it must not be overwritten.
             LogFenced(where);
             return;
         }
@@ -92,12 +95,12 @@ internal sealed partial class OwnPresence(
     {
         if (runs.IsCovered)
         {
-            // A worker that has just arrived found another run's life sign in the place of ours.
+            // The new worker has seen another run's heartbeat on this agent's topic.
             poster.Repeat(topic);
         }
     }
 
-    /// <summary>Posts that this agent has left; after a visit nothing stays at the broker.</summary>
+    /// <summary>Publishes that this agent has left. After a short visit, it also deletes the retained heartbeat.</summary>
     public async Task SayGoodByeAsync(MqttLink control, TimeProvider time)
     {
         if (book.Find(topic) is not { } sign || PresenceJson.ReadAlive(sign) is not { } last)
@@ -112,13 +115,13 @@ internal sealed partial class OwnPresence(
             await control.PublishAsync(topic, SignOf(last.Connection, AliveNote.Lost), retain: true, bound.Token);
             if (options.IsVisit)
             {
-                // Who listens has heard it.
+                // The present subscribers have received the message, so it need not stay retained.
                 await control.PublishAsync(topic, ReadOnlyMemory<byte>.Empty, retain: true, bound.Token);
             }
         }
         catch (Exception exception) when (exception is ChannelException || ConnectionTrouble.Is(exception))
         {
-            // Without a broker there is nobody to say it to; the will speaks for us.
+            // The broker is unreachable. The last will reports the end instead.
         }
     }
 

@@ -11,9 +11,9 @@ internal static class RetainedLive
     private const int Most = 262_144;
     private static readonly LiveKind[] s_kinds = [LiveKind.Devices, LiveKind.Alarm, LiveKind.State, LiveKind.Question, LiveKind.Model];
 
-    /// <summary>What the broker lets the agent read of them. Only the list of devices has its payload.</summary>
+    /// <summary>Reads the retained live messages that the broker allows. Only the list of devices keeps its payload.</summary>
     /// <param name="session">The agent's session.</param>
-    /// <param name="discoveryPrefixes">Where it may have announced devices.</param>
+    /// <param name="discoveryPrefixes">The prefixes under which the agent may have announced devices.</param>
     /// <param name="cancellationToken">Gives up.</param>
     public static async Task<IReadOnlyList<LiveMessage>> FindAsync(
         MqttSession session,

@@ -1,12 +1,12 @@
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>The originals of what this agent has posted retained: brokers lose their copies.</summary>
+/// <summary>Keeps this agent's retained messages in memory, because brokers can lose their copies.</summary>
 internal sealed class RetainedOriginals
 {
     private readonly Lock _gate = new();
     private readonly Dictionary<string, byte[]> _originals = [];
 
-    /// <summary>Keeps what stands under a topic.</summary>
+    /// <summary>Stores the retained message of a topic.</summary>
     public void Keep(string topic, byte[] payload)
     {
         lock (_gate)
@@ -15,7 +15,7 @@ internal sealed class RetainedOriginals
         }
     }
 
-    /// <summary>Nothing stands under this topic any more.</summary>
+    /// <summary>Removes the message of a topic.</summary>
     public void Drop(string topic)
     {
         lock (_gate)
@@ -24,7 +24,7 @@ internal sealed class RetainedOriginals
         }
     }
 
-    /// <summary>What should stand under a topic; null where nothing of ours.</summary>
+    /// <summary>This agent's retained message for a topic; null if it has none.</summary>
     public byte[]? Find(string topic)
     {
         lock (_gate)
@@ -33,7 +33,7 @@ internal sealed class RetainedOriginals
         }
     }
 
-    /// <summary>Everything, to be posted again.</summary>
+    /// <summary>A snapshot of all messages, for publishing them again.</summary>
     public KeyValuePair<string, byte[]>[] All()
     {
         lock (_gate)

@@ -7,10 +7,12 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>Posts retained messages, and posts them again: after every reconnect, after a refusal that passes, and where another value has taken the place of ours.</summary>
+/// <summary>
+/// Publishes retained messages. It repeats them after every reconnect, after a temporary refusal, and when another value has replaced them.
+/// </summary>
 internal sealed partial class RetainedPoster
 {
-    // Repeats are idempotent; when this many wait, the newest is as good as the oldest.
+    // Repeats are idempotent, so further ones can be dropped when this many are waiting.
     private const int RepeatCapacity = 256;
     private static readonly TimeSpan s_repeatPause = TimeSpan.FromMilliseconds(100);
 
@@ -26,8 +28,8 @@ internal sealed partial class RetainedPoster
     private readonly RetryLater _refused;
     private readonly TaskGroup _tasks;
 
-    /// <param name="book">What should stand at the broker.</param>
-    /// <param name="publish">Publishes a retained message; false where the broker refuses it for now.</param>
+    /// <param name="book">The retained messages that this agent has published.</param>
+    /// <param name="publish">Publishes a retained message. Returns false if the broker refuses it temporarily.</param>
     /// <param name="time">The clock.</param>
     /// <param name="logger">Where refusals and repeats are logged.</param>
     /// <param name="tasks">Owns the repeats, and gets their failures.</param>
@@ -47,7 +49,7 @@ internal sealed partial class RetainedPoster
         _refused = new RetryLater(s_refusedAgain, s_refusedAtMost, PostAgainAsync, time, tasks);
     }
 
-    /// <summary>Begins to repeat; once.</summary>
+    /// <summary>Starts the loop that repeats messages. Call it once.</summary>
     public void Start() => _tasks.Add(RepeatAllAsync);
 
     /// <summary>Posts a message and keeps it, to be repeated.</summary>
@@ -60,9 +62,9 @@ internal sealed partial class RetainedPoster
         }
     }
 
-    /// <summary>Posts everything on a new connection.</summary>
+    /// <summary>Publishes all retained messages on a new connection.</summary>
     /// <param name="connection">The connection.</param>
-    /// <param name="first">The topic that comes first. Where the broker refuses it for good, the connection is of no use.</param>
+    /// <param name="first">The topic to publish first. If the broker refuses it permanently, the connection fails.</param>
     public async Task AnnounceAsync(MqttConnection connection, string first)
     {
         foreach (var (topic, payload) in _book.All().OrderBy(entry => entry.Key == first ? 0 : 1))
@@ -77,7 +79,7 @@ internal sealed partial class RetainedPoster
             }
             catch (MqttRefusedException exception) when (topic != first)
             {
-                // One notice that may not be posted, or not any more, must not keep the whole agent out for ever.
+                // One forbidden message must not keep the whole agent from connecting.
                 if (!exception.IsKnown)
                 {
                     LogNotAnnounced(topic, exception.Message);
@@ -86,10 +88,10 @@ internal sealed partial class RetainedPoster
         }
     }
 
-    /// <summary>Posts our value again, soon.</summary>
+    /// <summary>Queues this agent's message for publishing again.</summary>
     public void Repeat(string topic) => _repeats.Writer.TryWrite((topic, false));
 
-    /// <summary>Posts our value again where another one was found in its place.</summary>
+    /// <summary>Publishes this agent's message again if the received one differs.</summary>
     /// <param name="topic">Where it was found.</param>
     /// <param name="found">The other value.</param>
     /// <param name="isOwn">True if it is an older message of this agent, such as its last will.</param>

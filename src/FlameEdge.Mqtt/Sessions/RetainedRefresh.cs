@@ -10,7 +10,7 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <param name="time">The clock.</param>
 internal sealed class RetainedRefresh(RetainedOriginals book, Func<string, byte[], CancellationToken, Task> publish, TimeProvider time)
 {
-    /// <summary>The time after a reconnect.</summary>
+    /// <summary>The delay between a reconnect and the refresh.</summary>
     public static readonly TimeSpan After = TimeSpan.FromSeconds(10);
 
     private readonly Wakeup _reconnected = new();
@@ -41,7 +41,7 @@ internal sealed class RetainedRefresh(RetainedOriginals book, Func<string, byte[
         }
     }
 
-    // A newer value may have overtaken the refresh, so the last one that goes out is the present one.
+    // A newer value may overtake the refresh. Repeat until the last value sent is the present one.
     private async Task RefreshAsync(string topic, CancellationToken stopping)
     {
         try

@@ -3,11 +3,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>Tells this run's life signs from those of other runs whose workers have the same names: a broker keeps one sign for each name.</summary>
-/// <param name="run">What sets this run apart; null for an agent of a fleet.</param>
+/// <summary>
+/// Separates this run's heartbeats from those of other runs with the same names. A broker retains only one heartbeat per name.
+/// </summary>
+/// <param name="run">The identifier of this run; null for an agent of a fleet.</param>
 internal sealed class RunSigns(string? run)
 {
-    // Signs of others that were answered. A few runs share a broker; after that many signs each is answered once more.
+    // The number of answered heartbeats to remember. Few runs share a broker. When the set is full, it is cleared, and each is answered
+    // once more.
     private const int Remembered = 64;
 
     private readonly Lock _gate = new();
@@ -15,7 +18,7 @@ internal sealed class RunSigns(string? run)
     private readonly HashSet<AliveNote> _answered = [];
     private bool _isCovered;
 
-    /// <summary>True while another run's sign has the place of ours: a worker that arrives must be sent ours.</summary>
+    /// <summary>True while another run's heartbeat has replaced this run's. A new worker must then be sent this run's.</summary>
     public bool IsCovered
     {
         get
@@ -27,7 +30,7 @@ internal sealed class RunSigns(string? run)
         }
     }
 
-    /// <summary>Whether a sign says anything about an agent of this run.</summary>
+    /// <summary>True if a heartbeat applies to an agent of this run.</summary>
     public bool Concerns(AgentId agent, AliveNote sign)
     {
         lock (_gate)
@@ -38,12 +41,15 @@ internal sealed class RunSigns(string? run)
                 return true;
             }
 
-            // Programs that do not know runs send none; they count where no worker of this run has that name.
+            // Programs without runs send no run id. Their heartbeats count unless a worker of this run has that name.
             return sign.Run is null && !_peers.Contains(agent);
         }
     }
 
-    /// <summary>Notes what has the place of our own sign; false where it may stay. A sign of another run is answered once, so two runs do not answer each other for ever.</summary>
+    /// <summary>
+    /// Records the heartbeat found on this agent's topic, and returns false if it may stay. Another run's heartbeat is answered only once,
+    /// to avoid an endless exchange.
+    /// </summary>
     public bool MustAnswer(AliveNote found)
     {
         lock (_gate)

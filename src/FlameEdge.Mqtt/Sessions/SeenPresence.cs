@@ -2,18 +2,21 @@ using FlameEdge.Channels.Presence;
 
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>A look at the retained notes of a worker's former runs.</summary>
-/// <remarks>Our own life sign, posted and subscribed to after the question, comes back twice: as a live message and as a retained one. Brokers keep an order within each of the two, and none between them.</remarks>
+/// <summary>One query for the retained presence notes of a worker's former runs.</summary>
+/// <remarks>
+/// The agent's own heartbeat marks the end. It is subscribed to and published after the query, and comes back twice: live and retained.
+/// Brokers keep the order within each kind, but not between the two.
+/// </remarks>
 internal sealed class SeenPresence(IReadOnlyCollection<string> topics)
 {
     private readonly TaskCompletionSource _answered = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _retained = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _incarnation;
 
-    /// <summary>Completes when our own sign has come back as a live message: the broker answers.</summary>
+    /// <summary>Completes when the own heartbeat has come back as a live message, which shows that the broker answers.</summary>
     public Task Answered => _answered.Task;
 
-    /// <summary>Completes when it has come back as a retained one too: the notes were sent before it.</summary>
+    /// <summary>Completes when the own heartbeat has come back as a retained message. The notes were sent before it.</summary>
     public Task Read => _retained.Task;
 
     /// <summary>The newest run seen so far; 0 for none.</summary>
@@ -27,6 +30,6 @@ internal sealed class SeenPresence(IReadOnlyCollection<string> topics)
         }
     }
 
-    /// <summary>Our own life sign has come.</summary>
+    /// <summary>Records an echo of the own heartbeat.</summary>
     public void Echo(bool isRetained) => (isRetained ? _retained : _answered).TrySetResult();
 }

@@ -1,6 +1,6 @@
 namespace FlameEdge.Mqtt.Sessions;
 
-/// <summary>Finds what keeps messages from an agent whose control connection works, and which therefore looks well.</summary>
+/// <summary>Detects problems that block an agent's messages although its control connection works, so that it looks healthy.</summary>
 internal sealed class SessionObstacles(MqttLink control, MqttLink bulk, ListeningChannels channels)
 {
     // Longer than a reconnect after a restart of the broker takes.

@@ -8,7 +8,9 @@ using MQTTnet.Formatter;
 namespace FlameEdge.Mqtt.Sessions;
 
 /// <summary>Connections for one small task each. Their failures are no errors, and do not disturb the session's own connections.</summary>
-/// <remarks>Some brokers end a connection that subscribes without the right to do so. So what may be forbidden is read here.</remarks>
+/// <remarks>
+/// Some brokers end a connection that subscribes without the right to do so. So topics that may be forbidden are read here.
+/// </remarks>
 /// <param name="options">The broker.</param>
 /// <param name="connects">Makes the options of a connection.</param>
 /// <param name="controlId">The client id of the session's control connection.</param>
@@ -20,10 +22,10 @@ internal sealed class ShortConnections(
     Func<MqttProtocolVersion> version
 )
 {
-    // A broker sends what it has kept in one go; silence of this length is the end.
+    // A broker sends its stored messages together. A pause of this length marks their end.
     private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
 
-    // For a broker that never falls silent.
+    // The timeout for a broker that keeps sending.
     private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan s_longestAtStart = TimeSpan.FromSeconds(5);
 
@@ -58,7 +60,7 @@ internal sealed class ShortConnections(
         CancellationToken cancellationToken
     ) => ListenAsync("look", filters, received, wait, cancellationToken);
 
-    /// <summary>The same with another end of the client id, for a connection that may be open at the same time.</summary>
+    /// <summary>Listens with another suffix of the client id, so that two connections can be open at the same time.</summary>
     public Task ListenAsync(
         string use,
         IReadOnlyList<string> filters,

@@ -6,7 +6,7 @@ namespace FlameEdge.Mqtt.Sessions;
 /// <summary>An answer or a command on disk.</summary>
 internal sealed record StoredRequest(string Dataset, string Device, bool IsAnswer, byte[] Payload)
 {
-    /// <summary>What it is.</summary>
+    /// <summary>The kind of the request.</summary>
     [JsonIgnore]
     public LiveKind Kind => IsAnswer ? LiveKind.Answer : LiveKind.Command;
 }

@@ -8,10 +8,12 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Mqtt.Signing;
 
-/// <summary>Signs what gives or asks for work with the certificate for the broker, and checks what others have signed.</summary>
+/// <summary>
+/// Signs the messages that assign or request work, with the client's certificate for the broker. Also verifies the signatures of others.
+/// </summary>
 internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider time, ILogger logger) : IDisposable
 {
-    // One line each; who sends more is known by then.
+    // The maximum number of different signature faults that are logged. More would add no information.
     private const int MostReports = 100;
     private readonly Lock _gate = new();
     private readonly HashSet<(string Place, string Fault)> _reported = [];
@@ -20,8 +22,8 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
     private X509Certificate2Collection? _authorities;
     private long _number;
 
-    /// <summary>The notice as it is sent: signed where it is of such a kind and there is a key for it, else as it was.</summary>
-    /// <param name="topic">What it is about.</param>
+    /// <summary>Returns the message to send. It is signed if its kind needs that and there is a key; otherwise it is unchanged.</summary>
+    /// <param name="topic">The message's topic.</param>
     /// <param name="place">The topic without its prefix.</param>
     /// <param name="json">The text.</param>
     public ReadOnlyMemory<byte> Sign(BulletinTopic topic, string place, ReadOnlyMemory<byte> json)
@@ -40,7 +42,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
         return signed;
     }
 
-    /// <summary>The same for any text; null where it is no JSON object or there is no key.</summary>
+    /// <summary>Signs any JSON object. Returns null if the text is not an object, or if there is no key.</summary>
     public byte[]? Sign(string place, ReadOnlySpan<byte> json)
     {
         lock (_gate)
@@ -61,7 +63,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
         }
     }
 
-    /// <summary>A notice without its signature, and what that says. Only the text that was checked goes on.</summary>
+    /// <summary>Verifies and removes a message's signature. Returns only the text that was checked, with the result of the check.</summary>
     public Bulletin Read(BulletinTopic topic, string place, byte[] message)
     {
         if (
@@ -158,7 +160,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
         }
     }
 
-    // Of births only a controller's: they claim an epoch, and an agent's needs all its room.
+    // Only a controller's birth is signed, because it claims an epoch. An agent's birth has no room for a signature.
     private static bool IsSigned(BulletinTopic topic, ReadOnlySpan<byte> json) =>
         topic.Kind switch
         {
@@ -167,7 +169,7 @@ internal sealed partial class NoticeSigner(Credentials credentials, TimeProvider
             _ => false,
         };
 
-    // Null where no file names them: then nobody's signature can be judged.
+    // Null without a file of authorities. No signature can be verified then.
     private X509Certificate2Collection? Authorities()
     {
         lock (_gate)

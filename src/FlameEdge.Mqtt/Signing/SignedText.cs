@@ -14,7 +14,7 @@ internal static class SignedText
 
     private const string Member = "signed";
 
-    /// <summary>The bytes that are signed: the notice's place, its number and its text, as the payload of a JWS.</summary>
+    /// <summary>Builds the signed bytes: the message's topic, number and text, as the payload of a JWS.</summary>
     /// <param name="topic">The topic without its prefix, which a bridge may change.</param>
     /// <param name="number">The signer's number.</param>
     /// <param name="body">The text without its signature.</param>
@@ -24,7 +24,7 @@ internal static class SignedText
         return Encoding.ASCII.GetBytes($"{Protected}.{Base64Url.EncodeToString(payload)}");
     }
 
-    /// <summary>The text of an object without white space at its end, as it is signed; null where it is no object.</summary>
+    /// <summary>Returns a JSON object without trailing white space, as it is signed; null if the text is not an object.</summary>
     public static byte[]? Body(ReadOnlySpan<byte> json)
     {
         var text = json.TrimEnd(" \t\r\n"u8);
@@ -35,7 +35,7 @@ internal static class SignedText
     public static byte[] Join(ReadOnlySpan<byte> body, SignedMember signature) =>
         [.. body[..^1], .. body.Length > 2 ? ","u8 : [], .. Encoding.ASCII.GetBytes(Text(signature)), (byte)'}'];
 
-    /// <summary>Takes a message apart; null where its last member is no signature.</summary>
+    /// <summary>Splits a message into body and signature. Returns null if its last member is not a signature.</summary>
     public static (byte[] Body, SignedMember? Signature)? Split(ReadOnlySpan<byte> message)
     {
         try
@@ -48,13 +48,14 @@ internal static class SignedText
             byte[] body = [.. message[..at.Name].TrimEnd(" \t\r\n"u8).TrimEnd((byte)',').TrimEnd(" \t\r\n"u8), (byte)'}'];
             return (body, Read(message[at.Value..at.End]));
         }
-        catch (Exception error) when (error is JsonException or InvalidOperationException) // The second for half a character in a key.
+        // InvalidOperationException: half a character in a key.
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
             return null;
         }
     }
 
-    // By hand: the library writes the + of base64 as six letters, and each counts in a retained message.
+    // Written by hand, because the JSON library escapes each + of base64 as six characters, and retained messages have a size limit.
     private static string Text(SignedMember signature) =>
         string.Create(
             CultureInfo.InvariantCulture,
@@ -93,7 +94,7 @@ internal static class SignedText
         }
     }
 
-    // The last member alone counts: what stands before it is signed.
+    // Only the last member can be the signature. Everything before it is signed.
     private static (int Name, int Value, int End)? Find(ReadOnlySpan<byte> message)
     {
         var reader = new Utf8JsonReader(message);

@@ -4,13 +4,15 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>Finds the logits behind what Keras and scikit-learn put after them: probabilities, labels, and tables of both.</summary>
+/// <summary>Finds the logits of a classifier. Keras and scikit-learn append nodes for probabilities, labels, and tables of both.</summary>
 internal static class ClassifierHead
 {
-    // What exporters write is shorter; whether the nodes go in a circle is not checked yet.
+    // Exporters write shorter chains. The limit is needed because the graph is not yet checked for cycles.
     private const int MostSteps = 8;
 
-    /// <summary>Makes the logits the output of <paramref name="graph"/> where another one is computed from them, and drops what is not needed then.</summary>
+    /// <summary>
+    /// If the output of <paramref name="graph"/> is computed from logits, makes the logits the output and removes the unused nodes.
+    /// </summary>
     public static void Remove(GraphProto graph)
     {
         var makers = graph
@@ -31,7 +33,10 @@ internal static class ClassifierHead
         DropUnread(graph);
     }
 
-    /// <summary>Makes two logits, 0 and z, of the one logit z of a model that tells two classes apart: the softmax of them is the sigmoid of z. Returns their name.</summary>
+    /// <summary>
+    /// Turns the single logit z of a binary classifier into the two logits 0 and z, whose softmax equals the sigmoid of z. Returns their
+    /// name.
+    /// </summary>
     public static string Widen(GraphProto graph, string output)
     {
         var z = graph.Node.FirstOrDefault(node => node.OpType == "Sigmoid" && node.Output[0] == output)?.Input[0] ?? output;
@@ -47,7 +52,7 @@ internal static class ClassifierHead
     private static bool IsLabel(ValueInfoProto output) =>
         output.Type?.TensorType is { } type && (DataType)type.ElemType is DataType.Int64 or DataType.Int32 or DataType.String;
 
-    // Null where the value is no probability. Older operator sets wrap Softmax into changes of shape.
+    // Returns null if the value is not a probability. Older operator sets wrap Softmax in changes of shape.
     private static string? LogitsOf(string value, Dictionary<string, NodeProto> makers)
     {
         for (var step = 0; step < MostSteps && makers.GetValueOrDefault(value) is { Input: [var source, ..] } node; step++)

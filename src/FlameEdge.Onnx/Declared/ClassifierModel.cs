@@ -19,7 +19,7 @@ internal sealed record ClassifierModel(
     FirstParameters Start
 )
 {
-    /// <summary>What people should know about how it is trained; null where nothing is special.</summary>
+    /// <summary>A note for users about how the model is trained; null if nothing is special.</summary>
     public string? Notice { get; init; }
 }
 

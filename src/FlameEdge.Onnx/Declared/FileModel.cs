@@ -8,11 +8,16 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>A classifier read from a forward ONNX file, made to fit the samples: its batch becomes open, its other sizes known.</summary>
+/// <summary>
+/// Reads a classifier from a forward ONNX file and fits it to the samples. The batch size becomes variable, and the other sizes become
+/// fixed.
+/// </summary>
 internal static class FileModel
 {
     /// <summary>Opens the file that <paramref name="spec"/> names.</summary>
-    /// <exception cref="ModelMismatchException">The file cannot be understood, or is no classifier for such samples; the message says why.</exception>
+    /// <exception cref="ModelMismatchException">
+    /// The file cannot be understood, or is not a classifier for such samples. The message gives the reason.
+    /// </exception>
     public static ClassifierModel Open(ModelSpec spec, IReadOnlyList<int> sampleShape, int classCount)
     {
         var path = spec.Path ?? throw new ModelMismatchException("a model of kind onnx needs the path of its file");
@@ -29,7 +34,7 @@ internal static class FileModel
         var frozen = FrozenTensors.Of(WithoutConstants(spec, graph), weights);
         var trainables = weights.Where(name => !frozen.Contains(name)).ToList();
 
-        // Before the runtime looks: a list of all operators in the way says more than its first complaint.
+        // Check before the runtime does: a list of all unsupported operators is more useful than the runtime's first error.
         _ = new GradientPath(graph.Graph, graph.Name, trainables, [logits], []);
         if (classCount == 2 && graph.Types.Of(logits) is { Dimensions: [_, 1] })
         {
@@ -45,7 +50,7 @@ internal static class FileModel
         };
     }
 
-    // A constant that a job names to be frozen is that already.
+    // Constants are already frozen, so remove them from the job's freeze list.
     private static ModelSpec WithoutConstants(ModelSpec spec, ForwardGraph graph)
     {
         var constants = graph
@@ -88,7 +93,7 @@ internal static class FileModel
         input.Type = GraphWriter.ValueInfo(input.Name, DataType.Float, ["N", .. shape.Cast<object>()]).Type;
         foreach (var output in graph.Graph.Output)
         {
-            // What the file states was true of its own batch; it is inferred again.
+            // The stored type was for the file's own batch size, so it is inferred again.
             output.Type = null;
         }
 
@@ -99,7 +104,7 @@ internal static class FileModel
         stated.Count == sampleShape.Count
         && stated.Zip(sampleShape, (size, own) => !size.HasDimValue || size.DimValue == own).All(fits => fits);
 
-    // A flat row and an image of as many values are the same numbers in the same order, and so is a grey image whose channel comes last.
+    // A flat row and an image with as many values have the same memory layout. So does a grey image with its channel last.
     private static List<int>? Reinterpreted(List<TensorShapeProto.Types.Dimension> stated, IReadOnlyList<int> sampleShape)
     {
         var sizes = stated.Select(size => size.HasDimValue && size.DimValue <= int.MaxValue ? (int)size.DimValue : 0).ToList();
@@ -149,7 +154,7 @@ internal static class FileModel
         }
     }
 
-    // Programs that convert or check models need it, though ONNX Runtime does not.
+    // Sets the output types. Programs that convert or check models need them, although ONNX Runtime does not.
     private static void StateOutputs(ForwardGraph graph)
     {
         foreach (var output in graph.Graph.Output)

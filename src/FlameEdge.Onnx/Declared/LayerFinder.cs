@@ -3,7 +3,9 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>Tells which readers of a stored tensor belong to one layer: by what the exporter says of its modules, else by the weights beside it.</summary>
+/// <summary>
+/// Groups the readers of a stored tensor by layer. It uses the exporter's module names, or else the neighbouring weights.
+/// </summary>
 internal sealed class LayerFinder
 {
     // The modules around a node, outermost first, then the operation: ['', 'blocks.0', 'blocks.0.norm', 'layer_norm'].
@@ -34,7 +36,7 @@ internal sealed class LayerFinder
     private HashSet<string> Matrices =>
         field ??= _weights.Where(tensor => !IsUniform(tensor)).Select(tensor => tensor.Name).ToHashSet(StringComparer.Ordinal);
 
-    /// <summary>True where all values of <paramref name="tensor"/> are the same.</summary>
+    /// <summary>True if all values of <paramref name="tensor"/> are the same.</summary>
     public static bool IsUniform(TensorProto tensor) =>
         Tensors.Floats(tensor) is [var first, ..] values && !values.AsSpan().ContainsAnyExcept(first);
 
@@ -57,7 +59,7 @@ internal sealed class LayerFinder
         ];
     }
 
-    // A table of embeddings may be the last matrix too, under another name.
+    // An embedding table may also serve as the last matrix, under another name.
     private bool IsTable(string tensor) =>
         _readers[tensor]
             .Concat(
@@ -73,7 +75,7 @@ internal sealed class LayerFinder
             return node.Output[0];
         }
 
-        // Scale, bias and statistics of one normalization may be equal, and are different tensors all the same.
+        // Scale, bias and statistics of one normalization are different tensors, even if their values are equal.
         var place = node.OpType.EndsWith("Normalization", StringComparison.Ordinal) ? $" {index}" : "";
         if (ModuleOf(node) is { } module)
         {
@@ -83,7 +85,7 @@ internal sealed class LayerFinder
         return isUniform ? string.Join(' ', MatricesAt(node).DefaultIfEmpty(node.Output[0])) + place : "";
     }
 
-    // Those of the node itself; a bias may be added by a node of its own.
+    // The node's own matrices, or else those of the nodes before it, because a separate node may add a bias.
     private IEnumerable<string> MatricesAt(NodeProto node) =>
         node.Input.Any(Matrices.Contains)
             ? node.Input.Where(Matrices.Contains)

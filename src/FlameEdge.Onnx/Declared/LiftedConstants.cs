@@ -3,15 +3,20 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>Tells constants from parameters. Newer exporters store masks, scales and tables like weights; as Constant nodes they stay what they are.</summary>
+/// <summary>
+/// Separates constants from parameters. Newer exporters store masks, scales and tables like weights. As Constant nodes, they are not
+/// trained.
+/// </summary>
 internal static class LiftedConstants
 {
-    // torch.export says of each tensor of a module what it is: PARAMETER, BUFFER or CONSTANT_TENSOR.
+    // torch.export marks each tensor of a module as PARAMETER, BUFFER or CONSTANT_TENSOR.
     private const string KindKey = "pkg.torch.export.graph_signature.InputSpec.kind";
 
     private static readonly string[] s_endings = ["/x:0", "/y:0", "_recip:0"];
 
-    /// <summary>Makes Constant nodes of the tensors in <paramref name="graph"/> that stand at places of weights, but are none.</summary>
+    /// <summary>
+    /// Converts the tensors in <paramref name="graph"/> that are used like weights, but are not parameters, into Constant nodes.
+    /// </summary>
     public static void Restore(GraphProto graph)
     {
         var kinds = graph
@@ -37,7 +42,7 @@ internal static class LiftedConstants
 
         bool IsParameter(TensorProto tensor) => IsMeant(tensor.Name) && Array.TrueForAll(Tensors.Floats(tensor), float.IsFinite);
 
-        // What an exporter computed beforehand has lost its mark: the factor of a product was a weight, all else a constant.
+        // Tensors that the exporter precomputed have no mark. A factor of a product then counts as a weight, and any other as a constant.
         bool IsMeant(string name) =>
             kinds.TryGetValue(name, out var kind)
                 ? kind == "PARAMETER"
@@ -58,7 +63,7 @@ internal static class LiftedConstants
 
     private static string? KindOf(ValueInfoProto value) => value.MetadataProps.FirstOrDefault(entry => entry.Key == KindKey)?.Value;
 
-    // PyTorch numbers what it computes; TensorFlow calls an operand that is written into the program x or y, and an inverted divisor recip.
+    // PyTorch numbers the values that it computes. TensorFlow names a literal operand x or y, and an inverted divisor recip.
     private static bool IsNameOfConstant(string name) =>
         (name.StartsWith("val_", StringComparison.Ordinal) && name.Skip(4).All(char.IsAsciiDigit))
         || s_endings.Any(ending => name.EndsWith(ending, StringComparison.Ordinal));

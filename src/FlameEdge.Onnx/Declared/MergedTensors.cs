@@ -4,10 +4,12 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>Gives every layer its own weights back. Exporters store equal tensors once, so the zeros and ones of untrained layers become one tensor.</summary>
+/// <summary>
+/// Gives every layer its own weights back. Exporters store equal tensors once, so the zeros and ones of untrained layers become one tensor.
+/// </summary>
 /// <remarks>
-/// What is meant to be tied stays tied: the tensors of a layer that is used twice, a table that is the last matrix as well, and all of
-/// a model that was trained, because trained values do not become equal by chance.
+/// Weights that are tied on purpose stay tied. These are the tensors of a layer that is used twice, and a table that is also the last
+/// matrix. In a trained model all ties stay, because trained values do not become equal by chance.
 /// </remarks>
 internal sealed class MergedTensors
 {
@@ -23,13 +25,16 @@ internal sealed class MergedTensors
         _marks = graph.ValueInfo.DistinctBy(value => value.Name).ToDictionary(value => value.Name, StringComparer.Ordinal);
     }
 
-    /// <summary>Stores a copy for every further layer of <paramref name="graph"/> that reads a merged tensor; <paramref name="where"/> is what messages call the model.</summary>
+    /// <summary>
+    /// Stores a copy for every further layer of <paramref name="graph"/> that reads a merged tensor. <paramref name="where"/> names the
+    /// model in errors.
+    /// </summary>
     /// <exception cref="ModelMismatchException">The copies would be huge.</exception>
     public static void Separate(GraphProto graph, string where)
     {
         var layers = new LayerFinder(graph);
 
-        // Training moves every value: a merged tensor with one value throughout tells a model that is as it was initialized.
+        // Training changes every value. So a shared tensor with a single repeated value shows that the model is untrained.
         if (!layers.SharedTensors.Any(tensor => Count(tensor) > 1 && LayerFinder.IsUniform(tensor)))
         {
             return;
@@ -58,7 +63,7 @@ internal sealed class MergedTensors
 
     private void Copy(TensorProto tensor, LayerReaders layer)
     {
-        var copy = tensor.Clone(); // The bytes of both are the same ones.
+        var copy = tensor.Clone(); // The clone shares the original's bytes.
         if (layer.IsAlias)
         {
             copy.Name = layer.Readers[0].Node.Output[0];

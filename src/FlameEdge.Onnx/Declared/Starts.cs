@@ -2,10 +2,10 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>Where learning starts from.</summary>
+/// <summary>Provides a model's initial parameters.</summary>
 internal static class Starts
 {
-    /// <summary>What the model file stores.</summary>
+    /// <summary>Uses the values in the model file.</summary>
     public static FirstParameters Stored(ForwardGraph graph) =>
         (_, layout, parameters) =>
         {

@@ -4,7 +4,7 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>Reads a forward file as it is trained: what exporters merge, store or append for serving is put back to what the model was.</summary>
+/// <summary>Reads a forward file for training. It undoes what exporters merge, store or append for inference.</summary>
 internal static class TrainableFile
 {
     /// <summary>Reads the file at <paramref name="path"/>.</summary>

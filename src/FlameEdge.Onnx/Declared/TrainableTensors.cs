@@ -4,7 +4,7 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>Finds what a model file wants to learn: stored float tensors that stand where an operator takes weights, biases or scales.</summary>
+/// <summary>Finds the trainable tensors of a model file: stored float tensors that an operator uses as weights, biases or scales.</summary>
 /// <remarks>Scalars, limits, exponents and shapes are constants of the model.</remarks>
 internal static class TrainableTensors
 {

@@ -6,7 +6,7 @@ namespace FlameEdge.Onnx.Declared;
 /// <summary>Finds layers whose weights stay as the file stores them because no gradient rule covers them, such as recurrent cells below a trained head.</summary>
 internal static class UntrainedLayers
 {
-    /// <summary>One line that names them; null where there are none.</summary>
+    /// <summary>Returns one line that names these layers; null if there are none.</summary>
     public static string? NoticeOf(ForwardGraph graph)
     {
         var layers = graph

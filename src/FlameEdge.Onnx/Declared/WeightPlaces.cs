@@ -3,7 +3,7 @@ using FlameEdge.Onnx.Gradients;
 
 namespace FlameEdge.Onnx.Declared;
 
-/// <summary>Finds the values that stand where an operator takes weights, biases or scales.</summary>
+/// <summary>Finds the values that an operator uses as weights, biases or scales.</summary>
 internal static class WeightPlaces
 {
     private static readonly HashSet<string> s_views = new(StringComparer.Ordinal)
@@ -31,7 +31,7 @@ internal static class WeightPlaces
     /// <summary>The names of the values, computed ones among them.</summary>
     public static HashSet<string> Of(GraphProto graph) => Of(graph, _ => true);
 
-    /// <summary>Those of matrix products and convolutions alone.</summary>
+    /// <summary>The names of the weights of matrix products and convolutions only.</summary>
     public static HashSet<string> OfProducts(GraphProto graph) => Of(graph, s_products.Contains);
 
     private static HashSet<string> Of(GraphProto graph, Func<string, bool> isMeant)
@@ -39,7 +39,7 @@ internal static class WeightPlaces
         var weights = new HashSet<string>(StringComparer.Ordinal);
         foreach (var node in graph.Node.Reverse())
         {
-            // A weight may be turned or copied on its way to where it is used.
+            // A weight may be transposed, reshaped or copied before it is used.
             var positions =
                 s_views.Contains(node.OpType) && node.Output.Any(weights.Contains) ? [0]
                 : isMeant(node.OpType) ? GradientRules.Find(node.OpType)?.Weights ?? []

@@ -9,7 +9,7 @@ namespace FlameEdge.Onnx.Evaluation;
 /// <summary>Finds the float values of a model that have one part per sample, of a shape known before it runs.</summary>
 internal static class TapPoints
 {
-    // With a batch of a large prime, the axis that has just this size counts samples, and an axis that mixes samples with something else is a multiple of it.
+    // The batch size is a large prime. An axis of exactly this size counts samples; a multiple of it mixes samples with other data.
     private const int Batch = 7919;
 
     /// <summary>The tap points of <paramref name="model"/> as it is scored, in the order they are computed.</summary>

@@ -23,7 +23,7 @@ internal static class Broadcasting
         return leading == 0 ? sum : sum.Reshape(targetType.IsStatic ? Constant(target.Graph, targetType) : target.Shape());
     }
 
-    // Null where two open sizes may or may not be equal: only the run can tell.
+    // Returns null if it is only known at run time whether two variable sizes are equal.
     private static List<long>? RepeatedAxes(TensorInfo output, TensorInfo target)
     {
         var leading = output.Dimensions.Count - target.Dimensions.Count;

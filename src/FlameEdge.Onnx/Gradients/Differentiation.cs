@@ -15,10 +15,10 @@ internal sealed class Differentiation(GradientPath path, ValueTypes types, Graph
     /// <summary>Types and shapes of the forward values.</summary>
     public ValueTypes Types => types;
 
-    /// <summary>Where the backward nodes go.</summary>
+    /// <summary>The writer for the backward nodes.</summary>
     public GraphWriter Writer => writer;
 
-    /// <summary>True where the gradient of <paramref name="value"/> leads to something trainable or wanted, or is such itself.</summary>
+    /// <summary>True if <paramref name="value"/> is trainable or requested, or depends on such a value.</summary>
     public bool IsActive(string value) => path.IsActive(value);
 
     /// <summary>Appends the backward pass, starting from the loss's gradients of the values it reads.</summary>
@@ -53,7 +53,10 @@ internal sealed class Differentiation(GradientPath path, ValueTypes types, Graph
         shares.Add(gradient);
     }
 
-    /// <summary>The gradient of <paramref name="value"/>, the sum of its shares, or null where none reaches it. Final once all readers of the value were visited.</summary>
+    /// <summary>
+    /// The gradient of <paramref name="value"/> as the sum of its shares; null if it has none. It is final once all readers of the value
+    /// were visited.
+    /// </summary>
     public Value? GradientOf(string value)
     {
         if (!_sums.TryGetValue(value, out var sum) && _shares.TryGetValue(value, out var shares))

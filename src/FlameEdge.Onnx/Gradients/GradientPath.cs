@@ -13,9 +13,9 @@ internal sealed class GradientPath
 
     private readonly HashSet<string> _active;
 
-    /// <summary>Finds the path; refuses where operators on it have no rule.</summary>
+    /// <summary>Finds the path, and throws if an operator on it has no rule.</summary>
     /// <param name="graph">The forward graph.</param>
-    /// <param name="model">What messages call it.</param>
+    /// <param name="model">The model's name in errors.</param>
     /// <param name="trainables">Names of the tensors to learn.</param>
     /// <param name="outputs">The values that the loss reads.</param>
     /// <param name="wanted">Further values whose gradient is asked for, wherever they lie.</param>
@@ -36,7 +36,7 @@ internal sealed class GradientPath
     /// <summary>The nodes on the path, last first.</summary>
     public IReadOnlyList<NodeProto> Nodes { get; }
 
-    /// <summary>True where the gradient of <paramref name="value"/> leads to something trainable or wanted, or is such itself.</summary>
+    /// <summary>True if <paramref name="value"/> is trainable or requested, or depends on such a value.</summary>
     public bool IsActive(string value) => _active.Contains(value);
 
     private static HashSet<string> ReachedFrom(IEnumerable<string> trainables, GraphProto graph)

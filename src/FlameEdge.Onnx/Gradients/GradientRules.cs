@@ -24,6 +24,6 @@ internal static class GradientRules
         .SelectMany(family => family)
         .ToFrozenDictionary(rule => rule.Operator, StringComparer.Ordinal);
 
-    /// <summary>The rule of an operator, or null where there is none.</summary>
+    /// <summary>The rule of an operator; null if there is none.</summary>
     public static GradientRule? Find(string type) => s_rules.GetValueOrDefault(type);
 }

@@ -4,19 +4,19 @@ using Microsoft.ML.OnnxRuntime.Tensors;
 
 namespace FlameEdge.Onnx.Gradients;
 
-/// <summary>What a rule sees: one node, the gradient of its output, and where to put the gradients of its inputs.</summary>
+/// <summary>The context of a gradient rule: one node, the gradient of its output, and methods that add gradients to its inputs.</summary>
 internal sealed class NodeGradient(NodeProto node, Differentiation differentiation)
 {
     /// <summary>The node of the forward graph.</summary>
     public NodeProto Node => node;
 
-    /// <summary>Where the backward nodes go.</summary>
+    /// <summary>The writer for the backward nodes.</summary>
     public GraphWriter Graph => differentiation.Writer;
 
     /// <summary>The gradient of the first output.</summary>
     public Value Gradient => GradientOf(0) ?? throw Refusal("only its first output passes a gradient");
 
-    /// <summary>The gradient of output <paramref name="index"/>, or null where nothing that matters reads it.</summary>
+    /// <summary>The gradient of output <paramref name="index"/>; null if the loss does not depend on it.</summary>
     public Value? GradientOf(int index) => differentiation.GradientOf(node.Output[index]);
 
     /// <summary>Input <paramref name="index"/>.</summary>
@@ -25,19 +25,19 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
     /// <summary>Output <paramref name="index"/>.</summary>
     public Value Output(int index = 0) => Graph.Existing(node.Output[index]);
 
-    /// <summary>True where the node has input <paramref name="index"/>; optional ones may be left out.</summary>
+    /// <summary>True if the node has input <paramref name="index"/>. Optional inputs may be left out.</summary>
     public bool Has(int index) => index < node.Input.Count && node.Input[index].Length > 0;
 
-    /// <summary>True where the gradient of input <paramref name="index"/> leads to something trainable.</summary>
+    /// <summary>True if the gradient of input <paramref name="index"/> leads to something trainable.</summary>
     public bool Wants(int index) => Has(index) && differentiation.IsActive(node.Input[index]);
 
-    /// <summary>The shape of a value, or null where it is unknown.</summary>
+    /// <summary>The shape of a value; null if it is unknown.</summary>
     public TensorInfo? TypeOf(Value value) => differentiation.Types.Of(value.Name);
 
     /// <summary>The type of a value's elements.</summary>
     public TensorElementType ElementsOf(Value value) => differentiation.Types.ElementsOf(value.Name);
 
-    /// <summary>The sizes of a value; where one is open that the rule needs, the node is refused.</summary>
+    /// <summary>The sizes of a value. The node is refused if a size that the rule needs is unknown.</summary>
     /// <param name="value">The value.</param>
     /// <param name="from">The first axis that must be known.</param>
     public IReadOnlyList<int> SizesOf(Value value, int from = 0)
@@ -48,7 +48,7 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
             : throw Refusal($"the sizes of '{value.Name}' must be known before it runs");
     }
 
-    /// <summary>The int64 list at input <paramref name="index"/> where it is a constant, else null.</summary>
+    /// <summary>The int64 list at input <paramref name="index"/>; null if it is not a constant.</summary>
     public long[]? ConstantAt(int index) => Has(index) ? differentiation.Types.ConstantOf(node.Input[index]) : null;
 
     /// <summary>Adds <paramref name="gradient"/> to the gradient of input <paramref name="index"/>; its shape is the input's.</summary>
@@ -70,10 +70,10 @@ internal sealed class NodeGradient(NodeProto node, Differentiation differentiati
     /// <summary>Adds a gradient that only has another shape than the input.</summary>
     public void GiveReshaped(int index, Value gradient) => Give(index, gradient.Reshape(ShapeOf(Input(index))));
 
-    /// <summary>The shape of <paramref name="value"/>: a constant where it is known, else computed when it runs.</summary>
+    /// <summary>The shape of <paramref name="value"/>: a constant if it is known, or else computed at run time.</summary>
     public Value ShapeOf(Value value) =>
         TypeOf(value) is { IsStatic: true } type ? Graph.Integers([.. type.Dimensions.Select(size => (long)size)]) : value.Shape();
 
-    /// <summary>The reason why this very node cannot be differentiated, to be thrown.</summary>
+    /// <summary>Creates the exception that explains why this node cannot be differentiated.</summary>
     public UnsupportedNodeException Refusal(string reason) => new($"{node.OpType} '{node.Name}': {reason}");
 }

@@ -1,4 +1,4 @@
 namespace FlameEdge.Onnx.Gradients;
 
-/// <summary>Says within the sweep why one node has no gradient; the sweep collects the reasons of all nodes into one refusal.</summary>
+/// <summary>Reports why one node has no gradient. The sweep collects the reasons of all nodes into one error.</summary>
 internal sealed class UnsupportedNodeException(string reason) : Exception(reason);

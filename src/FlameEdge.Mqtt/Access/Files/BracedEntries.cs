@@ -1,6 +1,6 @@
 namespace FlameEdge.Mqtt.Access.Files;
 
-/// <summary>Finds the entries in braces of which the files of EMQX and NATS consist.</summary>
+/// <summary>Splits the rights files of EMQX and NATS into their entries in braces.</summary>
 internal static class BracedEntries
 {
     /// <summary>The outermost entries with their braces. Braces in quotes and in comments do not count.</summary>

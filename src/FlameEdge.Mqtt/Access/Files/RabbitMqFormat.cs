@@ -14,7 +14,7 @@ internal sealed partial class RabbitMqFormat : IRightsFormat
                 .Select(PartOf),
         ];
 
-    // A password is a command of its own here, and the users that it belongs to are made above it.
+    // A separate command sets a password, so it must follow the commands that create the users.
     public string Merge(string fresh, IReadOnlyList<UserPart> former, IReadOnlyList<UserPart> kept) =>
         fresh
         + string.Concat(

@@ -6,7 +6,7 @@ namespace FlameEdge.Mqtt.Access.Files;
 /// <param name="HasPassword">Whether the text holds a password or its hash.</param>
 internal sealed record UserPart(string? User, string Text, bool HasPassword = false)
 {
-    /// <summary>True for an agent, a controller, an operator or a person of this fleet: each writes its own life sign.</summary>
+    /// <summary>True for an agent, a controller, an operator or a person of this fleet. Each of them may write its own heartbeat.</summary>
     public bool IsMemberOf(string prefix) =>
         Text.Replace(@"\.", "/", StringComparison.Ordinal)
             .Replace('.', '/')

@@ -5,8 +5,8 @@ namespace FlameEdge.Onnx.Gradients.Rules;
 /// <summary>Arithmetic between tensors, with broadcasting, and elementwise functions of one tensor.</summary>
 internal static class ArithmeticRules
 {
-    // A stored tensor that is added or multiplied is a bias or a scale; one that is subtracted, divided by or chosen is
-    // normalization of samples or a mask, and stays constant.
+    // A stored tensor that is added or multiplied is a bias or a scale. One that is subtracted, divided by or chosen is a normalization or
+    // a mask, and stays constant.
     public static IReadOnlyList<GradientRule> All { get; } =
     [
         new("Add", Add, 0, 1),

@@ -4,8 +4,8 @@ namespace FlameEdge.Onnx.Gradients.Rules;
 
 /// <summary>Convolutions over any number of spatial axes, with groups, strides, dilations and padding.</summary>
 /// <remarks>
-/// The gradient of the input is the transposed convolution; the gradient of the weights is a convolution of the input with the
-/// output's gradient in which batch and channels change places and strides become dilations.
+/// The input's gradient is the transposed convolution. The weights' gradient is a convolution of the input with the output's gradient, in
+/// which batch and channels are swapped and strides become dilations.
 /// </remarks>
 internal static class ConvolutionRules
 {
@@ -87,7 +87,7 @@ internal static class ConvolutionRules
             .Reshape([channels, -1, .. spatial]);
     }
 
-    // Windows that do not divide the input leave room for taps that the kernel does not have.
+    // If the windows do not divide the input evenly, the product is larger than the kernel. Cut off the extra taps.
     private static Value Trim(Value product, Windows windows, long[] remainder)
     {
         if (windows.Rank == 0 || Enumerable.Range(0, windows.Rank).All(axis => remainder[axis] < windows.Dilations[axis]))

@@ -58,7 +58,7 @@ internal static class EinsumRules
         );
     }
 
-    // A size of 1 is repeated where another factor has more: such a gradient would have to be summed again.
+    // Refuses broadcasting of a size of 1, because such a gradient would need another sum.
     private static void CheckSizes(NodeGradient node, string[] factors)
     {
         var sizes = factors.SelectMany(

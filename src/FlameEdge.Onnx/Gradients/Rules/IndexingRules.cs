@@ -54,7 +54,7 @@ internal static class IndexingRules
         }
     }
 
-    // A part that nobody reads has the gradient zero.
+    // An unused part has the gradient zero.
     private static void Split(NodeGradient node)
     {
         Value[] parts =
@@ -66,7 +66,7 @@ internal static class IndexingRules
         node.Give(0, node.Graph.Op("Concat", parts, Attributes.Of("axis", node.Node.Int("axis", 0))));
     }
 
-    // Padding comes from a place of its own behind the last value, which is cut off afterwards.
+    // Padded values get an extra index behind the last value, which is cut off afterwards.
     private static void Pad(NodeGradient node)
     {
         var graph = node.Graph;
@@ -99,7 +99,7 @@ internal static class IndexingRules
     private static void Trilu(NodeGradient node) =>
         node.Give(0, node.Graph.Op("Trilu", [node.Gradient, .. Others(node)], [.. node.Node.Attribute]));
 
-    // What was overwritten has no gradient; what was added to keeps its own.
+    // Overwritten values get no gradient. Values that were added to keep theirs.
     private static void ScatterElements(NodeGradient node) =>
         Overwritten(
             node,
@@ -134,7 +134,7 @@ internal static class IndexingRules
         }
     }
 
-    // What the node does with values it does with their places too.
+    // Applies the same node to the values' indices, which shows where each output value came from.
     private static Value PlacesBySameNode(NodeGradient node) =>
         node.Graph.Op(node.Node.OpType, [Places(node), .. Others(node)], [.. node.Node.Attribute]);
 

@@ -64,7 +64,7 @@ internal static class LinearRules
 
         if (right.Dimensions.Count == 2)
         {
-            // All matrices of the stack meet the same weights: one product over all rows sums them up.
+            // All matrices of the stack use the same weights, so one product over all rows sums their gradients.
             var rows = Rows(a, left, right.Dimensions[0]);
             var columns = Rows(dY, left, right.Dimensions[1]);
             node.Give(1, Product(rows, columns, true, false));

@@ -35,7 +35,8 @@ internal static class PoolingRules
             return;
         }
 
-        // In overlapping windows one value may be several maxima: the shares must add up. Windows that reach beyond the input the runtime cannot undo.
+        // In overlapping windows, one value may be the maximum of several, so its shares must add up. MaxUnpool also cannot handle windows
+        // that reach beyond the input.
         IndexingRules.GiveScattered(node, places);
     }
 
@@ -76,19 +77,20 @@ internal static class PoolingRules
 
         if (remainder.Any(left => left < 0))
         {
-            // ceil_mode: the last window hangs over the end, so the padding is what it takes to hold it.
+            // With ceil_mode, the last window reaches beyond the end. Extend the padding to cover it.
             windows = windows with { End = [.. windows.End.Select((pad, axis) => pad - Math.Min(0, remainder[axis]))] };
             remainder = [.. remainder.Select(left => Math.Max(0, left))];
         }
 
-        // Every channel is an image of its own, met by a window of ones.
+        // Treat every channel as a separate image, with a kernel of ones.
         var shares = dY * node.Graph.Tensor([1, 1, .. output.Skip(2).Select(size => (long)size)], Shares(node, input, output));
         long[] spatial = [.. output.Skip(2).Select(size => (long)size)];
         var ones = node.Graph.Tensor([1, 1, .. windows.Kernel], [.. Enumerable.Repeat(1f, (int)taps)]);
         node.GiveReshaped(0, ConvolutionRules.InputGradient(shares.Reshape([-1, 1, .. spatial]), ones, windows, 1, remainder));
     }
 
-    // 1 / (values that count in a window), per window; padding counts only if the node says so, what hangs over the padding never.
+    // For each window, 1 / (number of counted values). Padding counts only with count_include_pad; positions beyond the padding never
+    // count.
     private static float[] Shares(NodeGradient node, IReadOnlyList<int> input, IReadOnlyList<int> output)
     {
         var windows = WindowsOf(node);

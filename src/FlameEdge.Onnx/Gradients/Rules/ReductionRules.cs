@@ -41,7 +41,7 @@ internal static class ReductionRules
         node.Give(0, node.Input(0) * Spread(node, share));
     }
 
-    // What a value was added to comes after it, so its gradient is summed from the other end.
+    // Each value contributes to all later sums, so its gradient is summed from the other end.
     private static void CumSum(NodeGradient node) =>
         node.Give(
             0,
@@ -64,7 +64,7 @@ internal static class ReductionRules
         return reduced.Expand(node.ShapeOf(node.Input(0)));
     }
 
-    // Null for all axes. Up to operator set 17 most reductions say their axes in an attribute, later in an input.
+    // Returns null for all axes. Up to operator set 17, most reductions have their axes in an attribute, later in an input.
     private static long[]? AxesOf(NodeGradient node)
     {
         if (node.Node.Ints("axes") is { } axes)

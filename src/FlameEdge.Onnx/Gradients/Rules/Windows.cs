@@ -14,10 +14,10 @@ internal sealed record Windows(long[] Kernel, long[] Strides, long[] Dilations, 
     /// <summary>Number of spatial axes.</summary>
     public int Rank => Kernel.Length;
 
-    /// <summary>True where no value lies in two windows.</summary>
+    /// <summary>True if no value lies in two windows.</summary>
     public bool AreDisjoint => Axes.All(axis => Strides[axis] >= Kernel[axis] && Dilations[axis] == 1);
 
-    /// <summary>True where no window touches padding.</summary>
+    /// <summary>True if no window touches padding.</summary>
     public bool ArePlain => Axes.All(axis => Begin[axis] == 0 && End[axis] == 0);
 
     private IEnumerable<int> Axes => Enumerable.Range(0, Rank);
@@ -42,7 +42,9 @@ internal sealed record Windows(long[] Kernel, long[] Strides, long[] Dilations, 
         };
     }
 
-    /// <summary>Reads the attributes of a transposed convolution that states the size of its output: the padding is what it takes to get there.</summary>
+    /// <summary>
+    /// Reads the attributes of a transposed convolution with a given output size, and derives the padding from that size.
+    /// </summary>
     public static Windows ToReach(NodeProto node, long[] kernel, IReadOnlyList<int> input, IReadOnlyList<int> output)
     {
         var rank = kernel.Length;
