@@ -8,17 +8,22 @@ using FlameEdge.Tasklets;
 
 namespace FlameEdge.Agent;
 
-/// <summary>Runs <c>flame-edge-agent</c> from a program of your own, with roles and engines of your own.</summary>
+/// <summary>Runs <c>flame-edge-agent</c> from your own program, with your own roles and engines.</summary>
 public static class AgentHost
 {
-    /// <summary>Runs one command line and returns the process's exit code (<see cref="ExitCode"/>). Results go to standard output, refusals to standard error.</summary>
+    /// <summary>
+    /// Runs one command line and returns the process's exit code (<see cref="ExitCode"/>). Results go to standard output, and errors to
+    /// standard error.
+    /// </summary>
     /// <param name="args">The command line.</param>
-    /// <param name="roles">Adds roles of your own to those on board.</param>
-    /// <param name="engines">What trains here, the preferred one first; null for ONNX Runtime alone.</param>
+    /// <param name="roles">Adds your own roles to the built-in ones.</param>
+    /// <param name="engines">The training engines, the preferred one first; null for ONNX Runtime alone.</param>
     public static Task<int> RunAsync(string[] args, Action<RoleCatalog>? roles = null, IReadOnlyList<IEngine>? engines = null) =>
         RunAsync(args, roles, engines, Console.Out, Console.Error, CancellationToken.None);
 
-    /// <summary>The same with other streams, for tests and for programs that embed the agent.</summary>
+    /// <summary>
+    /// Runs one command line with the given streams, and returns the exit code. Use it in tests and in programs that embed the agent.
+    /// </summary>
     public static Task<int> RunAsync(
         string[] args,
         Action<RoleCatalog>? roles,
@@ -32,7 +37,7 @@ public static class AgentHost
         return new CommandLine(Verbs(parts), parts.Engines).RunAsync(args, output, error, cancellationToken);
     }
 
-    /// <summary>All commands with their options; docs/reference/commands.md is made of them.</summary>
+    /// <summary>All commands with their options. docs/reference/commands.md is generated from them.</summary>
     internal static RootCommand Verbs(HostParts parts) =>
         new RootCommand("FlameEdge on a device: takes part in jobs that edge devices learn together.")
         {

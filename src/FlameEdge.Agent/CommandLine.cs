@@ -9,10 +9,11 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent;
 
-/// <summary>Runs a command line: parsed, done, and every fault turned into one line and an exit code.</summary>
+/// <summary>Parses and runs a command line. Every failure becomes one line of text and an exit code.</summary>
 internal sealed class CommandLine
 {
-    // An agent stops its workers, writes its state and says good-bye, maybe on a busy disk. The service manager waits for a minute.
+    // The time for an agent to stop its workers, write its state and disconnect, perhaps with a busy disk. The service manager waits for a
+    // minute.
     private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(30);
     private readonly Command _verbs;
 
@@ -22,7 +23,7 @@ internal sealed class CommandLine
         _verbs = verbs.Subcommands.Any(verb => verb.Name == verbs.Name) ? Renamed(verbs) : verbs;
     }
 
-    /// <summary>The process's exit code (<see cref="ExitCode"/>).</summary>
+    /// <summary>Runs the command line and returns the process's exit code (<see cref="ExitCode"/>).</summary>
     public async Task<int> RunAsync(string[] args, TextWriter output, TextWriter error, CancellationToken cancellationToken)
     {
         await using var plainOutput = new PlainWriter(output);
@@ -95,7 +96,7 @@ internal sealed class CommandLine
         }
     }
 
-    // The root has the name of the user's program, such as learn. The parser fails if a verb has the same.
+    // The root command is named after the user's program, such as learn. The parser fails if a verb has the same name.
     private static Command Renamed(RootCommand verbs)
     {
         var root = new Command("flame-edge", verbs.Description);
@@ -104,11 +105,11 @@ internal sealed class CommandLine
         return root;
     }
 
-    /// <summary>False where only help or the version is wanted: a broken settings file must not stand in the way of that.</summary>
+    /// <summary>False if only help or the version is requested. Both must work even with a broken settings file.</summary>
     private static bool IsAsked(ParseResult parsed) =>
         parsed.Action is ParseErrorAction || parsed.Action == parsed.CommandResult.Command.Action;
 
-    /// <summary>Options end at <c>--</c>.</summary>
+    /// <summary>Adds the settings as options. They are inserted before <c>--</c>, which ends the options.</summary>
     private static List<string> Completed(List<string> written, IReadOnlyList<(string Option, SettingValue Value)> settings)
     {
         var end = written.IndexOf("--");
@@ -117,7 +118,9 @@ internal sealed class CommandLine
         return all;
     }
 
-    /// <summary>Shells replace <c>~</c> at the start of a word only, not in <c>--out=~/x</c>, and those of Windows not at all.</summary>
+    /// <summary>
+    /// Expands <c>~</c>. Unix shells do this only at the start of a word, so not in <c>--out=~/x</c>. Windows shells never do.
+    /// </summary>
     private static string WithHome(string argument) =>
         argument.IndexOf('=', StringComparison.Ordinal) is var at and > 0
             ? argument[..(at + 1)] + HomeFolder.Resolve(argument[(at + 1)..])

@@ -16,13 +16,15 @@ internal static partial class VectorBuild
     private const string VersionVariable = "FLAME_EDGE_PLAIN_VERSION";
     private const string Refused = "refused";
 
-    // The level x86-64-v3, in the kernel's names. The kernel leaves out what it has switched off, which CPUID does not.
+    // The flags of x86-64-v3, by the kernel's names. Unlike CPUID, the kernel omits features that it has switched off.
     private static readonly string[] s_needed = ["avx", "avx2", "bmi1", "bmi2", "f16c", "fma", "abm", "movbe", "xsave"];
 
     private static string Version =>
         typeof(VectorBuild).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion ?? "";
 
-    /// <summary>Does not return if the other build starts. If it should and cannot, the reason goes to standard error.</summary>
+    /// <summary>
+    /// Switches to the right build, and does not return if that build starts. If the switch fails, the reason goes to standard error.
+    /// </summary>
     public static void Start(string[] arguments)
     {
         if (RuntimeFeature.IsDynamicCodeSupported || !X86Base.X64.IsSupported || !OperatingSystem.IsLinux())

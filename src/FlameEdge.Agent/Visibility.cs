@@ -1,4 +1,4 @@
 using System.Runtime.CompilerServices;
 
-// docs/reference is made of the commands and settings in the code.
+// docs/reference is generated from the commands and settings in the code.
 [assembly: InternalsVisibleTo("FlameEdge.Reference.Tests")]

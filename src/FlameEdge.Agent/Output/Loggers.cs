@@ -3,10 +3,12 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Agent.Output;
 
-/// <summary>Log lines, one each, on standard error: results stay alone on standard output. Warnings and errors, unless told otherwise.</summary>
+/// <summary>
+/// Writes each log entry as one line to standard error, so that standard output has only results. The default level is Warning.
+/// </summary>
 internal sealed class Loggers(TextWriter error) : ILoggerFactory
 {
-    /// <summary>The least level that is written; may change at any time.</summary>
+    /// <summary>The minimum level that is written. It may change at any time.</summary>
     public LogLevel Least { get; set; } = LogLevel.Warning;
 
     /// <summary>A factory that writes to <paramref name="error"/>.</summary>
@@ -16,7 +18,7 @@ internal sealed class Loggers(TextWriter error) : ILoggerFactory
 
     public void AddProvider(ILoggerProvider provider)
     {
-        // One way out is enough for a tool.
+        // A command-line tool needs no further providers.
     }
 
     public void Dispose()

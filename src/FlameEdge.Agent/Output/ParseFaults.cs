@@ -6,10 +6,13 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Output;
 
-/// <summary>What is wrong with a command line, one line each, with the nearest word where one was mistyped.</summary>
+/// <summary>Describes the faults of a command line, one line each, and suggests the nearest word for a typo.</summary>
 internal static class ParseFaults
 {
-    /// <summary>The lines; the parser found at least one fault. What follows an unknown verb or option means nothing yet and may be a password, so it is not named.</summary>
+    /// <summary>
+    /// The lines for a parse result with at least one fault. Words after an unknown verb or option are not shown, because they may be a
+    /// password.
+    /// </summary>
     public static IEnumerable<string> Of(ParseResult parsed)
     {
         var command = parsed.CommandResult.Command;
@@ -45,7 +48,7 @@ internal static class ParseFaults
         return $"{string.Join(' ', words)} --help shows what can be written";
     }
 
-    /// <summary>A mistyped option may stand where the parser takes it for an argument.</summary>
+    /// <summary>Finds unknown options, including those that the parser took for an argument.</summary>
     private static List<string> UnknownOptions(ParseResult parsed) =>
         [
             .. parsed
@@ -57,7 +60,7 @@ internal static class ParseFaults
                 .Select(text => text.Split('=')[0]),
         ];
 
-    /// <summary>Names the option whose value is no whole number, or none of its words; null where something else is wrong with it.</summary>
+    /// <summary>The error for an option whose value is not a whole number or not an allowed word; null for other faults.</summary>
     private static string? WrongValue(OptionResult result)
     {
         var option = result.Option;
@@ -85,12 +88,12 @@ internal static class ParseFaults
     private static string Unknown(string kind, string word, string? nearest) =>
         $"there is no {kind} '{word}'{(nearest is null ? string.Empty : $" (did you mean '{nearest}'?)")}";
 
-    /// <summary>The word that was begun, else the one with the fewest wrong letters.</summary>
+    /// <summary>The known word that starts with the given one, or else the one with the fewest edits.</summary>
     private static string? Nearest(string word, List<string> known) =>
         (word.TrimStart('-').Length > 1 ? known.Find(name => name.StartsWith(word, StringComparison.OrdinalIgnoreCase)) : null)
         ?? NearestName.Of(word, known);
 
-    /// <summary>A verb that belongs to another: <c>validate</c> is <c>job validate</c>.</summary>
+    /// <summary>Finds a verb that belongs to a group, such as <c>job validate</c> for <c>validate</c>.</summary>
     private static string? Deeper(string word, Command command) =>
         command.Subcommands.Where(group => VerbsOf(group).Contains(word)).Select(group => $"{group.Name} {word}").FirstOrDefault();
 

@@ -2,10 +2,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Output;
 
-/// <summary>What reading a job found, one line each.</summary>
+/// <summary>Prints the notes and problems of a job file, one line each.</summary>
 internal static class Reports
 {
-    /// <summary>Notes first, then problems: the last line is what must be done next.</summary>
+    /// <summary>Writes the notes first and the problems last, so that the last line shows what to do next.</summary>
     public static void Write(TextWriter error, SpecProblems found)
     {
         foreach (var note in found.Notes)

@@ -3,7 +3,7 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Agent.Running;
 
-/// <summary>Figures as people read them.</summary>
+/// <summary>Formats figures for display.</summary>
 internal static class Figures
 {
     public static string Bytes(long bytes) =>
@@ -22,7 +22,7 @@ internal static class Figures
 
     public static string Score(double? score) => score is { } value ? Invariant($"{value:0.0000}") : "-";
 
-    /// <summary>A score with the rows it was measured on, where that is known.</summary>
+    /// <summary>A score with the number of rows it was measured on, if that is known.</summary>
     public static string Score(double? score, long? rows) =>
         score is not null && rows is not null ? Invariant($"{Score(score)} on {rows} rows") : Score(score);
 

@@ -12,10 +12,10 @@ internal interface IMadeJob
     /// <summary>Checks the job, once, and reports to <paramref name="error"/>. Returns null if the job is refused.</summary>
     JobPlan? Read(IReadOnlySet<string> programs, IReadOnlySet<RoleName>? rolesHere, TextWriter error);
 
-    /// <summary>Writes the job into the folder of the results, and shows it. Call it only after the run has got that folder.</summary>
+    /// <summary>Writes the job into the results folder, and shows it. Call this only after the run has claimed that folder.</summary>
     void Save(TextWriter output);
 
-    /// <summary>Shows what the model is worth. Its advice names options of the command line, not keys of the job.</summary>
+    /// <summary>Shows how good the model is. The advice names options of the command line, not keys of the job.</summary>
     void ShowWorth(TextWriter output, JobSpec job, JobResult result);
 
     /// <summary>Shows what to do after the run.</summary>

@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Running;
 
-/// <summary>Progress as lines: one a round, for pipes, logs and machines.</summary>
+/// <summary>Prints progress as one line for each round, for pipes, logs and scripts.</summary>
 internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserver
 {
     private readonly Lock _gate = new();
@@ -22,7 +22,7 @@ internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserv
 
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {
-        // Too fine for lines.
+        // Progress within a round would print too many lines.
     }
 
     public void JobEnded(WorkerId worker, JobEnd end)

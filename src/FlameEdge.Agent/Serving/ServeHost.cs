@@ -9,12 +9,12 @@ using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>The host around the agent: empty but for it, since every provider a host brings by default costs memory and start.</summary>
+/// <summary>Runs the agent in an otherwise empty host. The default providers of a host would cost memory and start-up time.</summary>
 internal static class ServeHost
 {
     private static readonly TimeSpan s_shutdownBound = TimeSpan.FromSeconds(9);
 
-    /// <summary>Serves until cancelled or told to stop by a signal.</summary>
+    /// <summary>Runs the agent until it is cancelled or receives a stop signal.</summary>
     /// <exception cref="TopologyException">The configuration cannot work; the message has a line for each problem.</exception>
     public static async Task RunAsync(
         HostParts parts,
@@ -45,7 +45,7 @@ internal static class ServeHost
             await host.RunAsync(cancellationToken);
         }
 
-        // What ended it other than a stop is the process's fault to tell.
+        // If the service ended with a failure, throw it so that the process reports it.
         await (service.ExecuteTask ?? Task.CompletedTask);
     }
 }

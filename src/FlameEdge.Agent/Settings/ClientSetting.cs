@@ -1,11 +1,11 @@
 namespace FlameEdge.Agent.Settings;
 
-/// <summary>An option of the verbs over a broker that need not be written each time.</summary>
+/// <summary>A broker option whose value can also come from an environment variable or a settings file.</summary>
 /// <param name="Option">The option.</param>
 /// <param name="Key">Its key in a settings file.</param>
 internal sealed record ClientSetting(string Option, string Key)
 {
-    /// <summary>All of them; docs/reference/commands.md is made of them.</summary>
+    /// <summary>All such options. docs/reference/commands.md is generated from them.</summary>
     public static IReadOnlyList<ClientSetting> All { get; } =
     [
         new("--broker", "broker"),
@@ -33,15 +33,15 @@ internal sealed record ClientSetting(string Option, string Key)
         new("--cluster", "cluster"),
     ];
 
-    /// <summary>The variable with its value.</summary>
+    /// <summary>The name of the environment variable for the option.</summary>
     public string Variable => $"FLAMEEDGE_{Option[2..].Replace('-', '_').ToUpperInvariant()}";
 
-    /// <summary>True where it is a path, which in a settings file starts at the file's folder.</summary>
+    /// <summary>True if the value is a path. In a settings file, a relative path starts at the file's folder.</summary>
     public bool IsFile { get; init; }
 
-    /// <summary>True where it means nothing without TLS.</summary>
+    /// <summary>True if the option applies only with TLS.</summary>
     public bool NeedsTls { get; init; }
 
-    /// <summary>The option that belongs to it: where that one stands on the command line, this one is not taken from elsewhere.</summary>
+    /// <summary>A related option. If the command line has that option, this one is not taken from variables or the settings file.</summary>
     public string? Partner { get; init; }
 }

@@ -4,12 +4,14 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Agent.Settings;
 
-/// <summary>Completes a command line with what stands in variables, and below them in a settings file. What is written on the command line always wins.</summary>
+/// <summary>
+/// Completes a command line from environment variables, and then from a settings file. Options on the command line always win.
+/// </summary>
 internal static class ClientSettings
 {
     private const string FileVariable = "FLAMEEDGE_CONFIG";
 
-    // Plans against classes of devices, not against the fleet at a broker.
+    // This option plans for classes of devices, so no broker is used.
     private const string WithoutBroker = "--profiles";
 
     /// <summary>The options that the command line lacks, with their values.</summary>
@@ -39,14 +41,17 @@ internal static class ClientSettings
         return IsTls(parsed, missing) ? missing : [.. missing.Where(item => SettingOf(command, item.Option) is not { NeedsTls: true })];
     }
 
-    /// <summary>Where the broker's address may stand, for who left it out; nothing for any other fault.</summary>
+    /// <summary>If <c>--broker</c> is missing, a hint on where else to set it; empty for any other fault.</summary>
     public static string HintFor(ParseResult parsed, string problem) =>
         problem.Contains("'--broker' is required", StringComparison.Ordinal)
         && parsed.CommandResult.Command.Options.OfType<SettingsOption>().Any()
             ? $"{SettingsFile.DefaultName} or FLAMEEDGE_BROKER can name it for every command; "
             : string.Empty;
 
-    /// <summary>A controller's own name is the one by which operators ask it. The agent of <c>watch</c> takes no person's name.</summary>
+    /// <summary>
+    /// The setting for an option of a command. A controller's <c>--name</c> uses the setting of <c>--controller</c>. The agent of
+    /// <c>watch</c> does not use the operator's name.
+    /// </summary>
     private static ClientSetting? SettingOf(Command command, string option) =>
         (command.Name, option) switch
         {
@@ -60,14 +65,14 @@ internal static class ClientSettings
         : file.TryGetValue(setting, out var value) ? value
         : null;
 
-    /// <summary>An empty variable is none, as in most programs.</summary>
+    /// <summary>Reads an environment variable. An empty one counts as unset, as in most programs.</summary>
     private static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } text ? text : null;
 
     private static bool IsGiven(ParseResult parsed, string option) =>
         parsed.CommandResult.Command.Options.FirstOrDefault(known => known.Name == option) is { } known
         && parsed.GetResult(known) is { Implicit: false };
 
-    /// <summary>Whether the broker that is met speaks TLS, wherever its address stands.</summary>
+    /// <summary>True if the broker's address uses TLS, whether it comes from the command line or from the settings.</summary>
     private static bool IsTls(ParseResult parsed, List<(string Option, SettingValue Value)> missing)
     {
         var address = missing.Find(item => item.Option == "--broker").Value.Text

@@ -3,15 +3,19 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Settings;
 
-/// <summary>A small JSON file with options that every verb over a broker needs: <c>{ "broker": "mqtts://host:8883", "name": "desk" }</c>.</summary>
+/// <summary>
+/// Reads a small JSON file with the options that every broker command needs: <c>{ "broker": "mqtts://host:8883", "name": "desk" }</c>.
+/// </summary>
 internal static class SettingsFile
 {
-    /// <summary>The file that is read where none is named and it is there.</summary>
+    /// <summary>The file that is read by default, if it exists.</summary>
     public const string DefaultName = "flame-edge.json";
 
-    /// <summary>Its values, each with its place.</summary>
-    /// <param name="named">The file that a person named; null for the one of this folder, if there is one.</param>
-    /// <exception cref="TopologyException">The named file is missing, or the file has an unknown key or a value that is no text.</exception>
+    /// <summary>Reads the values, each with its position.</summary>
+    /// <param name="named">The file that the user named; null for the default file in the current folder, if it exists.</param>
+    /// <exception cref="TopologyException">
+    /// The named file is missing, or the file has an unknown key or a value that is no text.
+    /// </exception>
     public static IReadOnlyDictionary<ClientSetting, SettingValue> Read(string? named)
     {
         var path = named ?? DefaultName;
@@ -22,7 +26,7 @@ internal static class SettingsFile
 
         var mapping = ReadMapping(path);
 
-        // A job may have this name too: it has none of these keys.
+        // A job file may also have this name. It has none of these keys.
         return named is null && !mapping.Entries.Any(entry => Find(entry.Key.Text) is not null)
             ? new Dictionary<ClientSetting, SettingValue>()
             : mapping.Entries.Where(entry => !SpecMapping.IsComment(entry.Key.Text)).Select(entry => Read(entry, path)).ToDictionary();
@@ -68,7 +72,7 @@ internal static class SettingsFile
         return new(
             setting,
             new(setting.IsFile ? Path.GetFullPath(text, Path.GetDirectoryName(Path.GetFullPath(path))!) : text, value.Position.ToString())
-        ); // A file has a folder.
+        ); // not null: a file has a folder
     }
 
     private static ClientSetting? Find(string key) => ClientSetting.All.FirstOrDefault(setting => setting.Key == key);

@@ -4,10 +4,12 @@ using FlameEdge.Mqtt;
 
 namespace FlameEdge.Agent.Verbs;
 
-/// <summary>Where the broker is and as whom it is met: the same options for every verb that needs one. Secrets are named as files only.</summary>
+/// <summary>
+/// The options for the broker's address and the login, shared by all verbs that need a broker. Secrets are passed only as files.
+/// </summary>
 internal sealed class BrokerArguments
 {
-    /// <summary>What <c>--cluster</c> does.</summary>
+    /// <summary>The help text of <c>--cluster</c>.</summary>
     public const string ClusterHelp = "the one address of --broker is a load balancer in front of a cluster";
 
     private readonly Option<BrokerList?> _broker;
@@ -56,9 +58,9 @@ internal sealed class BrokerArguments
     };
 
     /// <param name="verb">The verb that gets the options.</param>
-    /// <param name="isRequired">Whether it can do nothing without a broker.</param>
-    /// <param name="isArgument">True where the verb takes the address in another way.</param>
-    /// <param name="otherwise">What happens where no broker is named; for people.</param>
+    /// <param name="isRequired">True if the verb always needs a broker.</param>
+    /// <param name="isArgument">True if the verb takes the address in another way.</param>
+    /// <param name="otherwise">Help text on what happens if no broker is named.</param>
     /// <param name="hasSettings">Whether variables and a settings file complete the options.</param>
     public BrokerArguments(Command verb, bool isRequired = true, bool isArgument = false, string otherwise = "", bool hasSettings = true)
     {
@@ -90,13 +92,13 @@ internal sealed class BrokerArguments
         }
     }
 
-    /// <summary>True where a broker is named.</summary>
+    /// <summary>True if a broker is named.</summary>
     public bool IsGiven(ParseResult parsed) => parsed.GetValue(_broker) is not null;
 
     /// <summary>The first level of every topic.</summary>
     public string Prefix(ParseResult parsed) => parsed.GetValue(_prefix)!; // not null: it has a default
 
-    /// <summary>The same for a broker that the verb takes in another way.</summary>
+    /// <summary>Reads the options, for a verb that takes the broker's address in another way.</summary>
     public MqttOptions Read(ParseResult parsed, BrokerList address)
     {
         var options = Read(parsed);
@@ -104,7 +106,7 @@ internal sealed class BrokerArguments
         return options;
     }
 
-    /// <summary>What was written, the rest by default.</summary>
+    /// <summary>Reads the options. Absent ones have their defaults.</summary>
     public MqttOptions Read(ParseResult parsed)
     {
         var options = new MqttOptions

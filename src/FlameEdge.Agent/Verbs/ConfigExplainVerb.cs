@@ -65,7 +65,7 @@ internal static class ConfigExplainVerb
             ),
         ];
 
-    // A faulty list of webhooks may have an address in the place of its file.
+    // A faulty list of webhooks may contain an address instead of a file name, so it is hidden.
     private static string TextOf(AgentConfiguration configuration, string key) =>
         key == NotifyKey.Name && configuration.Problems.Any(static problem => problem.Key == NotifyKey.Name)
             ? "***"
@@ -89,7 +89,7 @@ internal static class ConfigExplainVerb
         }
     }
 
-    // As another client of the same user: the agent itself may be connected under its own name.
+    // Connects as a separate client of the same user, because the agent may be connected under its own name.
     private static async Task<ReadOnlyMemory<byte>> AskAsync(AgentSettings settings, CancellationToken cancellationToken)
     {
         using var loggers = new Loggers(TextWriter.Null);
@@ -113,7 +113,7 @@ internal static class ConfigExplainVerb
     }
 }
 
-/// <summary>A key as it is explained.</summary>
+/// <summary>One line of the output: a key, its value and its source.</summary>
 /// <param name="Key">The key.</param>
 /// <param name="Value">Its value, or its default in words.</param>
 /// <param name="Layer"><c>default</c>, <c>file</c>, <c>drop-in</c>, <c>environment</c>, <c>command line</c> or <c>topic</c>.</param>

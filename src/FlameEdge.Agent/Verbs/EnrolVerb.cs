@@ -6,7 +6,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Verbs;
 
-/// <summary><c>enrol</c>: a new device makes its key, and a signing request for the operator.</summary>
+/// <summary><c>enrol</c> creates a new agent's key, and a signing request for the operator.</summary>
 internal static class EnrolVerb
 {
     public static Command Create()

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Verbs;
 
-/// <summary>The arguments that every verb over a job shares: where it is, and what stands above the file.</summary>
+/// <summary>The arguments that all job verbs share: the job's path, and the values that override its file.</summary>
 internal sealed class JobArguments
 {
     private readonly Argument<string> _path = new("PATH");
@@ -58,11 +58,11 @@ internal sealed class JobArguments
 
     public string Format(ParseResult parsed) => parsed.GetValue(_format)!;
 
-    /// <summary>Reads the job and reports on standard error; null where it was refused.</summary>
+    /// <summary>Reads the job and reports problems on standard error; null if the job was rejected.</summary>
     public JobPlan? Read(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null) =>
         ReadWhole(parsed, programs, rolesHere).Plan;
 
-    /// <summary>The same with all that the reading brought.</summary>
+    /// <summary>Reads the job, reports problems on standard error, and returns the full result.</summary>
     public JobReading ReadWhole(ParseResult parsed, IReadOnlySet<string>? programs, IReadOnlySet<RoleName>? rolesHere = null)
     {
         var reading = _source.Read(parsed.GetValue(_path) ?? "", Sets(parsed), programs, rolesHere);

@@ -5,7 +5,7 @@ using FlameEdge.Mqtt;
 
 namespace FlameEdge.Agent.Verbs;
 
-/// <summary>Refuses what <c>run</c>'s options cannot mean before anything is read or written.</summary>
+/// <summary>Rejects invalid options of <c>run</c> before anything is read or written.</summary>
 internal static class RunOptionChecks
 {
     private const int LongestPrefix = 36;
@@ -35,7 +35,7 @@ internal static class RunOptionChecks
         return null;
     }
 
-    /// <summary>Reads a number as job files have it. A comma is neither a decimal point nor a separator of thousands: <c>1,5</c> would be 15.</summary>
+    /// <summary>Reads a number in the format of job files. Commas are rejected, because <c>1,5</c> would otherwise be read as 15.</summary>
     public static Func<ArgumentResult, double> Number(double least, double most) =>
         argument =>
         {
@@ -56,7 +56,7 @@ internal static class RunOptionChecks
             return number;
         };
 
-    /// <summary>Refuses a password in the place of its file, without showing it.</summary>
+    /// <summary>Rejects a password that was given instead of a password file, without showing it.</summary>
     public static void PasswordFile(OptionResult option)
     {
         if (Text(option) is { } text && Path.GetFileName(text) == text && !File.Exists(text))

@@ -11,7 +11,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Verbs;
 
-/// <summary><c>run</c>: the named workers of a job over a broker; with the tool also the whole job in this process, over a broker of its own.</summary>
+/// <summary>
+/// <c>run</c> runs the named workers of a job over a broker. The tool can also run the whole job in this process, with its own broker.
+/// </summary>
 internal static class RunVerb
 {
     public static Command Create(HostParts parts, IJobMaker? maker = null)
@@ -117,7 +119,7 @@ internal static class RunVerb
         return verb;
     }
 
-    // Files are learned from without a broker, unless an option asks for one.
+    // A run on data files uses no broker, unless an option needs one.
     private static bool IsAlone(RunRequest request, bool hasFiles, bool hasPort)
     {
         var other =
@@ -166,7 +168,7 @@ internal static class RunVerb
 
         return ExitCode.Ok;
 
-        // The run has got its folder by now. A run that is refused must not replace the job of an unfinished one.
+        // The job is saved only after the run has claimed its folder. A refused run must not replace the job of an unfinished one.
         Task SaveAndShow(Func<IJobObserver, Task> work)
         {
             made?.Save(talk);

@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Verbs;
 
-/// <summary>The options that make an agent's configuration: the same for the agent and for whoever asks what it is configured to.</summary>
+/// <summary>The options that form an agent's configuration. <c>serve</c> and <c>config explain</c> share them.</summary>
 internal sealed class ServeArguments
 {
     private readonly Option<string?> _file = new("--config")
@@ -30,7 +30,6 @@ internal sealed class ServeArguments
         (new("--profile") { Description = "firmware profile: a file, or the name of a device class", HelpName = "NAME" }, "profile"),
     ];
 
-    /// <param name="verb">Gets the options.</param>
     public ServeArguments(Command verb)
     {
         verb.Add(_file);
@@ -64,7 +63,7 @@ internal sealed class ServeArguments
             [
                 .. _named
                     .Where(pair => parsed.GetValue(pair.Option) is not null)
-                    .Select(pair => (pair.Key, parsed.GetValue(pair.Option)!, pair.Option.Name)), // not null: looked at before
+                    .Select(pair => (pair.Key, parsed.GetValue(pair.Option)!, pair.Option.Name)), // not null: filtered above
                 .. parsed.GetValue(_cluster) ? [("broker.cluster", "true", _cluster.Name)] : Array.Empty<(string, string, string)>(),
                 .. (parsed.GetValue(_sets) ?? []).Select(set =>
                     (

@@ -4,7 +4,7 @@ using FlameEdge.Running;
 
 namespace FlameEdge.Agent.Verbs;
 
-/// <summary><c>serve</c>: this device as an agent of a fleet.</summary>
+/// <summary><c>serve</c> runs this computer as an agent of a fleet.</summary>
 internal static class ServeVerb
 {
     public static Command Create(HostParts parts)

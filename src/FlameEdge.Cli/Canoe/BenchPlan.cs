@@ -3,7 +3,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Canoe;
 
-/// <summary>What a bench shall run.</summary>
+/// <summary>The settings of a benchmark run.</summary>
 internal sealed record BenchPlan
 {
     private const int TuningRuns = 4 * 5;
@@ -17,34 +17,33 @@ internal sealed record BenchPlan
     /// <summary>Folder of stored streams; null for fresh ones.</summary>
     public string? Streams { get; init; }
 
-    /// <summary>How many fresh streams.</summary>
+    /// <summary>The number of fresh streams, one for each seed.</summary>
     public required int Seeds { get; init; }
 
-    /// <summary>The first of them.</summary>
+    /// <summary>The seed of the first stream.</summary>
     public required int FirstSeed { get; init; }
 
-    /// <summary>The seeds.</summary>
     public IReadOnlyList<int> SeedNumbers => [.. Enumerable.Range(FirstSeed, Seeds)];
 
-    /// <summary>Folder of what is written.</summary>
+    /// <summary>The output folder.</summary>
     public required string Out { get; init; }
 
     /// <summary>Datasets asked for; empty for all.</summary>
     public required IReadOnlyList<string> Datasets { get; init; }
 
-    /// <summary>Methods asked for, and of W7 shares of bad packets; empty for the usual ones.</summary>
+    /// <summary>The requested methods, or for W7 the shares of bad packets; empty for the defaults.</summary>
     public IReadOnlyList<string> Methods { get; init; } = [];
 
-    /// <summary>The isolated learner's step length; null to tune it.</summary>
+    /// <summary>The isolated learner's learning rate; null to tune it.</summary>
     public float? IsolatedRate { get; init; }
 
-    /// <summary>Seeds that are played over a broker too; 0 for none.</summary>
+    /// <summary>The number of seeds that are also played over a broker; 0 for none.</summary>
     public int BrokerSeeds { get; init; }
 
-    /// <summary>That broker; null for one within the process.</summary>
+    /// <summary>The broker for those seeds; null for an embedded one.</summary>
     public Uri? BrokerUri { get; init; }
 
-    /// <summary>Seeds run at a time.</summary>
+    /// <summary>The number of seeds that run in parallel.</summary>
     public int Jobs { get; init; } = 1;
 
     /// <summary>The datasets to run.</summary>
@@ -74,7 +73,7 @@ internal sealed record BenchPlan
         return chosen;
     }
 
-    /// <summary>The workloads to run of those that <paramref name="there"/> are.</summary>
+    /// <summary>The requested workloads among those in <paramref name="there"/>.</summary>
     public IEnumerable<string> ChosenWorkloads(IReadOnlyList<string> there) => there.Where(name => Workload == "all" || name == Workload);
 
     /// <summary>The methods of a workload.</summary>
@@ -88,10 +87,13 @@ internal sealed record BenchPlan
             _ => ["canoe"],
         };
 
-    /// <summary>True where a workload is played over a broker too: of all of them the introduction and the calm, which tell what a change costs.</summary>
+    /// <summary>
+    /// True if a workload is also played over a broker. For <c>all</c>, these are the introduction (W1) and the calm (W6), which show what
+    /// a change costs.
+    /// </summary>
     public bool IsPlayed(string workload) => Workload == "all" ? workload is "W1" or "W6" : workload == Workload;
 
-    /// <summary>How many runs that are, more or less: for the progress bar.</summary>
+    /// <summary>The approximate number of runs, for the progress bar.</summary>
     public int RunCount(IReadOnlyList<string> datasets)
     {
         var workloads = Workload == "all" ? StreamBench.Fresh("", []).Workloads("") : [Workload];

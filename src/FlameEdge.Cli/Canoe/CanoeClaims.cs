@@ -3,8 +3,11 @@ using FlameEdge.Collaborative.Bench;
 
 namespace FlameEdge.Cli.Canoe;
 
-/// <summary>What Canoe is meant to show, and whether figures show it.</summary>
-/// <remarks>The bars were set before the figures were measured (docs/canoe-method.md has them); a figure below its bar is said to be below it.</remarks>
+/// <summary>Checks the measured figures against the claims for Canoe.</summary>
+/// <remarks>
+/// The thresholds were set before the figures were measured (see docs/canoe-method.md). A figure that misses its threshold is reported as
+/// missed.
+/// </remarks>
 internal static class CanoeClaims
 {
     private static readonly Dictionary<string, ((double Median, double Means) Must, (double Median, double Means) Aim)> s_introduction =
@@ -26,7 +29,7 @@ internal static class CanoeClaims
         ["wisdm-har"] = (1.3, 2),
     };
 
-    /// <summary>All claims that these figures can speak to.</summary>
+    /// <summary>The results of all claims that these figures cover.</summary>
     public static IEnumerable<ClaimResult> Of(IReadOnlyList<StreamFigures> figures) =>
         figures.GroupBy(of => of.Dataset).SelectMany(dataset => OfDataset(dataset.Key, [.. dataset]));
 
@@ -100,15 +103,15 @@ internal static class CanoeClaims
 /// <summary>One claim and what was measured.</summary>
 internal sealed record ClaimResult(string Dataset, string Claim, string Measured, string Must, string Aim, bool IsMet, bool IsAimed)
 {
-    /// <summary>A figure that must be so large.</summary>
+    /// <summary>A claim that a figure reaches a threshold.</summary>
     public static ClaimResult AtLeast(string dataset, string claim, double value, double must, double aim, string format = "0.0#") =>
         new(dataset, claim, Say(value, format), $"≥ {Say(must, format)}", $"≥ {Say(aim, format)}", value >= must, value >= aim);
 
-    /// <summary>A figure that must stay below.</summary>
+    /// <summary>A claim that a figure stays below a threshold.</summary>
     public static ClaimResult Below(string dataset, string claim, double value, double must, double aim) =>
         new(dataset, claim, Say(value, "0.0#"), $"< {Say(must, "0.##")}", $"≤ {Say(aim, "0.##")}", value < must, value <= aim);
 
-    /// <summary>In a word.</summary>
+    /// <summary>The result as text for the report.</summary>
     public string Verdict =>
         IsAimed ? "aim reached"
         : IsMet ? "met"

@@ -6,7 +6,7 @@ using FlameEdge.Writing;
 
 namespace FlameEdge.Cli.Canoe;
 
-/// <summary>What a bench measured, for a program.</summary>
+/// <summary>Writes the results of a benchmark as JSON.</summary>
 internal static class CanoeJson
 {
     /// <summary>Writes one object.</summary>

@@ -10,7 +10,7 @@ internal static class CanoePlots
 {
     private static readonly string[] s_lanes = ["verdict", "packet", "request", "drift"];
 
-    /// <summary>Mean accuracy over seeds after each batch with its 95 % interval, the change at 0.</summary>
+    /// <summary>Plots the mean accuracy over seeds after each batch, with its 95 % interval. The change is at batch 0.</summary>
     public static void Accuracy(string path, IReadOnlyList<StreamFigures> methods)
     {
         using var plot = PlotLook.Begin();
@@ -74,7 +74,7 @@ internal static class CanoePlots
         PlotLook.Save(plot, path);
     }
 
-    /// <summary>What happened to one seed: drift, request, packet, verdict, batch by batch.</summary>
+    /// <summary>Plots the drifts, requests, packets and verdicts of one seed, by batch.</summary>
     public static void Timeline(string path, StreamFigures figures, SeedFigures seed)
     {
         using var plot = PlotLook.Begin();
@@ -85,7 +85,7 @@ internal static class CanoePlots
             foreach (var line in seed.Story.Where(line => line.Kind == kind))
             {
                 plot.Add.Marker(line.Batch, lane, MarkerShape.FilledCircle, 11, Palette.Default.GetColor(lane));
-                // Neighbours would write over each other: up to three stand one below the other, the rest are dots.
+                // Nearby labels would overlap. Up to three are stacked, and further events get only a dot.
                 stacked = line.Batch - last < 25 ? stacked + 1 : 0;
                 if (stacked == 0)
                 {

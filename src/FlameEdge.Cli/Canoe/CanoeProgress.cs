@@ -6,7 +6,9 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Canoe;
 
-/// <summary>Progress of a bench: a bar on a terminal; else a line on standard error when a method has run all its seeds.</summary>
+/// <summary>
+/// Shows a benchmark's progress as a bar on a terminal. Otherwise it writes a line to standard error when a method has run all its seeds.
+/// </summary>
 internal sealed class CanoeProgress(TextWriter error, int total)
 {
     private readonly Lock _gate = new();
@@ -16,7 +18,7 @@ internal sealed class CanoeProgress(TextWriter error, int total)
     private int _done;
     private long _since = TimeProvider.System.GetTimestamp();
 
-    /// <summary>Runs <paramref name="work"/> with the bar where there is a terminal.</summary>
+    /// <summary>Runs <paramref name="work"/>, with a progress bar if there is a terminal.</summary>
     public async Task AroundAsync(Func<Task> work)
     {
         if (
@@ -47,7 +49,7 @@ internal sealed class CanoeProgress(TextWriter error, int total)
             });
     }
 
-    /// <summary>A run has ended.</summary>
+    /// <summary>Counts a finished run.</summary>
     public void Report(BenchStep step)
     {
         lock (_gate)

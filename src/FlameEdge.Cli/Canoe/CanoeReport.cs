@@ -5,7 +5,7 @@ using FlameEdge.Collaborative.Bench;
 
 namespace FlameEdge.Cli.Canoe;
 
-/// <summary>Writes what a bench measured as Markdown with pictures: <c>canoe.md</c> and PNG files beside it.</summary>
+/// <summary>Writes the results of a benchmark as <c>canoe.md</c>, with PNG files next to it.</summary>
 internal sealed class CanoeReport(string folder)
 {
     private static readonly string[] s_drawn = ["canoe", "full_replace", "fedavg_E10", "20", "50", "100"];
@@ -19,7 +19,7 @@ internal sealed class CanoeReport(string folder)
     /// <param name="head">What was run, in a line.</param>
     /// <param name="rates">The isolated learner's tuned rate by dataset.</param>
     /// <param name="figures">All figures.</param>
-    /// <param name="broker">What was counted at a broker; null where none was used.</param>
+    /// <param name="broker">The bytes counted at a broker; null if none was used.</param>
     public void Write(
         string head,
         IReadOnlyDictionary<string, float> rates,

@@ -5,7 +5,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Canoe;
 
-/// <summary>What the sites of a job said of themselves: <c>events.jsonl</c> of its output folder, as sentences and figures.</summary>
+/// <summary>Turns the sites' events in <c>events.jsonl</c> of a job's output folder into sentences and figures.</summary>
 internal sealed class CanoeStory
 {
     private const string FileName = "events.jsonl";
@@ -15,7 +15,7 @@ internal sealed class CanoeStory
 
     private CanoeStory(IReadOnlyList<CanoeEvent> events) => _events = events;
 
-    /// <summary>The site that asked first; the first that was scored where nobody asked.</summary>
+    /// <summary>The first site that requested help. If none did, the first site that was scored.</summary>
     public string? Target =>
         _events.FirstOrDefault(line => line.Event == "request")?.Site ?? _events.FirstOrDefault(line => line.Event == "score")?.Site;
 
@@ -25,8 +25,8 @@ internal sealed class CanoeStory
     /// <summary>Requests made.</summary>
     public int Requests => _events.Count(line => line.Event == "request");
 
-    /// <summary>Reads the story of a job.</summary>
-    /// <exception cref="DatasetException">The folder holds no events, or something else.</exception>
+    /// <summary>Reads the events of a job.</summary>
+    /// <exception cref="DatasetException">The folder has no events file, or the file is invalid.</exception>
     public static CanoeStory Read(string folder)
     {
         var path = Path.Combine(folder, FileName);
@@ -40,7 +40,7 @@ internal sealed class CanoeStory
         List<CanoeEvent> events = [];
         foreach (var (number, line) in File.ReadLines(path).Index())
         {
-            // The same file holds what the workers found in their data.
+            // The same file also holds the workers' data reports.
             if (!line.StartsWith(DataEvent, StringComparison.Ordinal))
             {
                 events.Add(
@@ -63,7 +63,7 @@ internal sealed class CanoeStory
         return ([.. scores.Select(line => line.Batch + 1.0)], [.. scores.Select(line => line.Accuracy!.Value)]); // Filtered above.
     }
 
-    /// <summary>What happened, a sentence each: when, and what.</summary>
+    /// <summary>One sentence for each event, with its batch.</summary>
     public IEnumerable<(long Batch, string Text)> Sentences() =>
         _events.Select(line => (line.Batch + 1, Sentence(line))).Where(line => line.Item2 is not null)!;
 

@@ -4,7 +4,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Cli.Canoe;
 
-/// <summary>What verbs over fresh streams ask for: which, of which data, from which seeds, where to.</summary>
+/// <summary>The arguments of verbs that make fresh streams: workload, datasets, seeds and output folder.</summary>
 internal sealed class StreamArguments
 {
     private const int MostSeeds = 1000;
@@ -35,7 +35,7 @@ internal sealed class StreamArguments
         HelpName = "N",
         DefaultValueFactory = _ => 0,
     };
-    private Option<string> _target = null!; // Given with the verb.
+    private Option<string> _target = null!; // Set in AddTo.
 
     /// <summary>Datasets of which streams can be made.</summary>
     public static IReadOnlyList<string> Datasets { get; } = StreamBench.Fresh("", []).Datasets;
@@ -59,26 +59,26 @@ internal sealed class StreamArguments
         }
     }
 
-    /// <summary>What was asked for.</summary>
+    /// <summary>Reads the arguments into a plan.</summary>
     /// <exception cref="TopologyException">A number is out of its bounds.</exception>
     public BenchPlan Read(ParseResult parsed) =>
         new()
         {
-            Workload = OneOf("workload", parsed.GetValue(_workload)!, [.. Workloads, "all"]), // An argument that must be given.
+            Workload = OneOf("workload", parsed.GetValue(_workload)!, [.. Workloads, "all"]), // not null: it is required
             Data = parsed.GetValue(_data),
-            Datasets = parsed.GetValue(_dataset)!, // Defaults stand in, here and below.
+            Datasets = parsed.GetValue(_dataset)!, // not null, here and below: they have defaults
             Seeds = Within("--seeds", parsed.GetValue(_seeds), 1, MostSeeds),
             FirstSeed = Within("--first-seed", parsed.GetValue(_first), 0, 1_000_000),
             Out = parsed.GetValue(_target)!,
         };
 
-    /// <summary>A name that is known.</summary>
-    /// <exception cref="TopologyException">It is not.</exception>
+    /// <summary>Returns the value if it is a known name.</summary>
+    /// <exception cref="TopologyException">The name is unknown.</exception>
     public static string OneOf(string what, string value, IReadOnlyList<string> known) =>
         known.Contains(value) ? value : throw new TopologyException($"there is no {what} '{value}'; use one of {string.Join(", ", known)}");
 
-    /// <summary>A number within its bounds.</summary>
-    /// <exception cref="TopologyException">It is not.</exception>
+    /// <summary>Returns the value if it is within the bounds.</summary>
+    /// <exception cref="TopologyException">The value is out of bounds.</exception>
     public static int Within(string option, int value, int least, int most) =>
         value >= least && value <= most ? value : throw new TopologyException($"{option} must be from {least} to {most}, not {value}");
 }

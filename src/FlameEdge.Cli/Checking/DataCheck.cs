@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Checking;
 
-/// <summary>Reads the data of a job as a run would, and goes on after a fault.</summary>
+/// <summary>Reads the data of a job as a run would, but continues after a fault.</summary>
 internal sealed class DataCheck
 {
     private readonly DatasetLoader _loader = new();
@@ -16,16 +16,16 @@ internal sealed class DataCheck
     /// <summary>Datasets that cannot be read, with the line that a run would end with.</summary>
     public IReadOnlyList<(DatasetSpec Dataset, string Message)> Faults => _faults;
 
-    /// <summary>Files and datasets that were not looked for, since they lie on the devices.</summary>
+    /// <summary>Files and datasets that were not checked, because they are on the agents.</summary>
     public IReadOnlyList<string> Elsewhere => _elsewhere;
 
-    /// <summary>Dimensions of a row; null where no data is here.</summary>
+    /// <summary>Dimensions of a row; null if no data is on this machine.</summary>
     public IReadOnlyList<int>? SampleShape { get; private set; }
 
-    /// <summary>Number of classes; null where no data is here.</summary>
+    /// <summary>Number of classes; null if no data is on this machine.</summary>
     public int? ClassCount { get; private set; }
 
-    /// <summary>Reads every dataset that is learned from, and the evaluation data, which says what a model is made for.</summary>
+    /// <summary>Reads every training dataset and the evaluation data, from which the model's shape follows.</summary>
     public static DataCheck Of(JobPlan plan, CancellationToken cancellationToken)
     {
         var check = new DataCheck();
@@ -54,7 +54,8 @@ internal sealed class DataCheck
         return check;
     }
 
-    // A missing file beside others is a fault. Where its folder is missing too, or the files of all devices, the data is not on this machine.
+    // A missing file next to existing ones is a fault. If its folder or the files of all devices are missing too, the data is on another
+    // machine.
     private static string? IsElsewhere(DatasetSpec dataset, bool hasDeviceFiles)
     {
         if (dataset.Source is null)
@@ -84,7 +85,7 @@ internal sealed class DataCheck
         }
     }
 
-    // No device may have met every class.
+    // The reports are merged, because a single device may lack some classes.
     private void Merge(List<DatasetSpec> datasets)
     {
         if (_reports.Count == 0)

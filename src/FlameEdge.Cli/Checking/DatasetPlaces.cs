@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Checking;
 
-/// <summary>Finds where a job's text speaks of a dataset, so that a fault in a file is reported at the value that caused it.</summary>
+/// <summary>Finds a dataset's position in the job file, so that a fault in a data file is reported at the value that caused it.</summary>
 /// <param name="text">The job's tree; null for a folder of Flame's.</param>
 /// <param name="path">The job, for faults without a place.</param>
 internal sealed partial class DatasetPlaces(SpecNode? text, string path)
@@ -14,7 +14,7 @@ internal sealed partial class DatasetPlaces(SpecNode? text, string path)
         .. ((text as SpecMapping)?["datasets"] as SpecSequence)?.Items.OfType<SpecMapping>() ?? [],
     ];
 
-    /// <summary>Where the model is described, else the job.</summary>
+    /// <summary>The position of the model's section, or else of the job.</summary>
     public SpecPosition Model => (text as SpecMapping)?["model"]?.Position ?? text?.Position ?? new SpecPosition(path);
 
     /// <summary>The value of the dataset's entry that <paramref name="message"/> quotes, else its path, else the entry.</summary>

@@ -7,18 +7,18 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Checking;
 
-/// <summary>Looks at what a job's text cannot show: its data, its model's file, and whether they fit each other.</summary>
+/// <summary>Checks a job's data and model file, and whether they fit each other.</summary>
 /// <param name="reading">The job; its text was accepted.</param>
-/// <param name="path">Where it came from, for faults without a place.</param>
-/// <param name="engines">What is on board, the preferred one first.</param>
+/// <param name="path">The job's path, for faults without a position.</param>
+/// <param name="engines">The available engines, the preferred one first.</param>
 internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IEngine> engines)
 {
     private readonly DatasetPlaces _places = new(reading.Text, path);
 
-    /// <summary>Every fault, with its place in the job, and a note where files were not looked for.</summary>
+    /// <summary>Every fault with its position in the job, and a note if some files were not checked.</summary>
     public SpecProblems Found { get; } = new();
 
-    /// <summary>Checks all; the exit code that a run would end with.</summary>
+    /// <summary>Runs all checks, and returns the exit code that a run would end with.</summary>
     public int Run(JobPlan plan, CancellationToken cancellationToken)
     {
         var data = DataCheck.Of(plan, cancellationToken);
@@ -61,7 +61,7 @@ internal sealed class JobCheck(JobReading reading, string path, IReadOnlyList<IE
                 return null;
             }
 
-            // Without data the model's input is unknown, but its file travels with the job.
+            // Without data the model's input is unknown. The model file must still exist, because it is sent with the job.
             ModelFit.RequirePossible(job);
             return job.Model?.Path is { } file && !File.Exists(file)
                 ? new ModelMismatchException($"the model file '{file}' does not exist; correct 'path'")

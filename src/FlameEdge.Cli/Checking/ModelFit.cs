@@ -13,12 +13,12 @@ internal static class ModelFit
     // The programs that train the job's model with an engine; sites of Canoe have networks of their own.
     private static readonly string[] s_learners = ["trainer", "ring-trainer", "hybrid-trainer"];
 
-    /// <summary>Returns if all learning roles can open it.</summary>
+    /// <summary>Throws unless all learning roles can open the model.</summary>
     /// <param name="job">The job.</param>
-    /// <param name="engines">What is on board, the preferred one first.</param>
+    /// <param name="engines">The available engines, the preferred one first.</param>
     /// <param name="sampleShape">Dimensions of a row.</param>
     /// <param name="classCount">Number of classes.</param>
-    /// <exception cref="FlameEdgeException">The line that a run would end with.</exception>
+    /// <exception cref="FlameEdgeException">The error that a run would end with.</exception>
     public static void Require(JobSpec job, IReadOnlyList<IEngine> engines, IReadOnlyList<int> sampleShape, int classCount)
     {
         foreach (var role in job.Graph.Roles.Where(role => s_learners.Contains(role.Program)))
@@ -41,7 +41,7 @@ internal static class ModelFit
         }
     }
 
-    /// <summary>Without data, returns unless the model is too large for every machine.</summary>
+    /// <summary>Checks, without data, that the model is not too large for every machine.</summary>
     /// <exception cref="TopologyException">It is too large.</exception>
     public static void RequirePossible(JobSpec job)
     {

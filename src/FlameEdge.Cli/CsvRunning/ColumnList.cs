@@ -6,7 +6,7 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <summary>Lists the columns of files, to help with the choice of a label.</summary>
 internal static class ColumnList
 {
-    // What fits a screen.
+    // This many lines fit on a screen.
     private const int MostShown = 40;
 
     private static readonly string[] s_labelWords =
@@ -24,7 +24,7 @@ internal static class ColumnList
         "fehler",
     ];
 
-    /// <summary>Writes a line for each column, and returns what to do.</summary>
+    /// <summary>Writes a line for each column, and returns the error text that suggests a label.</summary>
     public static string Write(TextWriter output, FileSurvey survey)
     {
         // Of equally likely columns the last one is the label in most files.

@@ -3,10 +3,10 @@ using FlameEdge.Data.Csv;
 
 namespace FlameEdge.Cli.CsvRunning;
 
-/// <summary>What one column holds in all files, in bounded memory.</summary>
+/// <summary>Summarizes the values of one column over all files, in bounded memory.</summary>
 internal sealed partial class ColumnValues(string name)
 {
-    /// <summary>A column with more whole numbers than this holds measured values.</summary>
+    /// <summary>A column with more distinct whole numbers than this holds measured values.</summary>
     public const int MostCodes = 20;
 
     /// <summary>Texts are collected until there are more than this.</summary>
@@ -45,7 +45,9 @@ internal sealed partial class ColumnValues(string name)
     /// <summary>True if a number is not whole.</summary>
     public bool HasFractions { get; private set; }
 
-    /// <summary>Why a job does not learn from it, as <see cref="ColumnUse"/> words it; null if it does.</summary>
+    /// <summary>
+    /// The reason why a job does not learn from the column, as given by <see cref="ColumnUse"/>; null if it is a feature.
+    /// </summary>
     public string? WhyNoFeature { get; private set; }
 
     /// <summary>The different texts, in ordinal order.</summary>
@@ -54,7 +56,7 @@ internal sealed partial class ColumnValues(string name)
     /// <summary>True if nearly all filled cells are numbers.</summary>
     public bool IsNumeric => _numbers > 0 && _others * CellsPerText <= _numbers + _others;
 
-    /// <summary>False once it is sure that the column holds measured values.</summary>
+    /// <summary>False once the column is known to hold measured values.</summary>
     public bool MayHoldClasses => !IsNumeric || (!HasFractions && _codes.Count <= MostCodes);
 
     /// <summary>True for numbers with fractions, for many different ones, and for a few rows that mostly differ.</summary>

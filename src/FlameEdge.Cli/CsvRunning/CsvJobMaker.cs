@@ -7,7 +7,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning;
 
-/// <summary>Finds the files of a command line, looks at their values, and makes the job that learns from them.</summary>
+/// <summary>Finds the files of a command line, examines their values, and makes the job that learns from them.</summary>
 /// <param name="request">The command line.</param>
 /// <param name="settings">Its values of <c>--set</c>.</param>
 /// <param name="error">Gets a line for each file that is left out.</param>
@@ -18,7 +18,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
     private const int MostDevices = 20;
 
     /// <summary>Makes the job for a request with a label.</summary>
-    /// <exception cref="FlameEdgeException">The files or the options allow no job.</exception>
+    /// <exception cref="FlameEdgeException">No job can be made from the files or the options.</exception>
     public MadeJob Make(KindCatalog kinds, string? folder, CancellationToken cancellationToken)
     {
         var label = request.Label!.Trim(); // not null: without it the columns are listed
@@ -43,7 +43,7 @@ internal sealed class CsvJobMaker(CsvRequest request, GivenSettings settings, Te
         return new(tree, kinds, folder, [.. choice.Lines, .. Merged(job, tree), .. Identifiers(survey, job)]);
     }
 
-    /// <summary>Lists the columns for a request without a label, and returns the refusal that ends the command.</summary>
+    /// <summary>Lists the columns for a request without a label, and returns the error that ends the command.</summary>
     public TopologyException ListColumns(CancellationToken cancellationToken)
     {
         try

@@ -1,6 +1,6 @@
 namespace FlameEdge.Cli.CsvRunning;
 
-/// <summary>What a command line asks to be learned.</summary>
+/// <summary>The files and options of a command line that learns from CSV files.</summary>
 /// <param name="Paths">Files, folders and patterns, as they were typed.</param>
 /// <param name="Label">The column to predict; null if none is named.</param>
 /// <param name="Ignore">Columns that are not learned from.</param>

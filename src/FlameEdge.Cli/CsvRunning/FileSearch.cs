@@ -7,7 +7,7 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <summary>Finds the data files that the words of a command line name: files, folders, and patterns that no shell has expanded.</summary>
 internal static partial class FileSearch
 {
-    // A job's topology begins within so many characters.
+    // A job's topology begins within this many characters.
     private const int JobStartChars = 1 << 16;
 
     private static readonly string[] s_data = [".csv", ".tsv", ".txt"];
@@ -31,7 +31,9 @@ internal static partial class FileSearch
         }
     }
 
-    /// <summary>The full paths, sorted: the model must not depend on the order in which a shell lists files.</summary>
+    /// <summary>
+    /// Returns the full paths. They are sorted, so that the model does not depend on the order in which a shell lists files.
+    /// </summary>
     /// <exception cref="FlameEdgeException">A word names nothing, or there is no data file.</exception>
     public static IReadOnlyList<string> Find(IReadOnlyList<string> words, TextWriter notes)
     {
@@ -82,7 +84,7 @@ internal static partial class FileSearch
         throw new DatasetException($"{word}: the file does not exist; {advice}");
     }
 
-    // As on Windows, whose shells leave patterns to the program, capitals do not matter.
+    // Matching ignores case, as on Windows, whose shells leave patterns to the program.
     private static IEnumerable<string> Matches(string pattern)
     {
         if (!IsPattern(pattern))

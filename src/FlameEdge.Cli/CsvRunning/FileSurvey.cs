@@ -7,7 +7,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.CsvRunning;
 
-/// <summary>What the columns of all files hold. The job's own reader reads the files, one at a time.</summary>
+/// <summary>Summarizes the columns of all files. It reads them one at a time, with the job's own reader.</summary>
 internal sealed class FileSurvey
 {
     private readonly OrderedDictionary<string, ColumnValues> _columns = new(StringComparer.OrdinalIgnoreCase);
@@ -48,7 +48,7 @@ internal sealed class FileSurvey
             }
             catch (DatasetException error) when (label is null && (survey._paths.Count > 0 || path != paths[^1]))
             {
-                // It may be a text for people. A broken file that has the label must be corrected.
+                // The file may be a plain text document. A broken file that has the label is an error instead.
                 notes.WriteLine($"left out {error.Message}");
             }
         }
@@ -56,7 +56,7 @@ internal sealed class FileSurvey
         return survey._paths.Count > 0 ? survey : throw new DatasetException("no file has rows below its column names; name other files");
     }
 
-    /// <summary>The column of this name, in any capitals; null if no file has it.</summary>
+    /// <summary>The column of this name, ignoring case; null if no file has it.</summary>
     public ColumnValues? Column(string name) => _columns.GetValueOrDefault(ComposedText.Of(name));
 
     private static CsvTable Read(string path, CsvColumns columns, CsvSpec csv)
@@ -79,7 +79,7 @@ internal sealed class FileSurvey
             return false;
         }
 
-        // Of two columns that differ only in capitals, the label counts.
+        // If two columns differ only in case, the one that matches the label is used.
         var own = label is null ? null : table.NameLike(label);
         string[] names = [.. table.Columns.Where(name => name.Length > 0 && (name == own || !_columns.Comparer.Equals(name, own)))];
         foreach (var name in names)
@@ -88,7 +88,7 @@ internal sealed class FileSurvey
             Column(name)!.Add(table.Numbers(name)!); // not null: the table has kept every column
         }
 
-        // Texts of measured values would need much memory, so only a second reading takes texts.
+        // Texts of measured values would need much memory, so texts are collected in a second pass.
         string[] texts = [.. names.Where(name => (own is null || name == own) && (needsTexts || Column(name)!.MayHoldClasses))];
         var second = texts.Length == 0 ? table : Read(path, new([], texts, [], FindNumbers: false), csv);
         foreach (var name in texts)

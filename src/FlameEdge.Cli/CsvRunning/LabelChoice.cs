@@ -8,14 +8,14 @@ namespace FlameEdge.Cli.CsvRunning;
 /// <param name="IsNumber">True for a number.</param>
 /// <param name="NamedClasses">The classes, if the job must name them; else empty.</param>
 /// <param name="UnlabelledRows">Rows without a class, which the job must leave out.</param>
-/// <param name="Lines">The decision, for people.</param>
+/// <param name="Lines">The lines that explain the decision to the user.</param>
 internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedClasses, long UnlabelledRows, IReadOnlyList<string> Lines)
 {
-    // More different texts are remarks, identifiers or times. Each class also makes every update larger.
+    // A column with more distinct texts holds remarks, identifiers or times. Each class also makes every update larger.
     private const int MostClasses = 100;
     private const int ShownClasses = 8;
 
-    /// <summary>Decides.</summary>
+    /// <summary>Decides between classes and a number.</summary>
     /// <param name="label">The label's values in all files.</param>
     /// <param name="predict"><c>class</c> or <c>number</c> if the user has decided; else null.</param>
     /// <exception cref="DatasetException">Nothing can be learned from such values.</exception>
@@ -86,8 +86,8 @@ internal sealed record LabelChoice(bool IsNumber, IReadOnlyList<string> NamedCla
         return new(false, NeedsNames(label, classes) ? classes : [], label.EmptyRows, lines);
     }
 
-    // A job takes numbers for the places of classes: 10, 20 and 30 would make 31 classes, and -1 none.
-    // Names must match the cells, though, so they cannot be used if one file has 1 and another 1.0.
+    // A job uses numeric labels as class indices, so 10, 20 and 30 would make 31 classes, and -1 would be invalid. Class names avoid this,
+    // but must match the cells exactly. They cannot be used if one file has 1 and another 1.0.
     private static bool NeedsNames(ColumnValues label, string[] classes) =>
         classes.Length == label.Texts.Count
         && classes.Any(text => NumberOf(text) is not null)

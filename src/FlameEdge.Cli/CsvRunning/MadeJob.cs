@@ -19,7 +19,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
     // Only a long list of devices needs more.
     private const int ShownLines = 40;
 
-    // Written first: the reader replaces the parameters in the tree.
+    // The text is made first, because the reader replaces the parameters in the tree.
     private readonly string _text = SpecYaml.Of(tree);
     private string _file = string.Empty;
 
@@ -37,7 +37,7 @@ internal sealed class MadeJob(SpecMapping tree, KindCatalog kinds, string? folde
             return null;
         }
 
-        // The user has named files, not devices, and needs no line for each name that is made of them.
+        // The user named files, not devices, so notes about derived device names are not shown.
         foreach (var note in found.Notes.Where(note => !note.EndsWith(" (device)", StringComparison.Ordinal)))
         {
             error.WriteLine(note);

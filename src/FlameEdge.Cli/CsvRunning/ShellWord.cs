@@ -1,6 +1,6 @@
 namespace FlameEdge.Cli.CsvRunning;
 
-/// <summary>Writes a name so that it can be copied into a command line.</summary>
+/// <summary>Quotes a name so that it can be copied into a command line.</summary>
 internal static class ShellWord
 {
     /// <summary>The text, in quotes if a shell needs them. Double quotes are preferred, because they also work on Windows.</summary>

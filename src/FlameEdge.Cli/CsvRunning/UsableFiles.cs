@@ -15,7 +15,7 @@ internal static partial class UsableFiles
     private const string Predicted = "predicted ";
 
     /// <summary>The files to learn from; at least one. Each of the others gets a line in <paramref name="notes"/>.</summary>
-    /// <exception cref="DatasetException">No file can be used. The message is that of the most promising one.</exception>
+    /// <exception cref="DatasetException">No file can be used. The message is that of the file with the most columns.</exception>
     public static IReadOnlyList<string> Among(IReadOnlyList<string> paths, string? label, CsvSpec csv, TextWriter notes)
     {
         Header[] headers = [.. paths.Select(path => HeaderOf(path, label, csv))];
@@ -42,7 +42,7 @@ internal static partial class UsableFiles
         return WithoutCopies([.. usable.Except(predictions)], notes);
     }
 
-    /// <summary>A message of the reader with <c>--set</c> in place of a key of the job file, which does not exist yet.</summary>
+    /// <summary>Rewrites a reader's message to suggest <c>--set</c> instead of a key, because the job file does not exist yet.</summary>
     public static string ForCommandLine(string message) => CsvKey().Replace(message, $"--set \"datasets.{CsvJob.Dataset}.csv=${{value}}\"");
 
     private static Header HeaderOf(string path, string? label, CsvSpec csv)

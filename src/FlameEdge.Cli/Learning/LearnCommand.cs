@@ -9,7 +9,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Learning;
 
-/// <summary>Starts the job of a dataset unless it runs, and shows who knows what.</summary>
+/// <summary>Starts the job of a dataset unless it is running, and shows which site knows which class.</summary>
 /// <param name="session">The operator's connection.</param>
 /// <param name="output">Gets the result.</param>
 /// <param name="error">Gets warnings.</param>

@@ -7,7 +7,7 @@ using FlameEdge.State;
 
 namespace FlameEdge.Cli.Learning;
 
-/// <summary>The file of a dataset's job. A file that the user has changed is never written over.</summary>
+/// <summary>The file of a dataset's job. A file that the user has changed is never overwritten.</summary>
 /// <param name="folder">Where it is kept.</param>
 /// <param name="dataset">The dataset.</param>
 internal sealed class LearnFile(string folder, string dataset)
@@ -22,7 +22,7 @@ internal sealed class LearnFile(string folder, string dataset)
         && text != SensorJob.Yaml(dataset, isShared: false)
         && text != SensorJob.Yaml(dataset, isShared: true);
 
-    /// <summary>Writes the job unless the user has changed the file, and reads what the file then has.</summary>
+    /// <summary>Writes the job unless the user has changed the file, and then reads the file.</summary>
     /// <exception cref="TopologyException">The changed file has a mistake, or is another job.</exception>
     /// <exception cref="StateException">The file cannot be written.</exception>
     public JobParcel Prepare(bool isShared)

@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Learning;
 
-/// <summary>Which site of a live job knows which class, and what each site lacks.</summary>
+/// <summary>Shows which site of a live job knows which class, and what each site lacks.</summary>
 internal static class SiteTable
 {
     /// <summary>Writes the table, and a line for each site that lacks something.</summary>
@@ -61,7 +61,7 @@ internal static class SiteTable
         : all.Count(other => other.Agent == agent) > 1 ? $"{agent} ({worker.Name})"
         : agent;
 
-    // The reason of a running site begins with its agent.
+    // The reason of a running site already begins with its agent's name.
     private static string? Lack(string name, JobWorker worker) =>
         worker switch
         {

@@ -10,7 +10,7 @@ internal static class AnswerKeys
     private const int Digits = 9;
     private const int Between = 2;
 
-    /// <summary>What the digits answer for a device: its alarm, else its question. Null for nothing.</summary>
+    /// <summary>The alarm that the digit keys answer for a device, or else its question; null if it has neither.</summary>
     public static (string Id, IReadOnlyList<string> Classes)? Asked(DeviceReading? device) =>
         device switch
         {
@@ -20,9 +20,9 @@ internal static class AnswerKeys
         };
 
     /// <summary>The keys and what they mean, in columns.</summary>
-    /// <param name="classes">What can be answered.</param>
-    /// <param name="width">No line is longer.</param>
-    /// <param name="lines">At most so many lines: texts are cut until they fit.</param>
+    /// <param name="classes">The possible answers.</param>
+    /// <param name="width">The maximum length of a line.</param>
+    /// <param name="lines">The maximum number of lines. Texts are cut until they fit.</param>
     public static IReadOnlyList<string> Lines(IReadOnlyList<string> classes, int width, int lines)
     {
         string[] choices = [.. classes.Take(Digits).Select(static (name, index) => $"{index + 1}: {PlainText.Of(name)}"), "u: usual"];

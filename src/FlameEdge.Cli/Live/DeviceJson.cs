@@ -5,7 +5,10 @@ using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 
-/// <summary>A device as one line of JSON. <c>state</c>, <c>alarm</c> and <c>question</c> are its messages as they stand, with keys that this version does not know.</summary>
+/// <summary>
+/// Formats a device as one line of JSON. <c>state</c>, <c>alarm</c> and <c>question</c> are its unchanged messages, including keys that
+/// this version does not know.
+/// </summary>
 internal static class DeviceJson
 {
     /// <summary>The line, in ASCII.</summary>

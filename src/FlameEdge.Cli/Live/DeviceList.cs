@@ -3,7 +3,7 @@ using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 
-/// <summary>Devices on a screen: alarms first, one of them selected. The selection stays with its device wherever that moves.</summary>
+/// <summary>The list of devices on the screen, with alarms first. The selection follows its device when the order changes.</summary>
 internal sealed class DeviceList
 {
     private readonly Dictionary<DeviceId, DeviceReading> _devices = [];
@@ -12,10 +12,10 @@ internal sealed class DeviceList
     private int _shownCount = 1;
     private bool _hasMoved;
 
-    /// <summary>All of them, what needs attention first.</summary>
+    /// <summary>All devices, those that need attention first.</summary>
     public IReadOnlyList<DeviceReading> All => _order;
 
-    /// <summary>The device that keys act on; null where there is none.</summary>
+    /// <summary>The device that keys act on; null if there is none.</summary>
     public DeviceReading? Selected { get; private set; }
 
     /// <summary>Whether the selected device is among those last shown.</summary>
@@ -34,7 +34,7 @@ internal sealed class DeviceList
             .ThenBy(static device => device.Id.Dataset, StringComparer.Ordinal)
             .ThenBy(static device => device.Id.Device, StringComparer.Ordinal);
 
-    /// <summary>Takes devices as they are now.</summary>
+    /// <summary>Applies the latest states of the given devices.</summary>
     public void Update(IEnumerable<DeviceReading> changed)
     {
         var at = SelectedIndex;
@@ -53,7 +53,7 @@ internal sealed class DeviceList
         _order = [.. Sorted(_devices.Values)];
         if (!_hasMoved && Selected is null or { Id.Device: LiveTopic.All })
         {
-            // An answer for all devices together must be meant.
+            // Prefer a single device, so that the user does not answer for all devices by accident.
             Selected = _order.Find(static device => device.Id.Device != LiveTopic.All) ?? _order.FirstOrDefault();
             return;
         }
@@ -64,7 +64,7 @@ internal sealed class DeviceList
                 : _order.ElementAtOrDefault(Math.Clamp(at, 0, Math.Max(0, _order.Count - 1)));
     }
 
-    /// <summary>Selects another device, so many lines further down, and shows it.</summary>
+    /// <summary>Moves the selection down by the given number of lines, and scrolls to it.</summary>
     public void Move(int lines)
     {
         _hasMoved = true;
@@ -76,7 +76,7 @@ internal sealed class DeviceList
         }
     }
 
-    /// <summary>The devices that so many lines show. Only keys move them, so that new alarms appear at the top.</summary>
+    /// <summary>The devices that fit into the given lines. Only keys scroll the list, so that new alarms appear at the top.</summary>
     public IReadOnlyList<DeviceReading> Show(int lines)
     {
         _shownCount = Math.Max(1, lines);

@@ -5,24 +5,25 @@ using Spectre.Console;
 namespace FlameEdge.Cli.Live;
 
 /// <summary>Devices as a table, one line each.</summary>
-/// <param name="text">What is written of them.</param>
+/// <param name="text">Formats the cells.</param>
 internal sealed class DeviceTable(DeviceText text)
 {
     // A border's column, and a space on each side of the text.
     private const int Between = 3;
     private const int ShortestText = 4;
 
-    // An alarm's text is not understood when less of it is shown.
+    // An alarm's text is not understandable with fewer characters.
     private const int LeastWhy = 24;
     private const string Why = "why";
 
-    // In a narrow terminal the first of these go first.
+    // A narrow terminal drops these columns, in this order.
     private static readonly string[] s_dispensable = ["since", "unusual", "dataset"];
 
     /// <summary>The table of these devices, in this order.</summary>
-    /// <param name="devices">What is shown.</param>
-    /// <param name="selected">The device that keys act on; null where there are no keys.</param>
-    /// <param name="width">No line is longer: columns are left out, and texts cut. Null for a table that may be folded.</param>
+    /// <param name="selected">The device that keys act on; null if the table is not interactive.</param>
+    /// <param name="width">
+    /// The maximum length of a line. Columns are dropped and texts are cut to fit. Null for a table that may wrap.
+    /// </param>
     public Table Of(IReadOnlyList<DeviceReading> devices, DeviceId? selected = null, int? width = null)
     {
         var columns = ColumnsOf(devices, selected);

@@ -4,11 +4,11 @@ using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 
-/// <summary>What a device shows, in words for people. Times are local.</summary>
+/// <summary>Formats a device's state for display. Times are local.</summary>
 /// <param name="time">The clock.</param>
 internal sealed class DeviceText(TimeProvider time)
 {
-    /// <summary>A device in one line, without figures: it changes only where the device does.</summary>
+    /// <summary>A device in one line. The line has no figures, so it changes only when the device's state does.</summary>
     public string Line(DeviceReading device)
     {
         var name = device is { Condition: not DeviceCondition.Unknown, State.Value.Class: { } shown } ? PlainText.Of(shown) : string.Empty;
@@ -17,13 +17,13 @@ internal sealed class DeviceText(TimeProvider time)
         return $"{device.Id.Agent} {device.Id.Dataset} {PlainText.Of(device.Name)}: {words}";
     }
 
-    /// <summary>How it is, in one word for people.</summary>
+    /// <summary>The device's condition in one word.</summary>
     public static string Word(DeviceReading device) => device.IsLearning ? LearningWords.Word : Word(device.Condition);
 
     /// <summary>The word of a condition.</summary>
     public static string Word(DeviceCondition condition) => condition.ToString().ToLowerInvariant();
 
-    /// <summary>What is to be known of its condition; empty where that says it all.</summary>
+    /// <summary>Details of the device's condition; empty if there are none.</summary>
     public string Why(DeviceReading device) =>
         device.Condition switch
         {
@@ -59,25 +59,25 @@ internal sealed class DeviceText(TimeProvider time)
             .. new[] { (Word: "", number.Value), (Word: "expected ", Value: number.Expected), (Word: "forecast ", Value: number.Forecast) }
                 .Where(static one => one.Value is not null)
                 .Select(static one => $"{one.Word}{Digits(one.Value!.Value)}"),
-        ]; // Not null: those are left out.
+        ]; // not null: filtered above
         return shown is [var first, ..]
             ? string.Join(", ", [$"{first}{(number.Unit is { } unit ? $" {PlainText.Of(unit)}" : string.Empty)}", .. shown[1..]])
             : "-";
     }
 
-    // Four digits, but never a meter's reading in tens.
+    // Four significant digits, but a large meter reading keeps all its whole digits.
     private static string Digits(double value) => value.ToString(Math.Abs(value) < 1000 ? "G4" : "0", CultureInfo.InvariantCulture);
 
-    /// <summary>How unusual it is: 1 is the limit for an alarm.</summary>
+    /// <summary>The device's score for unusual behaviour. The limit for an alarm is 1.</summary>
     public static string Unusual(DeviceReading device) =>
         device is { Condition: not DeviceCondition.Unknown, State.Value.Unusual: { } share }
             ? share.ToString("0.00", CultureInfo.InvariantCulture)
             : "-";
 
-    /// <summary>Since when it is as it is.</summary>
+    /// <summary>The time at which the current condition began.</summary>
     public string Since(DeviceReading device) => (device.State?.Value.Since ?? device.Alarm?.Value.Time) is { } since ? Clock(since) : "-";
 
-    /// <summary>What people are asked.</summary>
+    /// <summary>The text of a question to the user.</summary>
     public string Question(LiveQuestion question) =>
         question.Text is { } change
             ? $"{PlainText.Of(change)}. What is it?"

@@ -8,12 +8,12 @@ internal static class KeyReader
 {
     private const int Capacity = 64;
 
-    /// <summary>Keys from now on, until the process ends.</summary>
+    /// <summary>Starts reading keys, and continues until the process ends.</summary>
     public static ChannelReader<ConsoleKeyInfo> Start()
     {
         var keys = Queues.DropNewest<ConsoleKeyInfo>(Capacity, "keys");
 
-        // The terminal repeats no key while a read waits, and nothing but a key ends it.
+        // The terminal echoes no key while a read waits. Only a key ends the read, so it needs a background thread.
         new Thread(() => Read(keys.Writer)) { IsBackground = true, Name = "keys" }.Start();
         return keys.Reader;
     }

@@ -5,7 +5,7 @@ using FlameEdge.Watching;
 namespace FlameEdge.Cli.Live;
 
 /// <summary>Writes devices for files, pipes and programs: all of them first, then every change.</summary>
-/// <param name="streams">Where it is written.</param>
+/// <param name="streams">The output streams.</param>
 /// <param name="isJson">One JSON object a line, instead of text.</param>
 /// <param name="time">The clock.</param>
 internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, TimeProvider time)
@@ -15,7 +15,7 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
     private readonly Dictionary<DeviceId, string> _refused = [];
     private readonly TextWriter _output = PipedOutput.Of(streams.Output);
 
-    /// <summary>Writes until cancelled, or only what stands.</summary>
+    /// <summary>Writes changes until cancelled, or only the current states for a list.</summary>
     public async Task WriteAsync(LiveFeed feed, bool isList, CancellationToken cancellationToken)
     {
         try
@@ -40,7 +40,7 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
         }
         catch (OperationCanceledException) when (!isList && cancellationToken.IsCancellationRequested)
         {
-            // Seen enough.
+            // The user has ended the command.
         }
     }
 
@@ -59,7 +59,7 @@ internal sealed class LiveLines(InvocationConfiguration streams, bool isJson, Ti
         }
     }
 
-    // In text a device has a new line only when that line is another one.
+    // In text format, a device's line is written only when it changes.
     private void Write(IEnumerable<DeviceReading> devices)
     {
         foreach (var device in devices)

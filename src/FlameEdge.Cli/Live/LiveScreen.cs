@@ -5,11 +5,11 @@ using Spectre.Console.Rendering;
 
 namespace FlameEdge.Cli.Live;
 
-/// <summary>The picture that a terminal shows, and what keys do to it.</summary>
-/// <param name="text">What is written of devices.</param>
+/// <summary>The content of the terminal screen, and its handling of keys.</summary>
+/// <param name="text">Formats the devices.</param>
 internal sealed class LiveScreen(DeviceText text)
 {
-    // Empty lines and the rule of the table, its head, the lines below it, and the cursor's.
+    // The lines that hold no device: empty lines, the table's rule and header, the lines below it, and the cursor's line.
     private const int OtherLines = 8;
 
     // Most of the lines are for devices.
@@ -20,19 +20,19 @@ internal sealed class LiveScreen(DeviceText text)
     private DeviceReading? _forgotten;
     private string? _askedId;
 
-    /// <summary>What is shown.</summary>
+    /// <summary>The devices on the screen.</summary>
     public DeviceList Devices { get; } = new();
 
-    /// <summary>What became of the last key; empty where there is nothing to say.</summary>
+    /// <summary>The result of the last key; empty for none.</summary>
     public string Notice { get; set; } = string.Empty;
 
-    /// <summary>False while the broker cannot be heard: what is shown may be old.</summary>
+    /// <summary>False while the broker is unreachable. The screen may then be out of date.</summary>
     public bool IsConnected { get; set; } = true;
 
-    /// <summary>True once the person has seen enough.</summary>
+    /// <summary>True after the user has quit.</summary>
     public bool IsOver { get; private set; }
 
-    /// <summary>Does what a key means; what is to be sent, or null.</summary>
+    /// <summary>Handles a key. Returns the request to send, or null.</summary>
     public DeviceRequest? Press(ConsoleKeyInfo key)
     {
         Notice = string.Empty;
@@ -67,7 +67,7 @@ internal sealed class LiveScreen(DeviceText text)
         }
     }
 
-    /// <summary>The picture, for a terminal of this size.</summary>
+    /// <summary>Renders the screen for a terminal of this size.</summary>
     public IRenderable Render(int width, int height)
     {
         if (Devices.All.Count == 0)
@@ -145,7 +145,7 @@ internal sealed class LiveScreen(DeviceText text)
 
         if (char.IsAsciiDigit(letter) && AnswerKeys.Asked(device)?.Id != _askedId)
         {
-            // The same digit may mean another class there.
+            // The same digit may mean another class in the new question.
             Notice = $"this is a new question; press {letter} again";
             return null;
         }

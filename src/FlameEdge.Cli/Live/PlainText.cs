@@ -3,14 +3,16 @@ using System.Text;
 
 namespace FlameEdge.Cli.Live;
 
-/// <summary>Text of devices and their users, made safe for a terminal.</summary>
+/// <summary>Makes text from devices and their users safe for a terminal.</summary>
 internal static class PlainText
 {
-    /// <summary>The text without what a terminal would obey: control codes, and marks that turn the direction of writing.</summary>
+    /// <summary>
+    /// Replaces the characters that a terminal would interpret: control codes, and marks that change the writing direction.
+    /// </summary>
     public static string Of(string text) =>
         text.All(IsPlain) ? text : string.Concat(text.EnumerateRunes().Select(static rune => IsPlain(rune) ? rune.ToString() : "·"));
 
-    /// <summary>The same, cut to so many characters.</summary>
+    /// <summary>Cuts a text to the given length.</summary>
     public static string Cut(string text, int length) =>
         text.Length <= length ? text : string.Concat(text.AsSpan(0, char.IsHighSurrogate(text[length - 2]) ? length - 2 : length - 1), "…");
 

@@ -9,19 +9,19 @@ using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 
-/// <summary>Sends what a person wants of monitors, and tells what became of it.</summary>
-/// <param name="live">Where it is sent.</param>
-/// <param name="bulletin">Where agents report what they refuse.</param>
+/// <summary>Sends the user's answers and commands to monitors, and reports the results.</summary>
+/// <param name="live">Publishes the requests.</param>
+/// <param name="bulletin">Delivers the events in which agents report refused requests.</param>
 internal sealed class RequestSender(ILiveBoard live, IBulletin bulletin)
 {
     private const int Capacity = 16;
     private readonly Channel<DeviceRequest> _requests = Queues.DropNewest<DeviceRequest>(Capacity, "requests");
     private readonly ConcurrentDictionary<string, DeviceReading> _asked = new(StringComparer.Ordinal);
 
-    /// <summary>Takes a request; without a broker the newest of many are dropped.</summary>
+    /// <summary>Queues a request. If the queue fills up while the broker is unreachable, the newest requests are dropped.</summary>
     public void Send(DeviceRequest request) => _requests.Writer.TryWrite(request);
 
-    /// <summary>Sends until cancelled, a line for each request.</summary>
+    /// <summary>Sends the queued requests until cancelled, and yields a line for each.</summary>
     public async IAsyncEnumerable<string> SentAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await foreach (var request in _requests.Reader.ReadAllAsync(cancellationToken))
@@ -31,7 +31,9 @@ internal sealed class RequestSender(ILiveBoard live, IBulletin bulletin)
         }
     }
 
-    /// <summary>What agents refuse of it, until cancelled. Nothing for people who may not read that.</summary>
+    /// <summary>
+    /// Yields a line for each request that an agent refuses, until cancelled. Users who may not read the events get no lines.
+    /// </summary>
     public async IAsyncEnumerable<string> RefusedAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await foreach (var notice in bulletin.WatchAsync(BulletinTopic.AnyOfFleet(BulletinKind.Event), cancellationToken))

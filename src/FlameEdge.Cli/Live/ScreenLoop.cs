@@ -5,26 +5,24 @@ using FlameEdge.Watching;
 
 namespace FlameEdge.Cli.Live;
 
-/// <summary>Keeps a screen up to date, and does what keys ask for.</summary>
+/// <summary>Keeps a screen up to date, and handles key presses.</summary>
 /// <param name="feed">The devices.</param>
-/// <param name="sender">Takes what people want of them.</param>
-/// <param name="isConnected">Whether the broker can be heard at present.</param>
+/// <param name="sender">Sends the user's requests.</param>
+/// <param name="isConnected">Returns true while the broker is reachable.</param>
 /// <param name="time">The clock.</param>
 internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool> isConnected, TimeProvider time)
 {
     private const int Capacity = 256;
 
-    // The terminal may get another size, and the connection may break.
+    // The screen is redrawn regularly, because the terminal may be resized and the connection may break.
     private static readonly TimeSpan s_lookAgain = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_noticeStays = TimeSpan.FromSeconds(10);
     private readonly Channel<ScreenEvent> _events = Channel.CreateBounded<ScreenEvent>(Capacity);
     private long _noticeAt;
 
-    /// <summary>Runs until the person ends it or it is cancelled.</summary>
-    /// <param name="screen">What is kept up to date.</param>
+    /// <summary>Runs until the user quits or the token is cancelled.</summary>
     /// <param name="keys">Keys as they are pressed.</param>
     /// <param name="show">Called when the picture has changed.</param>
-    /// <param name="cancellationToken">Ends it.</param>
     public async Task RunAsync(LiveScreen screen, ChannelReader<ConsoleKeyInfo> keys, Action show, CancellationToken cancellationToken)
     {
         await using var pumps = new TaskGroup(error => _events.Writer.TryComplete(error), cancellationToken);
@@ -47,7 +45,7 @@ internal sealed class ScreenLoop(LiveFeed feed, RequestSender sender, Func<bool>
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // Seen enough.
+            // The user has ended the command.
         }
     }
 

@@ -21,7 +21,6 @@ internal sealed class MetricsArguments
         DefaultValueFactory = static _ => 1000,
     };
 
-    /// <param name="verb">Gets the options.</param>
     public MetricsArguments(Command verb)
     {
         _port.Validators.Add(static result => RequireBetween(result, 1, MostPort));
@@ -30,7 +29,7 @@ internal sealed class MetricsArguments
         verb.Add(_agents);
     }
 
-    /// <summary>What the command line says.</summary>
+    /// <summary>Reads the settings from the command line.</summary>
     public MetricsSettings Read(ParseResult parsed) => new(parsed.GetValue(_port), parsed.GetValue(_agents));
 
     private static void RequireBetween(System.CommandLine.Parsing.OptionResult result, int least, int most)
@@ -51,10 +50,12 @@ internal sealed class MetricsArguments
 
 /// <summary>What a controller serves to monitoring systems.</summary>
 /// <param name="Port">The port; null for none.</param>
-/// <param name="Agents">Most agents with series of their own.</param>
+/// <param name="Agents">The maximum number of agents with their own series.</param>
 internal sealed record MetricsSettings(int? Port, int Agents)
 {
-    /// <summary>Serves metrics until disposed; null where no port is set. Begin before anything connects, so that all is measured.</summary>
+    /// <summary>
+    /// Serves metrics until disposed; null if no port is set. Call this before anything connects, so that everything is measured.
+    /// </summary>
     /// <exception cref="ChannelException">The port is taken.</exception>
     public MetricsServer? Serve()
     {

@@ -6,7 +6,10 @@ using OpenTelemetry.Metrics;
 
 namespace FlameEdge.Cli.Metrics;
 
-/// <summary>Serves metrics and health to programs on this machine. Requests for other host names get 404, so that no page in a browser can read them under a name of its own.</summary>
+/// <summary>
+/// Serves metrics and health to programs on this machine. Requests for other host names get 404, so that a web page cannot read them
+/// through its own host name.
+/// </summary>
 internal sealed class MetricsServer : IAsyncDisposable
 {
     private readonly HttpListener _listener = new();
@@ -28,7 +31,7 @@ internal sealed class MetricsServer : IAsyncDisposable
         _serving = ServeAsync();
     }
 
-    /// <summary>False where a restart would help.</summary>
+    /// <summary>Returns false if the program needs a restart.</summary>
     public Func<bool> IsLive { get; set; } = static () => true;
 
     /// <summary>True while the program can do its work.</summary>
@@ -53,7 +56,7 @@ internal sealed class MetricsServer : IAsyncDisposable
             }
             catch (Exception exception) when (exception is HttpListenerException or ObjectDisposedException)
             {
-                return; // Closed.
+                return; // The listener was closed.
             }
 
             try
@@ -63,7 +66,7 @@ internal sealed class MetricsServer : IAsyncDisposable
             catch (Exception exception)
                 when (exception is HttpListenerException or IOException or ObjectDisposedException or InvalidOperationException)
             {
-                context.Response.Abort(); // Who asked has left.
+                context.Response.Abort(); // The client has disconnected.
             }
         }
     }

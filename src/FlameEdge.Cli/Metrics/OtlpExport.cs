@@ -5,7 +5,7 @@ using OpenTelemetry.Trace;
 
 namespace FlameEdge.Cli.Metrics;
 
-/// <summary>Sends metrics and traces as the variables <c>OTEL_…</c> set it; does nothing without an address.</summary>
+/// <summary>Exports metrics and traces as configured by the <c>OTEL_…</c> variables. It does nothing without an address.</summary>
 internal sealed class OtlpExport : IDisposable
 {
     private readonly MeterProvider? _metrics;
@@ -44,6 +44,6 @@ internal sealed class OtlpExport : IDisposable
         _metrics?.Dispose();
     }
 
-    // OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES stand above this.
+    // OTEL_SERVICE_NAME and OTEL_RESOURCE_ATTRIBUTES override this name.
     private static void Describe(ResourceBuilder resource) => resource.AddService("flame-edge").AddEnvironmentVariableDetector();
 }

@@ -4,7 +4,7 @@ using OpenTelemetry.Exporter;
 
 namespace FlameEdge.Cli.Metrics;
 
-/// <summary>The variables of one signal, such as <c>OTEL_EXPORTER_OTLP_TRACES_HEADERS</c>, in place of the general ones.</summary>
+/// <summary>Applies the variables of one signal, such as <c>OTEL_EXPORTER_OTLP_TRACES_HEADERS</c>, in place of the general ones.</summary>
 /// <remarks>The exporter of a single signal reads only the general variables. The one for all signals cannot leave a signal out.</remarks>
 internal sealed class OtlpSignal
 {
@@ -31,7 +31,7 @@ internal sealed class OtlpSignal
                 .Build()
         );
 
-    /// <summary>A signal's own address is used as it is, without the path that follows the general one.</summary>
+    /// <summary>Applies the signal's own address unchanged. Only the general address gets a path appended.</summary>
     public void Configure(OtlpExporterOptions options)
     {
         if (Uri.TryCreate(Variable(_own + Endpoint), UriKind.Absolute, out var address))

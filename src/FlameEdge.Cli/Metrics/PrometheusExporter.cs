@@ -3,7 +3,7 @@ using OpenTelemetry.Metrics;
 
 namespace FlameEdge.Cli.Metrics;
 
-/// <summary>Gives the present figures to whoever asks. OpenTelemetry's own exporter for Prometheus is a prerelease that is made for development only.</summary>
+/// <summary>Returns the current metrics on request. OpenTelemetry's own Prometheus exporter is a prerelease for development only.</summary>
 [ExportModes(ExportModes.Pull)]
 internal sealed class PrometheusExporter : BaseExporter<Metric>, IPullMetricExporter
 {
@@ -13,7 +13,7 @@ internal sealed class PrometheusExporter : BaseExporter<Metric>, IPullMetricExpo
     /// <inheritdoc/>
     public Func<int, bool>? Collect { get; set; }
 
-    /// <summary>The figures of now.</summary>
+    /// <summary>Collects the current metrics as text.</summary>
     public string Read()
     {
         lock (_gate)

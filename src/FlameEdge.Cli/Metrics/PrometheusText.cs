@@ -10,7 +10,7 @@ namespace FlameEdge.Cli.Metrics;
 /// <seealso href="https://opentelemetry.io/docs/specs/otel/compatibility/prometheus_and_openmetrics/">Prometheus and OpenMetrics compatibility</seealso>
 internal sealed class PrometheusText
 {
-    /// <summary>What the text is, for the header of an answer.</summary>
+    /// <summary>The content type for the HTTP response.</summary>
     public const string ContentType = "text/plain; version=0.0.4; charset=utf-8";
 
     private readonly StringBuilder _text = new();
@@ -50,7 +50,7 @@ internal sealed class PrometheusText
     /// <inheritdoc/>
     public override string ToString() => _text.ToString();
 
-    /// <summary>The metric's name in Prometheus: its unit follows, and a counter ends with <c>_total</c>.</summary>
+    /// <summary>The metric's name in Prometheus. The unit is appended, and a counter ends with <c>_total</c>.</summary>
     private static string NameOf(Metric metric)
     {
         var isCounter = metric.MetricType is MetricType.LongSum or MetricType.DoubleSum;
@@ -60,7 +60,7 @@ internal sealed class PrometheusText
             "By" => "_bytes",
             "Cel" => "_celsius",
             "1" when !isCounter => "_ratio",
-            _ => string.Empty, // A word in braces says only what is counted.
+            _ => string.Empty, // A unit in braces only names what is counted.
         };
         return $"{NameOf(metric.Name)}{unit}{(isCounter ? "_total" : string.Empty)}";
     }

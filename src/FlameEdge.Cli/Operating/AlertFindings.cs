@@ -5,7 +5,7 @@ using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>Agents that need a person, such as one with a full disk, in lines of <c>doctor</c>.</summary>
+/// <summary>The lines of <c>doctor</c> about agents that need attention, such as one with a full disk.</summary>
 internal static class AlertFindings
 {
     /// <summary>A line for each alert, and for each state that cannot be written.</summary>

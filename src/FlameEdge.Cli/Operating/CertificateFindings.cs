@@ -7,7 +7,7 @@ using FlameEdge.Mqtt.Renewal;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>Certificates that end soon or are not renewed, in lines of <c>doctor</c>.</summary>
+/// <summary>The lines of <c>doctor</c> about certificates that expire soon or are not renewed.</summary>
 internal static class CertificateFindings
 {
     private const string Renew = "call `flame-edge identity renew`";
@@ -15,8 +15,7 @@ internal static class CertificateFindings
     /// <summary>Lines about the broker, the operator and the members; none in a fleet without certificates.</summary>
     /// <param name="session">The operator's connection.</param>
     /// <param name="notices">The fleet's retained messages. A member without a birth was retired.</param>
-    /// <param name="limit">The longest time to read.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="limit">The timeout for reading.</param>
     public static async Task<IReadOnlyList<Finding>> ReadAsync(
         MqttSession session,
         IEnumerable<Bulletin> notices,

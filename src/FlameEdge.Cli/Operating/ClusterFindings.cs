@@ -9,7 +9,7 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>The lines of <c>doctor</c> about a cluster of brokers.</summary>
 internal static class ClusterFindings
 {
-    /// <summary>What a cluster does not do.</summary>
+    /// <summary>The text that explains which messages a cluster does not store.</summary>
     public const string KeepsNothing =
         "a cluster keeps nothing for a program that is away: " + "sensors' messages, events, answers and commands of that time are lost";
 

@@ -6,15 +6,17 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>What agents make of the texts that were posted to them: each names in its <c>state</c> the text it has read last.</summary>
+/// <summary>
+/// Collects the agents' reports on posted configurations. Each agent's <c>state</c> has the hash of the text that it read last.
+/// </summary>
 internal static class ConfigAnswers
 {
     private const int HashDigits = 16;
 
-    /// <summary>Waits until every agent has read its text, at most for a while; the reports by agent, without those that have not answered.</summary>
+    /// <summary>Waits until every agent has read its text, or until the timeout. Returns the reports of the agents that answered.</summary>
     /// <param name="session">The operator's connection.</param>
     /// <param name="posted">The texts by agent.</param>
-    /// <param name="patience">How long.</param>
+    /// <param name="patience">The timeout.</param>
     /// <param name="cancellationToken">Ends the waiting.</param>
     public static async Task<IReadOnlyDictionary<string, ConfigReport>> ReadAsync(
         OperatorSession session,
@@ -55,7 +57,7 @@ internal static class ConfigAnswers
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // Who has not answered by now is named by the caller.
+            // The caller names the agents that have not answered.
         }
 
         return answers;

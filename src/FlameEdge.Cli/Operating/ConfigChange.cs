@@ -5,7 +5,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>Keys that are set or removed in the text of an agent's <c>config</c> topic; all others stay as they are written there.</summary>
+/// <summary>Sets or removes keys in the text of an agent's <c>config</c> topic. All other keys stay unchanged.</summary>
 internal sealed class ConfigChange
 {
     private readonly List<(string Path, SpecNode? Value)> _steps = [];
@@ -34,13 +34,13 @@ internal sealed class ConfigChange
         return change;
     }
 
-    /// <summary>True where there is nothing to change.</summary>
+    /// <summary>True if there is nothing to change.</summary>
     public bool IsEmpty => _steps.Count == 0;
 
     /// <summary>The text with the changes.</summary>
     /// <param name="json">The present text; empty for none.</param>
-    /// <param name="agent">Whose it is, for messages.</param>
-    /// <exception cref="TopologyException">It is no JSON object.</exception>
+    /// <param name="agent">The agent's name, for messages.</param>
+    /// <exception cref="TopologyException">The text is not a JSON object.</exception>
     public byte[] Apply(ReadOnlyMemory<byte> json, string agent)
     {
         var problems = new SpecProblems();
@@ -80,7 +80,7 @@ internal sealed class ConfigChange
         }
     }
 
-    // Tried on settings of no agent, as every agent does it.
+    // The value is checked by applying it to empty settings, in the same way as an agent applies it.
     private static SpecNode ValueOf(string path, string text)
     {
         RequireKey("--set", path);
@@ -107,7 +107,7 @@ internal sealed class ConfigChange
             ? new SpecScalar(node.Position, text)
             : node;
 
-    // A key may be written as members of members, or with dots in its name.
+    // A key may be written as nested members, or with dots in its name.
     private static SpecMapping Without(SpecMapping mapping, string above, string path)
     {
         var entries = new List<SpecEntry>();

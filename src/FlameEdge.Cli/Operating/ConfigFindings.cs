@@ -4,13 +4,16 @@ using FlameEdge.Operating;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>What agents have refused of the configuration posted for them, in lines of <c>doctor</c>. One text is often posted for many devices, so those with one reason share a line.</summary>
+/// <summary>
+/// The lines of <c>doctor</c> about configuration keys that agents refused. One text is often posted for many agents, so agents with the
+/// same reason share a line.
+/// </summary>
 internal static class ConfigFindings
 {
     private const int MostLines = 20;
     private const int MostNames = 5;
 
-    /// <summary>A line for each reason, those of most agents first; none where nothing is refused.</summary>
+    /// <summary>A line for each reason, the most frequent first; none if nothing was refused.</summary>
     public static IEnumerable<Finding> Of(IEnumerable<AgentReading> agents)
     {
         var refusals = agents

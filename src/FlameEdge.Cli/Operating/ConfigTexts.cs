@@ -10,11 +10,10 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>Reads the texts of agents' <c>config</c> topics from the broker or from a file.</summary>
 internal static class ConfigTexts
 {
-    /// <summary>The agents that are wanted and what is posted for them, by name.</summary>
+    /// <summary>Reads the posted configuration of each wanted agent, sorted by name.</summary>
     /// <param name="session">The operator's connection.</param>
-    /// <param name="isWanted">Which names.</param>
-    /// <param name="saved">Texts that count instead of those at the broker; agents without one are left out. Null for none.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="isWanted">Selects agents by name.</param>
+    /// <param name="saved">Texts that replace those at the broker; null for none. Agents without such a text are left out.</param>
     public static async Task<IReadOnlyList<PostedConfig>> ReadAsync(
         OperatorSession session,
         Func<string, bool> isWanted,

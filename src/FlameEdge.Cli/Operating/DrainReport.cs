@@ -6,13 +6,13 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>What a drained agent still works on.</summary>
+/// <summary>Reports the work that a drained agent still has.</summary>
 internal static class DrainReport
 {
     private const int MostNamed = 5;
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(15);
 
-    /// <summary>Waits until the agent has no work, for a moment, and says what is left.</summary>
+    /// <summary>Waits briefly until the agent has no work, and returns a line about what is left.</summary>
     public static async Task<string> WaitAsync(OperatorSession session, string agent, CancellationToken cancellationToken)
     {
         AgentState? state = null;
@@ -32,7 +32,7 @@ internal static class DrainReport
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // It still has some.
+            // The agent still has work.
         }
 
         return state is null

@@ -3,12 +3,12 @@ using FlameEdge.Agent;
 namespace FlameEdge.Cli.Operating;
 
 /// <summary>A line of <c>doctor</c>.</summary>
-/// <param name="IsWell">False where a person has something to do.</param>
-/// <param name="What">What was looked at.</param>
-/// <param name="Text">How it is, and the remedy where it is not well.</param>
-/// <param name="Code">The exit code that stands for it.</param>
+/// <param name="IsWell">False if the user needs to act.</param>
+/// <param name="What">The item that was checked.</param>
+/// <param name="Text">Its state, and the remedy if there is a problem.</param>
+/// <param name="Code">The exit code for this finding.</param>
 internal sealed record Finding(bool IsWell, string What, string Text, int Code = ExitCode.Ok)
 {
-    /// <summary>True for what is no fault, but worth knowing.</summary>
+    /// <summary>True for a note, which is not a fault but is worth knowing.</summary>
     public bool IsNote { get; init; }
 }

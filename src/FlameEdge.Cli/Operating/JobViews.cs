@@ -7,7 +7,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>Jobs as people and scripts read them.</summary>
+/// <summary>Formats jobs as text, tables and JSON.</summary>
 internal static class JobViews
 {
     private const string Unknown = "unknown";
@@ -84,7 +84,7 @@ internal static class JobViews
     public static bool IsLive(JobStatus status, IEnumerable<JobWorker> workers) =>
         status.IsLive == true || workers.Any(static worker => worker.Known is not null);
 
-    /// <summary>A phase in lower case, as it stands in JSON.</summary>
+    /// <summary>A phase in lower case, as in JSON.</summary>
     public static string Word(Enum phase) => phase.ToString().ToLowerInvariant();
 
     private static string Json(FleetJob job)

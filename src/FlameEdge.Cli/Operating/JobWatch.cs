@@ -12,10 +12,10 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>Follows a job until it is over: a live picture on a terminal, lines elsewhere.</summary>
+/// <summary>Follows a job until it is over. It shows a live display on a terminal, and lines elsewhere.</summary>
 internal static class JobWatch
 {
-    /// <summary>Returns the exit code that says how it ended, or that nobody wanted to see more of it.</summary>
+    /// <summary>Returns the exit code for the job's end, or for an interruption by the user.</summary>
     public static async Task<int> RunAsync(
         OperatorSession session,
         JobId job,
@@ -45,7 +45,7 @@ internal static class JobWatch
         CancellationToken cancellationToken
     )
     {
-        // People at a terminal want to know how the job is. Scripts also read its events and rounds, as JSON.
+        // A terminal shows only the job's state. Scripts also get its events and rounds, as JSON.
         var isText = isLog || !Terminal.IsInteractive(output);
         BulletinTopic[] topics = [BulletinTopic.AnyOfJob(job, BulletinKind.Event), BulletinTopic.AnyOfJob(job, BulletinKind.Round)];
         var notices = session.WatchJobAsync(job, isText ? topics : [], cancellationToken);
@@ -70,12 +70,12 @@ internal static class JobWatch
         {
             if (notice.Topic.Agent is { } sender && !session.Senders.MayWork(sender.Value) && !session.Senders.MayControl(sender.Value))
             {
-                continue; // Of a job only its agents and controllers speak.
+                continue; // Only agents and controllers may report on a job.
             }
 
             if (notice.Topic.Kind != BulletinKind.State && notice.Json.IsEmpty)
             {
-                continue; // An agent has taken down what it reported of an earlier run.
+                continue; // An agent has cleared its retained message of an earlier run.
             }
 
             var status = notice.Topic.Kind == BulletinKind.State ? StatusReading.StatusOf(notice, session.Senders) : null;

@@ -5,7 +5,7 @@ using FlameEdge.LiteDb;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>What was lost with damaged databases, in lines of <c>doctor</c>.</summary>
+/// <summary>The lines of <c>doctor</c> about data that was lost with damaged databases.</summary>
 internal static class LostStateFindings
 {
     /// <summary>A line if the controller or the agent that uses this state folder has lost something.</summary>

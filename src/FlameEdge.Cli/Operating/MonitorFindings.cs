@@ -4,7 +4,7 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>Monitors that cannot see some of their devices, in lines of <c>doctor</c>.</summary>
+/// <summary>The lines of <c>doctor</c> about monitors that cannot see some of their devices.</summary>
 internal static class MonitorFindings
 {
     private const int MostLines = 20;

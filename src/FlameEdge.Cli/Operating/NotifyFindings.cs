@@ -5,7 +5,7 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>The last attempt of each webhook, in lines of <c>doctor</c>.</summary>
+/// <summary>The lines of <c>doctor</c> about the last attempt of each webhook.</summary>
 internal static class NotifyFindings
 {
     /// <summary>A line for each webhook of an agent or a controller.</summary>

@@ -9,7 +9,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>What every verb over a running fleet shares: the broker, who asks, whom, how long, and how the answer is written.</summary>
+/// <summary>
+/// The options that all fleet verbs share: the broker, the operator's name, the controller, the timeout and the output format.
+/// </summary>
 internal sealed class OperatorArguments
 {
     private readonly BrokerArguments _broker;

@@ -3,14 +3,14 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>What is posted as an agent's configuration.</summary>
+/// <summary>The configuration that is posted for an agent.</summary>
 /// <param name="Agent">The agent.</param>
 /// <param name="Json">The text without its signature; empty for none.</param>
-/// <param name="IsUp">Whether the agent is there.</param>
-/// <param name="Hash">The text that the agent has read last, as its state names it; empty or null for none.</param>
+/// <param name="IsUp">True if the agent is online.</param>
+/// <param name="Hash">The hash of the text that the agent read last, from its state; empty or null for none.</param>
 internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, bool IsUp, string? Hash)
 {
-    /// <summary>The text, if the broker still has all that the agent keeps to.</summary>
+    /// <summary>Returns the text, unless the agent uses a configuration that the broker no longer has.</summary>
     /// <exception cref="TopologyException">The broker has lost it.</exception>
     public ReadOnlyMemory<byte> RequireWhole() =>
         Json.IsEmpty && !string.IsNullOrEmpty(Hash)
@@ -19,8 +19,8 @@ internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, boo
             )
             : Json;
 
-    /// <summary>The text as a JSON object.</summary>
-    /// <exception cref="TopologyException">It is none.</exception>
+    /// <summary>Returns the text if it is a JSON object.</summary>
+    /// <exception cref="TopologyException">The text is not a JSON object.</exception>
     public ReadOnlyMemory<byte> RequireObject()
     {
         var problems = new SpecProblems();

@@ -5,11 +5,13 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Cli.Operating;
 
 /// <summary>Changes single items of lists in the text of a <c>config</c> topic.</summary>
-/// <remarks>A list in the text is changed there, which agents of every version accept. Only the agent knows its own lists,
-/// so a change of these is posted as a key.</remarks>
+/// <remarks>
+/// A list in the posted text is changed in place, which agents of every version accept. A change to an agent's local list is posted as a
+/// key, because only the agent knows that list.
+/// </remarks>
 internal static class PostedItems
 {
-    /// <summary>The text with one change. A null value is that of <c>--remove</c>.</summary>
+    /// <summary>Returns the text with one change. A null value means <c>--remove</c>.</summary>
     /// <exception cref="TopologyException">The posted list has no such item.</exception>
     public static SpecMapping Change(SpecMapping root, string path, ItemKey key, SpecNode? value, string agent)
     {
@@ -28,7 +30,7 @@ internal static class PostedItems
         return changed;
     }
 
-    /// <summary>A new list or item replaces the earlier changes of its parts.</summary>
+    /// <summary>Removes earlier changes to the parts of a list or item, because the new value replaces them.</summary>
     public static SpecMapping WithoutChangesBelow(SpecMapping root, string path) =>
         new(
             root.Position,

@@ -17,7 +17,8 @@ internal static class RemovedItems
         var old = RootOf(before.Json.Span);
         var next = RootOf(json);
 
-        // Only the agent knows its own lists. The texts show the rest, also for agents that are away or do not report removals.
+        // Only the agent knows its local lists. Other removals are found by comparing the texts, even if the agent is offline or does not
+        // report them.
         var posted = NamedItems
             .AllOf(list => next?[list] is null ? null : old?[list])
             .Except(NamedItems.AllOf(list => next?[list]), StringComparer.Ordinal);

@@ -3,12 +3,12 @@ using FlameEdge.Control.Jobs;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>Runs and models of a job as people read them.</summary>
+/// <summary>Formats the runs and models of a job for display.</summary>
 internal static class RunsText
 {
     private const int MostAgents = 3;
 
-    /// <summary>Why a job is as it is, and what it tells of its runs and models; empty for nothing.</summary>
+    /// <summary>The reason for a job's state, followed by details of its runs and models; empty if there are none.</summary>
     public static string WithReason(JobStatus status) => string.Join("; ", Parts(status).Prepend(status.Reason).OfType<string>());
 
     private static IEnumerable<string?> Parts(JobStatus status)

@@ -9,7 +9,7 @@ namespace FlameEdge.Cli.Operating;
 /// <summary>The lines of <c>doctor</c> about standby controllers.</summary>
 internal static class StandbyFindings
 {
-    /// <summary>A line for each standby among the births and life signs of a fleet.</summary>
+    /// <summary>A line for each standby controller in the births and heartbeats of a fleet.</summary>
     public static IEnumerable<Finding> Of(IReadOnlyCollection<Bulletin> notices)
     {
         var lost = FleetReading.Lost(notices).ToHashSet(StringComparer.Ordinal);

@@ -4,7 +4,9 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>What agents have collected from sensors, in lines of <c>doctor</c>: datasets that nothing can be learned from come first.</summary>
+/// <summary>
+/// The lines of <c>doctor</c> about the telemetry that agents collected. Datasets that cannot be learned from come first.
+/// </summary>
 internal static class TelemetryFindings
 {
     private const int MostLines = 20;
@@ -62,7 +64,7 @@ internal static class TelemetryFindings
     private static long OwnMessages(TelemetryFigures figures) =>
         figures.Messages - Dropped(figures, static reason => reason == DropReason.OtherDevice);
 
-    // An agent that reports its recent losses also reports a full dataset as a fault. Of a released one, all drops since its start count.
+    // Agents that report their recent losses also report a full dataset as a fault. For released agents, all drops since their start count.
     private static bool DropsMost(TelemetryFigures figures) =>
         figures.DroppedPercent is { } percent
             ? percent > 50

@@ -2,11 +2,13 @@ using FlameEdge.Mqtt;
 
 namespace FlameEdge.Cli.Operating;
 
-/// <summary>The command that shows a controller's jobs from any folder, with all that the broker asks for.</summary>
+/// <summary>
+/// Builds the command that lists a controller's jobs. It works from any folder and includes all options that the broker needs.
+/// </summary>
 internal static class WatchCommand
 {
     /// <summary>The command line.</summary>
-    /// <param name="options">How the controller meets its broker.</param>
+    /// <param name="options">The controller's broker options.</param>
     /// <param name="controller">Its name.</param>
     /// <param name="isStandby">True if another controller may be active, which the tool finds by itself.</param>
     public static string Of(MqttOptions options, string controller, bool isStandby = false)
@@ -25,7 +27,8 @@ internal static class WatchCommand
             ("--broker-profile", FullPath(options.BrokerProfile)),
             ("--controller", controller == "controller" || isStandby ? null : controller),
         ];
-        return $"flame-edge job list {string.Join(' ', given.Where(item => item.Value is not null).Select(item => $"{item.Option} {Quoted(item.Value!)}"))}"; // not null: looked at before
+        // not null: filtered
+        return $"flame-edge job list {string.Join(' ', given.Where(item => item.Value is not null).Select(item => $"{item.Option} {Quoted(item.Value!)}"))}";
     }
 
     private static string? FullPath(string? file) => file is null ? null : Path.GetFullPath(file);

@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Output;
 
-/// <summary>Precision and recall of each class as a table, and beside them what its rows were taken for.</summary>
+/// <summary>A table with the precision and recall of each class, and the classes that were predicted for its rows.</summary>
 internal static class ClassTable
 {
     // More columns do not fit a terminal, and more lines are too many to read.
@@ -13,7 +13,7 @@ internal static class ClassTable
     private const int LongestName = 16;
     private static readonly string[] s_heads = ["class", "rows", "precision", "recall"];
 
-    /// <summary>Writes it under a line with the accuracy of all rows.</summary>
+    /// <summary>Writes a line with the accuracy of all rows, and then the table.</summary>
     public static void Write(TextWriter output, ConfusionMatrix matrix)
     {
         var isLong = matrix.Classes.Count > MostLines;
@@ -29,7 +29,7 @@ internal static class ClassTable
         }
     }
 
-    // From the widest to the one that every terminal has room for.
+    // The layouts, from the widest to one that fits every terminal.
     private static IEnumerable<Table> Forms(ConfusionMatrix matrix)
     {
         if (matrix.HasCounts && matrix.Classes.Count <= MostColumns)

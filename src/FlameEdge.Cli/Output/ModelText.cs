@@ -3,7 +3,7 @@ using FlameEdge.Onnx.Inspection;
 
 namespace FlameEdge.Cli.Output;
 
-/// <summary>What the verbs over models say in the same words.</summary>
+/// <summary>Texts that the model verbs share.</summary>
 internal static class ModelText
 {
     public static string Shape<T>(IEnumerable<T> sizes) => $"[{string.Join(", ", sizes)}]";
@@ -27,7 +27,7 @@ internal static class ModelText
             _ => "-",
         };
 
-    /// <summary>A list of sizes; open ones as text, an unknown shape as null.</summary>
+    /// <summary>Writes a list of sizes. Open sizes are written as text, and an unknown shape as null.</summary>
     public static void WriteShape<T>(Utf8JsonWriter json, string name, IReadOnlyList<T>? sizes)
     {
         if (sizes is null)

@@ -4,10 +4,10 @@ using Spectre.Console;
 
 namespace FlameEdge.Cli.Output;
 
-/// <summary>The errors in measured values as a table, beside those of simpler answers.</summary>
+/// <summary>A table of the errors in measured values, next to those of simple baselines.</summary>
 internal static class NumberTable
 {
-    /// <summary>Writes it; nothing where there are none.</summary>
+    /// <summary>Writes the table; nothing if there are no scores.</summary>
     public static void Write(TextWriter output, IReadOnlyList<NumberScore>? numbers)
     {
         if (numbers is not { Count: > 0 })

@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Output;
 
-/// <summary>What several verbs say about a plan.</summary>
+/// <summary>Output about a plan that several verbs share.</summary>
 internal static class PlanJson
 {
     /// <summary><c>"countsPerRole": { "trainer": 4 }</c>, roles by name.</summary>

@@ -5,16 +5,16 @@ using Spectre.Console.Rendering;
 
 namespace FlameEdge.Cli.Output;
 
-/// <summary>What people read: tables on standard output.</summary>
+/// <summary>Writes tables to standard output.</summary>
 internal static class Terminal
 {
     /// <summary>Wide enough for a worker's line where the output is a file or a pipe.</summary>
     private const int PipeWidth = 160;
 
-    // Below it a folded text has a word or two on each line.
+    // In a narrower column, wrapped text has only a word or two on each line.
     private const int LeastTextWidth = 20;
 
-    /// <summary>Writes a table; colours only where a terminal shows them.</summary>
+    /// <summary>Writes a table, with colours only if the terminal supports them.</summary>
     public static void Show(TextWriter output, Table table)
     {
         var console = ConsoleOf(output);
@@ -22,7 +22,9 @@ internal static class Terminal
         console.Write(table);
     }
 
-    /// <summary>A text as markup that shows it. Tables and live displays need it: they bypass <see cref="PlainWriter"/>.</summary>
+    /// <summary>
+    /// Converts a text to safe markup. Tables and live displays need this, because they bypass <see cref="PlainWriter"/>.
+    /// </summary>
     public static string Cell(string text) => Markup.Escape(PlainText.Of(text));
 
     /// <summary>True if the output goes to a terminal, not to a file or a pipe.</summary>
@@ -31,11 +33,11 @@ internal static class Terminal
     /// <summary>True if the output goes to a terminal that can show a live display.</summary>
     public static bool IsInteractive(TextWriter output) => Is(output) && AnsiConsole.Profile.Capabilities.Interactive;
 
-    /// <summary>True where the table's lines are no longer than the terminal's.</summary>
+    /// <summary>True if the table fits the terminal's width.</summary>
     public static bool Fits(TextWriter output, Table table) =>
         ConsoleOf(output) is var console && WidthOf(console, table) <= console.Profile.Width;
 
-    /// <summary>A table with the look of all our tables.</summary>
+    /// <summary>Creates a table in the common style.</summary>
     public static Table Table(params string[] columns)
     {
         var table = new Table().Border(TableBorder.Simple);
@@ -47,7 +49,9 @@ internal static class Terminal
         return table;
     }
 
-    /// <summary>Makes a table fit, or the console wider. Names and figures stay whole: only the longest column is folded.</summary>
+    /// <summary>
+    /// Makes a table fit by wrapping its longest column, or else widens the console. Names and figures are never wrapped.
+    /// </summary>
     internal static void Fit(IAnsiConsole console, Table table)
     {
         var excess = WidthOf(console, table) - console.Profile.Width;

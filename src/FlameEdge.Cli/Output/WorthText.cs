@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Output;
 
-/// <summary>What a model is worth, in the last lines of a run: a rare class, what trees learned from, and the doubts.</summary>
+/// <summary>Writes the assessment of a model at the end of a run: a rare class, the features that trees used, and doubts.</summary>
 internal static class WorthText
 {
     private const int MostFeatures = 5;
@@ -27,7 +27,7 @@ internal static class WorthText
         }
     }
 
-    /// <summary>Writes the lines for a job on a fleet. Its doubts are in its reason.</summary>
+    /// <summary>Writes the lines for a job on a fleet. The doubts of such a job are part of its status reason.</summary>
     public static void Write(TextWriter output, ConfusionMatrix? matrix, IReadOnlyList<FeatureShare>? importance)
     {
         WriteRareClass(output, matrix);

@@ -4,17 +4,19 @@ using ScottPlot;
 
 namespace FlameEdge.Cli.Plots;
 
-/// <summary>Draws a confusion matrix as a PNG file: a row of cells for each class, coloured by the share of its rows that were taken for each class.</summary>
+/// <summary>
+/// Draws a confusion matrix as a PNG file. Each class has a row of cells, coloured by the share of its rows with each predicted class.
+/// </summary>
 public static class ConfusionPlot
 {
-    // Figures stay readable up to here; above it colours alone say enough.
+    // With more classes the figures would be unreadable, so only colours are shown.
     private const int MostLabelled = 20;
     private const int LongestName = 14;
 
-    /// <summary>Writes the picture; a file that is there is replaced.</summary>
+    /// <summary>Writes the picture, and replaces an existing file.</summary>
     /// <param name="path">The PNG file; its folder must exist.</param>
-    /// <param name="title">Above the picture.</param>
-    /// <param name="matrix">One with counts for each pair of classes.</param>
+    /// <param name="title">The title above the picture.</param>
+    /// <param name="matrix">A matrix with counts for each pair of classes.</param>
     public static void Write(string path, string title, ConfusionMatrix matrix)
     {
         using var plot = PlotLook.Begin();

@@ -5,21 +5,21 @@ using ScottPlot;
 
 namespace FlameEdge.Cli.Plots;
 
-/// <summary>Draws what trees learned from as a PNG file: a bar for each feature, the largest at the top.</summary>
+/// <summary>Draws the feature importance of trees as a PNG file, with a bar for each feature and the largest at the top.</summary>
 internal static class ImportancePlot
 {
     private const int MostBars = 20;
     private const int LongestName = 40;
     private const double Percent = 100;
 
-    // Room for the figure behind the longest bar.
+    // Room for the figure after the longest bar.
     private const double AxisByLargest = 1.12;
 
     // Few features would give very thick bars.
     private const int LeastPlaces = 6;
     private const int FigureSize = 14;
 
-    /// <summary>Writes the picture; a file that is there is replaced.</summary>
+    /// <summary>Writes the picture, and replaces an existing file.</summary>
     /// <param name="path">The PNG file; its folder must exist.</param>
     /// <param name="job">Name of the job, for the title.</param>
     /// <param name="importance">The features, the largest share first.</param>

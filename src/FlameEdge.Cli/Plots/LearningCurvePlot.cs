@@ -3,7 +3,9 @@ using ScottPlot;
 
 namespace FlameEdge.Cli.Plots;
 
-/// <summary>Draws what a job learned round by round as a PNG file: 960 x 600 pixels, one line per series, all but the first dashed.</summary>
+/// <summary>
+/// Draws a job's learning curves as a PNG file of 960 x 600 pixels. Each series is one line, and all but the first are dashed.
+/// </summary>
 public static class LearningCurvePlot
 {
     /// <summary>Width of the picture in pixels.</summary>
@@ -12,7 +14,7 @@ public static class LearningCurvePlot
     /// <summary>Height of the picture in pixels.</summary>
     public const int Height = 600;
 
-    /// <summary>Writes the picture of values without an upper limit; a file that is there is replaced.</summary>
+    /// <summary>Writes the picture for values without an upper limit, and replaces an existing file.</summary>
     /// <remarks>Programs that were compiled against the first release call this form.</remarks>
     public static void Write(
         string path,
@@ -22,14 +24,14 @@ public static class LearningCurvePlot
         string xLabel
     ) => Write(path, title, yLabel, series, xLabel, isShare: false);
 
-    /// <summary>Writes the picture; a file that is there is replaced.</summary>
+    /// <summary>Writes the picture, and replaces an existing file.</summary>
     /// <param name="path">The PNG file; its folder must exist.</param>
-    /// <param name="title">Above the picture.</param>
+    /// <param name="title">The title above the picture.</param>
     /// <param name="yLabel">What the lines show, for example <c>test accuracy</c>.</param>
     /// <param name="series">Name, rounds and values of each line, of equal length; values that are not finite leave a gap.</param>
-    /// <param name="xLabel">The other axis, with ticks at whole numbers.</param>
-    /// <param name="isShare">True for values that cannot be above 1: their axis ends there.</param>
-    /// <exception cref="ArgumentException">A series has not as many rounds as values.</exception>
+    /// <param name="xLabel">The label of the horizontal axis, which has ticks at whole numbers.</param>
+    /// <param name="isShare">True for values that cannot exceed 1. The vertical axis then ends at 1.</param>
+    /// <exception cref="ArgumentException">A series has different numbers of rounds and values.</exception>
     public static void Write(
         string path,
         string title,
@@ -78,16 +80,16 @@ public static class LearningCurvePlot
         line.Color = Palette.Default.GetColor(index);
         line.LineWidth = 2.5f;
 
-        // The first is what the picture is about; the others are there to compare it with.
+        // The first series is the main one, and the others are for comparison.
         line.LinePattern = index == 0 ? LinePattern.Solid : LinePattern.Dashed;
 
-        // Points only where they can be told apart.
+        // Markers are drawn only if there are few enough to distinguish.
         line.MarkerSize = xs.Count <= 40 ? 6 : 0;
     }
 
     private static void Scale(Plot plot, IReadOnlyList<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> series)
     {
-        // A round is a whole thing: half rounds are no ticks.
+        // Rounds are whole numbers, so there are no ticks between them.
         plot.Axes.Bottom.TickGenerator = new ScottPlot.TickGenerators.NumericAutomatic { IntegerTicksOnly = true };
         var rounds = series.SelectMany(line => line.Xs).Where(double.IsFinite).ToList();
         if (rounds.Count > 0 && rounds.Min() == rounds.Max())

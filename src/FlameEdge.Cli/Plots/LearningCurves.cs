@@ -6,7 +6,7 @@ namespace FlameEdge.Cli.Plots;
 /// <summary>The pictures of a result: one for each kind of figure that it has.</summary>
 internal static class LearningCurves
 {
-    /// <summary>Each picture's file name, and what writes it to a path.</summary>
+    /// <summary>Each picture's file name, and the action that writes it to a path.</summary>
     public static IEnumerable<(string Name, Action<string> Write)> Of(JobResult result) =>
         [
             .. Curve(result, "accuracy", round => round.Accuracy, isShare: true, MostFrequentShare(result.Rounds)),
@@ -46,7 +46,7 @@ internal static class LearningCurves
     private static double? MostFrequentShare(IReadOnlyList<RoundResult> rounds) =>
         rounds is [.., { Matrix: { Rows: > 0 } matrix }] ? (double)matrix.Classes.Max(static one => one.Rows) / matrix.Rows : null;
 
-    // Records of earlier versions do not say it; where devices come and go it changes.
+    // Records of earlier versions lack the number of rows. It varies if agents join and leave.
     private static string RowsOf(List<RoundResult> points)
     {
         var rows = points.Select(round => round.EvaluationRows).OfType<int>().Distinct().Order().ToList();

@@ -4,13 +4,16 @@ using ScottPlot;
 
 namespace FlameEdge.Cli.Plots;
 
-/// <summary>The pictures of measured values: the error by round beside those of simpler answers, and predicted against measured values.</summary>
+/// <summary>Plots for measured values: the error by round next to simple baselines, and predicted against measured values.</summary>
 internal static class NumberPlots
 {
-    // More values beside an axis would run into each other.
+    // More tick labels would overlap.
     private const int MostTicks = 9;
 
-    /// <summary>Each picture's file name, and what writes it to a path. Several values have pictures of their own, such as <c>error-power.png</c>.</summary>
+    /// <summary>
+    /// Each picture's file name, and the action that writes it to a path. With several values, each has its own pictures, such as
+    /// <c>error-power.png</c>.
+    /// </summary>
     public static IEnumerable<(string Name, Action<string> Write)> Of(string title, IReadOnlyList<RoundResult> rounds)
     {
         var last = rounds is [.., { Numbers: { } numbers }] ? numbers : [];
@@ -30,7 +33,7 @@ internal static class NumberPlots
         List<(double Round, NumberScore Score)> points =
         [
             .. rounds.Where(round => round.Numbers?.Count > index).Select(round => ((double)round.Round, round.Numbers![index])),
-        ]; // Just looked at.
+        ]; // not null: filtered above
         var newest = points[^1].Score;
         List<(string Name, IReadOnlyList<double> Xs, IReadOnlyList<double> Ys)> lines =
         [
@@ -60,7 +63,7 @@ internal static class NumberPlots
         var cells = new double[size, size];
         for (var cell = 0; cell < size * size; cell++)
         {
-            // Measured upwards, so that a good model is a line that rises. Roots keep rare values visible.
+            // The measured value rises upwards, so a good model shows a rising line. Square roots keep rare values visible.
             cells[size - 1 - (cell / size), cell % size] = Math.Sqrt(matrix[cell / size, cell % size]);
         }
 
@@ -85,7 +88,7 @@ internal static class NumberPlots
         PlotLook.Save(plot, path);
     }
 
-    // Steps without a row at either end say nothing.
+    // Empty steps at either end are left out.
     private static (int First, int Last) UsedSteps(ConfusionMatrix matrix)
     {
         int[] used =

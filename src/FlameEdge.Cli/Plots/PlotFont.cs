@@ -3,10 +3,10 @@ using SkiaSharp;
 
 namespace FlameEdge.Cli.Plots;
 
-/// <summary>The font that travels inside the program: a bare server has none, and text without a font is not drawn.</summary>
+/// <summary>The font that is embedded in the program. A bare server has no fonts, and text without a font is not drawn.</summary>
 internal sealed class PlotFont : IFontResolver
 {
-    /// <summary>What plots call it.</summary>
+    /// <summary>The font's name in plots.</summary>
     public const string Name = "FlameEdge Plot";
 
     private static readonly Lazy<bool> s_registration = new(Register);

@@ -38,14 +38,16 @@ internal static class PlotLook
         plot.Grid.MajorLineColor = Colors.Black.WithAlpha(.08);
     }
 
-    /// <summary>Ends the axis of shares at 1, and shows at least a tenth of it: a difference of one row in a thousand should not look like a leap.</summary>
+    /// <summary>
+    /// Ends the axis of shares at 1, and shows a range of at least 0.1. A difference of one row in a thousand should not look large.
+    /// </summary>
     public static void EndAtOne(Plot plot)
     {
         plot.Axes.AutoScale();
         plot.Axes.SetLimitsY(Math.Clamp(plot.Axes.GetLimits().Bottom, -0.05, 0.9), 1);
     }
 
-    /// <summary>The legend beside the plot, or none.</summary>
+    /// <summary>Shows the legend beside the plot, or hides it.</summary>
     public static void ShowLegend(Plot plot, bool isShown)
     {
         if (!isShown)

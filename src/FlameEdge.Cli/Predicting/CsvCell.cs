@@ -4,14 +4,14 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Cli.Predicting;
 
-/// <summary>A text as a cell of a CSV file that stays this text in every program.</summary>
+/// <summary>Formats a text as a CSV cell that every program reads as the same text.</summary>
 /// <remarks>The rule is that of the page's export, in <c>charts/table.js</c>: change both together.</remarks>
 internal static class CsvCell
 {
     private static readonly SearchValues<char> s_signs = SearchValues.Create("=+-@＝＋－＠");
     private static readonly SearchValues<char> s_separators = SearchValues.Create(",;\t\r\n");
 
-    /// <summary>The cell, quoted if it must be. What a spreadsheet would compute gets an apostrophe before it.</summary>
+    /// <summary>Returns the cell, quoted if necessary. Text that a spreadsheet would run as a formula gets a leading apostrophe.</summary>
     public static string Of(string text, char separator)
     {
         var isPlain = !text.Contains(separator) && !text.Contains('"') && text.Length == text.AsSpan().Trim().Length;
@@ -33,7 +33,7 @@ internal static class CsvCell
             && (NumberText.TryRead(text, '.', out _, out _) || NumberText.TryRead(text, ',', out _, out _))
         );
 
-    // A spreadsheet that expects another separator ignores our quotes, and begins a cell behind its own.
+    // A spreadsheet that expects another separator ignores our quotes, and starts a new cell after its own separator.
     private static string Harmless(string text, char separator)
     {
         var safe = new StringBuilder(text.Length + 1);

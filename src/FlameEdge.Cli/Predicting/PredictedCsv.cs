@@ -33,7 +33,7 @@ internal static class PredictedCsv
             );
         }
 
-        // One line end everywhere, so that the same rows give the same file.
+        // The line ending is the same on every system, so that the same rows give the same file.
         void WriteLine(IEnumerable<string> cells) =>
             output.Write($"{string.Join(file.Separator, cells.Select(cell => CsvCell.Of(cell, file.Separator)))}\n");
     }

@@ -8,7 +8,7 @@ using FlameEdge.Writing;
 
 namespace FlameEdge.Cli.Predicting;
 
-/// <summary>Writes predicted rows as JSON, with the confusion matrix or the errors where the file has labels.</summary>
+/// <summary>Writes predicted rows as JSON. If the file has labels, it adds the confusion matrix or the errors.</summary>
 internal static class PredictedJson
 {
     public static void Write(TextWriter output, FilePrediction prediction)

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace FlameEdge.Cli.Predicting;
 
-/// <summary>A predicted value as people read it: six digits are more than any model is sure of.</summary>
+/// <summary>Rounds predicted values for display. Six digits exceed the precision of any model.</summary>
 internal static class PredictedValue
 {
     /// <summary>The value with six digits.</summary>

@@ -11,7 +11,7 @@ internal sealed class AsyncLock
     /// <summary>Waits for the lock. Dispose the result once to release it.</summary>
     public async ValueTask<Held> EnterAsync(CancellationToken cancellationToken)
     {
-        // Public methods enter it on the thread of a user interface, which may be blocked.
+        // Public methods may enter the lock on a UI thread, which may be blocked.
         await _free.WaitAsync(cancellationToken).ConfigureAwait(false);
         return new(_free);
     }

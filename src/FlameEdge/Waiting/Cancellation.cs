@@ -12,7 +12,7 @@ internal static class Cancellation
         }
         catch (OperationCanceledException)
         {
-            // The caller has asked for it.
+            // The caller requested the cancellation.
         }
     }
 }

@@ -1,16 +1,16 @@
 namespace FlameEdge.Waiting;
 
-/// <summary>A limit for a wait: a token that is cancelled when the time is over, or when the caller gives up.</summary>
+/// <summary>A timeout for a wait. Its token is cancelled when the time is over, or when the caller cancels.</summary>
 internal sealed class Deadline : IDisposable
 {
     private readonly CancellationTokenSource _timer;
     private readonly CancellationTokenSource _either;
     private readonly CancellationToken _caller;
 
-    /// <summary>Starts the time.</summary>
+    /// <summary>Starts the timeout.</summary>
     /// <param name="limit">How long it lasts; <see cref="Timeout.InfiniteTimeSpan"/> for no limit.</param>
     /// <param name="time">The clock.</param>
-    /// <param name="cancellationToken">The caller's.</param>
+    /// <param name="cancellationToken">The caller's token.</param>
     public Deadline(TimeSpan limit, TimeProvider time, CancellationToken cancellationToken)
     {
         _caller = cancellationToken;
@@ -21,14 +21,14 @@ internal sealed class Deadline : IDisposable
     /// <summary>The token to wait with.</summary>
     public CancellationToken Token => _either.Token;
 
-    /// <summary>True if the time is over and the caller has not given up.</summary>
+    /// <summary>True if the time is over and the caller has not cancelled.</summary>
     public bool IsOver => _timer.IsCancellationRequested && !_caller.IsCancellationRequested;
 
     /// <summary>Runs work until it ends or the time is over.</summary>
     /// <param name="limit">How long it may take; <see cref="Timeout.InfiniteTimeSpan"/> for no limit.</param>
     /// <param name="time">The clock.</param>
     /// <param name="work">Its token is cancelled when the time is over.</param>
-    /// <param name="cancellationToken">Gives up; this throws.</param>
+    /// <param name="cancellationToken">Cancels the work; the cancellation is thrown.</param>
     /// <returns>False if the time is over.</returns>
     public static async Task<bool> TryAsync(
         TimeSpan limit,
@@ -49,7 +49,7 @@ internal sealed class Deadline : IDisposable
         }
     }
 
-    /// <summary>Starts the time again with another limit, unless it is over.</summary>
+    /// <summary>Restarts the timeout with a new limit, unless it has already expired.</summary>
     public void Restart(TimeSpan limit) => _timer.CancelAfter(limit);
 
     /// <inheritdoc/>

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Waiting;
 
-/// <summary>Logs what fails in the background.</summary>
+/// <summary>Logs failures of background work.</summary>
 internal static partial class FailureLog
 {
     /// <summary>A handler for a <see cref="TaskGroup"/> that logs each failure as an error.</summary>

@@ -2,7 +2,7 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace FlameEdge.Waiting;
 
-/// <summary>Work in the background whose owner takes the result, one piece at a time. Not thread-safe.</summary>
+/// <summary>Runs one background operation at a time, and keeps its result until the owner takes it. Not thread-safe.</summary>
 /// <param name="onFailure">Gets the failure of work that is stopped before its result was taken.</param>
 [SuppressMessage("Design", "CA1001", Justification = "A source without a timer or a link holds nothing to dispose.")]
 internal sealed class PendingWork<T>(Action<Exception> onFailure)

@@ -4,7 +4,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Waiting;
 
-/// <summary>Bounded queues whose writers never wait. What a full one drops is counted.</summary>
+/// <summary>Bounded queues whose writers never wait. Items that a full queue drops are counted.</summary>
 internal static class Queues
 {
     private static readonly ConcurrentDictionary<string, long> s_dropped = new(StringComparer.Ordinal);
@@ -13,18 +13,18 @@ internal static class Queues
     public static IReadOnlyDictionary<string, long> Dropped => s_dropped;
 
     /// <summary>A queue that drops its oldest item.</summary>
-    /// <param name="capacity">The most items.</param>
+    /// <param name="capacity">The maximum number of items.</param>
     /// <param name="onDropped">Counts a dropped item, on the writer's thread.</param>
     public static Channel<T> DropOldest<T>(int capacity, Action<T> onDropped) =>
         Channel.CreateBounded(new BoundedChannelOptions(capacity) { FullMode = BoundedChannelFullMode.DropOldest }, onDropped);
 
     /// <summary>A queue that drops its oldest item, and counts it in <c>flameedge.message.dropped</c>.</summary>
-    /// <param name="capacity">The most items.</param>
+    /// <param name="capacity">The maximum number of items.</param>
     /// <param name="name">Its name in the metric's reason.</param>
     public static Channel<T> DropOldest<T>(int capacity, string name) => DropOldest(capacity, Count<T>(name));
 
     /// <summary>A queue that drops the new item, and counts it in <c>flameedge.message.dropped</c>.</summary>
-    /// <param name="capacity">The most items.</param>
+    /// <param name="capacity">The maximum number of items.</param>
     /// <param name="name">Its name in the metric's reason.</param>
     public static Channel<T> DropNewest<T>(int capacity, string name) =>
         Channel.CreateBounded(new BoundedChannelOptions(capacity) { FullMode = BoundedChannelFullMode.DropWrite }, Count<T>(name));

@@ -3,14 +3,14 @@ using Polly.Retry;
 
 namespace FlameEdge.Waiting;
 
-/// <summary>Repeats work that fails for a passing reason.</summary>
+/// <summary>Repeats work after transient failures.</summary>
 internal static class Retry
 {
     /// <summary>A pipeline that repeats until the work succeeds, fails for another reason, or is cancelled.</summary>
     /// <param name="isPassing">True for a failure after which the work is repeated.</param>
     /// <param name="pause">The time between two attempts.</param>
     /// <param name="time">The clock.</param>
-    /// <param name="onRetry">Gets each passing failure before the pause.</param>
+    /// <param name="onRetry">Receives each transient failure before the pause.</param>
     public static ResiliencePipeline While<TException>(
         Func<TException, bool> isPassing,
         TimeSpan pause,

@@ -1,6 +1,8 @@
 namespace FlameEdge.Waiting;
 
-/// <summary>Wakes those who wait. Take <see cref="Next"/> before you read what may change, so that no signal is missed.</summary>
+/// <summary>
+/// Wakes all waiting tasks. Take <see cref="Next"/> before you read the state that may change, so that no signal is missed.
+/// </summary>
 internal sealed class Signal
 {
     private TaskCompletionSource _source = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -8,7 +10,7 @@ internal sealed class Signal
     /// <summary>Completes with the next signal.</summary>
     public Task Next => Volatile.Read(ref _source).Task;
 
-    /// <summary>Waits for any of <paramref name="events"/>, at most for so long. Cancellation ends the wait and does not throw.</summary>
+    /// <summary>Waits for any of <paramref name="events"/>, with a timeout. Cancellation ends the wait and does not throw.</summary>
     public static async Task AnyAsync(TimeSpan atMost, TimeProvider time, CancellationToken cancellationToken, params Task[] events)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

@@ -23,7 +23,9 @@ internal sealed class TaskGroup : IAsyncDisposable
     public CancellationToken Stopping => _stopping.Token;
 
     /// <summary>Runs loops side by side. When the first one ends, the others are cancelled and awaited.</summary>
-    /// <returns>The first one's outcome. What the others throw while they stop follows from it, and is left out.</returns>
+    /// <returns>
+    /// The outcome of the first loop. Exceptions that the others throw while they stop are consequences of it, and are ignored.
+    /// </returns>
     public static async Task RunAsync(CancellationToken cancellationToken, params Func<CancellationToken, Task>[] loops)
     {
         using var together = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -40,7 +42,7 @@ internal sealed class TaskGroup : IAsyncDisposable
     /// <summary>Starts work on another thread.</summary>
     public void AddOnPool(Func<CancellationToken, Task> work) => Add(stopping => Task.Run(() => work(stopping), stopping));
 
-    /// <summary>Starts work like <see cref="Add"/>, for a caller who wants to know its end.</summary>
+    /// <summary>Starts work like <see cref="Add"/>, and lets the caller wait for its end.</summary>
     /// <returns>A task that completes when the work has ended in any way. It never fails.</returns>
     public Task Start(Func<CancellationToken, Task> work)
     {
@@ -59,7 +61,7 @@ internal sealed class TaskGroup : IAsyncDisposable
         return task;
     }
 
-    /// <summary>Starts work on another thread, and starts it again a pause after each end.</summary>
+    /// <summary>Starts work on another thread. Each time it ends, it is restarted after a pause.</summary>
     public void StartAndRestart(TimeSpan pause, TimeProvider time, Func<CancellationToken, Task> work) =>
         AddOnPool(_ => RepeatAsync(pause, time, work));
 
@@ -96,7 +98,7 @@ internal sealed class TaskGroup : IAsyncDisposable
         }
         catch (OperationCanceledException) when (Stopping.IsCancellationRequested)
         {
-            // The group has asked for it.
+            // The group requested the cancellation.
         }
         catch (Exception error)
         {

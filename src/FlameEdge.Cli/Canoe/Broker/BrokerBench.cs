@@ -9,7 +9,7 @@ namespace FlameEdge.Cli.Canoe.Broker;
 
 /// <summary>Plays streams as jobs of separate processes over a broker, and counts every byte at its port.</summary>
 /// <param name="broker">mqtt://host:port, or null for one within this process.</param>
-/// <param name="folder">For job files, streams and what the workers write.</param>
+/// <param name="folder">The folder for job files, streams and the workers' output.</param>
 /// <param name="data">Folder of the datasets' files.</param>
 internal sealed class BrokerBench(Uri? broker, string folder, string? data)
 {
@@ -17,25 +17,25 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
     private const int RowsPerTrainer = 16;
     private const int Trainers = 5;
 
-    // Slow enough to tell one batch from the next while a job runs.
+    // Slow enough to distinguish consecutive batches while a job runs.
     private const int CountedPerSecond = 20;
 
     /// <summary>Batches after the change over which bytes are compared: as many as ten rounds of federated averaging with E = 10.</summary>
     public const int ComparedBatches = 10 * FederatedRounds;
 
-    // What a hop of a travelling class is worth: the batches before the class goes on.
+    // The batches that are scored for each hop of a travelling class, before the class moves on.
     private const int HopBatches = 30;
 
-    /// <summary>Plays a stored stream of so many batches; what it cost, and whether it decided as <paramref name="expected"/>, the same seed in memory.</summary>
-    /// <param name="dataset">Of which data.</param>
-    /// <param name="workload">Of what happens.</param>
+    /// <summary>
+    /// Plays a stored stream. Returns the bytes, and whether the accuracies equal <paramref name="expected"/>, the same seed's run in
+    /// memory.
+    /// </summary>
     /// <param name="badPackets">Share of bad packets, as the stream's table has it; null for honest ones.</param>
     /// <param name="expected">The run in memory.</param>
     /// <param name="stream">The stored stream.</param>
-    /// <param name="batches">Its length.</param>
-    /// <param name="aloneRate">The step of a node that nobody helps.</param>
-    /// <param name="sites">How many.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="batches">The stream's length in batches.</param>
+    /// <param name="aloneRate">The learning rate of a site that gets no help.</param>
+    /// <param name="sites">The number of sites.</param>
     public async Task<BrokerFigures> PlayAsync(
         string dataset,
         string workload,
@@ -105,13 +105,14 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
         );
     }
 
-    // The change comes with the first batch.
+    // In these workloads the change comes with the first batch.
     private static IReadOnlyList<string> Compared { get; } = ["W1", "W1b"];
 
-    /// <summary>Ten rounds of federated averaging of a network of the same size: 100 batches with an average after every ten.</summary>
+    /// <summary>
+    /// Runs ten rounds of federated averaging with a network of the same size: 100 batches, with an average after every ten.
+    /// </summary>
     /// <param name="layers">Widths of the network.</param>
     /// <param name="codec">The channel's codec as a job writes it; null for whole models in float.</param>
-    /// <param name="cancellationToken">Ends it.</param>
     public async Task<BrokerCount> FederateAsync(IReadOnlyList<int> layers, string? codec, CancellationToken cancellationToken)
     {
         var place = Path.Combine(folder, $"fedavg-{string.Join('-', layers)}{(codec is null ? "" : "-compressed")}");
@@ -189,7 +190,7 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
         return path;
     }
 
-    // What the rows say is of no matter: the bytes of a round are those of the network.
+    // The values are irrelevant, because the bytes of a round depend only on the network.
     private static IEnumerable<string> Rows(int features, int classes)
     {
         var random = new PortableRandom(1);
@@ -219,12 +220,12 @@ internal sealed class BrokerBench(Uri? broker, string folder, string? data)
     private static string Quoted(string path) => $"'{path.Replace("'", "''", StringComparison.Ordinal)}'";
 }
 
-/// <summary>What a seed cost over a broker.</summary>
-/// <param name="Dataset">Of which data.</param>
-/// <param name="Workload">Of what happens.</param>
-/// <param name="Seed">Of which seed.</param>
+/// <summary>The traffic of one seed over a broker.</summary>
+/// <param name="Dataset">The dataset's name.</param>
+/// <param name="Workload">The workload's name.</param>
+/// <param name="Seed">The stream's seed.</param>
 /// <param name="Bytes">Counted at the broker's port.</param>
-/// <param name="IsAsInMemory">True where every accuracy is that of the run in memory, to the last bit.</param>
+/// <param name="IsAsInMemory">True if every accuracy equals that of the run in memory, to the last bit.</param>
 /// <param name="Batches">Batches of the workload.</param>
 /// <param name="Sites">Sites that took part.</param>
 internal sealed record BrokerFigures(
@@ -239,5 +240,8 @@ internal sealed record BrokerFigures(
 
 /// <summary>Bytes at a broker's port.</summary>
 /// <param name="All">From the first connect to the last disconnect.</param>
-/// <param name="Compared">Over <see cref="BrokerBench.ComparedBatches"/> batches from the change, or the rounds that are compared with them; null where they were not looked at.</param>
+/// <param name="Compared">
+/// Over <see cref="BrokerBench.ComparedBatches"/> batches from the change, or over the rounds that are compared with them; null if not
+/// measured.
+/// </param>
 internal sealed record BrokerCount(BrokerBytes All, BrokerBytes? Compared);

@@ -2,12 +2,12 @@ using FlameEdge.Mqtt.Metering;
 
 namespace FlameEdge.Cli.Canoe.Broker;
 
-/// <summary>Bytes that passed the broker's port, split as one would ask.</summary>
-/// <param name="Metadata">What sites tell the directory.</param>
+/// <summary>The bytes that passed the broker's port, by purpose.</summary>
+/// <param name="Metadata">The records that sites send to the directory.</param>
 /// <param name="Request">Requests and rankings.</param>
 /// <param name="Packet">Pulls, packets and verdicts.</param>
-/// <param name="Events">What people read: each step in JSON, life signs and states.</param>
-/// <param name="Presence">Who is there, on channels without records.</param>
+/// <param name="Events">Events in JSON, heartbeats and states.</param>
+/// <param name="Presence">Presence messages on channels without records.</param>
 /// <param name="Session">Connecting, subscribing, acknowledging.</param>
 /// <param name="KeepAlive">Pings.</param>
 /// <param name="Model">Models and updates of a federated job.</param>
@@ -22,13 +22,12 @@ internal sealed record BrokerBytes(
     long Model
 )
 {
-    /// <summary>Everything.</summary>
     public long Total => Metadata + Request + Packet + Events + Presence + Session + KeepAlive + Model;
 
-    /// <summary>What a quiet site causes while it runs, beside the pings: records, requests, packets and events.</summary>
+    /// <summary>The traffic of a quiet site while it runs, without pings: records, requests, packets and events.</summary>
     public long Talk => Metadata + Request + Packet + Events;
 
-    /// <summary>Sorts what a relay counted.</summary>
+    /// <summary>Groups a relay's counters by purpose.</summary>
     public static BrokerBytes Of(IReadOnlyDictionary<WireKind, long> counted)
     {
         return new BrokerBytes(

@@ -70,16 +70,16 @@ internal static class BrokerJob
         }
     }
 
-    // The tool as it was built runs on dotnet; published, it is the program itself.
+    // A built tool is started with dotnet. A published tool is its own executable.
     private static Process Start(string[] arguments)
     {
         var built = Path.Combine(AppContext.BaseDirectory, "flame-edge.dll");
         var start = File.Exists(built)
             ? new ProcessStartInfo("dotnet", [built, .. arguments])
-            : new ProcessStartInfo(Environment.ProcessPath!, arguments); // A program that runs has a path.
+            : new ProcessStartInfo(Environment.ProcessPath!, arguments); // not null: a running program has a path
         start.UseShellExecute = false;
         start.RedirectStandardOutput = true;
         start.RedirectStandardError = true;
-        return Process.Start(start)!; // Null only with the shell.
+        return Process.Start(start)!; // not null: the shell is not used
     }
 }

@@ -1,6 +1,6 @@
 namespace FlameEdge.Cli.Canoe.Broker;
 
-/// <summary>What was counted at a broker: Canoe seed by seed, and federated jobs of a network of the same size.</summary>
+/// <summary>The bytes counted at a broker, for each Canoe seed and for federated jobs with a network of the same size.</summary>
 internal sealed class BrokerReport
 {
     /// <summary>Canoe's runs.</summary>
@@ -9,7 +9,7 @@ internal sealed class BrokerReport
     /// <summary>Ten rounds of federated averaging by dataset: plain, and with top 1 % and int8 both ways.</summary>
     public Dictionary<string, (BrokerCount Plain, BrokerCount Compressed)> Federated { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>What these figures say of what Canoe must show.</summary>
+    /// <summary>Checks these figures against the claims for Canoe.</summary>
     public IEnumerable<ClaimResult> Claims()
     {
         foreach (var dataset in Runs.GroupBy(run => run.Dataset))
@@ -69,7 +69,7 @@ internal sealed class BrokerReport
         }
     }
 
-    /// <summary>The tables.</summary>
+    /// <summary>Writes the report's section with its tables.</summary>
     public void Write(Action<FormattableString> line)
     {
         line($"");
@@ -108,7 +108,7 @@ internal sealed class BrokerReport
         }
     }
 
-    // What the longer runs of a quiet workload say more than the shorter ones, per batch and site.
+    // The extra bytes that the longer runs of the quiet workload send, compared with the shorter ones, per batch and site.
     private static double? Idle(IEnumerable<BrokerFigures> runs)
     {
         var quiet = runs.Where(run => run.Workload == "W6").GroupBy(run => run.Batches).OrderBy(group => group.Key).ToArray();

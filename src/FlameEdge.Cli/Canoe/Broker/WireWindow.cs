@@ -4,17 +4,19 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Cli.Canoe.Broker;
 
-/// <summary>Looks at a relay's counters while a job runs, to tell what passed between two moments of it: all clients, all topics, both ways.</summary>
+/// <summary>
+/// Polls a relay's counters while a job runs, to measure the traffic between two moments. It covers all clients, topics and directions.
+/// </summary>
 internal static class WireWindow
 {
     // A fifth of a batch at the pace of a counted run, so that neither end is off by one.
     private static readonly TimeSpan s_glance = TimeSpan.FromMilliseconds(10);
 
-    /// <summary>From the moment at which a site's warm-up is over to that at which so many batches after it are learned; null where the job ended before.</summary>
-    /// <param name="relay">Before the broker.</param>
-    /// <param name="events">The site's record, which grows.</param>
-    /// <param name="batches">How many.</param>
-    /// <param name="cancellationToken">The job is over.</param>
+    /// <summary>Measures from the end of a site's warm-up until it has learned the given batches; null if the job ended earlier.</summary>
+    /// <param name="relay">The relay in front of the broker.</param>
+    /// <param name="events">The path of the site's growing events file.</param>
+    /// <param name="batches">The number of batches after the warm-up.</param>
+    /// <param name="cancellationToken">Is cancelled when the job is over.</param>
     public static async Task<BrokerBytes?> OfBatchesAsync(
         BrokerRelay relay,
         string events,
@@ -33,7 +35,7 @@ internal static class WireWindow
                 return BrokerBytes.Of(Between(start, relay.Bytes));
             }
 
-            // On a busy machine a glance may come late: the one before it counts, so that nothing of the first batch is left out.
+            // On a busy machine a poll may be late. The previous poll is used as the start, so that the whole first batch is counted.
             isWarm |= told.Any(happened => happened.Event == "warm");
             if (!isWarm)
             {
@@ -46,7 +48,7 @@ internal static class WireWindow
         return null;
     }
 
-    /// <summary>From the first model on its way to the last one that has come: the rounds of a federated job.</summary>
+    /// <summary>Measures the rounds of a federated job, from the first model that is sent to the last one that arrives.</summary>
     public static async Task<BrokerBytes?> OfModelsAsync(BrokerRelay relay, CancellationToken cancellationToken)
     {
         var start = relay.Bytes;
@@ -75,7 +77,7 @@ internal static class WireWindow
     private static Task PauseAsync(CancellationToken cancellationToken) =>
         Task.Delay(s_glance, TimeProvider.System, cancellationToken).IgnoreCancellationAsync();
 
-    // The last line may be half written: it is read whole at the next glance.
+    // The last line may be incomplete. The next poll reads it whole.
     private static CanoeEvent[] Read(string events)
     {
         if (!File.Exists(events))

@@ -1,8 +1,11 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads <c>optimizer</c> and <c>robust</c>: a word, or a mapping with the word under <c>kind</c> and its settings. A setting of another kind is refused.</summary>
-/// <param name="problems">Takes faults.</param>
-/// <param name="kinds">Optimizers and rules of the program's own; null for none.</param>
+/// <summary>
+/// Reads <c>optimizer</c> and <c>robust</c>. Each is a name, or a mapping with <c>kind</c> and settings. Settings of another kind are
+/// rejected.
+/// </summary>
+/// <param name="problems">Receives faults.</param>
+/// <param name="kinds">The program's custom optimizers and rules; null for none.</param>
 internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kinds = null)
 {
     private const string Kind = "kind";
@@ -34,12 +37,14 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
         ["geometric-median"] = [],
     };
 
-    /// <summary>The optimizer's word and settings; the default where nothing is said. Whether the word exists is checked with the format's other words.</summary>
+    /// <summary>
+    /// Reads the optimizer's name and settings; the default if the key is absent. A later check verifies that the name exists.
+    /// </summary>
     public (LocatedName? Word, OptimizerSpec Spec) Optimizer(SpecNode? node)
     {
         if (OwnOf(BuiltInKinds.Optimizer, node) is { } own)
         {
-            return (new(own.Name, node!), new() { Kind = own.Name, Own = own }); // It has a name.
+            return (new(own.Name, node!), new() { Kind = own.Name, Own = own }); // not null: it holds the name
         }
 
         if (node is not SpecMapping mapping)
@@ -73,7 +78,7 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
         return (LocatedName.Of(kind), WithNeeded(kind, spec));
     }
 
-    /// <summary>The robust rule; null where nothing is said, or where it is wrong (reported).</summary>
+    /// <summary>Reads the robust rule; null if it is absent or invalid. An invalid rule is reported.</summary>
     public RobustSpec? Robust(SpecNode? node)
     {
         if (node is null)
@@ -122,7 +127,7 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
     private OwnKind? OwnOf(string family, SpecNode? node) =>
         kinds is null ? null : BuiltInKinds.OwnOf(family, node, family, kinds, problems);
 
-    // The strength of the pull has no default that would fit two datasets.
+    // The strength of the proximal term has no default, because it depends on the dataset.
     private OptimizerSpec WithNeeded(SpecNode at, OptimizerSpec spec, bool isAlone = false)
     {
         if (isAlone && spec.Kind == OptimizerSpec.FedGft)
@@ -170,7 +175,7 @@ internal sealed class AggregationReader(SpecProblems problems, KindCatalog? kind
         return kind;
     }
 
-    /// <summary>A word alone.</summary>
+    /// <summary>Reads a kind that is given by its name alone.</summary>
     internal LocatedName? Word(SpecNode? node, string element, IReadOnlyDictionary<string, string[]> kinds)
     {
         if (node is SpecScalar { IsNull: false } scalar)

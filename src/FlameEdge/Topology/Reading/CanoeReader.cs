@@ -8,7 +8,6 @@ internal static class CanoeReader
     /// <summary>The presets by name.</summary>
     public static readonly string[] Presets = ["common", "images", "sensors", "few-inputs", "broad-drift"];
 
-    // Key, least, most, whole.
     private static readonly (string Key, double Least, double Most, bool IsWhole)[] s_numbers =
     [
         ("learningRate", 1e-6, 10, false),
@@ -34,12 +33,12 @@ internal static class CanoeReader
         ("leastRecall", 0, 1, false),
     ];
 
-    // A live site sends its record after labels only, and may get none for months. The record counts while the site is there.
+    // A live site sends its record only after new labels, which may take months. So its record stays valid while the site is present.
     private static readonly TimeSpan s_liveOldestRecord = TimeSpan.FromDays(3650);
 
     private static readonly string[] s_flags = ["keepsTwin", "asksForDipped", "asksToRefresh", "collaborates", "relative"];
 
-    /// <summary>The section; its defaults where there is none.</summary>
+    /// <summary>Reads the section; returns the defaults if it is absent.</summary>
     public static CanoeSpec Canoe(SpecMapping? node, string folder, SpecProblems problems)
     {
         var basis = new CanoeSpec();
@@ -160,7 +159,7 @@ internal static class CanoeReader
         string[] names = [.. fields.Scalars(key).Select(name => name.Text)];
         if (names.Length != names.Distinct(StringComparer.Ordinal).Count())
         {
-            fields.Wrong(fields[key]!, key, "names of which each occurs once"); // It has names.
+            fields.Wrong(fields[key]!, key, "names of which each occurs once"); // not null: it has names
         }
 
         return names;
@@ -188,5 +187,5 @@ internal static class CanoeReader
     }
 
     private static string? PathOf(Fields fields, string key, string folder) =>
-        fields.Text(key) is { } path ? Paths.Resolve(fields.Scalar(key)!, path, folder, fields.Problems) : null; // It has a text.
+        fields.Text(key) is { } path ? Paths.Resolve(fields.Scalar(key)!, path, folder, fields.Problems) : null; // not null: it has a text
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads a channel's <c>codec</c>: steps joined by +, or a list of them, or one of these for each direction.</summary>
+/// <summary>Reads a channel's <c>codec</c>: steps joined by +, a list of steps, or a mapping with either form for each direction.</summary>
 internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblems problems)
 {
     private const int SmallestBlock = 8;
@@ -13,7 +13,7 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
     private static readonly Dictionary<string, ValueKind> s_formats = Enum.GetValues<ValueKind>()
         .ToDictionary(CodecSpec.NameOf, StringComparer.Ordinal);
 
-    /// <summary>All steps.</summary>
+    /// <summary>The names of all built-in steps.</summary>
     public static readonly string[] Words = [.. s_formats.Keys, TopK, Delta];
 
     public (CodecSpec Up, CodecSpec Down) Read(SpecNode? node)
@@ -49,7 +49,7 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
             scalar.Text = scalar.Text.ToLowerInvariant();
             foreach (var text in scalar.Text.Split('+', StringSplitOptions.TrimEntries))
             {
-                // Before a delta comes nothing, before top-k only a delta, after a value format nothing.
+                // The order is delta, then top-k, then a value format.
                 var words = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
                 var rank =
                     words is [Delta, ..] ? 1
@@ -142,7 +142,7 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
         };
     }
 
-    // Most of a model's own values matter, however small; of a change the rest can follow later.
+    // A model needs most of its values, even small ones. Only a change can be sent in part, because the rest can follow later.
     private void RequireChange(CodecSpec chain, SpecScalar scalar, string text, bool isUp)
     {
         if (!isUp && !chain.IsDelta)

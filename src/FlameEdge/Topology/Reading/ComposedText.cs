@@ -2,10 +2,10 @@ using System.Text;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Names in Unicode's composed form (NFC), in which they are compared.</summary>
+/// <summary>Converts names to Unicode's composed form (NFC), so that they can be compared.</summary>
 /// <remarks>
-/// The programs run with invariant globalization, where <see cref="string.Normalize()"/> returns every text unchanged.
-/// So this follows Unicode Standard Annex 15 with tables of its own, and gives the same result on every machine.
+/// The programs run with invariant globalization, where <see cref="string.Normalize()"/> returns every text unchanged. So this follows
+/// Unicode Standard Annex 15 with tables of its own, and gives the same result on every machine.
 /// </remarks>
 internal static class ComposedText
 {
@@ -21,7 +21,7 @@ internal static class ComposedText
         Vowels = 21,
         Tails = 28;
 
-    /// <summary>The composed form of a text; the same instance if it is composed already. Half of a surrogate pair stays.</summary>
+    /// <summary>The composed form of a text; the same instance if it is already composed. A lone surrogate is kept.</summary>
     public static string Of(string text) => text.AsSpan().ContainsAnyInRange(FirstMark, char.MaxValue) ? Composed(text) : text;
 
     private static string Composed(string text)
@@ -124,7 +124,7 @@ internal static class ComposedText
 
     private static int ClassOf(int point) => Lookups.Classes.GetValueOrDefault(point);
 
-    // A class of its own, so that a program with Latin names never builds the tables.
+    // A separate class, so that a program with Latin names never builds the tables.
     private static class Lookups
     {
         public static readonly Dictionary<int, (int First, int Second)> Parts = Rows([.. UnicodeTables.Composed, .. UnicodeTables.Replaced])

@@ -1,11 +1,11 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads how an entry's csv files are written, where looking at them is not enough.</summary>
+/// <summary>Reads the <c>csv</c> settings of a dataset entry, for files whose format cannot be detected.</summary>
 internal sealed class CsvFormReader(Fields dataset)
 {
     private static readonly CsvSpec s_foundByLooking = new();
 
-    /// <summary>What the entry says; all is found in the files where it says nothing.</summary>
+    /// <summary>Reads the settings. Absent ones are later detected from the files.</summary>
     public CsvSpec Read()
     {
         if (dataset.Mapping("csv") is not { } node)

@@ -1,20 +1,20 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads a device's list of the datasets it has on board, written as in job files.</summary>
+/// <summary>Reads an agent's list of the datasets that it has on board. The syntax is that of job files.</summary>
 public static class DatasetDeclarations
 {
-    /// <summary>The datasets by name; <paramref name="problems"/> takes what cannot be.</summary>
+    /// <summary>Reads the datasets by name, and reports faults to <paramref name="problems"/>.</summary>
     /// <param name="list">The list.</param>
     /// <param name="folder">The folder that relative paths start from.</param>
-    /// <param name="problems">Takes everything found.</param>
+    /// <param name="problems">Receives problems and notes.</param>
     public static IReadOnlyDictionary<DatasetId, DatasetSpec> Read(SpecSequence list, string folder, SpecProblems problems) =>
         Read(list, folder, problems, new());
 
-    /// <summary>The same for a program with formats of its own.</summary>
+    /// <summary>Reads the datasets by name, for a program with custom formats.</summary>
     /// <param name="list">The list.</param>
     /// <param name="folder">The folder that relative paths start from.</param>
-    /// <param name="problems">Takes everything found.</param>
-    /// <param name="kinds">The program's own kinds.</param>
+    /// <param name="problems">Receives problems and notes.</param>
+    /// <param name="kinds">The program's custom kinds.</param>
     public static IReadOnlyDictionary<DatasetId, DatasetSpec> Read(
         SpecSequence list,
         string folder,

@@ -25,7 +25,7 @@ internal sealed class DatasetReader(
             }
         }
 
-        // A second pass, since an entry may be standardized like one that stands below it.
+        // A second pass, because an entry may be standardized like a later one.
         foreach (var (name, fields) in entries)
         {
             var made = Make(name, fields);

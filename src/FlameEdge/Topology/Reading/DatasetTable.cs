@@ -1,6 +1,6 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>The datasets of a job, and which of them an entry of the file made.</summary>
+/// <summary>The datasets of a job, and the file entry from which each one came.</summary>
 internal sealed class DatasetTable(SpecProblems problems)
 {
     private readonly Dictionary<string, IReadOnlyList<DatasetId>> _entries = new(StringComparer.Ordinal);
@@ -8,7 +8,7 @@ internal sealed class DatasetTable(SpecProblems problems)
     /// <summary>All datasets, in the order of the file.</summary>
     public Dictionary<DatasetId, DatasetSpec> All { get; } = [];
 
-    /// <summary>Adds what one entry made.</summary>
+    /// <summary>Adds the datasets of one entry.</summary>
     public void Add(SpecScalar entry, IReadOnlyList<DatasetSpec> datasets)
     {
         foreach (var dataset in datasets.Where(dataset => !All.TryAdd(dataset.Id, dataset)))
@@ -22,10 +22,10 @@ internal sealed class DatasetTable(SpecProblems problems)
         }
     }
 
-    /// <summary>One dataset; a device may be named as it was written.</summary>
+    /// <summary>Resolves a reference to one dataset. A device may be named in its original spelling.</summary>
     public LocatedName Mention(SpecScalar name) => All.ContainsKey(new(name.Text)) ? LocatedName.Of(name) : Naming.Mention(name);
 
-    /// <summary>One dataset, or all that the entry of this name made.</summary>
+    /// <summary>Resolves a reference to one dataset, or to all datasets of the entry with this name.</summary>
     public IEnumerable<LocatedName> MentionAll(SpecScalar name) =>
         !All.ContainsKey(new(name.Text)) && _entries.TryGetValue(name.Text, out var made)
             ? made.Select(id => new LocatedName(id.Value, name))

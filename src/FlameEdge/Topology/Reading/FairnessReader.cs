@@ -1,12 +1,12 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads what <c>optimizer: { kind: fedgft }</c> says of fairness.</summary>
+/// <summary>Reads the fairness settings of <c>optimizer: { kind: fedgft }</c>.</summary>
 internal static class FairnessReader
 {
-    /// <summary>The keys that belong to it.</summary>
+    /// <summary>The keys of the fairness settings.</summary>
     public static readonly string[] Keys = ["fair", "gamma", "reg", "feature", "above", "positive"];
 
-    /// <summary>What is asked for; null where something is missing or wrong (reported).</summary>
+    /// <summary>Reads the settings. If one is missing or invalid, reports it and returns null.</summary>
     public static FairnessSpec? Read(Fields fields, SpecProblems problems)
     {
         if (fields["fair"] is null || fields["feature"] is null)

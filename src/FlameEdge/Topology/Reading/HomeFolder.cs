@@ -1,11 +1,14 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Paths that begin with <c>~</c>, which shells replace only where it begins a word of the command line.</summary>
+/// <summary>Resolves paths that begin with <c>~</c>. Shells expand it only at the start of a word on the command line.</summary>
 public static class HomeFolder
 {
-    /// <summary><c>~/x</c> as a path in the user's home folder; any other path as it is, and <c>~/x</c> too where <paramref name="folder"/> really has a folder <c>~</c>.</summary>
+    /// <summary>
+    /// Resolves <c>~/x</c> in the user's home folder. Other paths are unchanged. So is <c>~/x</c> if <paramref name="folder"/> contains a
+    /// real folder named <c>~</c>.
+    /// </summary>
     /// <param name="path">A path as it was written.</param>
-    /// <param name="folder">What relative paths begin at; the current folder by default.</param>
+    /// <param name="folder">The folder that relative paths start from; the current folder by default.</param>
     public static string Resolve(string path, string folder = "")
     {
         if (path is not ("~" or ['~', '/' or '\\', ..]) || Path.Exists(Path.Combine(folder, "~")))

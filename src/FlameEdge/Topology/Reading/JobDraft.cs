@@ -6,14 +6,16 @@ internal sealed record LocatedName(string Value, SpecNode Node)
     public static LocatedName Of(SpecScalar scalar) => new(scalar.Text, scalar);
 }
 
-/// <summary>A job between its text and its specification: bound to types, names not yet looked up. Both formats lead here, so both are checked alike.</summary>
+/// <summary>
+/// A job that is bound to types, but whose names are not yet resolved. Both file formats produce a draft, so both get the same checks.
+/// </summary>
 internal sealed class JobDraft
 {
     public required SpecNode Root { get; init; }
 
     public required Vocabulary Words { get; init; }
 
-    /// <summary>Kinds of the program's own.</summary>
+    /// <summary>The program's custom kinds.</summary>
     public KindCatalog Kinds { get; init; } = new();
 
     public required string Title { get; init; }
@@ -28,7 +30,7 @@ internal sealed class JobDraft
 
     public LocatedName? Evaluation { get; init; }
 
-    /// <summary>The optimizer's word, where the author wrote one.</summary>
+    /// <summary>The optimizer's name, if the author wrote one.</summary>
     public LocatedName? Optimizer { get; init; }
 
     public OptimizerSpec OptimizerSpec { get; init; } = new();
@@ -43,7 +45,7 @@ internal sealed class JobDraft
 
     public SamplerSpec? Sampler { get; init; }
 
-    /// <summary>Where the sampler stands.</summary>
+    /// <summary>The sampler's node in the file.</summary>
     public SpecNode? SamplerNode { get; init; }
 
     public LocatedName? Backend { get; init; }
@@ -54,7 +56,7 @@ internal sealed class JobDraft
 
     public RoundSpec Rounds { get; init; } = new();
 
-    /// <summary>Where the quorum stands.</summary>
+    /// <summary>The quorum's node in the file.</summary>
     public SpecNode? QuorumNode { get; init; }
 
     public FleetSpec Fleet { get; init; } = new();
@@ -74,13 +76,15 @@ internal sealed class RoleDraft(LocatedName name)
 
     public int Replica { get; init; } = 1;
 
-    /// <summary>Null where they are to be derived from the channels.</summary>
+    /// <summary>The associations; null if they must be derived from the channels.</summary>
     public List<AssociationDraft>? Associations { get; set; }
 
-    /// <summary>Datasets named without saying which group learns from which; null where none are named.</summary>
+    /// <summary>The datasets that are listed without groups; null if there is no such list.</summary>
     public IReadOnlyList<LocatedName>? Datasets { get; init; }
 
-    /// <summary>Null where they are to be derived from <see cref="Datasets"/>, or else from all of the job's.</summary>
+    /// <summary>
+    /// The datasets by group; null if they must be derived from <see cref="Datasets"/>, or else from all of the job's datasets.
+    /// </summary>
     public List<DatasetGroupDraft>? DatasetGroups { get; set; }
 
     public IReadOnlyDictionary<string, string> Settings { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
@@ -118,13 +122,13 @@ internal sealed class ChannelDraft(LocatedName name)
 
     public required SpecNode PairNode { get; init; }
 
-    /// <summary>The allowed groups; filled from the datasets' labels where <see cref="GroupLabel"/> stands.</summary>
+    /// <summary>The allowed groups. If <see cref="GroupLabel"/> is set, they are filled from the datasets' labels.</summary>
     public IReadOnlyList<LocatedName> Groups { get; set; } = [];
 
     /// <summary>The dataset label whose values are the groups.</summary>
     public LocatedName? GroupLabel { get; init; }
 
-    /// <summary>Null where they follow from the pair's order.</summary>
+    /// <summary>The function tags by role; null if they follow from the pair's order.</summary>
     public List<(LocatedName Role, IReadOnlyList<LocatedName> Tags)>? FunctionTags { get; set; }
 
     public LocatedName? Backend { get; init; }
@@ -147,21 +151,21 @@ internal sealed class ChannelDraft(LocatedName name)
     public override string ToString() => $"channel '{Name.Value}'";
 }
 
-/// <summary>The words a format knows for what can be chosen by name.</summary>
+/// <summary>The names of backends, optimizers and selectors that a file format knows.</summary>
 internal sealed record Vocabulary(
     IReadOnlyCollection<string> Backends,
     IReadOnlyCollection<string> Optimizers,
     IReadOnlyCollection<string> Selectors
 )
 {
-    /// <summary>What runs here.</summary>
+    /// <summary>The names that FlameEdge implements.</summary>
     public static readonly Vocabulary Own = new(
         ["mqtt", "tcp", "memory"],
         [.. AggregationReader.Optimizers.Keys],
         [.. SelectorReader.Kinds.Keys]
     );
 
-    /// <summary>What Flame knows: its jobs can be expanded whether or not every word runs here.</summary>
+    /// <summary>The names that Flame knows. A Flame job can be expanded even if FlameEdge does not implement all of them.</summary>
     public static readonly Vocabulary Flame = new(
         ["mqtt", "p2p", "shm", "local"],
         ["fedavg", "fedadagrad", "fedadam", "fedyogi", "fedbuff", "fedprox", "feddyn", "scaffold", "fedgft"],

@@ -3,7 +3,9 @@ using System.Text.Json;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>A JSON reader that knows line and column. It counts on from the last token, so that a file without line breaks stays linear too.</summary>
+/// <summary>
+/// A JSON reader that tracks line and column. It counts from the last token, so the time stays linear for a file without line breaks.
+/// </summary>
 internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file, bool hasManyValues = false)
 {
     private readonly ReadOnlySpan<byte> _utf8 = utf8;
@@ -19,7 +21,7 @@ internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file, bool hasMan
 
     public readonly SpecPosition Position => new(file, _line, _column);
 
-    /// <summary>To the next token; false at the end of the text.</summary>
+    /// <summary>Moves to the next token; false at the end of the text.</summary>
     public bool MoveNext()
     {
         if (!_reader.Read())
@@ -55,7 +57,7 @@ internal ref struct JsonCursor(ReadOnlySpan<byte> utf8, string file, bool hasMan
         }
         catch (InvalidOperationException)
         {
-            // Half of a surrogate pair, written as an escape: valid JSON, but no text.
+            // A lone surrogate, written as an escape, is valid JSON but not valid text.
             problems.Add(Position, "this text contains half a character (a lone surrogate); write the whole character");
             return "";
         }

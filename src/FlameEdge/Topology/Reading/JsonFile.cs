@@ -5,7 +5,10 @@ using System.Text.Unicode;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads text files that people edit. Notepad and PowerShell put a byte-order mark before the text, and PowerShell 5 writes UTF-16; JSON readers refuse both.</summary>
+/// <summary>
+/// Reads text files that people edit. Notepad and PowerShell add a byte-order mark, and PowerShell 5 writes UTF-16. JSON readers refuse
+/// both.
+/// </summary>
 public static class JsonFile
 {
     /// <summary>The text of a file as UTF-8 without a byte-order mark.</summary>
@@ -13,7 +16,7 @@ public static class JsonFile
     /// <exception cref="UnauthorizedAccessException">This user may not read the file.</exception>
     public static byte[] ReadUtf8(string path) => ToUtf8(File.ReadAllBytes(path));
 
-    /// <summary>The same text as UTF-8 without a byte-order mark. Text without a mark is returned as it is.</summary>
+    /// <summary>Converts a text to UTF-8 without a byte-order mark. Text without a mark is returned unchanged.</summary>
     public static byte[] ToUtf8(byte[] text) =>
         text switch
         {
@@ -23,14 +26,16 @@ public static class JsonFile
             _ => text,
         };
 
-    /// <summary>The same for a serializer, which is stricter than people: comments and commas at an end are taken out, and 8.0 becomes 8.</summary>
-    /// <exception cref="JsonException">This is no JSON; the message names the line.</exception>
+    /// <summary>Reads a file as strict JSON for a serializer. Comments and trailing commas are removed, and 8.0 becomes 8.</summary>
+    /// <exception cref="JsonException">The text is not JSON. The message names the line.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">This user may not read the file.</exception>
     public static byte[] ReadStrict(string path) => ToStrict(ReadUtf8(path));
 
-    /// <summary>The same for a text in UTF-8 without a byte-order mark.</summary>
-    /// <exception cref="JsonException">This is no JSON; the message names the line.</exception>
+    /// <summary>
+    /// Converts UTF-8 text without a byte-order mark to strict JSON. Comments and trailing commas are removed, and 8.0 becomes 8.
+    /// </summary>
+    /// <exception cref="JsonException">The text is not JSON. The message names the line.</exception>
     public static byte[] ToStrict(ReadOnlySpan<byte> text)
     {
         if (FaultOf(text) is { } fault)
@@ -103,11 +108,11 @@ public static class JsonFile
         }
     }
 
-    // Python and spreadsheets write whole numbers as 8.0, which a serializer takes for none.
+    // Python and spreadsheets write whole numbers as 8.0, which a serializer rejects for an integer.
     private static ReadOnlySpan<byte> WithoutEmptyDecimals(ReadOnlySpan<byte> number) =>
         number.IndexOf((byte)'.') is var point and > 0 && !number[(point + 1)..].ContainsAnyExcept((byte)'0') ? number[..point] : number;
 
-    /// <summary>Why bytes are no UTF-8 text, with the line that shows it (0 where no line does); null where they are one.</summary>
+    /// <summary>The reason why the bytes are not UTF-8 text, with its line (0 for the whole text); null for valid text.</summary>
     public static (int Line, string Message)? FaultOf(ReadOnlySpan<byte> text)
     {
         if (text.Contains((byte)0))

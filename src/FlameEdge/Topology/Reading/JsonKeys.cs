@@ -5,12 +5,14 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Keys of JSON files that are read straight into a type. The serializer names .NET types instead.</summary>
+/// <summary>
+/// Checks JSON files that are deserialized directly into a type. Its errors name JSON keys, while the serializer's errors name .NET types.
+/// </summary>
 public static class JsonKeys
 {
     private const int LongestShown = 40;
 
-    /// <summary>Names the first key that the type does not have, with the nearest that it has.</summary>
+    /// <summary>Throws for the first key that the type does not have, and suggests the nearest known key.</summary>
     /// <exception cref="JsonException">There is such a key, or the text is malformed.</exception>
     public static void RequireKnown(ReadOnlyMemory<byte> utf8, JsonTypeInfo type)
     {
@@ -18,7 +20,7 @@ public static class JsonKeys
         RequireKnown(json.RootElement, type);
     }
 
-    /// <summary>Reads a text into the type; a message names the key and its value.</summary>
+    /// <summary>Deserializes a text into the type. An error message names the key and its value.</summary>
     /// <exception cref="JsonException">A key is missing, or its value is of the wrong kind.</exception>
     public static T? Read<T>(ReadOnlySpan<byte> utf8, JsonTypeInfo<T> type)
     {
@@ -107,7 +109,7 @@ public static class JsonKeys
             return;
         }
 
-        // A property that the serializer ignores is listed too, but has neither.
+        // An ignored property is listed too, but has neither a getter nor a setter.
         var properties = type.Properties.Where(property => property.Get is not null || property.Set is not null).ToList();
         foreach (var entry in json.EnumerateObject())
         {

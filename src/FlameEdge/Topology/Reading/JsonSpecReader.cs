@@ -3,7 +3,10 @@ using System.Text.Json;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads JSON into a <see cref="SpecNode"/> with positions. Nothing but JSON is accepted: no trailing commas, no comments outside <c>//</c> keys.</summary>
+/// <summary>
+/// Reads strict JSON into a <see cref="SpecNode"/> with positions. Trailing commas are rejected, and comments are allowed only as <c>//</c>
+/// keys.
+/// </summary>
 public static class JsonSpecReader
 {
     /// <summary>Deepest nesting accepted.</summary>
@@ -11,7 +14,7 @@ public static class JsonSpecReader
 
     private const int SmallEnoughToScan = 12;
 
-    /// <summary>Reads a whole text; null where it was refused.</summary>
+    /// <summary>Reads a whole text; null if it has problems.</summary>
     public static SpecNode? Read(ReadOnlySpan<byte> utf8, string file, SpecProblems problems)
     {
         SpecNode? root = null;
@@ -25,7 +28,9 @@ public static class JsonSpecReader
         return problems.Count == before ? root : null;
     }
 
-    /// <summary>Reads a mapping member by member, so that only one member's tree is alive at a time: for tables of a million entries.</summary>
+    /// <summary>
+    /// Reads a mapping member by member, so that only one member's tree is in memory. Use it for tables of a million entries.
+    /// </summary>
     public static void ReadMembers(ReadOnlySpan<byte> utf8, string file, SpecProblems problems, Action<SpecScalar, SpecNode> member) =>
         Guard(utf8, file, problems, cursor =>
         {
@@ -128,7 +133,9 @@ public static class JsonSpecReader
         return new(position, items);
     }
 
-    /// <summary>A key; small mappings, of which there may be a million, are scanned for repeats and get no set of their own.</summary>
+    /// <summary>
+    /// Reads a key and reports a duplicate. Small mappings are scanned instead of using a set, because there may be a million of them.
+    /// </summary>
     private static SpecScalar ReadKey(ref JsonCursor cursor, List<SpecEntry> before, ref HashSet<string>? seen, SpecProblems problems)
     {
         if (before.Count == SmallEnoughToScan)

@@ -1,12 +1,12 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>What a dataset's rows have as labels.</summary>
+/// <summary>The label settings of a dataset.</summary>
 /// <param name="Label">The column, or the first of them.</param>
 /// <param name="Bands">Limits that make classes of a measured value.</param>
 /// <param name="Labels">All columns whose measured values are learned.</param>
 /// <param name="Ahead">How much later the learned value is.</param>
-/// <param name="Lags">Ages of values that are features too.</param>
-/// <param name="Time">The columns that say when a row was measured.</param>
+/// <param name="Lags">The ages of earlier label values that are used as features.</param>
+/// <param name="Time">The columns with the time of a row.</param>
 internal sealed record ReadLabel(
     string? Label,
     IReadOnlyList<double> Bands,
@@ -16,16 +16,18 @@ internal sealed record ReadLabel(
     IReadOnlyList<string> Time
 )
 {
-    /// <summary>How long a value counts if no other one follows.</summary>
+    /// <summary>How long a value stays valid if no other one follows.</summary>
     public TimeSpan? Hold { get; init; }
 }
 
-/// <summary>Reads an entry's label: a column of classes, or one or more measured values, now or later.</summary>
+/// <summary>Reads an entry's label: a column of classes, or one or more measured values at the present or a later time.</summary>
 /// <param name="fields">The entry.</param>
-/// <param name="predictsNumbers">What the job learns; null for a dataset on board of an agent, of which each job decides.</param>
+/// <param name="predictsNumbers">
+/// True if the job learns measured values. Null for a dataset on board of an agent, for which each job decides.
+/// </param>
 internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
 {
-    // Scores of more do not fit the message of a round.
+    // The scores of more labels would not fit into the message of a round.
     private const int MostLabels = 8;
     private const int LongestUnit = 16;
     private static readonly string[] s_ofNumbers = ["ahead", "lags"];
@@ -39,7 +41,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         var lags = Lags(ahead is not null);
         foreach (var key in s_ofNumbers.Where(key => predictsNumbers == false && fields[key] is not null))
         {
-            Add(fields[key]!, $"{key} needs measured values: add 'predict: number' to the job, or remove it"); // It is there.
+            Add(fields[key]!, $"{key} needs measured values: add 'predict: number' to the job, or remove it"); // not null: checked above
         }
 
         if (fields["hold"] is { } hold && fields["ahead"] is null && (fields["lags"] is null || fields.Is("lags", "none")))
@@ -53,7 +55,8 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         }
         else if (predictsNumbers == false && labels.Length > 1)
         {
-            Add(fields["label"]!, "several labels need measured values: add 'predict: number' to the job, or name one column"); // It has items.
+            // not null: it has items
+            Add(fields["label"]!, "several labels need measured values: add 'predict: number' to the job, or name one column");
         }
 
         string[] time = [.. fields.Scalars("time").Select(static column => column.Text)];
@@ -88,7 +91,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         bands.AddRange(label.Numbers("bands"));
         if (bands.Zip(bands.Skip(1)).Any(static pair => pair.First >= pair.Second))
         {
-            label.Wrong(label["bands"]!, "bands", "rising limits"); // Without limits none falls.
+            label.Wrong(label["bands"]!, "bands", "rising limits"); // not null: it has limits
         }
 
         var unit = label.Text("unit");
@@ -96,7 +99,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
         var deviation = label.Number("deviation", static value => value > 0, "a number above 0");
         if (unit?.Length > LongestUnit)
         {
-            label.Wrong(label["unit"]!, "unit", $"at most {LongestUnit} characters"); // It has a text.
+            label.Wrong(label["unit"]!, "unit", $"at most {LongestUnit} characters"); // not null: it has a text
         }
 
         if (mean is null != deviation is null)
@@ -118,7 +121,7 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
             : null;
     }
 
-    // Where a later value is learned, the present one is known.
+    // If a later value is learned, the present value is known and becomes a feature.
     private IReadOnlyList<TimeSpan> Lags(bool isAhead)
     {
         if (fields.Is("lags", "none"))
@@ -149,12 +152,12 @@ internal sealed class LabelReader(Fields fields, bool? predictsNumbers)
             Add(
                 fields[hasBands ? "label" : "classes"]!,
                 $"'predict: number' learns the value itself; remove {(hasBands ? "bands" : "classes")}"
-            ); // Both have just been read.
+            ); // not null: checked above
         }
 
         if (labels.Length > MostLabels || labels.DistinctBy(static label => label.Column).Count() < labels.Length)
         {
-            Add(fields["label"]!, $"give at most {MostLabels} different labels"); // It has items.
+            Add(fields["label"]!, $"give at most {MostLabels} different labels"); // not null: it has items
         }
     }
 

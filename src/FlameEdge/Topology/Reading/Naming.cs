@@ -1,6 +1,6 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Gives what the author declares a name that can be a topic level, and refuses two that would share one.</summary>
+/// <summary>Converts the author's names to valid topic levels, and rejects two names that would become the same.</summary>
 internal sealed class Naming(SpecProblems problems)
 {
     private readonly Dictionary<(string Kind, string Name), string> _originals = [];
@@ -17,10 +17,10 @@ internal sealed class Naming(SpecProblems problems)
         return LocatedName.Of(scalar);
     }
 
-    /// <summary>A free text, made safe; the author is told.</summary>
+    /// <summary>Converts free text to a safe name, and adds a note if it changed.</summary>
     public LocatedName Free(SpecScalar scalar, string kind)
     {
-        // A slash or a space only separates words; these mean something to every broker.
+        // A slash or a space only separates words. Wildcards and control characters have a special meaning at every broker.
         if (scalar.Text.AsSpan().IndexOfAnyInRange('\0', '\u001f') >= 0 || scalar.Text.AsSpan().IndexOfAny('#', '+') >= 0)
         {
             problems.Add(
@@ -33,7 +33,9 @@ internal sealed class Naming(SpecProblems problems)
         return Loose(scalar, kind);
     }
 
-    /// <summary>As <see cref="Free"/>, for titles and devices, of which nothing but the safe name ever reaches a broker.</summary>
+    /// <summary>
+    /// Like <see cref="Free"/>, but also accepts wildcards. It is for titles and devices, of which only the safe name reaches a broker.
+    /// </summary>
     public LocatedName Loose(SpecScalar scalar, string kind)
     {
         var text = scalar.Text;
@@ -61,7 +63,7 @@ internal sealed class Naming(SpecProblems problems)
         return new(name, scalar);
     }
 
-    /// <summary>A mention of a name declared elsewhere as free text.</summary>
+    /// <summary>Converts a reference to a name that was declared elsewhere as free text.</summary>
     public static LocatedName Mention(SpecScalar scalar) => new(SafeName.From(scalar.Text) ?? scalar.Text, scalar);
 
     private static string Rule =>

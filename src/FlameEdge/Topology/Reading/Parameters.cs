@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Replaces <c>${name}</c> in every value by the parameter of that name; <c>$${</c> stands for itself.</summary>
+/// <summary>
+/// Replaces <c>${name}</c> in every value with the parameter of that name. <c>$${</c> is the escape for a literal <c>${</c>.
+/// </summary>
 internal static partial class Parameters
 {
     public static void Replace(SpecMapping root, SpecProblems problems)

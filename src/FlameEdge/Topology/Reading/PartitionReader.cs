@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads how an entry's rows are cut: one <see cref="PartSpec"/> per part, with the end of its dataset's name.</summary>
+/// <summary>
+/// Reads how an entry's rows are partitioned. Returns one <see cref="PartSpec"/> for each part, with the suffix of its dataset's name.
+/// </summary>
 internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProblems problems)
 {
     private const int MaxParts = 1_000_000;

@@ -1,6 +1,8 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Gives labels and agents to the datasets an entry made: one value for all, a list in their order, or a mapping from part or device.</summary>
+/// <summary>
+/// Assigns labels and agents to the datasets of an entry. Each is one value for all, a list in their order, or a mapping by part or device.
+/// </summary>
 internal sealed class PerDataset(Fields fields, Naming naming, IReadOnlyList<(string Original, DatasetSpec Dataset)> made)
 {
     public IReadOnlyList<DatasetSpec> Complete()

@@ -10,7 +10,7 @@ internal static class PersonalReader
         [PersonalSpec.FineTune] = ["steps"],
     };
 
-    /// <summary>What is asked for; null where nothing is said, or where it is wrong (reported).</summary>
+    /// <summary>Reads the settings; null if they are absent or invalid. Invalid settings are reported.</summary>
     public static PersonalSpec? Read(SpecMapping? node, SpecProblems problems)
     {
         if (node is null)

@@ -3,7 +3,7 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Reads <c>privacy</c> and <c>secureAggregation</c>.</summary>
 internal static class PrivacyReader
 {
-    /// <summary>Masked updates; null where nothing is said.</summary>
+    /// <summary>Reads the settings for masked updates; null if they are absent.</summary>
     public static SecureAggregationSpec? SecureAggregation(SpecMapping? node, SpecProblems problems)
     {
         if (node is null)
@@ -20,7 +20,7 @@ internal static class PrivacyReader
         };
     }
 
-    /// <summary>What is asked for; null where nothing is said, or where it is wrong (reported).</summary>
+    /// <summary>Reads the privacy settings; null if they are absent or invalid. Invalid settings are reported.</summary>
     public static PrivacySpec? Privacy(SpecMapping? node, SpecProblems problems)
     {
         if (node is null)

@@ -8,7 +8,7 @@ internal static class SamplerReader
         [SamplerSpec.FedBalancer] = ["window", "lossStep", "deadlineStep", "hardShare"],
     };
 
-    /// <summary>What is asked for; null where nothing is said, or where it is wrong (reported).</summary>
+    /// <summary>Reads the settings; null if they are absent or invalid. Invalid settings are reported.</summary>
     public static SamplerSpec? Read(SpecNode? node, SpecProblems problems)
     {
         if (node is null)

@@ -27,14 +27,16 @@ internal sealed class SelectorReader(string channel, KindCatalog kinds, SpecProb
         [SelectorSpec.Poisson] = ["rate"],
     };
 
-    /// <summary>The word and its settings; everybody where nothing is said. Whether the word exists is checked with the format's other words.</summary>
+    /// <summary>
+    /// Reads the selector's name and settings; all workers if the key is absent. A later check verifies that the name exists.
+    /// </summary>
     public (LocatedName? Word, SelectorSpec Spec) Read(SpecNode? node)
     {
         var words = new AggregationReader(problems);
         var element = $"{channel}: selector";
         if (BuiltInKinds.OwnOf(BuiltInKinds.Selector, node, element, kinds, problems) is { } own)
         {
-            return (new(own.Name, node!), new() { Kind = own.Name, Own = own }); // It has a name.
+            return (new(own.Name, node!), new() { Kind = own.Name, Own = own }); // not null: it holds the name
         }
 
         if (node is not SpecMapping mapping)
@@ -82,7 +84,7 @@ internal sealed class SelectorReader(string channel, KindCatalog kinds, SpecProb
         );
     }
 
-    // How many are to be chosen has no default that would fit two fleets.
+    // The number of workers to choose has no default, because it depends on the fleet.
     private SelectorSpec Needed(LocatedName kind, SelectorSpec spec, Func<string, bool> isSaid)
     {
         var keys = Kinds.GetValueOrDefault(spec.Kind) ?? [];

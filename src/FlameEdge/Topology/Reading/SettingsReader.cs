@@ -7,7 +7,7 @@ internal static class SettingsReader
 {
     private const string All = "all";
 
-    // The timers of a released agent end there.
+    // The timers of released agents cannot wait longer.
     private static readonly TimeSpan s_longestWait = TimeSpan.FromDays(49);
 
     private static readonly string[] s_ofTrees = ["trees", "depth"];
@@ -54,7 +54,7 @@ internal static class SettingsReader
 
         return new()
         {
-            Kind = kind is "linear" ? "softmax" : kind ?? "", // One layer either way; for a number softmax says nothing.
+            Kind = kind is "linear" ? "softmax" : kind ?? "", // Both are one layer. The name softmax would mislead for a number.
             Trees = fields.Whole("trees", 1, TreeSettings.MostTrees),
             Depth = fields.Whole("depth", TreeSettings.LeastDepth, TreeSettings.MostDepth),
             Hidden = Sizes(fields, "hidden"),

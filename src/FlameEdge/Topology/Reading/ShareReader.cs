@@ -5,7 +5,7 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Reads a share of rows: <c>0.2</c> or <c>20%</c>.</summary>
 internal static class ShareReader
 {
-    /// <summary>The share, from 0 to below 1; 0 where the key is absent or wrong (reported).</summary>
+    /// <summary>Reads a share from 0 to below 1; 0 if the key is absent or invalid. An invalid share is reported.</summary>
     public static double Read(Fields fields, string key)
     {
         if (fields.Scalar(key) is not { } scalar)

@@ -6,12 +6,12 @@ namespace FlameEdge.Topology.Reading;
 /// <summary>Reads where an entry's rows come from and what its columns mean.</summary>
 internal sealed partial class SourceReader(Fields fields, string folder, bool? predictsNumbers, KindCatalog kinds)
 {
-    /// <summary>Stands in a path for the device's name.</summary>
+    /// <summary>The placeholder for the device's name in a path.</summary>
     public const string DevicePlace = "{device}";
 
     private const int MaxRange = 65_536;
 
-    // As in a report on data.
+    // The same limit as in a data report.
     private const int LongestName = 200;
 
     /// <summary>The source; null for a dataset that is only named.</summary>

@@ -1,12 +1,12 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>Reads the bytes of a job's files; what goes wrong is a problem with the file's name, never an exception.</summary>
+/// <summary>Reads the bytes of a job's files. A failure is reported as a problem with the file's name, and is never thrown.</summary>
 public static class SpecFile
 {
-    /// <summary>Largest file read, in bytes: a million datasets with all of Flame's metadata.</summary>
+    /// <summary>The maximum file size, in bytes. It is enough for a million datasets with all of Flame's metadata.</summary>
     public const long MaxBytes = 1 << 30;
 
-    /// <summary>The bytes of a file, or null where it cannot be read.</summary>
+    /// <summary>The bytes of a file; null if it cannot be read.</summary>
     public static byte[]? ReadBytes(string path, SpecProblems problems)
     {
         try
@@ -36,7 +36,7 @@ public static class SpecFile
         return null;
     }
 
-    /// <summary>A JSON file that must hold a value of type <typeparamref name="T"/>; null where it was refused.</summary>
+    /// <summary>Reads a JSON file that must hold a value of type <typeparamref name="T"/>; null if it has problems.</summary>
     internal static T? ReadJson<T>(string path, string wanted, SpecProblems problems)
         where T : SpecNode
     {

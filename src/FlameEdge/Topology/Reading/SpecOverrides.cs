@@ -2,16 +2,18 @@ using System.Globalization;
 
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>A value from the command line that stands above the file's: <c>--set rounds.count=3</c>.</summary>
+/// <summary>A value from the command line that overrides the file's value: <c>--set rounds.count=3</c>.</summary>
 public sealed record SpecOverride(string Path, SpecNode Value);
 
 /// <summary>Puts overrides into a tree before it is bound, so that they are checked like everything else.</summary>
 internal static class SpecOverrides
 {
     /// <param name="root">The tree.</param>
-    /// <param name="overrides">What to set: a declared parameter, or a dotted path; items of a list are named by their <c>name</c> or index.</param>
+    /// <param name="overrides">
+    /// What to set: a declared parameter, or a dotted path; items of a list are named by their <c>name</c> or index.
+    /// </param>
     /// <param name="rootKeys">Known keys at the top.</param>
-    /// <param name="problems">Takes paths that lead nowhere.</param>
+    /// <param name="problems">Receives a problem for each invalid path.</param>
     public static void Apply(
         SpecMapping root,
         IEnumerable<SpecOverride> overrides,

@@ -1,8 +1,8 @@
 namespace FlameEdge.Topology.Reading;
 
-/// <summary>What another entry needs to be standardized like this one.</summary>
-/// <param name="Standardize">What the entry says of it; null for nothing.</param>
-/// <param name="Sources">Its sources, whose statistics count where it gives no figures.</param>
+/// <summary>The data that another entry needs in order to be standardized like this one.</summary>
+/// <param name="Standardize">The entry's <c>standardize</c> node; null if it is absent.</param>
+/// <param name="Sources">Its sources, whose statistics are used if the entry gives no figures.</param>
 internal sealed record StandardizedEntry(SpecNode? Standardize, IReadOnlyList<SourceSpec> Sources);
 
 /// <summary>Reads how an entry's features are standardized, and finds the sources whose statistics count.</summary>

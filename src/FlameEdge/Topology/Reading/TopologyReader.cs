@@ -124,7 +124,7 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
             return [];
         }
 
-        // A program of somebody's own may read keys of its own, but those of training mean the same to every program.
+        // A custom program may read its own keys, but the training keys mean the same in every program.
         var isOwn = program is { } named && !Programs.BuiltIn.Contains(named.Value);
         var more = Programs.SettingsOf(program?.Value);
         var known = new SpecMapping(
@@ -132,7 +132,7 @@ internal sealed class TopologyReader(JobDraft draft, Naming naming, DatasetTable
             node.Entries.Where(entry => isOwn ? JobKeys.Training.Contains(entry.Key.Text) : !more.Contains(entry.Key.Text))
         );
 
-        // Bound once to be checked; the text is kept, because it only replaces what it names.
+        // The settings are bound only to check them. Their text is kept, because it overrides only the keys that it names.
         TrainingReader.Training(known, new(), $"settings of role '{role}'", problems, kinds: draft.Kinds);
         foreach (
             var (key, value) in node
