@@ -118,7 +118,8 @@ public sealed partial class LiteDbStateStore : IStateStore
         catch (IOException error)
         {
             throw new StateException(
-                $"the state in {_folder} cannot be written: {CauseOf(error)}. Free space or give the process write access to the folder; a run goes on with --resume.",
+                $"the state in {_folder} cannot be written: {CauseOf(error)}. "
+                    + "Free space or give the process write access to the folder; a run goes on with --resume.",
                 error
             );
         }
@@ -213,7 +214,8 @@ public sealed partial class LiteDbStateStore : IStateStore
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             throw new StateException(
-                $"the state folder {folder} cannot be made: {error.Message.TrimEnd('.')}. Give the process write access there, free space, or choose another folder.",
+                $"the state folder {folder} cannot be made: {error.Message.TrimEnd('.')}. "
+                    + "Give the process write access there, free space, or choose another folder.",
                 error
             );
         }

@@ -307,7 +307,8 @@ internal sealed partial class MqttLink : IAsyncDisposable
                 )
             {
                 throw new ChannelException(
-                    $"the broker at {_options.Host}:{_options.Port} closed the connection of client {_clientId} {attempt} times in a row after the same request. With MQTT 3.1.1 some brokers refuse in this way: check its access rights",
+                    $"the broker at {_options.Host}:{_options.Port} closed the connection of client {_clientId} {attempt} times in a "
+                        + "row after the same request. With MQTT 3.1.1 some brokers refuse in this way: check its access rights",
                     exception
                 );
             }

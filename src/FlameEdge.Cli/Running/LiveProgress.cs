@@ -48,7 +48,8 @@ internal sealed class LiveProgress(JobPlan plan) : IJobObserver
     private string Name(WorkerId worker) => plan.Servers.Count > 1 ? $"{worker}: " : string.Empty;
 
     private string Text(WorkerId worker, RoundResult round) =>
-        $"{Name(worker)}round {round.Round}/{Rounds}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss {Figures.Score(round.Loss)}  up {Figures.Bytes(round.BytesUp)}";
+        $"{Name(worker)}round {round.Round}/{Rounds}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss "
+            + $"{Figures.Score(round.Loss)}  up {Figures.Bytes(round.BytesUp)}";
 
     // Equal workers share one pair of bars, whichever of them reports.
     private (ProgressTask All, ProgressTask Open) BarsOf(WorkerId worker)

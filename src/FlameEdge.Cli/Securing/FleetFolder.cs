@@ -158,7 +158,8 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         if (ports.Count > 0 && !ports.Contains(folder.Port) && !IsUsed(Address))
         {
             throw new TopologyException(
-                $"this fleet's broker listens on port {string.Join(" and ", ports)}, not on {folder.Port} ({Of(Broker)}): write --broker mqtts://{broker.Host}:{ports[0]}, or choose another --folder for another fleet"
+                $"this fleet's broker listens on port {string.Join(" and ", ports)}, not on {folder.Port} ({Of(Broker)}): "
+                    + $"write --broker mqtts://{broker.Host}:{ports[0]}, or choose another --folder for another fleet"
             );
         }
 
@@ -172,7 +173,8 @@ internal sealed class FleetFolder(string path, Uri broker, TimeSpan lifetime)
         if (!certificate.MatchesHostname(broker.DnsSafeHost, allowCommonName: false))
         {
             throw new TopologyException(
-                $"the certificate of this fleet's broker is for {string.Join(" and ", identity.Hosts)}, not for {broker.Host}: write --broker mqtts://{host}:{folder.Port}, or choose another --folder for another fleet"
+                $"the certificate of this fleet's broker is for {string.Join(" and ", identity.Hosts)}, not for {broker.Host}: "
+                    + $"write --broker mqtts://{host}:{folder.Port}, or choose another --folder for another fleet"
             );
         }
     }

@@ -21,13 +21,7 @@ internal static class CanoeBenchVerb
     {
         var arguments = new StreamArguments();
         var streams = new Option<string?>("--streams") { Description = "use the stored streams in this folder", HelpName = "FOLDER" };
-        var methods = new Option<string[]>("--methods")
-        {
-            Description =
-                $"one or more of {string.Join(", ", StreamBench.Methods)}; by default all for W1 and canoe for the others. For W7 the percentage of bad packets: {string.Join(", ", StreamBench.BadShares)}, by default all",
-            HelpName = "NAME",
-            AllowMultipleArgumentsPerToken = true,
-        };
+        var methods = MethodsOption();
         var rate = new Option<float?>("--isolated-rate")
         {
             Description = "learning rate of the method without help; by default the best one on other seeds",
@@ -46,13 +40,7 @@ internal static class CanoeBenchVerb
             HelpName = "NAME",
             DefaultValueFactory = _ => "table",
         };
-        var broker = new Option<Uri?>("--broker")
-        {
-            Description =
-                "address of a broker for --broker-seeds, such as mqtt://host:port, without TLS and login; by default the command starts one",
-            HelpName = "URL",
-            CustomParser = RunOptionChecks.Broker,
-        };
+        var broker = BrokerOption();
         var played = new Option<int>("--broker-seeds")
         {
             Description = "number of seeds that also run over a broker, with a process for each site, to count all bytes",
@@ -102,6 +90,25 @@ internal static class CanoeBenchVerb
         );
         return verb;
     }
+
+    private static Option<string[]> MethodsOption() =>
+        new("--methods")
+        {
+            Description =
+                $"one or more of {string.Join(", ", StreamBench.Methods)}; by default all for W1 and canoe for the others. "
+                    + $"For W7 the percentage of bad packets: {string.Join(", ", StreamBench.BadShares)}, by default all",
+            HelpName = "NAME",
+            AllowMultipleArgumentsPerToken = true,
+        };
+
+    private static Option<Uri?> BrokerOption() =>
+        new("--broker")
+        {
+            Description =
+                "address of a broker for --broker-seeds, such as mqtt://host:port, without TLS and login; by default the command starts one",
+            HelpName = "URL",
+            CustomParser = RunOptionChecks.Broker,
+        };
 
     private static async Task<int> RunAsync(
         BenchPlan plan,

@@ -145,7 +145,8 @@ internal static class DoctorVerb
                     ? new(
                         false,
                         "controller",
-                        $"'{session.Controller}' has never connected to this broker with this --prefix; start it with `flame-edge controller`, or name another with --controller",
+                        $"'{session.Controller}' has never connected to this broker with this --prefix; "
+                            + "start it with `flame-edge controller`, or name another with --controller",
                         ExitCode.TimedOut
                     )
                     : new(true, "controller", $"'{session.Controller}' with epoch {controller.Epoch}"),
@@ -184,7 +185,8 @@ internal static class DoctorVerb
             : new(
                 false,
                 "rights",
-                $"what '{session.Self}' publishes on its own topics does not come back; give it the rights of docs/security.md, or name a user that has them with --name and --user",
+                $"what '{session.Self}' publishes on its own topics does not come back; "
+                    + "give it the rights of docs/security.md, or name a user that has them with --name and --user",
                 ExitCode.BrokerUnreachable
             );
     }

@@ -19,13 +19,7 @@ internal static class FleetConfigVerb
         {
             Description = "an agent's name, or a pattern with * in quotes, such as 'kitchen-*'",
         };
-        var set = new Option<string[]>("--set")
-        {
-            Description =
-                "set a key, such as labels.room=kitchen or monitors.DATASET.model=JOB; "
-                + "write lists and mappings as JSON; can be given several times",
-            HelpName = "KEY=VALUE",
-        };
+        var set = SetOption();
         var remove = new Option<string[]>("--remove")
         {
             Description = "remove a key, so that the device uses its own value again; can be given several times",
@@ -73,28 +67,7 @@ internal static class FleetConfigVerb
                     return ExitCode.Ok;
                 }
 
-                // Build all texts before publishing the first, because a partial change is hard to notice.
-                var changed = texts.ToDictionary(
-                    text => text.Agent,
-                    text => change.Apply(isNew ? default : text.RequireWhole(), text.Agent),
-                    StringComparer.Ordinal
-                );
-                if (changed.FirstOrDefault(text => text.Value.Length > BulletinTopic.MaximumConfigBytes) is { Key: { } longest })
-                {
-                    throw new TopologyException(
-                        $"the text for {longest} would have more than {BulletinTopic.MaximumConfigBytes >> 10} KiB, which no agent reads; nothing was posted"
-                    );
-                }
-
-                foreach (var (agent, json) in changed)
-                {
-                    await session.Bulletin.PostAsync(
-                        BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Config),
-                        json,
-                        cancellationToken
-                    );
-                }
-
+                var changed = await PostChangesAsync(session, texts, change, isNew, cancellationToken);
                 return await ReportAsync(
                     session,
                     texts,
@@ -108,13 +81,56 @@ internal static class FleetConfigVerb
         return verb;
     }
 
+    private static Option<string[]> SetOption() =>
+        new("--set")
+        {
+            Description =
+                "set a key, such as labels.room=kitchen or monitors.DATASET.model=JOB; "
+                + "write lists and mappings as JSON; can be given several times",
+            HelpName = "KEY=VALUE",
+        };
+
+    private static async Task<Dictionary<string, byte[]>> PostChangesAsync(
+        OperatorSession session,
+        IReadOnlyList<PostedConfig> texts,
+        ConfigChange change,
+        bool isNew,
+        CancellationToken cancellationToken
+    )
+    {
+        // Build all texts before publishing the first, because a partial change is hard to notice.
+        var changed = texts.ToDictionary(
+            text => text.Agent,
+            text => change.Apply(isNew ? default : text.RequireWhole(), text.Agent),
+            StringComparer.Ordinal
+        );
+        if (changed.FirstOrDefault(text => text.Value.Length > BulletinTopic.MaximumConfigBytes) is { Key: { } longest })
+        {
+            throw new TopologyException(
+                $"the text for {longest} would have more than {BulletinTopic.MaximumConfigBytes >> 10} KiB, which no agent reads; nothing was posted"
+            );
+        }
+
+        foreach (var (agent, json) in changed)
+        {
+            await session.Bulletin.PostAsync(
+                BulletinTopic.OfFleet(new AgentId(agent), BulletinKind.Config),
+                json,
+                cancellationToken
+            );
+        }
+
+        return changed;
+    }
+
     private static void Show(TextWriter output, IReadOnlyList<PostedConfig> texts, bool isJson)
     {
         if (isJson)
         {
-            output.WriteLine(
-                $"{{{string.Join(",\n", texts.Where(text => !text.Json.IsEmpty).Select(text => $"\"{text.Agent}\":{Encoding.UTF8.GetString(text.RequireObject().Span)}"))}}}"
-            );
+            var members = texts
+                .Where(text => !text.Json.IsEmpty)
+                .Select(text => $"\"{text.Agent}\":{Encoding.UTF8.GetString(text.RequireObject().Span)}");
+            output.WriteLine("{" + string.Join(",\n", members) + "}");
             return;
         }
 
@@ -146,7 +162,8 @@ internal static class FleetConfigVerb
             else if (answers?.GetValueOrDefault(agent) is not { } report)
             {
                 output.WriteLine(
-                    $"{agent}: posted, but it has not answered within {patience.TotalSeconds:0.#} s; `flame-edge fleet show {agent}` shows which configuration it uses"
+                    $"{agent}: posted, but it has not answered within {patience.TotalSeconds:0.#} s; "
+                        + $"`flame-edge fleet show {agent}` shows which configuration it uses"
                 );
                 if (code == ExitCode.Ok)
                 {

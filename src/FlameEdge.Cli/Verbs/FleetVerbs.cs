@@ -211,6 +211,12 @@ internal static class FleetVerbs
                     ?? state.Work.CountBy(work => work.Phase).Select(pair => $"{pair.Value} {JobViews.Word(pair.Key)}")
             );
 
-    private static string Json(AgentReading agent) =>
-        $$"""{"agent":"{{agent.Birth.Agent}}","condition":"{{agent.Condition}}","isDrained":{{(agent.IsDrained ? "true" : "false")}},"birth":{{Encoding.UTF8.GetString(FleetJson.Write(agent.Birth, FleetJson.Default.AgentBirth))}},"state":{{(agent.State is null ? "null" : Encoding.UTF8.GetString(FleetJson.Write(agent.State, FleetJson.Default.AgentState)))}}}""";
+    private static string Json(AgentReading agent)
+    {
+        var name = agent.Birth.Agent;
+        var isDrained = agent.IsDrained ? "true" : "false";
+        var birth = Encoding.UTF8.GetString(FleetJson.Write(agent.Birth, FleetJson.Default.AgentBirth));
+        var state = agent.State is null ? "null" : Encoding.UTF8.GetString(FleetJson.Write(agent.State, FleetJson.Default.AgentState));
+        return $$"""{"agent":"{{name}}","condition":"{{agent.Condition}}","isDrained":{{isDrained}},"birth":{{birth}},"state":{{state}}}""";
+    }
 }

@@ -83,7 +83,9 @@ internal static class JobPlanVerb
         return PatternFilling.Fill(text, offers.Select(offer => offer.Birth)) is { } job
             ? Expansion.Expand(job)
             : throw new TopologyException(
-                $"no agent that is online has the datasets {string.Join(", ", plan.Job.Datasets.Values.Select(dataset => dataset.OnBoard).OfType<string>())} on board, or there are fewer than the quorum; the job would wait for them"
+                "no agent that is online has the datasets "
+                    + string.Join(", ", plan.Job.Datasets.Values.Select(dataset => dataset.OnBoard).OfType<string>())
+                    + " on board, or there are fewer than the quorum; the job would wait for them"
             );
     }
 
@@ -105,8 +107,10 @@ internal static class JobPlanVerb
         Terminal.Show(output, table);
         foreach (var channel in plan.Job.Graph.Channels)
         {
+            var groups = string.Join(",", channel.Groups.Take(6)) + (channel.Groups.Count > 6 ? ",…" : "");
             output.WriteLine(
-                $"topics: data/{plan.Job.Name}/{channel.Name}/{{{string.Join(",", channel.Groups.Take(6))}{(channel.Groups.Count > 6 ? ",…" : "")}}}/AGENT/WORKER/TO, at most {TopicLength.OnChannel(plan.Job, channel)} bytes long"
+                $"topics: data/{plan.Job.Name}/{channel.Name}/{{{groups}}}/AGENT/WORKER/TO, "
+                    + $"at most {TopicLength.OnChannel(plan.Job, channel)} bytes long"
             );
         }
 

@@ -39,31 +39,10 @@ internal static class SensorSimulateVerb
             HelpName = "N",
             DefaultValueFactory = _ => 1,
         };
-        var state = new Option<string[]>("--state")
-        {
-            Description =
-                $"state that the devices show; can be given several times. Machines: {string.Join(", ", SensorSimulator.KnownStates)}, by default all; household devices: {string.Join(" or ", SensorSimulator.RefrigeratorStates)}, by default the first",
-            HelpName = "NAME",
-        };
-        var dwell = new Option<double?>("--dwell")
-        {
-            Description = "seconds that each state lasts, in the sensors' own time; by default 4, for household devices 21600",
-            HelpName = "S",
-            CustomParser = argument => RunOptionChecks.Number(0.001, 86_400)(argument),
-        };
-        var speed = new Option<double>("--speed")
-        {
-            Description = "speed compared with real time, 0.01 to 1000",
-            HelpName = "X",
-            DefaultValueFactory = _ => 1,
-            CustomParser = RunOptionChecks.Number(0.01, 1000),
-        };
-        var duration = new Option<double?>("--for")
-        {
-            Description = "seconds until the command ends, in real time; by default it runs until you press Ctrl-C",
-            HelpName = "S",
-            CustomParser = argument => RunOptionChecks.Number(0.001, 31_536_000)(argument),
-        };
+        var state = StateOption();
+        var dwell = DwellOption();
+        var speed = SpeedOption();
+        var duration = DurationOption();
         state.AcceptOnlyFromAmong([.. SensorSimulator.KnownStates.Union(SensorSimulator.RefrigeratorStates)]);
         var verb = new Command("simulate", "Publish the messages of simulated sensors.")
         {
@@ -106,6 +85,41 @@ internal static class SensorSimulateVerb
         );
         return verb;
     }
+
+    private static Option<string[]> StateOption() =>
+        new("--state")
+        {
+            Description =
+                "state that the devices show; can be given several times. Machines: "
+                    + $"{string.Join(", ", SensorSimulator.KnownStates)}, by default all; household devices: "
+                    + $"{string.Join(" or ", SensorSimulator.RefrigeratorStates)}, by default the first",
+            HelpName = "NAME",
+        };
+
+    private static Option<double?> DwellOption() =>
+        new("--dwell")
+        {
+            Description = "seconds that each state lasts, in the sensors' own time; by default 4, for household devices 21600",
+            HelpName = "S",
+            CustomParser = argument => RunOptionChecks.Number(0.001, 86_400)(argument),
+        };
+
+    private static Option<double> SpeedOption() =>
+        new("--speed")
+        {
+            Description = "speed compared with real time, 0.01 to 1000",
+            HelpName = "X",
+            DefaultValueFactory = _ => 1,
+            CustomParser = RunOptionChecks.Number(0.01, 1000),
+        };
+
+    private static Option<double?> DurationOption() =>
+        new("--for")
+        {
+            Description = "seconds until the command ends, in real time; by default it runs until you press Ctrl-C",
+            HelpName = "S",
+            CustomParser = argument => RunOptionChecks.Number(0.001, 31_536_000)(argument),
+        };
 
     // A machine publishes its state on its label topic. A household device has no such topic.
     private static IReadOnlyList<string> StatesOf(SensorProfile profile, string[] wanted)

@@ -129,27 +129,7 @@ internal static class TopologyAclVerb
             );
         }
 
-        var agents = Split(parsed.GetValue(options.Agents));
-        if (parsed.GetValue(options.Fleet))
-        {
-            agents =
-            [
-                .. agents,
-                .. await FleetAsync(
-                    AccessArguments.ReadBroker(broker, parsed, "--fleet"),
-                    parsed.GetValue(options.Name),
-                    policy.Senders,
-                    [.. Split(parsed.GetValue(options.Controllers), policy.Controllers)],
-                    cancellationToken
-                ),
-            ];
-        }
-
-        if (agents.Count == 0)
-        {
-            throw new TopologyException("no names: name agents with --agents a,b,c, or read them from the broker with --fleet");
-        }
-
+        var agents = await AgentsAsync(options, broker, policy, parsed, cancellationToken);
         var named = options.Members.Read(parsed);
         var members = fleet?.MembersWith(named, parsed.InvocationConfiguration.Error) ?? named;
         var list = members.RightsWith(
@@ -176,6 +156,38 @@ internal static class TopologyAclVerb
         }
 
         return ExitCode.Ok;
+    }
+
+    private static async Task<List<AgentId>> AgentsAsync(
+        Options options,
+        BrokerArguments broker,
+        AgentPolicy policy,
+        ParseResult parsed,
+        CancellationToken cancellationToken
+    )
+    {
+        var agents = Split(parsed.GetValue(options.Agents));
+        if (parsed.GetValue(options.Fleet))
+        {
+            agents =
+            [
+                .. agents,
+                .. await FleetAsync(
+                    AccessArguments.ReadBroker(broker, parsed, "--fleet"),
+                    parsed.GetValue(options.Name),
+                    policy.Senders,
+                    [.. Split(parsed.GetValue(options.Controllers), policy.Controllers)],
+                    cancellationToken
+                ),
+            ];
+        }
+
+        if (agents.Count == 0)
+        {
+            throw new TopologyException("no names: name agents with --agents a,b,c, or read them from the broker with --fleet");
+        }
+
+        return agents;
     }
 
     private static async Task WriteAsync(Options options, AccessList list, string prefix, ParseResult parsed)
@@ -245,7 +257,9 @@ internal static class TopologyAclVerb
         return found.Count > 0
             ? found.Select(agent => new AgentId(agent.Birth.Agent))
             : throw new TopologyException(
-                $"no agent could be read as '{self}': where the broker knows users, connect as an operator (--name) with the right to read {broker.Prefix}/fleet/#, or name the agents with --agents"
+                $"no agent could be read as '{self}': "
+                    + $"where the broker knows users, connect as an operator (--name) with the right to read {broker.Prefix}/fleet/#, "
+                    + "or name the agents with --agents"
             );
     }
 

@@ -32,7 +32,8 @@ internal static class ViewProgram
         if (!File.Exists(program))
         {
             throw new TopologyException(
-                "this flame-edge has no page, because it is a native program or part of another one; install the .NET tool: dotnet tool install --global FlameEdge.Tool"
+                "this flame-edge has no page, because it is a native program or part of another one; install the .NET tool: "
+                    + "dotnet tool install --global FlameEdge.Tool"
             );
         }
 
@@ -79,7 +80,9 @@ internal static class ViewProgram
         return Directory.Exists(frameworks) && Directory.EnumerateDirectories(frameworks, $"{Environment.Version.Major}.*").Any()
             ? Path.Combine(shared, "..", OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet")
             : throw new TopologyException(
-                $"the page needs the ASP.NET Core runtime {Environment.Version.Major}, which is missing in {shared}; install it from https://dotnet.microsoft.com/download, or with a package such as aspnetcore-runtime-{Environment.Version.Major}.0"
+                $"the page needs the ASP.NET Core runtime {Environment.Version.Major}, which is missing in {shared}; "
+                    + "install it from https://dotnet.microsoft.com/download, "
+                    + $"or with a package such as aspnetcore-runtime-{Environment.Version.Major}.0"
             );
     }
 
