@@ -184,7 +184,8 @@ internal sealed class DynamicSecurityStore : IAccessStore
         catch (TimeoutException exception)
         {
             throw new ChannelException(
-                $"the broker at {_options.Host}:{_options.Port} does not answer on {DynamicSecurityAccess.CommandTopic}; load the dynamic security plugin and use an administrator of it",
+                $"the broker at {_options.Host}:{_options.Port} does not answer on {DynamicSecurityAccess.CommandTopic}; "
+                    + "load the dynamic security plugin and use an administrator of it",
                 exception
             )
             {

@@ -12,17 +12,20 @@ internal sealed partial class RabbitMqAccess : IAccessWriter
     public string Product => "rabbitmq";
 
     public string Advice =>
-        "run it with sh where rabbitmqctl reaches the node, or let --apply do the same over its management plugin; it may be done again, and connected clients may keep former rights until they reconnect";
+        "run it with sh where rabbitmqctl reaches the node, or let --apply do the same over its management plugin; "
+            + "it may be done again, and connected clients may keep former rights until they reconnect";
 
     public string Write(AccessList list)
     {
         var text = new StringBuilder(
-            "#!/bin/sh\n# FlameEdge: what is not listed is forbidden. A user is its certificate's common name (mqtt.ssl_cert_login, ssl_cert_login_from = common_name).\nset -e\n"
+            "#!/bin/sh\n# FlameEdge: what is not listed is forbidden. "
+                + "A user is its certificate's common name (mqtt.ssl_cert_login, ssl_cert_login_from = common_name).\nset -e\n"
         );
         foreach (var user in list.Users)
         {
             text.Append(
-                $"\nrabbitmqctl -q add_user {user.User} \"$(head -c 32 /dev/urandom | sha256sum | cut -c1-64)\" 2>/dev/null && rabbitmqctl -q clear_password {user.User} || true\n"
+                $"\nrabbitmqctl -q add_user {user.User} \"$(head -c 32 /dev/urandom | sha256sum | cut -c1-64)\" 2>/dev/null && "
+                    + $"rabbitmqctl -q clear_password {user.User} || true\n"
             );
             var (configure, use) = OwnQueues(user.User);
             text.Append($"rabbitmqctl -q set_permissions {user.User} '{configure}' '{use}' '{use}'\n");

@@ -63,7 +63,8 @@ internal static class RabbitMqReading
     /// <summary>FlameEdge creates users without a password and without tags, and does not delete other users.</summary>
     private static string? ObstacleOf(string user, Dictionary<string, JsonElement> accounts) =>
         accounts.TryGetValue(user, out var account) && (Text(account, "password_hash").Length > 0 || HasTags(account))
-            ? $"FlameEdge did not make this user, who has a password or tags; take its rights away with 'rabbitmqctl clear_topic_permissions {user}' and 'rabbitmqctl clear_permissions {user}'"
+            ? "FlameEdge did not make this user, who has a password or tags; "
+                + $"take its rights away with 'rabbitmqctl clear_topic_permissions {user}' and 'rabbitmqctl clear_permissions {user}'"
             : null;
 
     /// <summary>Tags are a list; releases before 3.9 write them as one text.</summary>

@@ -233,7 +233,8 @@ internal sealed partial class ConnectionKeeper(
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "Another client uses the name {Client} at the broker. Two agents share a name, or an older run is still there: give each a name of its own, or stop one. Trying again in {Seconds:0.#} s, and then about once a minute."
+        Message = "Another client uses the name {Client} at the broker. Two agents share a name, or an older run is still there: "
+            + "give each a name of its own, or stop one. Trying again in {Seconds:0.#} s, and then about once a minute."
     )]
     private partial void LogTakenOver(string client, double seconds);
 }

@@ -289,7 +289,8 @@ internal sealed partial class PeerNode : IAsyncDisposable
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "No other agent can connect to this one directly ({Cause}). Messages go through the broker where it cannot connect itself. Set peer.listen, peer.announce and peer.ports."
+        Message = "No other agent can connect to this one directly ({Cause}). "
+            + "Messages go through the broker where it cannot connect itself. Set peer.listen, peer.announce and peer.ports."
     )]
     private partial void LogDeaf(string cause);
 

@@ -40,7 +40,8 @@ public sealed class PrivateAuthority
         if (folder.HasAuthority)
         {
             throw new StateException(
-                $"{folder.AuthorityCertificate} exists: an authority is never overwritten, because all certificates of its fleet depend on it; choose another folder"
+                $"{folder.AuthorityCertificate} exists: "
+                    + "an authority is never overwritten, because all certificates of its fleet depend on it; choose another folder"
             );
         }
 
@@ -108,7 +109,8 @@ public sealed class PrivateAuthority
         )
         {
             throw new StateException(
-                $"{name} was retired, and its certificate is valid until {until.UtcDateTime:u}: use another name until then, or take the device back with 'flame-edge fleet forget {name} --undo --folder DIR'"
+                $"{name} was retired, and its certificate is valid until {until.UtcDateTime:u}: "
+                    + $"use another name until then, or take the device back with 'flame-edge fleet forget {name} --undo --folder DIR'"
             );
         }
     }
@@ -203,7 +205,8 @@ public sealed class PrivateAuthority
         {
             var nearest = SafeName.From(name) is { } safe ? $"; '{safe}' would fit" : string.Empty;
             throw new TopologyException(
-                $"'{name}' cannot be an agent's name: use 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}{nearest}"
+                $"'{name}' cannot be an agent's name: "
+                    + $"use 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and none of {string.Join(", ", SafeName.Reserved)}{nearest}"
             );
         }
     }
@@ -239,7 +242,8 @@ public sealed class PrivateAuthority
         if (now < first || now >= last)
         {
             throw new StateException(
-                $"the authority is valid from {first.UtcDateTime:u} to {last.UtcDateTime:u}, which is not now: check this machine's clock, or make a new authority in another folder"
+                $"the authority is valid from {first.UtcDateTime:u} to {last.UtcDateTime:u}, which is not now: "
+                    + "check this machine's clock, or make a new authority in another folder"
             );
         }
 

@@ -127,7 +127,8 @@ public sealed class BrokerProbe
         }
 
         throw new ChannelException(
-            $"the broker at {_options.Host}:{_options.Port} does not let '{_desk.Name}' write and read {_desk.Root}/#: probe as an operator of its access list (--name), whom 'flame-edge topology acl' gives this right",
+            $"the broker at {_options.Host}:{_options.Port} does not let '{_desk.Name}' write and read {_desk.Root}/#: "
+                + "probe as an operator of its access list (--name), whom 'flame-edge topology acl' gives this right",
             refusal
         )
         {

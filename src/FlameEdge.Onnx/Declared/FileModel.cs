@@ -86,7 +86,8 @@ internal static class FileModel
         {
             var text = string.Join(", ", stated!.Select(size => size.HasDimValue ? $"{size.DimValue}" : "?"));
             throw new ModelMismatchException(
-                $"{graph.Name}: samples are [{string.Join(", ", sampleShape)}], but the input '{input.Name}' takes [{text}]; export the model for such samples, or choose the dataset's features to fit"
+                $"{graph.Name}: samples are [{string.Join(", ", sampleShape)}], but the input '{input.Name}' takes [{text}]; "
+                    + "export the model for such samples, or choose the dataset's features to fit"
             );
         }
 
@@ -149,7 +150,8 @@ internal static class FileModel
                     ? "of unknown shape"
                     : $"[{string.Join(", ", other.Dimensions.Select(size => size < 0 ? "N" : $"{size}"))}]";
                 throw new ModelMismatchException(
-                    $"{graph.Name}: the output '{logits}' must be [N, {classCount}], one logit per class, but is {text}; give the model's last layer {classCount} outputs, or correct the job's classes"
+                    $"{graph.Name}: the output '{logits}' must be [N, {classCount}], one logit per class, but is {text}; "
+                        + $"give the model's last layer {classCount} outputs, or correct the job's classes"
                 );
         }
     }

@@ -46,7 +46,8 @@ internal sealed class MergedTensors
         if (copies.Sum(copy => Count(copy.Tensor)) > SizeLimits.MaxValuesPerSample)
         {
             throw new ModelMismatchException(
-                $"{where}: {copies.Count + 1} layers share '{copies[0].Tensor.Name}' and others, which makes more than {SizeLimits.MaxValuesPerSample} values; export the model without merging equal tensors"
+                $"{where}: {copies.Count + 1} layers share '{copies[0].Tensor.Name}' and others, "
+                    + $"which makes more than {SizeLimits.MaxValuesPerSample} values; export the model without merging equal tensors"
             );
         }
 

@@ -18,6 +18,7 @@ internal static class UntrainedLayers
             .ToList();
         return layers.Count == 0
             ? null
-            : $"{graph.Name}: {string.Join(", ", layers)} cannot be trained and {(layers.Count == 1 ? "keeps its" : "keep their")} stored weights; only the other layers learn";
+            : $"{graph.Name}: {string.Join(", ", layers)} cannot be trained and {(layers.Count == 1 ? "keeps its" : "keep their")} "
+                + "stored weights; only the other layers learn";
     }
 }
