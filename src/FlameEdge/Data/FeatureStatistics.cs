@@ -29,7 +29,8 @@ internal sealed record FeatureStatistics(double[] Mean, double[] Deviation)
         {
             throw SourceFile.Fault(
                 pool[0].Table.Name,
-                $"{pool[0].Table.FeatureName(Array.FindIndex(deviation, value => !double.IsFinite(value))):shown} has values too large to be averaged; scale it or correct the file"
+                $"{pool[0].Table.FeatureName(Array.FindIndex(deviation, value => !double.IsFinite(value))):shown} has values too large "
+                    + $"to be averaged; scale it or correct the file"
             );
         }
 

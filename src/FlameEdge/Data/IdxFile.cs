@@ -59,7 +59,8 @@ internal sealed record IdxFile(IReadOnlyList<int> Dimensions, byte[] Bytes)
         {
             throw SourceFile.Fault(
                 path,
-                $"the file starts with {Convert.ToHexString(magic)}, but an IDX file of bytes starts with 000008 and 1 to 4 dimensions (images 00000803, labels 00000801)"
+                $"the file starts with {Convert.ToHexString(magic)}, but an IDX file of bytes starts with 000008 and 1 to 4 dimensions "
+                    + $"(images 00000803, labels 00000801)"
             );
         }
 

@@ -17,7 +17,8 @@ internal static class LabelCount
         {
             throw SourceFile.Fault(
                 name,
-                $"{(source.Classes is { } stated ? (DataText)$"{stated} classes are" : $"class {largest} is")} not possible; there can be 1 to {Max} classes, counted from 0"
+                $"{(source.Classes is { } stated ? (DataText)$"{stated} classes are" : $"class {largest} is")} not possible; "
+                    + $"there can be 1 to {Max} classes, counted from 0"
             );
         }
 

@@ -61,7 +61,8 @@ internal static class Partition
         {
             throw Fault(
                 table,
-                $"{part.Parts} dirichlet parts with alpha {part.Alpha:shown} cannot be cut from {table.Count} rows; alpha lies in 1e-6..1e6 and every part needs a row"
+                $"{part.Parts} dirichlet parts with alpha {part.Alpha:shown} cannot be cut from {table.Count} rows; "
+                    + $"alpha lies in 1e-6..1e6 and every part needs a row"
             );
         }
     }

@@ -35,7 +35,8 @@ internal static class UnknownClasses
             var first = unknown.SelectMany(group => group).Min();
             throw SourceFile.Fault(
                 own.Place(first),
-                $"label {NameOf(own.Labels[first])} is outside {(description.Labels == LabelKind.Numbers ? $"0..{count - 1}" : classes):shown}; correct the file or 'classes'"
+                $"label {NameOf(own.Labels[first])} is outside "
+                    + $"{(description.Labels == LabelKind.Numbers ? $"0..{count - 1}" : classes):shown}; correct the file or 'classes'"
             );
         }
 

@@ -68,7 +68,8 @@ internal static class BoardMembers
             [] => null,
             [var one] => $"{one} runs version 0.1.0 of the agent, which needs a dataset name of its own: update it, or rename the dataset",
             [var first, ..] =>
-                $"{first} and {leftOut.Count - 1} more run version 0.1.0 of the agent, which needs dataset names of its own: update them, or rename the datasets",
+                $"{first} and {leftOut.Count - 1} more run version 0.1.0 of the agent, which needs dataset names of its own: "
+                    + "update them, or rename the datasets",
         };
 
     private static bool IsWanted(string dataset, IReadOnlyList<string> patterns) =>

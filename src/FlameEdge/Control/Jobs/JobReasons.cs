@@ -19,7 +19,8 @@ internal static class JobReasons
         var whys = found
             .GroupBy(entry => entry.Why, StringComparer.Ordinal)
             .Select(group =>
-                $"{string.Join(", ", group.Take(MostWorkers).Select(entry => entry.Worker))}{(group.Count() > MostWorkers ? $" and {group.Count() - MostWorkers} more" : "")}: {group.Key}"
+                $"{string.Join(", ", group.Take(MostWorkers).Select(entry => entry.Worker))}"
+                    + $"{(group.Count() > MostWorkers ? $" and {group.Count() - MostWorkers} more" : "")}: {group.Key}"
             );
         var text = string.Join("; ", whys);
         return text.Length <= Longest ? text : $"{text[..Longest]}…";

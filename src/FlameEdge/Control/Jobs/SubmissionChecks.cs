@@ -27,7 +27,8 @@ internal static class SubmissionChecks
         var problems = new SpecProblems();
         if (JobText.Check(text, onBoard, problems) is not { } job)
         {
-            return $"the job cannot work as written: {string.Join("; ", problems.All.Take(ListedProblems))}{(problems.Count > ListedProblems ? $"; and {problems.Count - ListedProblems} more" : "")}";
+            return $"the job cannot work as written: {string.Join("; ", problems.All.Take(ListedProblems))}"
+                + $"{(problems.Count > ListedProblems ? $"; and {problems.Count - ListedProblems} more" : "")}";
         }
 
         if (job.Name.Value != submission.Job)
@@ -50,7 +51,8 @@ internal static class SubmissionChecks
 
         if (job.Graph.Channels.FirstOrDefault(job.IsInMemory) is { } channel)
         {
-            return $"channel '{channel.Name}' is in memory, and a fleet's workers do not share one: write backend: mqtt, or tcp to let its agents meet directly";
+            return $"channel '{channel.Name}' is in memory, and a fleet's workers do not share one: write backend: mqtt, "
+                + "or tcp to let its agents meet directly";
         }
 
         if (
@@ -62,7 +64,8 @@ internal static class SubmissionChecks
         }
 
         return known is { Outcome: null } && !IsSame(known, submission.Wish) && JobText.Differences(known.Text, text) is { Count: > 0 } keys
-            ? $"a job of this name runs and differs in {string.Join(", ", keys)}: only datasets, rounds and fleet can change while it runs; stop it first, or give this one another name"
+            ? $"a job of this name runs and differs in {string.Join(", ", keys)}: only datasets, rounds and fleet can change while it "
+                + "runs; stop it first, or give this one another name"
             : null;
     }
 

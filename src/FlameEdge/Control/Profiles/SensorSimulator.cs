@@ -148,8 +148,16 @@ public sealed class SensorSimulator
     }
 
     /// <summary>Nests members by their paths.</summary>
-    internal static string Object(IReadOnlyList<(string[] Path, string Text)> members, int level = 0) =>
-        $"{{{string.Join(',', members.GroupBy(member => member.Path[level], StringComparer.Ordinal).Select(group => $"\"{group.Key}\":{(group.First().Path.Length == level + 1 ? group.First().Text : Object([.. group], level + 1))}"))}}}";
+    internal static string Object(IReadOnlyList<(string[] Path, string Text)> members, int level = 0)
+    {
+        var written = members
+            .GroupBy(member => member.Path[level], StringComparer.Ordinal)
+            .Select(group => $"\"{group.Key}\":{ValueOf([.. group])}");
+        return $"{{{string.Join(',', written)}}}";
+
+        string ValueOf((string[] Path, string Text)[] group) =>
+            group[0].Path.Length == level + 1 ? group[0].Text : Object(group, level + 1);
+    }
 
     private string Milliseconds(int offset) =>
         ((_sample + offset) * 1000 / _profile.Telemetry.SampleRateHz).ToString("0.###", CultureInfo.InvariantCulture);

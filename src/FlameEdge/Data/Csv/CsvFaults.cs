@@ -16,11 +16,14 @@ internal static class CsvFaults
             names switch
             {
                 [var only] when !only.All(char.IsLetterOrDigit) => (DataText)
-                    $"there is no column '{FaultText.Short(name):shown}': each line is one field, such as '{FaultText.Short(only)}'; remove quotes around whole lines, or name the separator: csv: {{ separator: ';' }}",
+                    ($"there is no column '{FaultText.Short(name):shown}': each line is one field, such as '{FaultText.Short(only)}'; "
+                        + $"remove quotes around whole lines, or name the separator: csv: {{ separator: ';' }}"),
                 var columns
                     when columns.Any(CsvLayout.IsNumber)
                         && !columns.Any(other => other.Contains(name, StringComparison.OrdinalIgnoreCase)) =>
-                    $"there is no column '{FaultText.Short(name):shown}': numbers stand where the column names should ('{FaultText.Short(columns.First(CsvLayout.IsNumber))}'); write the column names above the rows, or name their line: csv: {{ header: 3 }}; with header: none they are column1, column2 and so on",
+                    $"there is no column '{FaultText.Short(name):shown}': numbers stand where the column names should "
+                        + $"('{FaultText.Short(columns.First(CsvLayout.IsNumber))}'); write the column names above the rows, "
+                        + $"or name their line: csv: {{ header: 3 }}; with header: none they are column1, column2 and so on",
                 var columns =>
                     $"there is no column '{FaultText.Short(name):shown}'{FaultText.ColumnHint(name, [.. columns.Where(other => other.Length > 0)])}",
             }
@@ -35,7 +38,8 @@ internal static class CsvFaults
         {
             throw SourceFile.Fault(
                 $"{table.Path}:{column.Odd.Line}",
-                $"column '{name:shown}': '{column.Odd.First}' is not a finite number, and neither are {column.Odd.Count} of {column.Odd.Count + column.Numbers} cells; name another column, or add such texts to 'csv.missing'"
+                $"column '{name:shown}': '{column.Odd.First}' is not a finite number, and neither are {column.Odd.Count} of "
+                    + $"{column.Odd.Count + column.Numbers} cells; name another column, or add such texts to 'csv.missing'"
             );
         }
 
@@ -49,7 +53,8 @@ internal static class CsvFaults
             ? column
             : throw SourceFile.Fault(
                 $"{table.Path}:{column.Ambiguous.Line}",
-                $"column '{column.Name:shown}' holds \"{column.Ambiguous.First}\", which can be read in two ways; write csv: {{ decimal: ',' }} or csv: {{ decimal: '.' }} in the dataset"
+                $"column '{column.Name:shown}' holds \"{column.Ambiguous.First}\", which can be read in two ways; "
+                    + $"write csv: {{ decimal: ',' }} or csv: {{ decimal: '.' }} in the dataset"
             );
 
     /// <summary>The warnings about a column of numbers, one line each.</summary>
@@ -57,22 +62,27 @@ internal static class CsvFaults
     {
         if (column.Odd.Count > 0)
         {
-            yield return $"{table.Name:shown}:{column.Odd.Line}: column '{column.Name:shown}' holds \"{column.Odd.First}\"; {Cells(column.Odd.Count, table):shown} no number and count as missing.";
+            yield return $"{table.Name:shown}:{column.Odd.Line}: column '{column.Name:shown}' holds \"{column.Odd.First}\"; "
+                + $"{Cells(column.Odd.Count, table):shown} no number and count as missing.";
         }
 
         if (column.Marked.Count > 0)
         {
-            yield return $"{table.Name:shown}:{column.Marked.Line}: column '{column.Name:shown}' holds \"{column.Marked.First}\"; {column.Marked.Count} of {table.Count} cells count as missing.";
+            yield return $"{table.Name:shown}:{column.Marked.Line}: column '{column.Name:shown}' holds \"{column.Marked.First}\"; "
+                + $"{column.Marked.Count} of {table.Count} cells count as missing.";
         }
 
         if (column.WithoutUnit.Count > 0)
         {
-            yield return $"{table.Name:shown}:{column.WithoutUnit.Line}: column '{column.Name:shown}' lacks the unit {column.Unit} in {column.WithoutUnit.Count} of {column.Numbers} numbers; all are read alike.";
+            yield return $"{table.Name:shown}:{column.WithoutUnit.Line}: column '{column.Name:shown}' lacks the unit {column.Unit} in "
+                + $"{column.WithoutUnit.Count} of {column.Numbers} numbers; all are read alike.";
         }
 
         if (FarValue.Of(column.Values) is { } far)
         {
-            yield return $"{table.Place(far.Row)[(table.Path.Length - table.Name.Length)..]:shown}: column '{column.Name:shown}' holds {far.Value}, far from all its other values ({far.Least} to {far.Most}). If it stands for a missing value, write csv: {{ missing: [{far.Value}] }}; if the line holds totals, remove it.";
+            yield return $"{table.Place(far.Row)[(table.Path.Length - table.Name.Length)..]:shown}: column '{column.Name:shown}' holds "
+                + $"{far.Value}, far from all its other values ({far.Least} to {far.Most}). If it stands for a missing value, write csv: "
+                + $"{{ missing: [{far.Value}] }}; if the line holds totals, remove it.";
         }
     }
 

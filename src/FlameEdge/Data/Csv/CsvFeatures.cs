@@ -152,7 +152,8 @@ internal sealed record CsvFeatures(
             ? values
             : throw SourceFile.Fault(
                 tables[0].Path,
-                $"column '{column:shown}' holds {(values.Length == 0 ? "nothing" : $"{values.Length} different texts"):shown}; a category has 1 to {DescriptionText.MaxCategoryValues} values"
+                $"column '{column:shown}' holds {(values.Length == 0 ? "nothing" : $"{values.Length} different texts"):shown}; "
+                    + $"a category has 1 to {DescriptionText.MaxCategoryValues} values"
             );
     }
 
@@ -199,10 +200,13 @@ internal sealed record CsvFeatures(
 
         return features.Count > 0 || (source.PredictsNumbers && source.Lags.Count > 0)
             ? new([.. features.Select(column => new DescribedFeature { Column = column })], leftOut, [.. PartlyText(leftOut, tables)])
-            : throw SourceFile.Fault(
-                name,
-                $"no column holds numbers only; name the features{(leftOut.Count == 0 ? string.Empty : $" (left out: {string.Join(", ", leftOut.Take(8).Select(column => $"{FaultText.Short(column.Key)}: {column.Value}"))})")}"
-            );
+            : throw SourceFile.Fault(name, $"no column holds numbers only; name the features{LeftOutText(leftOut)}");
+    }
+
+    private static string LeftOutText(Dictionary<string, string> leftOut)
+    {
+        var reasons = leftOut.Take(8).Select(column => $"{FaultText.Short(column.Key)}: {column.Value}");
+        return leftOut.Count == 0 ? string.Empty : $" (left out: {string.Join(", ", reasons)})";
     }
 
     private static string? WhyNot(string name, IReadOnlyList<CsvTable> tables)
@@ -225,5 +229,6 @@ internal sealed record CsvFeatures(
         let numbers = table.Numbers(column.Key)
         where numbers is { IsNumeric: false, Odd.Count: > 0 }
         select (DataText)
-            $"{table.Name:shown}:{numbers.Odd.Line}: column '{column.Key:shown}' is not learned from: {numbers.Odd.Count} of {table.Count} cells are no numbers, the first is \"{numbers.Odd.First}\".";
+            ($"{table.Name:shown}:{numbers.Odd.Line}: column '{column.Key:shown}' is not learned from: "
+                + $"{numbers.Odd.Count} of {table.Count} cells are no numbers, the first is \"{numbers.Odd.First}\".");
 }

@@ -90,7 +90,9 @@ internal sealed class CsvLabels
         {
             throw SourceFile.Fault(
                 name,
-                $"label column '{label:shown}' holds {(texts.Length == 0 ? "nothing" : $"more than {LabelCount.Max} different values"):shown}; name the column of the classes, or give bands for a measured value"
+                $"label column '{label:shown}' holds "
+                    + $"{(texts.Length == 0 ? "nothing" : $"more than {LabelCount.Max} different values"):shown}; "
+                    + $"name the column of the classes, or give bands for a measured value"
             );
         }
 
@@ -206,7 +208,8 @@ internal sealed class CsvLabels
         {
             throw SourceFile.Fault(
                 name,
-                $"column '{label:shown}' holds {FaultText.Short(texts[odd])}, a measured value. Add 'predict: number' to the job to learn it, or give 'bands' to learn classes"
+                $"column '{label:shown}' holds {FaultText.Short(texts[odd])}, a measured value. "
+                    + $"Add 'predict: number' to the job to learn it, or give 'bands' to learn classes"
             );
         }
 
@@ -228,7 +231,9 @@ internal sealed class CsvLabels
         {
             throw SourceFile.Fault(
                 name,
-                $"label column '{label:shown}' holds {distinct} different whole numbers up to {numbers.Max()}, which seems to be a measured value. Add 'predict: number' to the job to learn it, give 'bands' to learn classes, or say classes: {count:hidden}"
+                $"label column '{label:shown}' holds {distinct} different whole numbers up to {numbers.Max()}, "
+                    + $"which seems to be a measured value. Add 'predict: number' to the job to learn it, give 'bands' to learn classes, "
+                    + $"or say classes: {count:hidden}"
             );
         }
 
@@ -250,7 +255,8 @@ internal sealed class CsvLabels
         if (source.Classes is null && count > FewClasses && distinct * 2 < count)
         {
             labels.Warnings.Add(
-                $"{Path.GetFileName(name):shown}: only {distinct} of the classes 0 to {count - 1} have rows; if column '{label:shown}' is a measured value, add 'predict: number' to the job, or give bands."
+                $"{Path.GetFileName(name):shown}: only {distinct} of the classes 0 to {count - 1} have rows; "
+                    + $"if column '{label:shown}' is a measured value, add 'predict: number' to the job, or give bands."
             );
         }
         else if (source.Classes is null && source.ClassNames.Count == 0 && distinct > ManyClasses)

@@ -324,7 +324,8 @@ internal sealed class CsvTable
         if (repeated.Count > 0)
         {
             _notes.Add(
-                $"{Name:shown}:{repeated.Line}: this line repeats the header, as in files that were joined; {repeated.Count} such {(repeated.Count == 1 ? "line is" : "lines are"):shown} skipped."
+                $"{Name:shown}:{repeated.Line}: this line repeats the header, as in files that were joined; "
+                    + $"{repeated.Count} such {(repeated.Count == 1 ? "line is" : "lines are"):shown} skipped."
             );
         }
     }
@@ -351,7 +352,8 @@ internal sealed class CsvTable
         if (!isSame)
         {
             throw records.Fault(
-                $"the line has {records.Count} fields, the header has {Columns.Count}; complete the line or remove it; where numbers have decimal commas, separate the fields with semicolons"
+                $"the line has {records.Count} fields, the header has {Columns.Count}; complete the line or remove it; "
+                    + $"where numbers have decimal commas, separate the fields with semicolons"
             );
         }
     }

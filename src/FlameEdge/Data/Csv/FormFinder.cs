@@ -71,7 +71,8 @@ internal static class FormFinder
         while (row - at <= MaxUnitRows && row + 1 < layout.Records.Count && IsUnits(layout, row))
         {
             notes.Add(
-                $"{file:shown}:{layout.Records[row].Line}: this line is skipped; it seems to hold units ({FaultText.Short(string.Join(", ", layout.Records[row].Cells.Where(cell => cell.Length > 0)))})."
+                $"{file:shown}:{layout.Records[row].Line}: this line is skipped; it seems to hold units "
+                    + $"({FaultText.Short(string.Join(", ", layout.Records[row].Cells.Where(cell => cell.Length > 0)))})."
             );
             row++;
         }
@@ -133,7 +134,8 @@ internal static class FormFinder
         {
             throw SourceFile.Fault(
                 $"{path}:{layout.Records[at].Line}",
-                $"the line has {layout.Width} fields, the header above it has {above.Length}; where numbers have decimal commas, separate the fields with semicolons or write decimal points"
+                $"the line has {layout.Width} fields, the header above it has {above.Length}; where numbers have decimal commas, "
+                    + $"separate the fields with semicolons or write decimal points"
             );
         }
     }

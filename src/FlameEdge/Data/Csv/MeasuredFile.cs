@@ -51,7 +51,8 @@ public sealed class MeasuredFile
         {
             throw SourceFile.Fault(
                 $"{table.Path}:{either.Ambiguous.Line}",
-                $"column '{either.Name:shown}' holds \"{either.Ambiguous.First}\", which can be read in two ways; say which decimal mark the file has: --decimal , or --decimal ."
+                $"column '{either.Name:shown}' holds \"{either.Ambiguous.First}\", which can be read in two ways; "
+                    + $"say which decimal mark the file has: --decimal , or --decimal ."
             );
         }
     }
@@ -239,7 +240,8 @@ public sealed class MeasuredFile
         {
             throw SourceFile.Fault(
                 path,
-                $"the model takes {(shape.Count == 1 ? $"{shape[0]} values without names" : $"images of {string.Join(" x ", shape)}")}, not named columns; a program can give them to it with ONNX Runtime"
+                $"the model takes {(shape.Count == 1 ? $"{shape[0]} values without names" : $"images of {string.Join(" x ", shape)}")}, "
+                    + $"not named columns; a program can give them to it with ONNX Runtime"
             );
         }
     }
@@ -251,7 +253,8 @@ public sealed class MeasuredFile
         {
             throw SourceFile.Fault(
                 path,
-                $"it lacks {absent.Length} of the model's {asked.Length} columns; there is no '{FaultText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}"
+                $"it lacks {absent.Length} of the model's {asked.Length} columns; "
+                    + $"there is no '{FaultText.Short(absent[0])}'{FaultText.Hint(absent[0], [.. names.Where(name => name.Length > 0)])}"
             );
         }
     }
@@ -274,10 +277,10 @@ public sealed class MeasuredFile
 
     private int[] PlacesOf(DescribedFeature feature, TimeLine? times) =>
         times?.Shifted(TimeSpan.FromSeconds(-feature.Offset ?? 0))
-        ?? throw SourceFile.Fault(
-            _table.Path,
-            $"the model needs {feature.Input:shown}: add a column of this name{(_description.Time is { } columns ? $", or those that say when a row was measured ({string.Join(", ", columns)})" : string.Empty):shown}"
-        );
+        ?? throw SourceFile.Fault(_table.Path, $"the model needs {feature.Input:shown}: add a column of this name{TimeHint():shown}");
+
+    private string TimeHint() =>
+        _description.Time is { } columns ? $", or those that say when a row was measured ({string.Join(", ", columns)})" : string.Empty;
 
     private NumberColumn? Numbers(string name) =>
         _table.Numbers(_table.NameLike(_older.TryGetValue(name, out var older) ? older.Column : name)) is { IsNumeric: true } found
