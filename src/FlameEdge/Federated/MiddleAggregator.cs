@@ -129,7 +129,8 @@ public sealed class MiddleAggregator(RoleContext context) : TierAggregator(conte
             // The aggregator leaves the upper tier and returns with its group. A weak group then costs that tier one deadline, not one per
             // round.
             throw new QuorumMissingException(
-                $"{collected.Counted.Count} of the {quorum} updates that its group needs in round {collected.Terms.Round} arrived in time. It continues when enough workers are online"
+                $"{collected.Counted.Count} of the {quorum} updates that its group needs in round {collected.Terms.Round} arrived in "
+                    + "time. It continues when enough workers are online"
             );
         }
 

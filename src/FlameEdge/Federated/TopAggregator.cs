@@ -173,7 +173,8 @@ public abstract class TopAggregator : IRole
         if (_budget?.LargestReleases == 0)
         {
             throw new TopologyException(
-                $"privacy: not one round fits into epsilon {_context.Job.Privacy!.Epsilon}, for the first spends {_budget.EpsilonOf(1):0.###}; raise noise or epsilon"
+                $"privacy: not one round fits into epsilon {_context.Job.Privacy!.Epsilon}, "
+                    + $"for the first spends {_budget.EpsilonOf(1):0.###}; raise noise or epsilon"
             );
         }
 
@@ -261,7 +262,9 @@ public abstract class TopAggregator : IRole
         return shape is not null && classes is not null
             ? Features.OpenModel(_context, spec, shape, classes.Value, _context.Training)
             : throw new TopologyException(
-                $"{_context.Worker.Id} does not know the model's shape: {(HeldScores.IsSecret(_context.Job) ? "" : "write holdOut: 20% in a dataset, ")}name an 'evaluation' dataset, or give model.input{(spec.Classes is null ? " and model.classes" : "")}"
+                $"{_context.Worker.Id} does not know the model's shape: "
+                    + $"{(HeldScores.IsSecret(_context.Job) ? "" : "write holdOut: 20% in a dataset, ")}name an 'evaluation' dataset, "
+                    + $"or give model.input{(spec.Classes is null ? " and model.classes" : "")}"
             );
     }
 
@@ -289,11 +292,7 @@ public abstract class TopAggregator : IRole
 
         var outgoing = _writer.Next(_model!, _modelHash) with { Until = _committing };
         _trace = FlameEdgeTraces.Round(_context.Job.Name.Value, number);
-        var terms = new RoundTerms(_run, number, outgoing.Base, StepOf(number))
-        {
-            Traceparent = _trace?.Id,
-            Update = UpdateForm.Of(Server.Update, Server.Travel),
-        };
+        var terms = TermsOf(number, outgoing);
         var script = _context.Replay?.Round(number);
         if (_context.Replay is not null && script is null)
         {
@@ -316,22 +315,10 @@ public abstract class TopAggregator : IRole
 
         await _committing;
         _cohort = _collected.Cohort;
-        if (!_isValid && Rounds.WaitsForQuorum && _context.Replay is null && CanStillSucceed(_collected))
-        {
-            // The received updates are stored, so the repeated round starts with them.
-            throw new QuorumMissingException(
-                $"round {number} ended {Shortage}: {_collected.Counted.Count} arrived. It is repeated when enough workers are online"
-            );
-        }
-
+        ThrowIfRoundMustRepeat(number, _collected);
         if (_isValid)
         {
-            // The model is not changed in place while it may still be in transit. The previous model's buffer is free if sends end with
-            // their round.
-            var next = outgoing.IsView ? _former ?? new ParameterSet(_model!.Layout) : _model!;
-            await StepAsync(_collected, _model!, next, cancellationToken);
-            _former = outgoing.IsView && EndsSends ? _model : null;
-            _model = next;
+            await AdvanceModelAsync(_collected, outgoing, cancellationToken);
         }
 
         _failures = _isValid ? 0 : _failures + 1;
@@ -358,6 +345,34 @@ public abstract class TopAggregator : IRole
                 ? script.Verdicts
                 : UnheardWorkers.AddTo(_collected.Verdicts(_inbox!.Present.Keys.ToHashSet(), Rounds.Deadline), _context),
         };
+    }
+
+    private async Task AdvanceModelAsync(CollectedRound collected, OutgoingModel outgoing, CancellationToken cancellationToken)
+    {
+        // The model is not changed in place while it may still be in transit. The previous model's buffer is free if sends end with
+        // their round.
+        var next = outgoing.IsView ? _former ?? new ParameterSet(_model!.Layout) : _model!;
+        await StepAsync(collected, _model!, next, cancellationToken);
+        _former = outgoing.IsView && EndsSends ? _model : null;
+        _model = next;
+    }
+
+    private RoundTerms TermsOf(int number, OutgoingModel outgoing) =>
+        new(_run, number, outgoing.Base, StepOf(number))
+        {
+            Traceparent = _trace?.Id,
+            Update = UpdateForm.Of(Server.Update, Server.Travel),
+        };
+
+    private void ThrowIfRoundMustRepeat(int number, CollectedRound collected)
+    {
+        if (!_isValid && Rounds.WaitsForQuorum && _context.Replay is null && CanStillSucceed(collected))
+        {
+            // The received updates are stored, so the repeated round starts with them.
+            throw new QuorumMissingException(
+                $"round {number} ended {Shortage}: {collected.Counted.Count} arrived. It is repeated when enough workers are online"
+            );
+        }
     }
 
     private double? SpentWith(bool isReleased) =>
@@ -471,7 +486,8 @@ public abstract class TopAggregator : IRole
                             : $"no round had a quorum: the last of {_rounds.Count} ended {Shortage}"
                     )
             : _rounds.Count < Rounds.Count
-                ? $"the privacy budget allows no further round: ε is {SpentWith(false):0.###} of {_context.Job.Privacy?.Epsilon:0.###} after {_rounds.Count} of {Rounds.Count}"
+                ? $"the privacy budget allows no further round: ε is {SpentWith(false):0.###} of {_context.Job.Privacy?.Epsilon:0.###} "
+                    + $"after {_rounds.Count} of {Rounds.Count}"
             : null;
         IReadOnlyList<string> doubts =
             HasFailed ? []

@@ -30,9 +30,11 @@ internal sealed class CsvRows : RowTable
     {
         if (source.Paths.Count == 0 || source.LabelsPath is not null || source.Label is null)
         {
-            throw new DatasetException(
-                $"a csv source needs {(source.Paths.Count == 0 ? "at least one file under 'paths'" : source.Label is null ? "the name of its 'label' column" : "no 'labelsPath': its labels are a column")}"
-            );
+            var needed =
+                source.Paths.Count == 0 ? "at least one file under 'paths'"
+                : source.Label is null ? "the name of its 'label' column"
+                : "no 'labelsPath': its labels are a column";
+            throw new DatasetException($"a csv source needs {needed}");
         }
 
         var columns = ColumnsOf(source, partColumn);

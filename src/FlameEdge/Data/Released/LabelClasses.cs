@@ -36,7 +36,9 @@ internal abstract class LabelClasses
         {
             throw SourceFile.Fault(
                 name,
-                $"label column '{label:shown}' holds {(texts.Length == 0 ? "nothing" : $"more than {LabelCount.Max} different values"):shown}; name the column of the classes, or give bands for a measured value"
+                $"label column '{label:shown}' holds "
+                    + $"{(texts.Length == 0 ? "nothing" : $"more than {LabelCount.Max} different values"):shown}; "
+                    + $"name the column of the classes, or give bands for a measured value"
             );
         }
 
@@ -95,7 +97,8 @@ internal abstract class LabelClasses
         {
             throw SourceFile.Fault(
                 name,
-                $"label column '{label:shown}' has {texts.Length} class names, but the job says {stated} classes; names are numbered in their sorted order, so every part must see them all: list all files, or write numbers"
+                $"label column '{label:shown}' has {texts.Length} class names, but the job says {stated} classes; "
+                    + $"names are numbered in their sorted order, so every part must see them all: list all files, or write numbers"
             );
         }
 

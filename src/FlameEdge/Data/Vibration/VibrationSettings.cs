@@ -97,7 +97,8 @@ internal sealed record VibrationSettings(
             if (!(value >= Low && value <= High) || (IsWhole && value != Math.Floor(value)))
             {
                 throw new DatasetException(
-                    $"the vibration generator's '{Name}' of {value} is not valid; it must be a {(IsWhole ? "whole " : "")}number in {Low}..{High}, {Default} by default"
+                    $"the vibration generator's '{Name}' of {value} is not valid; "
+                        + $"it must be a {(IsWhole ? "whole " : "")}number in {Low}..{High}, {Default} by default"
                 );
             }
         }

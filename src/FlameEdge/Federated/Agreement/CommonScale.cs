@@ -63,7 +63,8 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
         catch (DatasetException error)
         {
             throw new DatasetException(
-                $"{error.Message}. Dataset '{dataset.Id}' has a scale of its own, which takes all its files in one place; to share that of '{_first.Id}', use standardize: {{ like: … }} with the name of its entry.",
+                $"{error.Message}. Dataset '{dataset.Id}' has a scale of its own, which takes all its files in one place; "
+                    + $"to share that of '{_first.Id}', use standardize: {{ like: … }} with the name of its entry.",
                 error
             );
         }
@@ -73,5 +74,6 @@ internal sealed class CommonScale(JobPlan plan, IDescribedDatasets datasets)
     public static bool HasFigures(DatasetSpec dataset) => dataset.Standardize.Kind is "pooled" or "given";
 
     private static string KeyOf(StandardizeSpec spec) =>
-        $"{spec.Kind} {string.Join(' ', spec.Mean.Concat(spec.Deviation).Select(value => value.ToString("R")))} {string.Concat(spec.Pool.Select(source => SourceKey.Of(source, path => path)))}";
+        $"{spec.Kind} {string.Join(' ', spec.Mean.Concat(spec.Deviation).Select(value => value.ToString("R")))} "
+            + $"{string.Concat(spec.Pool.Select(source => SourceKey.Of(source, path => path)))}";
 }

@@ -195,7 +195,8 @@ internal sealed partial class GroupReports(JobPlan plan, AgreeingChannel channel
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "{Worker} on {Device} does not report its data: classes and columns cannot be compared. Update its agent, or name 'features' and 'classes' in the job."
+        Message = "{Worker} on {Device} does not report its data: classes and columns cannot be compared. "
+            + "Update its agent, or name 'features' and 'classes' in the job."
     )]
     private static partial void LogSilent(ILogger logger, string worker, string device);
 
