@@ -282,7 +282,7 @@ public sealed partial class LiteDbStateStore : IStateStore
 
             return mustHold.All(manifest => file.Database.GetCollection(manifest.Collection).FindById(manifest.Key) is not null)
                 ? file
-                : throw new InvalidDataException("a row that a manifest stands for is gone");
+                : throw new InvalidDataException("a row is missing although its manifest file exists");
         }
         catch
         {

@@ -163,7 +163,7 @@ internal sealed class Credentials(MqttOptions options, TimeProvider time)
         catch (Exception exception) when (exception is CryptographicException or ArgumentException)
         {
             throw new CredentialsException(
-                $"the key {keyFile} does not belong to the certificate {file}, or is no PEM key; put a certificate and the key it was issued for side by side",
+                $"the key {keyFile} does not belong to the certificate {file}, or is no PEM key; use the key that the certificate was issued for",
                 exception
             );
         }

@@ -148,7 +148,7 @@ public sealed partial class EmbeddedBroker : IAsyncDisposable
         if (options is { Access: not null, IsTls: false, PasswordFile: null })
         {
             throw new ChannelException(
-                "an access list tells clients apart by their certificates or passwords: "
+                "an access list identifies clients by their certificates or passwords: "
                     + "give the embedded broker authorities, a certificate and its key, or a password file"
             );
         }

@@ -71,7 +71,7 @@ internal sealed class AlarmPicture(ReplayOutcome outcome, SignalTraces signals)
         using var file = File.Create(path);
         if (!pixels.Encode(file, new SKPngEncoderOptions(SKPngEncoderFilterFlags.NoFilters, zLibLevel: 3)))
         {
-            throw new IOException($"{path} cannot be written; check the room on its disk");
+            throw new IOException($"{path} cannot be written; check the free space on its disk");
         }
     }
 

@@ -52,7 +52,7 @@ internal sealed class ReplayCommand(ReplayRequest request, TextWriter output, Te
     {
         if (replay.Gaps > 0)
         {
-            yield return $"Windows that were given up at a gap in the times: {replay.Gaps}. If there are many, check 'rateHz' and 'hold'.";
+            yield return $"Windows that were dropped at a gap in the recording: {replay.Gaps}. If there are many, check 'rateHz' and 'hold'.";
         }
 
         if (outcome.Setup.Plan.Devices.Where(device => replay.Named(device)?.HasLimit != true).ToList() is [_, ..] young)

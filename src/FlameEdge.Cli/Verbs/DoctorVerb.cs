@@ -185,7 +185,7 @@ internal static class DoctorVerb
             : new(
                 false,
                 "rights",
-                $"what '{session.Self}' publishes on its own topics does not come back; "
+                $"'{session.Self}' does not receive the test message on its own topic; "
                     + "give it the rights of docs/security.md, or name a user that has them with --name and --user",
                 ExitCode.BrokerUnreachable
             );

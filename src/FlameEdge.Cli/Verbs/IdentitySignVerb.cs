@@ -80,7 +80,7 @@ internal static class IdentitySignVerb
         )
         {
             throw new TopologyException(
-                $"--topic '{place}' has nothing that is signed: write it without the prefix, such as fleet/press-1/config or job/my-job/desk/desired"
+                $"--topic '{place}' is not a topic for signed messages: write it without the prefix, such as fleet/press-1/config or job/my-job/desk/desired"
             );
         }
     }

@@ -51,7 +51,7 @@ internal static class IdentityVerbs
         {
             var path = parsed.GetValue(folder)!; // It has a default.
             PrivateAuthority.Create(path, TimeProvider.System);
-            parsed.InvocationConfiguration.Output.WriteLine($"an authority in {path}: give ca.pem to everybody, keep ca.key here");
+            parsed.InvocationConfiguration.Output.WriteLine($"an authority in {path}: give ca.pem to every member, keep ca.key here");
             return ExitCode.Ok;
         });
         return verb;

@@ -107,7 +107,7 @@ internal static class ModelExportVerb
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             throw new StateException(
-                $"--output {path} cannot be written: {error.Message} Name a file in a folder with room and rights.",
+                $"--output {path} cannot be written: {error.Message} Name a file in a writable folder with free space.",
                 error
             );
         }

@@ -184,7 +184,7 @@ internal static class TopologyAclVerb
 
         if (agents.Count == 0)
         {
-            throw new TopologyException("no names: name agents with --agents a,b,c, or read them from the broker with --fleet");
+            throw new TopologyException("no agents are named: name agents with --agents a,b,c, or read them from the broker with --fleet");
         }
 
         return agents;
@@ -257,8 +257,8 @@ internal static class TopologyAclVerb
         return found.Count > 0
             ? found.Select(agent => new AgentId(agent.Birth.Agent))
             : throw new TopologyException(
-                $"no agent could be read as '{self}': "
-                    + $"where the broker knows users, connect as an operator (--name) with the right to read {broker.Prefix}/fleet/#, "
+                $"'{self}' finds no agent at the broker: "
+                    + $"if the broker has users, connect as an operator (--name) with the right to read {broker.Prefix}/fleet/#, "
                     + "or name the agents with --agents"
             );
     }

@@ -61,7 +61,7 @@ internal sealed class WatchCommand(HostParts parts, WatchRequest request, WatchS
         request.Name is null || request.Name == known.Name
             ? known.Name
             : throw new TopologyException(
-                $"--name {request.Name}: {file.Path} is of the agent '{known.Name}'; leave --name out, or start in another folder"
+                $"--name {request.Name}: {file.Path} belongs to the agent '{known.Name}'; leave --name out, or start in another folder"
             );
 
     private async Task<string> NewNameAsync(CancellationToken cancellationToken)
