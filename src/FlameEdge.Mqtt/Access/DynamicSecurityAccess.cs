@@ -23,7 +23,7 @@ public sealed class DynamicSecurityAccess : IAccessWriter
 
     /// <inheritdoc/>
     public string Advice =>
-        $"publish it on {CommandTopic} as an administrator, or let --apply do so; 'already exists' in the answers is in order";
+        $"publish it on {CommandTopic} as an administrator, or let --apply do so; 'already exists' in the answers is harmless";
 
     /// <inheritdoc/>
     public string Write(AccessList list) =>

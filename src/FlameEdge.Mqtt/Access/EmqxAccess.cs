@@ -31,6 +31,6 @@ internal sealed class EmqxAccess : IAccessWriter
 
     private static string? Problem(string filter) =>
         filter.StartsWith("eq ", StringComparison.Ordinal) || filter.Contains("${", StringComparison.Ordinal)
-            ? "'eq ' at the start and '${' have a meaning of their own there"
+            ? "'eq ' at the start and '${' have a special meaning in EMQX"
             : null;
 }

@@ -11,7 +11,7 @@ internal sealed class MosquittoAccess : IAccessWriter
 
     public string Write(AccessList list)
     {
-        list.RequireFilters(Product, static filter => filter.Trim(' ') == filter ? null : "its file loses a blank at the start or the end");
+        list.RequireFilters(Product, static filter => filter.Trim(' ') == filter ? null : "its file drops a space at the start or the end");
         var text = new StringBuilder(
             "# FlameEdge: what is not listed is forbidden. With use_identity_as_username a user is its certificate's common name.\n"
         );

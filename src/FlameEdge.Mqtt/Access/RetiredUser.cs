@@ -23,7 +23,7 @@ internal static class RetiredUser
             "emqx" => Without(text, line => line.Contains($"{{username, \"{user}\"}}", StringComparison.Ordinal), static _ => true),
             "hivemq" => OfHiveMq(text, user),
             "embedded" => OfEmbedded(text, user),
-            _ => throw new TopologyException($"the rights of {product} stand in no file; take them away with --apply ADMIN"),
+            _ => throw new TopologyException($"{product} has no rights file; remove the rights with --apply ADMIN"),
         };
 
     /// <summary>The lines of a user's part of mosquitto's <c>acl_file</c>; empty if the user is not in it.</summary>

@@ -74,7 +74,7 @@ internal sealed class PeerHandshake(
             var greeted = await GreetingAsync(connection, deadline.Token);
             return greeted == (agent, note.Session)
                 ? connection
-                : throw new ChannelException($"{greeted.Agent}, or another run of it, answers there");
+                : throw new ChannelException($"{greeted.Agent} answers at this address, which is not the expected agent or run");
         }
         catch
         {

@@ -290,7 +290,7 @@ internal sealed partial class PeerNode : IAsyncDisposable
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "No other agent can connect to this one directly ({Cause}). "
-            + "Messages go through the broker where it cannot connect itself. Set peer.listen, peer.announce and peer.ports."
+            + "Messages to peers that it cannot reach go through the broker. Set peer.listen, peer.announce and peer.ports."
     )]
     private partial void LogDeaf(string cause);
 

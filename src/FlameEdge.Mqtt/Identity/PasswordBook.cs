@@ -64,7 +64,7 @@ public sealed class PasswordBook(string path)
         if (!SafeName.IsSafe(user) || string.IsNullOrEmpty(password))
         {
             throw new StateException(
-                $"'{user}' is not valid as a user: it needs 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and its password is not empty"
+                $"'{user}' is not valid as a user: it needs 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes, and a password that is not empty"
             );
         }
 

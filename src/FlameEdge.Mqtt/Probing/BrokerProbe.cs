@@ -128,7 +128,7 @@ public sealed class BrokerProbe
 
         throw new ChannelException(
             $"the broker at {_options.Host}:{_options.Port} does not let '{_desk.Name}' write and read {_desk.Root}/#: "
-                + "probe as an operator of its access list (--name), whom 'flame-edge topology acl' gives this right",
+                + "probe as an operator of its access list (--name); 'flame-edge topology acl' gives operators this right",
             refusal
         )
         {
