@@ -224,7 +224,7 @@ public sealed class MqttSession : IContact, IAsyncDisposable
     /// <param name="agent">The agent's name.</param>
     /// <param name="time">The clock; the system's by default.</param>
     /// <param name="loggers">Where to log; nowhere by default.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="ArgumentException">The name cannot be part of a topic.</exception>
     /// <exception cref="ChannelException">
     /// The broker is not reached within <see cref="MqttOptions.StartTimeout"/>, or refuses the agent.

@@ -24,7 +24,7 @@ internal sealed record ReplaySetup(RecordedRows Rows, ReplaySettings Settings, R
     /// <summary>Reads the files.</summary>
     /// <param name="request">The options.</param>
     /// <param name="agent">The content of <c>--telemetry</c>; null without it.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="TopologyException">A setting is wrong.</exception>
     /// <exception cref="DatasetException">A file is missing or broken.</exception>
     public static ReplaySetup Read(ReplayRequest request, AgentFile? agent, CancellationToken cancellationToken)

@@ -9,7 +9,7 @@ internal sealed class AccessUpdate(IAccessStore store, TextWriter output)
     /// <summary>Gives the rights that are missing.</summary>
     /// <param name="list">The rights wanted.</param>
     /// <param name="removes">Whether users who are not listed are deleted.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task<int> RunAsync(AccessList list, bool removes, CancellationToken cancellationToken)
     {
         var difference = AccessDifference.Of(list, await store.ReadAsync(list, cancellationToken));

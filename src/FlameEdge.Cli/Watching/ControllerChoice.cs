@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Cli.Watching;
 
 /// <summary>Decides whether a gateway may start a controller. A new one replaces the present one, and does not know its jobs.</summary>
-/// <param name="notices">The retained births and job states, and the life sign of <paramref name="usual"/>.</param>
+/// <param name="notices">The retained births and job states, and the heartbeat of <paramref name="usual"/>.</param>
 /// <param name="usual">The name under which gateways run the controller.</param>
 internal sealed class ControllerChoice(IReadOnlyList<Bulletin> notices, AgentId usual)
 {
