@@ -12,7 +12,7 @@ public static class DynamicSecurity
     /// <param name="options">The broker, and the files of an administrator.</param>
     /// <param name="administrator">The administrator's name; it needs the plugin's role <c>admin</c>.</param>
     /// <param name="list">The rights.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>The commands that the plugin refused, one line each; empty on success.</returns>
     /// <exception cref="ChannelException">The broker cannot be reached, refuses the administrator, or has no such plugin.</exception>
     public static async Task<IReadOnlyList<string>> ApplyAsync(

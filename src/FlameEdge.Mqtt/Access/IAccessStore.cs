@@ -8,7 +8,7 @@ internal interface IAccessStore : IAsyncDisposable
 
     /// <summary>Reads the rights of this fleet's users: the listed ones, and those that FlameEdge created earlier.</summary>
     /// <param name="list">The rights that are wanted.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     Task<IReadOnlyList<HeldAccess>> ReadAsync(AccessList list, CancellationToken cancellationToken);
 
     /// <summary>Creates missing users, and gives each user exactly these rights.</summary>

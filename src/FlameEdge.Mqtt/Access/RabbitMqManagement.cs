@@ -15,7 +15,7 @@ public static class RabbitMqManagement
     /// </param>
     /// <param name="administrator">A user with the tag <c>administrator</c>.</param>
     /// <param name="list">The rights.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>The refused requests, one line each; empty on success.</returns>
     /// <exception cref="ChannelException">The plugin cannot be reached, or refuses the administrator.</exception>
     public static async Task<IReadOnlyList<string>> ApplyAsync(

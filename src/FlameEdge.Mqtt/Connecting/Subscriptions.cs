@@ -100,7 +100,7 @@ internal sealed partial class Subscriptions
     /// </summary>
     /// <param name="connection">The new connection.</param>
     /// <param name="renewed">What <see cref="RenewAsync"/> returned.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task CompleteAsync(MqttConnection connection, string[] renewed, CancellationToken cancellationToken)
     {
         HashSet<string> known = [.. renewed];

@@ -86,7 +86,7 @@ internal sealed class PeerHandshake(
     /// <summary>Authenticates an incoming connection, or throws.</summary>
     /// <param name="socket">The connection. It is disposed on failure.</param>
     /// <param name="judge">Returns the reason to reject an agent with this name, session and certificate; null to accept it.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task<PeerConnection> AcceptAsync(
         Socket socket,
         Func<AgentId, string, X509Certificate2, CancellationToken, Task<string?>> judge,

@@ -23,7 +23,7 @@ internal sealed class PeerListener : IDisposable
     /// <param name="options">The address and ports to listen on and to announce.</param>
     /// <param name="broker">The broker's host.</param>
     /// <param name="fingerprint">The fingerprint of this agent's certificate; null if an authority issued it.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="SocketException">No port of the range is free, or the address is not this machine's.</exception>
     public static async Task<PeerListener> StartAsync(
         DirectOptions options,

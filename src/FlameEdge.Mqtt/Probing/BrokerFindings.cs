@@ -28,7 +28,7 @@ public sealed record BrokerFindings
     /// <summary>Number of subscriptions that worked, up to those that were tried.</summary>
     public required int Subscriptions { get; init; }
 
-    /// <summary>Quality of service that the broker gives to a subscriber who asks for 2.</summary>
+    /// <summary>Quality of service that the broker gives to a subscriber that asks for 2.</summary>
     public required int GrantedQos { get; init; }
 
     /// <summary><c>true</c> if a subscription to a topic brings its retained message.</summary>

@@ -26,7 +26,7 @@ public sealed class BrokerProbe
     /// <summary>Probes a broker; takes up to two and a half minutes.</summary>
     /// <param name="options">The broker.</param>
     /// <param name="name">The user name, if the broker has users; null for the options' user or a random name.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="ChannelException">
     /// The broker cannot be reached, refuses the login, gives no right to probe, or stops answering.
     /// </exception>

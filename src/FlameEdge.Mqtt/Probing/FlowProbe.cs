@@ -79,7 +79,7 @@ internal sealed class FlowProbe(ProbeClients desk, ProbeClient sender)
     /// </summary>
     /// <param name="announced">The limit that the broker announces; null if it announces none.</param>
     /// <param name="bytesPerSecond">The link's measured speed.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task<(int Bytes, bool IsLimit)> LargestAsync(int? announced, double bytesPerSecond, CancellationToken cancellationToken)
     {
         var start = TimeProvider.System.GetTimestamp();

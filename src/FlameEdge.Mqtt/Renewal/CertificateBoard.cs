@@ -40,7 +40,7 @@ internal sealed class CertificateBoard(MqttSession session)
     /// <summary>Reads the retained notes.</summary>
     /// <param name="names">Members to ask for by name if the broker sends nothing retained for a wildcard.</param>
     /// <param name="limit">The longest time for each of the two ways.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="ChannelException">The broker refuses the subscription.</exception>
     public async Task ReadAsync(IReadOnlyCollection<string> names, TimeSpan limit, CancellationToken cancellationToken)
     {

@@ -32,7 +32,7 @@ internal sealed class ShortConnections(
     /// <summary>Reads the retained messages under some filters, as far as the broker allows it.</summary>
     /// <param name="filters">The most important first.</param>
     /// <param name="received">Gets each message; it must be quick.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public Task ReadRetainedAsync(IReadOnlyList<string> filters, Action<TopicMessage> received, CancellationToken cancellationToken)
     {
         var heard = new Wakeup();
@@ -52,7 +52,7 @@ internal sealed class ShortConnections(
     /// <param name="filters">The most important first.</param>
     /// <param name="received">Gets each message; it must be quick.</param>
     /// <param name="wait">Runs once the broker has granted a subscription. Its end ends the connection.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public Task ListenAsync(
         IReadOnlyList<string> filters,
         Action<TopicMessage> received,
