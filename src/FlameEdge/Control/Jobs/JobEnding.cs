@@ -51,7 +51,7 @@ internal sealed class JobEnding(JobRecord record, WorkerPlaces places, Controlle
         }
         else if (record.Document is null && IsPast(terms.Patience, now, effects))
         {
-            End(JobPhase.Refused, record.Reason ?? "no agent was there to run it", now);
+            End(JobPhase.Refused, record.Reason ?? "no agent was online to run it", now);
         }
         else if (!record.HasLearned && HasNoPlacedLearner && Tops.Any(top => top.Phase == WorkPhase.Failed))
         {

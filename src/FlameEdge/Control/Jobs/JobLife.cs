@@ -211,7 +211,7 @@ internal sealed class JobLife
             Record.Round = Math.Max(Record.Round, Reading.IsTop(worker) ? Possible(report.Round) : 0);
             if (report.Phase == WorkPhase.Failed && _retries.Fail(worker, Reading, now) && !IsOver)
             {
-                var why = $"{worker.Id} failed {worker.Tries} times, at last on {agent}: {worker.Why ?? "it did not say why"}";
+                var why = $"{worker.Id} failed {worker.Tries} times, most recently on {agent}: {worker.Why ?? "no reason was reported"}";
                 Ending.End(JobPhase.Failed, JobReasons.WithUnplaced(why, Record), now);
             }
             else if (report.Phase == WorkPhase.Refused)

@@ -33,7 +33,7 @@ internal static class SubmissionChecks
 
         if (job.Name.Value != submission.Job)
         {
-            return $"the text is of the job '{job.Name}', but was posted under '{submission.Job}'";
+            return $"the job file has the name '{job.Name}', but was submitted as '{submission.Job}'; use the same name";
         }
 
         if (MissingKind(job, kinds) is var (family, kind, title))

@@ -19,7 +19,7 @@ internal static class FirmwareProfileChecks
             SafeName.IsSafe(profile.Name)
                 ? null
                 : $"name is '{profile.Name}', but must be 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes",
-            profile.Hardware.Length > 0 ? null : "hardware is empty; say what it is and where the figures come from",
+            profile.Hardware.Length > 0 ? null : "hardware is empty; describe it, with the source of its figures",
             OneOf("architecture", profile.Architecture, s_architectures),
             Within("memoryBytes", profile.MemoryBytes, 64L << 20, 4L << 40),
             profile.MemoryLimitBytes is { } limit ? Within("memoryLimitBytes", limit, 64L << 20, 4L << 40) : null,

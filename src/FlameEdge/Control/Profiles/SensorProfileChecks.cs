@@ -21,7 +21,7 @@ internal static class SensorProfileChecks
             SafeName.IsSafe(profile.Name)
                 ? null
                 : $"name is '{profile.Name}', but must be 1 to {SafeName.MaxLength} of a-z, 0-9 and dashes",
-            profile.Hardware.Length > 0 ? null : "hardware is empty; say what it is and where the figures come from",
+            profile.Hardware.Length > 0 ? null : "hardware is empty; describe it, with the source of its figures",
             profile.Processor is not "" ? null : "processor is empty; name the core, or leave it out",
             Known("memoryBytes", profile.MemoryBytes, 4L << 10, 1L << 30),
             Known("flashBytes", profile.FlashBytes, 16L << 10, 1L << 32),

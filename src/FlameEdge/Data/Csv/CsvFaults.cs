@@ -21,7 +21,7 @@ internal static class CsvFaults
                 var columns
                     when columns.Any(CsvLayout.IsNumber)
                         && !columns.Any(other => other.Contains(name, StringComparison.OrdinalIgnoreCase)) =>
-                    $"there is no column '{FaultText.Short(name):shown}': numbers stand where the column names should "
+                    $"there is no column '{FaultText.Short(name):shown}': the header has numbers in place of names "
                         + $"('{FaultText.Short(columns.First(CsvLayout.IsNumber))}'); write the column names above the rows, "
                         + $"or name their line: csv: {{ header: 3 }}; with header: none they are column1, column2 and so on",
                 var columns =>
@@ -81,7 +81,7 @@ internal static class CsvFaults
         if (FarValue.Of(column.Values) is { } far)
         {
             yield return $"{table.Place(far.Row)[(table.Path.Length - table.Name.Length)..]:shown}: column '{column.Name:shown}' holds "
-                + $"{far.Value}, far from all its other values ({far.Least} to {far.Most}). If it stands for a missing value, write csv: "
+                + $"{far.Value}, far from all its other values ({far.Least} to {far.Most}). If it marks a missing value, write csv: "
                 + $"{{ missing: [{far.Value}] }}; if the line holds totals, remove it.";
         }
     }

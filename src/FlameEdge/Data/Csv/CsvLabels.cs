@@ -233,7 +233,7 @@ internal sealed class CsvLabels
                 name,
                 $"label column '{label:shown}' holds {distinct} different whole numbers up to {numbers.Max()}, "
                     + $"which seems to be a measured value. Add 'predict: number' to the job to learn it, give 'bands' to learn classes, "
-                    + $"or say classes: {count:hidden}"
+                    + $"or write classes: {count:hidden}"
             );
         }
 

@@ -120,7 +120,7 @@ internal sealed class CsvNumbers
             !_source.NeedsTime || lost * 2L <= selected ? string.Empty
             : _source.Hold is null ? $" {TimedFile.HoldAdvice}."
             : " If values stay the same for longer, raise 'hold'.";
-        return $"{table.Name:shown}: {lost} of {table.Count} rows are left out, for their label{older:shown} is missing.{advice:shown}";
+        return $"{table.Name:shown}: {lost} of {table.Count} rows are left out, because their label{older:shown} is missing.{advice:shown}";
     }
 
     private bool IsWhole(int table, int row)

@@ -50,7 +50,7 @@ internal sealed class CsvText : TextReader
             : 0;
         if (!isWide && ForeignFile.NameOf(start) is { } name)
         {
-            throw SourceFile.Fault(path, $"this is {name:shown} and no text of separated values; export it as CSV");
+            throw SourceFile.Fault(path, $"this is {name:shown} and not a CSV text; export it as CSV");
         }
     }
 

@@ -52,7 +52,7 @@ public sealed class MeasuredFile
             throw SourceFile.Fault(
                 $"{table.Path}:{either.Ambiguous.Line}",
                 $"column '{either.Name:shown}' holds \"{either.Ambiguous.First}\", which can be read in two ways; "
-                    + $"say which decimal mark the file has: --decimal , or --decimal ."
+                    + $"give the file's decimal mark: --decimal , or --decimal ."
             );
         }
     }
@@ -280,7 +280,7 @@ public sealed class MeasuredFile
         ?? throw SourceFile.Fault(_table.Path, $"the model needs {feature.Input:shown}: add a column of this name{TimeHint():shown}");
 
     private string TimeHint() =>
-        _description.Time is { } columns ? $", or those that say when a row was measured ({string.Join(", ", columns)})" : string.Empty;
+        _description.Time is { } columns ? $", or the time columns ({string.Join(", ", columns)})" : string.Empty;
 
     private NumberColumn? Numbers(string name) =>
         _table.Numbers(_table.NameLike(_older.TryGetValue(name, out var older) ? older.Column : name)) is { IsNumeric: true } found
