@@ -40,7 +40,7 @@ internal static class Divergence
             : Largest(rows) is var (feature, value) && value > LargestScaled
                 ? string.Create(
                     CultureInfo.InvariantCulture,
-                    $"learning diverged, for {NameOf(feature, description)} has values up to {value:G6}: "
+                    $"learning diverged, because {NameOf(feature, description)} has values up to {value:G6}: "
                         + $"write standardize: pooled in the datasets, or lower {rate}"
                 )
             : $"learning diverged: lower {rate}";

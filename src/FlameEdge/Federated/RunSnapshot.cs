@@ -184,7 +184,7 @@ public static class RunSnapshot
         var length = content.Length < PrefixBytes ? -1 : BinaryPrimitives.ReadInt32LittleEndian(content.Span);
         if (length is <= 0 or > LargestHead || length > content.Length - PrefixBytes)
         {
-            throw new PayloadException($"{reader} received something that is no checkpoint");
+            throw new PayloadException($"{reader} received content that is not a checkpoint");
         }
 
         var head = FederatedJson.Read(content.Slice(PrefixBytes, length).Span, FederatedJson.Default.SnapshotHead);

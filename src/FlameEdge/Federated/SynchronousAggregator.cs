@@ -87,8 +87,8 @@ public sealed class SynchronousAggregator(RoleContext context) : TopAggregator(c
         if (Context.Replay is not null && collected.Counted.Count < needed)
         {
             throw new JobFailedException(
-                $"round {terms.Round} of the replay waited {Rounds.Deadline.TotalSeconds:0} s without result for "
-                    + $"{needed - collected.Counted.Count} workers the result counts"
+                $"round {terms.Round} of the replay waited {Rounds.Deadline.TotalSeconds:0} s for "
+                    + $"{needed - collected.Counted.Count} workers that the recorded run counted"
             );
         }
 

@@ -315,7 +315,7 @@ public partial class SynchronousTrainer(RoleContext context) : IRole
     [LoggerMessage(Level = LogLevel.Debug, Message = "{Worker}: round {Round} answered '{Answer}' {Reason}")]
     private static partial void LogVerdict(ILogger logger, string worker, int round, string answer, string reason);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "{Worker} could not tell the aggregator that it leaves: {Cause}")]
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Worker} could not notify the aggregator that it leaves: {Cause}")]
     private static partial void LogNoFarewell(ILogger logger, string worker, string cause);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Worker} cannot read the model of round {Round}: {Cause}")]

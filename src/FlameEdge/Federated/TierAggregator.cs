@@ -261,7 +261,7 @@ public abstract class TierAggregator : IRole
                 await Lower.LeaveAsync(token);
                 await Upper.LeaveAsync(token);
             },
-            cause => _context.Observer.Say(_context.Worker.Id, $"some workers may not have heard that the job is over: {cause}"),
+            cause => _context.Observer.Say(_context.Worker.Id, $"some workers may not have received the end of the job: {cause}"),
             cancellationToken
         );
     }

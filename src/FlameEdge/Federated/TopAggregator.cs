@@ -174,7 +174,7 @@ public abstract class TopAggregator : IRole
         {
             throw new TopologyException(
                 $"privacy: not one round fits into epsilon {_context.Job.Privacy!.Epsilon}, "
-                    + $"for the first spends {_budget.EpsilonOf(1):0.###}; raise noise or epsilon"
+                    + $"because the first round spends {_budget.EpsilonOf(1):0.###}; raise noise or epsilon"
             );
         }
 
@@ -535,7 +535,7 @@ public abstract class TopAggregator : IRole
                 await EndCoordinationAsync(message, token);
                 await _channel.LeaveAsync(token);
             },
-            cause => _context.Observer.Say(_context.Worker.Id, $"some workers may not have heard that the job is over: {cause}"),
+            cause => _context.Observer.Say(_context.Worker.Id, $"some workers may not have received the end of the job: {cause}"),
             cancellationToken
         );
     }

@@ -385,7 +385,7 @@ internal sealed partial class DataAgreement(
 
     [LoggerMessage(
         Level = LogLevel.Information,
-        Message = "{Worker} goes on with a run that has no common data description; each device goes by its own file"
+        Message = "{Worker} continues a run that has no common data description; each device uses only its own file"
     )]
     private static partial void LogOlder(ILogger logger, string worker);
 }

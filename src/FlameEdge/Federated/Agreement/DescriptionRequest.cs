@@ -110,7 +110,7 @@ internal sealed class DescriptionRequest(AgreeingChannel channel, RoundSpec roun
         if (waited > silence)
         {
             throw new JobFailedException(
-                $"{channel.Endpoint.Self} waited {silence.TotalSeconds:0} s for its {channel.Endpoint.OtherRole} to say which classes and features the job has"
+                $"{channel.Endpoint.Self} waited {silence.TotalSeconds:0} s for its {channel.Endpoint.OtherRole} to send the job's classes and features"
             )
             {
                 IsTimeout = true,
