@@ -38,8 +38,10 @@ public sealed class FlameEdgeBuilder : IKindOwner
     /// <inheritdoc/>
     public KindCatalog Kinds => Roles.Kinds;
 
-    /// <summary>Adds an agent, which joins the fleet with the host and leaves it with the host. Call it again for another agent with another name.</summary>
-    /// <param name="configure">Sets what the configuration does not.</param>
+    /// <summary>
+    /// Adds an agent that joins the fleet when the host starts and leaves when it stops. Call it again to add an agent with another name.
+    /// </summary>
+    /// <param name="configure">Sets options in code, in addition to the configuration.</param>
     public FlameEdgeBuilder AddAgent(Action<FlameEdgeAgentOptions>? configure = null)
     {
         var options = new FlameEdgeAgentOptions();
@@ -50,8 +52,8 @@ public sealed class FlameEdgeBuilder : IKindOwner
         return this;
     }
 
-    /// <summary>Adds a controller, which gives the jobs of operators to agents.</summary>
-    /// <param name="configure">Sets what the section <c>FlameEdge:Controller</c> does not.</param>
+    /// <summary>Adds a controller, which assigns the jobs of operators to agents.</summary>
+    /// <param name="configure">Sets options in code, in addition to the section <c>FlameEdge:Controller</c>.</param>
     public FlameEdgeBuilder AddController(Action<ControllerOptions>? configure = null)
     {
         var controller = new ControllerRecipe(_parts, configure);
@@ -60,9 +62,11 @@ public sealed class FlameEdgeBuilder : IKindOwner
         return this;
     }
 
-    /// <summary>Adds a broker within this process. Agents and controllers of this host use it unless <c>FlameEdge:Mqtt:Broker</c> names another.</summary>
-    /// <param name="configure">Sets what the section <c>FlameEdge:Broker</c> does not.</param>
-    /// <exception cref="InvalidOperationException">The host has one already.</exception>
+    /// <summary>
+    /// Adds a broker within this process. Agents and controllers of this host use it unless <c>FlameEdge:Mqtt:Broker</c> names another.
+    /// </summary>
+    /// <param name="configure">Sets options in code, in addition to the section <c>FlameEdge:Broker</c>.</param>
+    /// <exception cref="InvalidOperationException">The host already has a broker.</exception>
     public FlameEdgeBuilder AddBroker(Action<EmbeddedBrokerOptions>? configure = null)
     {
         if (_parts.Checked.Exists(static service => service is HostedBroker))
@@ -77,7 +81,7 @@ public sealed class FlameEdgeBuilder : IKindOwner
     }
 
     /// <summary>Adds a <see cref="FlameEdgeClient"/> as a singleton, to watch the fleet and give it jobs.</summary>
-    /// <param name="configure">Sets what the section <c>FlameEdge:Client</c> does not.</param>
+    /// <param name="configure">Sets options in code, in addition to the section <c>FlameEdge:Client</c>.</param>
     public FlameEdgeBuilder AddClient(Action<FlameEdgeClientOptions>? configure = null)
     {
         var client = new ClientRecipe(_parts, configure);
@@ -88,8 +92,8 @@ public sealed class FlameEdgeBuilder : IKindOwner
     }
 
     /// <summary>Watches a dataset of the section <c>FlameEdge:Agent:telemetry</c> and raises alarms.</summary>
-    /// <param name="dataset">Its name there.</param>
-    /// <param name="configure">What raises an alarm, and when.</param>
+    /// <param name="dataset">The dataset's name in that section.</param>
+    /// <param name="configure">Sets the conditions for an alarm.</param>
     public FlameEdgeBuilder AddMonitor(string dataset, Action<MonitorSettings>? configure = null)
     {
         ArgumentException.ThrowIfNullOrEmpty(dataset);
@@ -107,10 +111,10 @@ public sealed class FlameEdgeBuilder : IKindOwner
         return this;
     }
 
-    /// <summary>Gives the agents of this host a dataset that your code reads. Jobs name it like one in a file.</summary>
-    /// <param name="name">Its name: 1 to 36 of a-z, 0-9 and dashes.</param>
+    /// <summary>Gives the agents of this host a dataset that your code reads. Jobs refer to it by name, like a dataset in a file.</summary>
+    /// <param name="name">The dataset's name: 1 to 36 characters of a-z, 0-9 and dashes.</param>
     /// <param name="rows">
-    /// Finds the method that reads the rows. It starts on the thread pool. Its token is cancelled when its worker stops.
+    /// Returns the method that reads the rows. That method starts on the thread pool, and its token is cancelled when the worker stops.
     /// </param>
     public FlameEdgeBuilder AddDataset(string name, Func<IServiceProvider, Func<CancellationToken, Task<Dataset>>> rows)
     {
@@ -120,7 +124,7 @@ public sealed class FlameEdgeBuilder : IKindOwner
     }
 
     /// <summary>Gives the role <c>site</c> of Canoe the rows that your code reads.</summary>
-    /// <param name="rows">Finds them.</param>
+    /// <param name="rows">Returns the source of the rows.</param>
     public FlameEdgeBuilder AddSite(Func<IServiceProvider, IBatchSource> rows)
     {
         ArgumentNullException.ThrowIfNull(rows);

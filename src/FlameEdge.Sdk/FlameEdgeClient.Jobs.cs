@@ -10,18 +10,20 @@ using FlameEdge.Watching;
 
 namespace FlameEdge;
 
-/// <content>What a fleet's jobs do.</content>
+/// <content>Submits jobs as text, and reads the progress of a fleet's jobs.</content>
 public sealed partial class FlameEdgeClient
 {
-    // A controller meets each client once on a job's channel.
+    // A client can join the controller on a job's channel only once at a time.
     private readonly AsyncLock _meeting = new();
 
-    /// <summary>Gives a job to the controller, written as text. The same job given twice runs once. Its data must be on the devices.</summary>
+    /// <summary>
+    /// Submits a job to the controller as text. A job that is submitted twice runs once. The job's data must already be on the agents.
+    /// </summary>
     /// <param name="text">The job file's text, YAML or JSON.</param>
-    /// <param name="name">Name of the text in messages, such as the file that it came from.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <returns>The job as the controller has taken it.</returns>
-    /// <exception cref="TopologyException">The job cannot run as it is written, it needs the file of a model, or the controller refuses it.</exception>
+    /// <param name="name">The name of the text in error messages, such as the file that it came from.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <returns>The status of the job after the controller has accepted it.</returns>
+    /// <exception cref="TopologyException">The job is invalid or needs a model file, or the controller rejects it.</exception>
     /// <exception cref="JobFailedException">The controller does not answer.</exception>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public async Task<JobStatus> SubmitTextAsync(string text, string name = "job", CancellationToken cancellationToken = default)
@@ -33,7 +35,10 @@ public sealed partial class FlameEdgeClient
         return await JobSubmission.SendAsync(session, parcel, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Every job of all controllers, then each of them again when it changes. A slow reader gets the newest state of each job, and misses older ones.</summary>
+    /// <summary>
+    /// Streams every job of all controllers, then each job again when it changes. A slow reader gets the newest state of each job and
+    /// misses older states.
+    /// </summary>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public IAsyncEnumerable<FleetJob> WatchJobsAsync(CancellationToken cancellationToken = default) =>
         StreamAsync(
@@ -41,9 +46,12 @@ public sealed partial class FlameEdgeClient
             cancellationToken
         );
 
-    /// <summary>What happens in jobs: first the newest round of each, then each message. A reader that falls far behind misses the oldest ones.</summary>
+    /// <summary>
+    /// Streams the events of jobs: first the newest round of each job, then each new message. A reader that falls far behind misses the
+    /// oldest events.
+    /// </summary>
     /// <param name="job">Name of the job; null for all.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="cancellationToken">Ends the stream.</param>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public IAsyncEnumerable<JobNews> WatchNewsAsync(string? job = null, CancellationToken cancellationToken = default)
     {
@@ -51,9 +59,12 @@ public sealed partial class FlameEdgeClient
         return StreamAsync((session, token) => NewsReading.WatchAsync(session, id, _time, token), cancellationToken);
     }
 
-    /// <summary>Every worker of a job as its agent reports it, then each of them again when it changes. A slow reader gets the newest state of each worker.</summary>
+    /// <summary>
+    /// Streams every worker of a job as its agent reports it, then each worker again when it changes. A slow reader gets the newest state
+    /// of each worker.
+    /// </summary>
     /// <param name="job">Name of the job.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="cancellationToken">Ends the stream.</param>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public IAsyncEnumerable<JobWorker> WatchWorkersAsync(string job, CancellationToken cancellationToken = default)
     {
@@ -65,17 +76,23 @@ public sealed partial class FlameEdgeClient
         );
     }
 
-    /// <summary>Fetches a job's description from the controller: its roles, its channels, and on which agent each worker runs. It takes an operator's rights.</summary>
+    /// <summary>
+    /// Fetches a job's description from the controller: its roles, its channels, and the agent of each worker. Requires an operator's
+    /// rights.
+    /// </summary>
     /// <param name="job">Name of the job.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     /// <exception cref="DatasetException">The controller has no description of such a job yet.</exception>
     /// <exception cref="ChannelException">The controller does not answer, or the broker cannot be reached.</exception>
     public Task<JobPlan> ReadJobAsync(string job, CancellationToken cancellationToken = default) =>
         MeetAsync(job, JobResults.ReadPlanAsync, cancellationToken);
 
-    /// <summary>Fetches the records of a job's rounds, the oldest first, from its last checkpoint. It takes an operator's rights, and transfers the model too.</summary>
+    /// <summary>
+    /// Fetches the records of a job's rounds from its last checkpoint, oldest first. Requires an operator's rights, and also transfers the
+    /// model.
+    /// </summary>
     /// <param name="job">Name of the job.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     /// <exception cref="DatasetException">There is no checkpoint yet.</exception>
     /// <exception cref="ChannelException">The controller does not answer, or the broker cannot be reached.</exception>
     public Task<IReadOnlyList<RoundResult>> ReadRoundsAsync(string job, CancellationToken cancellationToken = default) =>

@@ -12,8 +12,10 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge;
 
-/// <summary>Gives jobs to a fleet, follows them, and watches live devices. It connects on first use. Safe for many threads.</summary>
-/// <remarks>Streams go on after the broker was lost and is back. They end without an exception when the client is disposed.</remarks>
+/// <summary>Submits jobs to a fleet, follows them, and watches live devices. The client connects on first use and is thread-safe.</summary>
+/// <remarks>
+/// Streams continue after the client reconnects to the broker. They end without an exception when the client is disposed.
+/// </remarks>
 public sealed partial class FlameEdgeClient : IAsyncDisposable
 {
     private readonly FlameEdgeClientOptions _options;
@@ -21,15 +23,17 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _ended = new();
 
-    /// <summary>A client of a broker without a login.</summary>
-    /// <param name="broker">Its address: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS; a cluster has several.</param>
-    /// <exception cref="ArgumentException">It is no address.</exception>
+    /// <summary>Creates a client for a broker that needs no login.</summary>
+    /// <param name="broker">
+    /// The broker's address: <c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS. A cluster has several addresses.
+    /// </param>
+    /// <exception cref="ArgumentException">The address is invalid.</exception>
     public FlameEdgeClient(string broker = "mqtt://localhost:1883")
         : this(new FlameEdgeClientOptions { Mqtt = { Brokers = BrokersOf(broker) } }) { }
 
-    /// <summary>A client with a login, a name or another controller.</summary>
-    /// <param name="options">How it connects. Later changes have no effect.</param>
-    /// <param name="loggers">Where logs go; null for nowhere.</param>
+    /// <summary>Creates a client with options, such as a login, a name or another controller.</summary>
+    /// <param name="options">The connection settings. Later changes have no effect.</param>
+    /// <param name="loggers">The logger factory; null for no logs.</param>
     /// <param name="time">Clock and timers; null for the system's.</param>
     public FlameEdgeClient(FlameEdgeClientOptions options, ILoggerFactory? loggers = null, TimeProvider? time = null)
     {
@@ -40,18 +44,18 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         Bulletin = new ClientBulletin(_connection);
     }
 
-    /// <summary>True while the broker is connected.</summary>
+    /// <summary>True while the client is connected to the broker.</summary>
     public bool IsConnected => _connection.IsConnected;
 
-    /// <summary>Every other message of agents, controllers and operators, such as rounds and events of jobs.</summary>
+    /// <summary>Gives access to all other messages of agents, controllers and operators, such as the rounds and events of jobs.</summary>
     public IBulletin Bulletin { get; }
 
-    /// <summary>Gives a job to the controller. The same job given twice runs once.</summary>
+    /// <summary>Submits a job to the controller. A job that is submitted twice runs once.</summary>
     /// <param name="path">A job file, YAML or JSON, or a folder with one.</param>
-    /// <param name="withData">True to send the data files too, to the devices that learn from them.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <returns>The job as the controller has taken it.</returns>
-    /// <exception cref="TopologyException">The job cannot run as it is written, or the controller refuses it.</exception>
+    /// <param name="withData">True to also send the data files to the agents that learn from them.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <returns>The status of the job after the controller has accepted it.</returns>
+    /// <exception cref="TopologyException">The job is invalid, or the controller rejects it.</exception>
     /// <exception cref="JobFailedException">The controller does not answer.</exception>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public async Task<JobStatus> SubmitAsync(string path, bool withData = false, CancellationToken cancellationToken = default)
@@ -62,11 +66,11 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         return await JobSubmission.SendAsync(session, parcel, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>Pauses, resumes, stops or deletes a job, or takes its last model back.</summary>
+    /// <summary>Pauses, resumes, stops or deletes a job, or rolls it back to its previous model.</summary>
     /// <param name="job">Name of the job.</param>
     /// <param name="command">What to do.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <returns>The job as it is then, for example still stopping; null if it is deleted already.</returns>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <returns>The job's status after the command, for example still stopping. Null if the job is already deleted.</returns>
     /// <exception cref="TopologyException">The controller refuses, for example because it has no such job.</exception>
     /// <exception cref="JobFailedException">The controller does not answer.</exception>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
@@ -86,9 +90,9 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         return await session.AskAsync(id, new DesiredJob { State = state }, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <summary>A job's state, then each change until the job is over.</summary>
+    /// <summary>Streams a job's current status, then each change until the job ends.</summary>
     /// <param name="job">Name of the job.</param>
-    /// <param name="cancellationToken">Ends it; the job goes on.</param>
+    /// <param name="cancellationToken">Ends the stream. The job continues.</param>
     /// <exception cref="TopologyException">The controller has no such job.</exception>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public IAsyncEnumerable<JobStatus> WatchJobAsync(string job, CancellationToken cancellationToken = default)
@@ -99,10 +103,12 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
 
     /// <summary>Fetches the model of a job's last checkpoint. The controller has one after the first round.</summary>
     /// <param name="job">Name of the job.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <returns>The model; dispose it.</returns>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <returns>The model, which the caller must dispose.</returns>
     /// <exception cref="DatasetException">There is no checkpoint yet.</exception>
-    /// <exception cref="ModelMismatchException">The job's workers agreed on no description of their data, so their model takes no named columns.</exception>
+    /// <exception cref="ModelMismatchException">
+    /// The job's workers did not agree on a data description, so the model has no named columns.
+    /// </exception>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public async Task<FlameEdgeModel> FetchModelAsync(string job, CancellationToken cancellationToken = default) =>
         FlameEdgeModel.Of(
@@ -110,7 +116,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
             $"the model of '{job}'"
         );
 
-    /// <summary>The agents of the fleet, by name.</summary>
+    /// <summary>Lists the agents of the fleet, ordered by name.</summary>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public async Task<IReadOnlyList<AgentStatus>> ListAgentsAsync(CancellationToken cancellationToken = default)
     {
@@ -128,7 +134,10 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         ];
     }
 
-    /// <summary>Every device that agents monitor, then each of them again when it changes. A slow reader gets the newest state of each device, and misses older ones.</summary>
+    /// <summary>
+    /// Streams every monitored device, then each device again when it changes. A slow reader gets the newest state of each device and
+    /// misses older states.
+    /// </summary>
     /// <exception cref="ChannelException">The broker cannot be reached, or does not let this client read.</exception>
     public IAsyncEnumerable<LiveDevice> WatchAsync(CancellationToken cancellationToken = default) =>
         StreamAsync(
@@ -139,12 +148,14 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
             cancellationToken
         );
 
-    /// <summary>Says what a device showed: the answer to its question, or without one about its alarm, else about its last window.</summary>
+    /// <summary>
+    /// Answers a device's open question. Without a question, the answer labels the device's alarm, or else its last window.
+    /// </summary>
     /// <param name="device">The device.</param>
     /// <param name="answer">One of the question's classes, <c>usual</c> or <c>unusual</c>.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     /// <exception cref="ArgumentException">The question has no such class.</exception>
-    /// <exception cref="ChannelException">The broker cannot be reached, or the agent uses a cluster and is away.</exception>
+    /// <exception cref="ChannelException">The broker cannot be reached, or the agent uses a cluster and is offline.</exception>
     public Task AnswerAsync(LiveDevice device, string answer, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(device);
@@ -161,7 +172,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
     }
 
     /// <summary>Sends a command to a device's monitor, such as <c>pause 8h</c>, <c>resume</c> or <c>test</c>.</summary>
-    /// <exception cref="ChannelException">The broker cannot be reached, or the agent uses a cluster and is away.</exception>
+    /// <exception cref="ChannelException">The broker cannot be reached, or the agent uses a cluster and is offline.</exception>
     public Task CommandAsync(LiveDevice device, string command, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(device);
@@ -169,14 +180,14 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         return PostAsync(device, LiveKind.Command, command, cancellationToken);
     }
 
-    /// <summary>Says what a device showed in a time of the last 7 days.</summary>
+    /// <summary>Labels a period of a device's telemetry within the last 7 days.</summary>
     /// <param name="device">The device.</param>
-    /// <param name="from">Begin of the time.</param>
-    /// <param name="to">End of the time.</param>
+    /// <param name="from">The start of the period.</param>
+    /// <param name="to">The end of the period.</param>
     /// <param name="label">A class of the dataset, <c>usual</c> or <c>unusual</c>.</param>
-    /// <param name="cancellationToken">Gives up.</param>
-    /// <exception cref="ArgumentException">The time ends before it begins.</exception>
-    /// <exception cref="ChannelException">The broker cannot be reached, or the agent uses a cluster and is away.</exception>
+    /// <param name="cancellationToken">Cancels the request.</param>
+    /// <exception cref="ArgumentException">The period does not end after it starts.</exception>
+    /// <exception cref="ChannelException">The broker cannot be reached, or the agent uses a cluster and is offline.</exception>
     public Task LabelAsync(
         LiveDevice device,
         DateTimeOffset from,
@@ -192,10 +203,12 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
             : throw new ArgumentException("The time must end after it begins", nameof(to));
     }
 
-    /// <summary>The windows of a device that its agent remembers, the oldest first: at most 500, spread over the time.</summary>
+    /// <summary>
+    /// Reads the windows of a device that its agent has stored, oldest first. Returns at most 500 windows, spread over the period.
+    /// </summary>
     /// <param name="device">The device.</param>
-    /// <param name="span">How far back; an agent remembers 7 days.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="span">How far back to read. An agent stores 7 days.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     /// <exception cref="ChannelException">The agent refuses or does not answer, or the broker cannot be reached.</exception>
     public IAsyncEnumerable<LiveWindow> ReadHistoryAsync(LiveDevice device, TimeSpan span, CancellationToken cancellationToken = default)
     {
@@ -214,14 +227,16 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         await _connection.DisposeAsync().ConfigureAwait(false);
     }
 
-    /// <summary>The connection itself, for the page.</summary>
+    /// <summary>Opens the MQTT session itself, for the web page.</summary>
     internal ValueTask<Mqtt.MqttSession> OpenSessionAsync(CancellationToken cancellationToken) => _connection.OpenAsync(cancellationToken);
 
-    /// <summary>Messages of several topics, for the page. It also finds retained ones on brokers that send none for wildcards.</summary>
+    /// <summary>
+    /// Streams the messages of several topics, for the web page. Also finds retained messages on brokers that send none for wildcards.
+    /// </summary>
     internal IAsyncEnumerable<Bulletin> WatchNoticesAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken) =>
         StreamAsync((session, token) => session.WatchAsync(topics, token), cancellationToken);
 
-    /// <summary>A brief history, or one that ends in the past, for the page.</summary>
+    /// <summary>Reads a brief history, or one that ends in the past, for the web page.</summary>
     internal IAsyncEnumerable<LiveWindow> ReadHistoryAsync(
         LiveDevice device,
         TimeSpan span,
@@ -268,7 +283,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         await delivery.SendAsync(device.Key.Topic(kind), device.State, text, cancellationToken).ConfigureAwait(false);
     }
 
-    // Each caller has one of its own, because it remembers what was read with it.
+    // Each caller gets its own OperatorSession, because a session caches what it has read.
     private async Task<OperatorSession> OpenAsync(CancellationToken cancellationToken)
     {
         await CallerThread.LeaveAsync();
@@ -288,7 +303,7 @@ public sealed partial class FlameEdgeClient : IAsyncDisposable
         {
             while (await MoveAsync().ConfigureAwait(false))
             {
-                yield return items!.Current; // not null: it has moved
+                yield return items!.Current; // not null after a successful move
             }
         }
         finally

@@ -11,20 +11,22 @@ public sealed class FlameEdgeClientOptions
     /// <summary>The client's name at the broker; null for a random one. Set it if the broker gives rights by name.</summary>
     public string? Name { get; set; }
 
-    /// <summary>Name of the controller that gets jobs. Unless it is set, a standby that has taken over is found too.</summary>
+    /// <summary>
+    /// The name of the controller that receives jobs. If it is not set, the client also finds a standby controller that has taken over.
+    /// </summary>
     public string Controller
     {
         get => NamedController ?? "controller";
         set => NamedController = value;
     }
 
-    /// <summary>Longest time to wait for the broker, and for an answer.</summary>
+    /// <summary>The timeout for connecting to the broker and for each answer.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The value of <see cref="Controller"/> if it was set.</summary>
     internal string? NamedController { get; private set; }
 
-    /// <summary>The same, which the caller cannot change any more.</summary>
+    /// <summary>Returns a copy that the caller's later changes do not affect.</summary>
     internal FlameEdgeClientOptions Copy() =>
         new()
         {

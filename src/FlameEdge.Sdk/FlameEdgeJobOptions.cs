@@ -24,8 +24,8 @@ public sealed class FlameEdgeJobOptions : IKindOwner
     public MqttOptions? Mqtt { get; set; }
 
     /// <summary>
-    /// True for thousands of workers: updates are not stored, so a resumed run repeats its round. The model is the same, bit for bit.
-    /// <see cref="Mqtt"/> must be null.
+    /// True to simulate thousands of workers. Updates are not stored, so a resumed run repeats its round. The model is the same, bit for
+    /// bit. <see cref="Mqtt"/> must be null.
     /// </summary>
     public bool Simulate { get; set; }
 
@@ -38,26 +38,26 @@ public sealed class FlameEdgeJobOptions : IKindOwner
     /// <summary>Selectors, robust rules, optimizers and formats of your own.</summary>
     public KindCatalog Kinds => Roles.Kinds;
 
-    /// <summary>What trains models, the preferred one first; empty for ONNX Runtime.</summary>
+    /// <summary>The engines that train models, in order of preference; empty for ONNX Runtime.</summary>
     public IList<IEngine> Engines { get; } = [];
 
     /// <summary>Values that replace those of the job file, by their paths: <c>["rounds.count"] = "5"</c>.</summary>
     public IDictionary<string, string> Overrides { get; } = new Dictionary<string, string>(StringComparer.Ordinal);
 
-    /// <summary>Where logs go; null for nowhere.</summary>
+    /// <summary>The logger factory; null for no logs.</summary>
     public ILoggerFactory? Loggers { get; set; }
 
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; set; } = TimeProvider.System;
 
-    /// <summary>What the run is made of.</summary>
+    /// <summary>The roles and engines of the run.</summary>
     internal HostParts Parts => HostParts.With(Roles, [.. Engines]);
 
     /// <summary>Reads a job for these workers.</summary>
-    /// <exception cref="TopologyException">It cannot run as it is written.</exception>
+    /// <exception cref="TopologyException">The job is invalid.</exception>
     internal JobPlan Read(string path)
     {
-        var parts = Parts; // Its engines are words of the job file too.
+        var parts = Parts; // The job file can name these engines too.
         var reading = new JobSource(YamlSpecReader.Read, Kinds).Read(
             path,
             [.. Overrides.Select(static value => $"{value.Key}={value.Value}")],

@@ -8,10 +8,12 @@ using FlameEdge.State;
 
 namespace FlameEdge;
 
-/// <summary>A learned model: the file <c>predictor.onnx</c> of a run. It takes rows as they were measured. Safe for many threads.</summary>
+/// <summary>
+/// A learned model, loaded from the <c>predictor.onnx</c> of a run. It takes rows as they were measured and is thread-safe.
+/// </summary>
 public sealed class FlameEdgeModel : IDisposable
 {
-    // Enough that switching threads costs nothing beside predicting.
+    // Large enough that a thread switch costs little compared with the predictions.
     private const int RowsAtOnce = 1024;
     private const string NeedsFigures =
         "The model was learned with 'standardize: local' and needs 'mean' and 'deviation' of the machine, "
@@ -21,7 +23,7 @@ public sealed class FlameEdgeModel : IDisposable
 
     private FlameEdgeModel(Predictor predictor) => _predictor = predictor;
 
-    /// <summary>Names of the columns that it reads, as a row needs them.</summary>
+    /// <summary>The names of the columns that a row must have.</summary>
     public IReadOnlyList<string> Features => field ??= [.. _predictor.Columns.Numbers, .. _predictor.Columns.Texts];
 
     /// <summary>Names of the classes, in the order of <see cref="Prediction.Probabilities"/>; empty for a model of measured values.</summary>
@@ -37,7 +39,7 @@ public sealed class FlameEdgeModel : IDisposable
         return new(Predictor.Open(path));
     }
 
-    /// <summary>Opens the bytes of such a file; <paramref name="name"/> is what messages call it.</summary>
+    /// <summary>Opens a predictor from its bytes. <paramref name="name"/> names the model in errors.</summary>
     internal static FlameEdgeModel Of(byte[] content, string name) => new(Predictor.Open(content, name));
 
     /// <summary>Writes the model to a file, which <see cref="Open"/> and any program with ONNX Runtime can read. An existing file is replaced.</summary>
@@ -49,9 +51,13 @@ public sealed class FlameEdgeModel : IDisposable
     }
 
     /// <summary>Predicts the class or the measured values of a row.</summary>
-    /// <param name="row">A value for each of <see cref="Features"/>: a number, a text, or null where it is missing. Other columns are ignored.</param>
-    /// <exception cref="ArgumentException">A column is not there, or holds something else than the model learned from.</exception>
-    /// <exception cref="InvalidOperationException">The model takes images, or needs many rows of a machine to know its usual values: use <see cref="PredictAsync"/>.</exception>
+    /// <param name="row">
+    /// A value for each of <see cref="Features"/>: a number, a text, or null if the value is missing. Other columns are ignored.
+    /// </param>
+    /// <exception cref="ArgumentException">A column is missing, or holds another kind of value than the model learned from.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The model takes images, or needs many rows of a machine to know its usual values: use <see cref="PredictAsync"/>.
+    /// </exception>
     public Prediction Predict(IReadOnlyDictionary<string, object?> row)
     {
         ArgumentNullException.ThrowIfNull(row);
@@ -66,7 +72,7 @@ public sealed class FlameEdgeModel : IDisposable
     /// <summary>Predicts the class or the measured values of each row of a file, in its order.</summary>
     /// <remarks>A model of windows cuts a file of raw samples as its job did, and gives one prediction for each window.</remarks>
     /// <param name="csvFile">A CSV or JSON file with the columns that the model learned from, in any order.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="cancellationToken">Ends the stream.</param>
     /// <exception cref="DatasetException">The file is missing or broken, or lacks most of the columns.</exception>
     public IAsyncEnumerable<Prediction> PredictAsync(string csvFile, CancellationToken cancellationToken = default)
     {
@@ -79,7 +85,7 @@ public sealed class FlameEdgeModel : IDisposable
 
     private async IAsyncEnumerable<Prediction> RowsAsync(string path, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        // The file's own mean and deviation belong to this file alone.
+        // Uses a separate predictor, so that this file's mean and deviation do not affect other calls.
         using var own = IsStandardizedLocally ? Predictor.Open(_predictor.Content.ToArray(), "the model") : null;
         var predictor = own ?? _predictor;
         var reading = Task.Run(() => ReadingBudget.Within(null, () => Read(predictor, path), cancellationToken), cancellationToken);

@@ -3,7 +3,7 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge;
 
-/// <summary>What a job has learned. Dispose it to free the model, and to delete the files of a run without a folder of its own.</summary>
+/// <summary>The result of a job. Dispose it to free the model and to delete the run's folder if that is temporary.</summary>
 public sealed class FlameEdgeResult : IDisposable
 {
     private readonly Lock _gate = new();
@@ -23,7 +23,7 @@ public sealed class FlameEdgeResult : IDisposable
     /// <summary>The folder with all files of the run: <c>result.json</c>, <c>predictor.onnx</c>, <c>personal/</c> and others.</summary>
     public string Folder { get; }
 
-    /// <summary>All rounds, with scores, and what became of each worker.</summary>
+    /// <summary>All rounds with their scores, and the outcome of each worker.</summary>
     /// <exception cref="InvalidOperationException">The top aggregator ran elsewhere, or the job has none.</exception>
     public JobResult Record =>
         _record ?? throw new InvalidOperationException("The results of a job are where its top aggregator runs, and it did not run here");
@@ -31,14 +31,18 @@ public sealed class FlameEdgeResult : IDisposable
     /// <summary>Share of held-out rows that the last model classifies correctly, from 0 to 1; null without held-out rows, and for models of measured values.</summary>
     public double? Accuracy => _record is { Rounds: [.., var last] } ? last.Accuracy : null;
 
-    /// <summary>Why the model may be of no use, or why its score means little, such as a class that it never finds. Mostly empty.</summary>
+    /// <summary>
+    /// Warnings that the model may be useless or its score misleading, such as a class that it never finds. Usually empty.
+    /// </summary>
     public IReadOnlyList<string> Doubts => _record?.Doubts ?? [];
 
-    /// <summary>All features by what boosted trees gained from them, the largest share first. Empty for other models.</summary>
+    /// <summary>The features ranked by their share of the gain of boosted trees, largest first. Empty for other models.</summary>
     public IReadOnlyList<FeatureShare> Importance => _record?.Importance ?? [];
 
     /// <summary>The learned model; disposed with this result.</summary>
-    /// <exception cref="ModelMismatchException">The run left none that takes named columns; the message says why.</exception>
+    /// <exception cref="ModelMismatchException">
+    /// The run produced no model that takes named columns. The message gives the reason.
+    /// </exception>
     /// <exception cref="InvalidOperationException">The top aggregator ran elsewhere, or the job has none.</exception>
     public FlameEdgeModel Model
     {

@@ -3,18 +3,18 @@ namespace FlameEdge;
 /// <summary>What a controller can do with a job.</summary>
 public enum JobCommand
 {
-    /// <summary>Stop its workers for now. They keep their state.</summary>
+    /// <summary>Stops the job's workers temporarily. They keep their state.</summary>
     Pause,
 
-    /// <summary>Continue a paused job.</summary>
+    /// <summary>Continues a paused job.</summary>
     Resume,
 
-    /// <summary>Stop it for good. Its last checkpoint is kept.</summary>
+    /// <summary>Stops the job permanently and keeps its last checkpoint.</summary>
     Stop,
 
-    /// <summary>Stop it, and delete it with its checkpoint.</summary>
+    /// <summary>Stops the job and deletes it with its checkpoint.</summary>
     Delete,
 
-    /// <summary>Return to its previous model on all devices that use it on live data.</summary>
+    /// <summary>Returns to the job's previous model on all agents that use the model on live data.</summary>
     PreviousModel,
 }

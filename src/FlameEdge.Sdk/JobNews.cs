@@ -5,16 +5,16 @@ using FlameEdge.Hosting;
 
 namespace FlameEdge;
 
-/// <summary>Something that happened in a job. One of its messages is set, the others are null.</summary>
+/// <summary>An event in a job. Exactly one of the message properties is set, and the others are null.</summary>
 /// <param name="Job">Name of the job.</param>
 /// <param name="Sender">The agent or controller that reports it.</param>
-/// <param name="Time">When it was sent. For programs of the first release, when it arrived.</param>
+/// <param name="Time">When the event was sent. If the sender runs the first release, when the event arrived.</param>
 public sealed record JobNews(string Job, string Sender, DateTimeOffset Time)
 {
     /// <summary>A round is over, or its model was scored.</summary>
     public RoundNotice? Round { get; init; }
 
-    /// <summary>What became of the workers in a round.</summary>
+    /// <summary>The verdict on each worker's update in a round.</summary>
     public VerdictsEvent? Verdicts { get; init; }
 
     /// <summary>The controller has changed the job's phase, moved a worker, or refused a request.</summary>

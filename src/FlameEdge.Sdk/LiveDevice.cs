@@ -6,10 +6,10 @@ namespace FlameEdge;
 /// <summary>A device that an agent monitors.</summary>
 public sealed record LiveDevice
 {
-    /// <summary>The agent.</summary>
+    /// <summary>The name of the agent that monitors the device.</summary>
     public required string Agent { get; init; }
 
-    /// <summary>Its telemetry dataset.</summary>
+    /// <summary>The name of the device's telemetry dataset.</summary>
     public required string Dataset { get; init; }
 
     /// <summary>The device as topics name it; <c>all</c> for all devices of the dataset together.</summary>
@@ -18,13 +18,13 @@ public sealed record LiveDevice
     /// <summary>The device's own name, which may be any text.</summary>
     public string Name => State.Device;
 
-    /// <summary>What it shows.</summary>
+    /// <summary>The current state of the device.</summary>
     public required LiveState State { get; init; }
 
-    /// <summary>Why it needs attention; null where it does not.</summary>
+    /// <summary>The device's alarm; null if there is none.</summary>
     public LiveAlarm? Alarm { get; init; }
 
-    /// <summary>What people are asked about it; null where nothing is open.</summary>
+    /// <summary>The open question about the device; null if there is none.</summary>
     public LiveQuestion? Question { get; init; }
 
     /// <summary>The last answer or command that its agent has refused, until another one takes effect; null for none.</summary>
@@ -33,17 +33,17 @@ public sealed record LiveDevice
     /// <summary>True while its agent is lost. The other values are then out of date.</summary>
     public bool IsLost { get; init; }
 
-    /// <summary>True while it sends without an alarm, and its agent does not yet know what is usual for it.</summary>
+    /// <summary>True while the device sends data without an alarm and its agent is still learning its usual values.</summary>
     /// <remarks><see cref="LiveState.LearningUntil"/> has the expected end.</remarks>
     public bool IsLearning { get; init; }
 
-    /// <summary>True if the agent does not monitor it any more. It comes no more after that.</summary>
+    /// <summary>True if the agent no longer monitors the device. This is the device's last item in the stream.</summary>
     public bool IsGone { get; init; }
 
-    /// <summary>Where its messages stand.</summary>
+    /// <summary>The key that identifies the device's topics.</summary>
     internal DeviceId Key => new(new(Agent), Dataset, Id);
 
-    /// <summary>A device as its messages show it.</summary>
+    /// <summary>Creates a device from its latest messages.</summary>
     internal static LiveDevice Of(DeviceReading device) =>
         new()
         {

@@ -5,10 +5,16 @@ using FlameEdge.Predicting;
 namespace FlameEdge;
 
 /// <summary>What a model predicts for a row.</summary>
-/// <param name="Class">The most probable class; null from models of measured values, and where a value is missing that nothing can replace.</param>
+/// <param name="Class">
+/// The most probable class. Null if the model predicts measured values, or if a value is missing and has no replacement.
+/// </param>
 /// <param name="Confidence">Its probability, from 0 to 1; 0 without a class.</param>
-/// <param name="Values">Measured values by the name of their column, each in its own unit, NaN where a value is missing; empty from models of classes.</param>
-/// <param name="Probabilities">The probability of each class, in the order of <see cref="FlameEdgeModel.Classes"/>; empty from models of measured values.</param>
+/// <param name="Values">
+/// The measured values by column name, each in its own unit, or NaN if an input is missing. Empty if the model predicts classes.
+/// </param>
+/// <param name="Probabilities">
+/// The probability of each class, in the order of <see cref="FlameEdgeModel.Classes"/>; empty from models of measured values.
+/// </param>
 public sealed record Prediction(
     string? Class,
     double Confidence,

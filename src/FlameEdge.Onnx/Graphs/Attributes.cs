@@ -66,7 +66,7 @@ internal static class Attributes
 
     public static string Text(this NodeProto node, string name, string otherwise) => node.Find(name)?.S.ToStringUtf8() ?? otherwise;
 
-    /// <summary>A list of integers, or null where the node has no such attribute.</summary>
+    /// <summary>A list of integers, or null if the node has no such attribute.</summary>
     public static long[]? Ints(this NodeProto node, string name) => node.Find(name)?.Ints.ToArray();
 
     public static AttributeProto? Find(this NodeProto node, string name) =>

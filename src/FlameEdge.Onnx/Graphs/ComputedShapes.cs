@@ -3,10 +3,12 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>States as constants the shapes that a model computes from the sizes of its values, so that the sizes after them become known.</summary>
+/// <summary>Replaces shapes that a model computes at run time with constants, so that the sizes of later values can be inferred.</summary>
 internal static class ComputedShapes
 {
-    /// <summary>Settles what <paramref name="types"/> suffice for; true where something changed, and more may follow from it.</summary>
+    /// <summary>
+    /// Replaces each shape that follows from <paramref name="types"/>. Returns true if the graph changed, so another pass may find more.
+    /// </summary>
     public static bool Settle(ForwardGraph forward, ValueTypes types)
     {
         var computed = forward
@@ -31,7 +33,7 @@ internal static class ComputedShapes
         return settled;
     }
 
-    // 0 keeps the size of the same axis, -1 is what remains: at most one such can be said.
+    // In a Reshape, 0 keeps the size of the same axis and -1 takes the remainder. At most one size may be -1.
     private static long[]? Constant(NodeProto node, string?[] target, TensorInfo? input)
     {
         var keeps = node.Int("allowzero", 0) == 0;

@@ -2,7 +2,9 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Takes operators apart for which the runtime infers no shapes, so that what comes after them can be differentiated.</summary>
+/// <summary>
+/// Replaces operators whose shapes the runtime cannot infer with simpler ones, so that later nodes can be differentiated.
+/// </summary>
 internal static class Decompositions
 {
     /// <summary>Rewrites such nodes of <paramref name="graph"/>, written for <paramref name="opset"/>.</summary>
@@ -11,7 +13,7 @@ internal static class Decompositions
             node.OpType == "GroupNormalization" && node.Input.Count == 3 ? GroupNormalization(node, writer, perGroup: opset < 21) : null
         );
 
-    // The groups of a sample are normalized like the channels of an instance; 18 scales per group, 21 per channel.
+    // Normalizes each group like a channel of InstanceNormalization. Operator set 18 scales per group, set 21 per channel.
     private static Value GroupNormalization(NodeProto node, GraphWriter writer, bool perGroup)
     {
         var x = writer.Existing(node.Input[0]);
@@ -32,7 +34,7 @@ internal static class Decompositions
         return ((normalized.Reshape(channels) * scale.Unsqueeze(1)) + bias.Unsqueeze(1)).Reshape(x.Shape());
     }
 
-    // Made by a node, as stored tensors would be taken for weights.
+    // Uses a node, because a stored tensor would be treated as a weight.
     private static Value Repeated(GraphWriter writer, float value, long count) =>
         writer.Op("ConstantOfShape", [writer.Integers(count)], Attributes.Of("value", Tensors.Of("", [1], [value])));
 }

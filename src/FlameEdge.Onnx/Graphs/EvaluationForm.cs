@@ -5,7 +5,9 @@ namespace FlameEdge.Onnx.Graphs;
 /// <summary>The model as it is scored and served: Dropout keeps everything, BatchNormalization uses its stored statistics.</summary>
 internal static class EvaluationForm
 {
-    /// <summary>The evaluation form of <paramref name="forward"/>, which stays as it is; the very same where nothing is in training mode.</summary>
+    /// <summary>
+    /// Returns the evaluation form without changing <paramref name="forward"/>. Returns the same object if no node is in training mode.
+    /// </summary>
     public static ForwardGraph Of(ForwardGraph forward)
     {
         if (!forward.Graph.Node.Any(node => TrainingModes.IsOn(node, forward)))
@@ -29,7 +31,7 @@ internal static class EvaluationForm
         return new ForwardGraph(model, forward.Name);
     }
 
-    // The next statistics are what they were; outputs of the model that show them are of no use to anybody who serves it.
+    // The next statistics equal the stored ones. A served model does not need them as outputs, so those outputs are removed.
     private static void FixStatistics(NodeProto node, GraphProto graph)
     {
         node.Attribute.Remove(node.Find("training_mode"));

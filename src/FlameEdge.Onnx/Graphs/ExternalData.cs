@@ -6,16 +6,19 @@ using Google.Protobuf;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Brings the tensors into a model whose values lie in files beside it, as exporters write them for all but small models.</summary>
+/// <summary>Loads tensor values from data files beside a model. Exporters write such files for all but small models.</summary>
 internal static class ExternalData
 {
     // The runtime takes a model as one message, which cannot be larger than 2 GiB.
     private const long MostBytes = 2_000_000_000;
 
-    /// <summary>True where values of <paramref name="model"/> lie in other files.</summary>
+    /// <summary>True if <paramref name="model"/> stores values in other files.</summary>
     public static bool IsIn(ModelProto model) => model.Graph?.Initializer.Any(IsOutside) == true;
 
-    /// <summary>Reads them from files in <paramref name="folder"/>, and from nowhere else; <paramref name="files"/> opens them, <paramref name="where"/> is what messages call the model.</summary>
+    /// <summary>
+    /// Reads the external values, only from files in <paramref name="folder"/>. <paramref name="files"/> opens the files, and
+    /// <paramref name="where"/> names the model in errors.
+    /// </summary>
     /// <exception cref="ModelMismatchException">A file is not there, or does not hold what the model claims.</exception>
     public static void Load(ModelProto model, DataFolder files, string folder, string where)
     {
@@ -40,7 +43,7 @@ internal static class ExternalData
 
     private static string? Find(TensorProto tensor, string key) => tensor.ExternalData.FirstOrDefault(entry => entry.Key == key)?.Value;
 
-    // A name with a folder in it could lead anywhere.
+    // Rejects a name that contains a folder, because it could point to any file.
     private static string PathOf(string location, string folder, TensorProto tensor, string where)
     {
         if (location is "" or "." or ".." || location.AsSpan().ContainsAny('/', '\\', '\0'))
@@ -78,7 +81,7 @@ internal static class ExternalData
                     : -1;
     }
 
-    // Before anything is allocated. Tensors do not overlap, so together they are no larger than their file.
+    // Runs before any allocation. Tensors do not overlap, so together they are no larger than their file.
     private static void Check(List<(TensorProto Tensor, (long Offset, long Length) Range)> tensors, long size, ref long left, string where)
     {
         var total = 0L;

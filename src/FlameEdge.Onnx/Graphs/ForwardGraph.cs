@@ -3,17 +3,19 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>A forward model whose wiring was checked: every value has one maker and is made before it is read.</summary>
+/// <summary>A forward model with checked connections: each value is produced once, before any node reads it.</summary>
 internal sealed class ForwardGraph
 {
-    // Each round settles the shapes that the round before made known; deeper chains stay open.
+    // Each round resolves the shapes that the previous round made known. Longer chains stay unresolved.
     private const int MaxRounds = 32;
 
     private readonly Dictionary<string, TensorProto> _initializers;
     private readonly Dictionary<string, NodeProto> _constants;
 
-    /// <summary>Checks and owns <paramref name="model"/>; <paramref name="name"/> is what messages call it.</summary>
-    /// <exception cref="ModelMismatchException">A value is read that nobody makes, is made twice, or the nodes go in a circle.</exception>
+    /// <summary>Checks <paramref name="model"/> and takes ownership of it. <paramref name="name"/> names the model in errors.</summary>
+    /// <exception cref="ModelMismatchException">
+    /// A value is read but never produced, a value is produced twice, or the nodes form a cycle.
+    /// </exception>
     public ForwardGraph(ModelProto model, string name)
     {
         Model = model;
@@ -30,12 +32,12 @@ internal sealed class ForwardGraph
             model.Graph.Input.Remove(input);
         }
 
-        // What the file says of its values was true of its own batch; it is inferred again.
+        // The shapes in the file apply to the batch of the export, so they are inferred again.
         model.Graph.ValueInfo.Clear();
         CheckWiring();
     }
 
-    /// <summary>What messages call the model.</summary>
+    /// <summary>The model's name in error messages.</summary>
     public string Name { get; }
 
     /// <summary>The model, operator set 17 or newer.</summary>
@@ -47,7 +49,10 @@ internal sealed class ForwardGraph
     /// <summary>The tensors stored in the model.</summary>
     public IReadOnlyDictionary<string, TensorProto> Initializers => _initializers;
 
-    /// <summary>The outputs that a loss may read: a file made for training shows running statistics as well, which no gradient moves.</summary>
+    /// <summary>
+    /// The outputs that a loss may read. Excludes the running statistics that a file exported for training also outputs, which no gradient
+    /// changes.
+    /// </summary>
     public IReadOnlyList<ValueInfoProto> Answers
     {
         get
@@ -60,11 +65,11 @@ internal sealed class ForwardGraph
         }
     }
 
-    /// <summary>Types and shapes of its values, inferred when first asked for; sizes of inputs must be settled before.</summary>
+    /// <summary>The types and shapes of all values, inferred on first use. The sizes of the inputs must be set first.</summary>
     /// <exception cref="ModelMismatchException">The runtime found an operator, a type or a size that does not fit.</exception>
     public ValueTypes Types => field ??= Infer();
 
-    /// <summary>The value of <paramref name="name"/> where the model states it, as an initializer or a Constant node; else null.</summary>
+    /// <summary>The initializer or Constant tensor called <paramref name="name"/>, or null if there is none.</summary>
     public TensorProto? ConstantOf(string name) =>
         Initializers.GetValueOrDefault(name) ?? (_constants.GetValueOrDefault(name) is { } node ? Tensors.Of(node) : null);
 

@@ -4,7 +4,7 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Appends nodes, constants and inputs to a graph under names that nothing in it has yet.</summary>
+/// <summary>Appends nodes, constants and inputs to a graph and gives each a unique name.</summary>
 internal sealed class GraphWriter
 {
     private readonly GraphProto _graph;
@@ -41,7 +41,7 @@ internal sealed class GraphWriter
             node.Input.Add(input.Name ?? "");
         }
 
-        // Optional inputs that are left out at the end are not said at all: older operators do not know them.
+        // Drops omitted optional inputs at the end of the list, because older operators do not accept them.
         while (node.Input.Count > 0 && node.Input[^1].Length == 0)
         {
             node.Input.RemoveAt(node.Input.Count - 1);
@@ -61,16 +61,16 @@ internal sealed class GraphWriter
         return [.. node.Output.Select(Existing)];
     }
 
-    /// <summary>The type of the numbers that are written into formulas: float32, or double where the values around them are.</summary>
+    /// <summary>The type of the constants in formulas: float32, or double if the surrounding values are double.</summary>
     public DataType Precision { get; set; } = DataType.Float;
 
-    /// <summary>A scalar of the present precision, stored once however often it is asked for.</summary>
+    /// <summary>A scalar of the current precision. Each distinct value is stored once.</summary>
     public Value Scalar(float value) =>
         Constant(string.Create(CultureInfo.InvariantCulture, $"{Precision} {value:R}"), name =>
             Tensors.OfType(Precision, name, [], [value])
         );
 
-    /// <summary>A list of int64, [count], stored once however often it is asked for.</summary>
+    /// <summary>An int64 list of shape [count]. Each distinct list is stored once.</summary>
     public Value Integers(params long[] values) =>
         Constant($"integers {string.Join(' ', values)}", name => Tensors.Of(name, [values.Length], values));
 
@@ -78,10 +78,10 @@ internal sealed class GraphWriter
     public Value Integer(long value) =>
         Constant(string.Create(CultureInfo.InvariantCulture, $"integer {value}"), name => Tensors.Of(name, [], [value]));
 
-    /// <summary>Zeros of the present precision; <paramref name="shape"/> is int64 [rank].</summary>
+    /// <summary>Zeros of the current precision. <paramref name="shape"/> is int64 [rank].</summary>
     public Value Zeros(Value shape) => Op("ConstantOfShape", [shape], Attributes.Of("value", Tensors.OfType(Precision, "", [1], [0])));
 
-    /// <summary>A tensor of the present precision; <paramref name="values"/> row-major.</summary>
+    /// <summary>A tensor of the current precision. <paramref name="values"/> is in row-major order.</summary>
     public Value Tensor(long[] shape, float[] values)
     {
         var tensor = Tensors.OfType(Precision, Fresh("tensor"), shape, values);
@@ -96,7 +96,7 @@ internal sealed class GraphWriter
         return Existing(tensor.Name);
     }
 
-    /// <summary>Adds a graph input; a dimension is a size or, where it is open, a name.</summary>
+    /// <summary>Adds a graph input. Each dimension is a size, or a name if the size is not fixed.</summary>
     public Value Input(string wish, DataType type, IEnumerable<object> dimensions)
     {
         var name = Fresh(wish);
@@ -104,7 +104,10 @@ internal sealed class GraphWriter
         return Existing(name);
     }
 
-    /// <summary>Makes <paramref name="value"/> a graph output and returns its name there: its own where a node makes it, else that of a copy, which begins with <paramref name="wish"/>.</summary>
+    /// <summary>
+    /// Makes <paramref name="value"/> a graph output and returns the output's name. A value that no node produces, or that is an output
+    /// already, is copied to a name that starts with <paramref name="wish"/>.
+    /// </summary>
     public string Output(Value value, string wish)
     {
         var isFree = MakerOf(value) is not null && _graph.Output.All(output => output.Name != value.Name);
@@ -113,17 +116,17 @@ internal sealed class GraphWriter
         return name;
     }
 
-    /// <summary>The node that makes <paramref name="value"/>, or null where it is an input or stored.</summary>
+    /// <summary>The node that produces <paramref name="value"/>, or null if the value is an input or a stored tensor.</summary>
     public NodeProto? MakerOf(Value value) => _graph.Node.LastOrDefault(node => node.Output.Contains(value.Name));
 
-    /// <summary>True where a node reads <paramref name="value"/>, or it is an output.</summary>
+    /// <summary>True if a node reads <paramref name="value"/> or the value is a graph output.</summary>
     public bool IsRead(Value value) =>
         _graph.Node.Any(node => node.Input.Contains(value.Name)) || _graph.Output.Any(output => output.Name == value.Name);
 
-    /// <summary>A name that nothing in the graph has yet: <paramref name="wish"/>, numbered where it is taken.</summary>
+    /// <summary>Returns an unused name: <paramref name="wish"/>, with a number if that name is taken.</summary>
     public string Fresh(string wish)
     {
-        // Numbers up to the last one given are taken: thousands of nodes of a kind must not each try them all.
+        // Continues from the last number, so that thousands of nodes of one kind do not each try all earlier numbers.
         var number = _numbers.GetValueOrDefault(wish);
         var name = number == 0 ? wish : $"{wish}_{number}";
         while (!_names.Add(name))

@@ -5,24 +5,26 @@ using Google.Protobuf;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Reads a model file with distrust: nothing is allocated for what it only claims, and no other file is opened but the data beside it.</summary>
+/// <summary>
+/// Reads an untrusted model file. Checks declared sizes before it allocates, and opens no other file except the model's data files.
+/// </summary>
 internal static class ModelFile
 {
-    /// <summary>The first version of the operator set that is understood; before it operators were not broadcast by themselves.</summary>
+    /// <summary>The oldest supported operator set. In earlier sets, operators did not broadcast automatically.</summary>
     public const int OldestOpset = 7;
 
-    /// <summary>The last version of the operator set that is understood: the newest that the runtime on board takes.</summary>
+    /// <summary>The newest supported operator set, which is the newest that the bundled runtime accepts.</summary>
     public const int NewestOpset = 26;
 
-    // ScatterElements learned to add at 16: with everything older raised to 17 the gradient rules face one dialect less.
+    // ScatterElements can add from set 16 on. Older models are converted to set 17, so the gradient rules handle fewer variants.
     private const int WorkingOpset = 17;
 
     /// <summary>Reads the file at <paramref name="path"/>.</summary>
-    /// <exception cref="ModelMismatchException">There is no such file, or it is not a model that can be understood.</exception>
+    /// <exception cref="ModelMismatchException">The file is missing or is not a supported model.</exception>
     public static ModelProto Read(string path) => Read(DataFolder.Everywhere, path);
 
-    /// <summary>Reads a file that a job names, with its data beside it.</summary>
-    /// <exception cref="ModelMismatchException">There is no such file, it is refused, or it is not a model that can be understood.</exception>
+    /// <summary>Reads a model file that a job names, and the data files beside it.</summary>
+    /// <exception cref="ModelMismatchException">The file is missing, is not allowed, or is not a supported model.</exception>
     public static ModelProto Read(DataFolder folder, string path)
     {
         var name = Path.GetFileName(path);
@@ -38,11 +40,11 @@ internal static class ModelFile
         }
     }
 
-    /// <summary>The version of the operator set that the file at <paramref name="path"/> was written for; it was read before.</summary>
+    /// <summary>The operator set of the file at <paramref name="path"/>. The file must have been read successfully before.</summary>
     public static long OpsetOf(string path) => Opset(ModelProto.Parser.ParseFrom(File.ReadAllBytes(path)))?.Version ?? 0;
 
-    /// <summary>The bytes of the file at <paramref name="path"/>, with the values that lie in files beside it.</summary>
-    /// <exception cref="ModelMismatchException">There is no such file, it is no model, or its data are not beside it.</exception>
+    /// <summary>The bytes of the model at <paramref name="path"/>, including the values from its data files.</summary>
+    /// <exception cref="ModelMismatchException">The file is missing or is not a model, or its data files are not beside it.</exception>
     public static byte[] Whole(string path)
     {
         var name = Path.GetFileName(path);
@@ -64,11 +66,11 @@ internal static class ModelFile
         }
     }
 
-    /// <summary>Reads a model from memory; <paramref name="where"/> is what messages call it.</summary>
-    /// <exception cref="ModelMismatchException">The bytes are not a model that can be understood.</exception>
+    /// <summary>Reads a model from memory. <paramref name="where"/> names the model in errors.</summary>
+    /// <exception cref="ModelMismatchException">The bytes are not a supported model.</exception>
     public static ModelProto Parse(ReadOnlySpan<byte> bytes, string where) => Understand(Decode(bytes, where), where);
 
-    /// <summary>The refusal of a file that no program would write; <paramref name="where"/> is what messages call it.</summary>
+    /// <summary>Creates the exception for a damaged file. <paramref name="where"/> names the model.</summary>
     public static ModelMismatchException Damaged(string where, string fault) =>
         new($"{where}: {fault}; the file is damaged: copy or export it again");
 
@@ -108,7 +110,8 @@ internal static class ModelFile
         return model;
     }
 
-    private static string FolderOf(string path) => Path.GetDirectoryName(Path.GetFullPath(path))!; // A file has a folder.
+    // The full path of a file always has a folder.
+    private static string FolderOf(string path) => Path.GetDirectoryName(Path.GetFullPath(path))!;
 
     private static ModelMismatchException Unreadable(string path, Exception exception) =>
         exception is FileNotFoundException or DirectoryNotFoundException
@@ -153,7 +156,7 @@ internal static class ModelFile
     private static OperatorSetIdProto? Opset(ModelProto model) =>
         model.OpsetImport.FirstOrDefault(import => import.Domain is "" or "ai.onnx");
 
-    // The versions that were released together; a runtime may refuse an operator set newer than the file's own version.
+    // The IR version released with each operator set. A runtime may reject an operator set that is newer than the file's IR version.
     private static long IrVersionOf(long opset) =>
         opset switch
         {

@@ -3,12 +3,12 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Looks at every node before the runtime does: what it would divide by must not be zero, and what it would open must not be there.</summary>
+/// <summary>Checks each node before the runtime loads it. Divisors must not be zero, and no tensor may refer to another file.</summary>
 internal static class NodeChecks
 {
     private const int MostAxes = 16;
 
-    // Steps, windows and groups are divided by.
+    // The runtime divides by these attributes.
     private static readonly HashSet<string> s_counts = new(StringComparer.Ordinal)
     {
         "strides",
@@ -30,8 +30,8 @@ internal static class NodeChecks
         "axes",
     };
 
-    /// <summary>Refuses a node that cannot be meant; <paramref name="where"/> is what messages call the model.</summary>
-    /// <exception cref="ModelMismatchException">The node cannot be trusted.</exception>
+    /// <summary>Rejects an invalid node. <paramref name="where"/> names the model in errors.</summary>
+    /// <exception cref="ModelMismatchException">The node is damaged or not supported.</exception>
     public static void Check(NodeProto node, string where)
     {
         if (node.OpType.Length == 0 || node.Output.All(output => output.Length == 0))

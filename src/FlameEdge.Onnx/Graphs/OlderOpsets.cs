@@ -3,12 +3,14 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Says in the words of operator set 17 what files of the sets 7 to 16 say in their own.</summary>
-/// <remarks>Most operators kept their words. What moved: lists from attributes to inputs, and the meaning of Softmax and BatchNormalization.</remarks>
+/// <summary>Converts graphs of the operator sets 7 to 16 to operator set 17.</summary>
+/// <remarks>
+/// Most operators are unchanged. Some lists moved from attributes to inputs, and Softmax and BatchNormalization changed their meaning.
+/// </remarks>
 internal static class OlderOpsets
 {
     /// <summary>Rewrites the nodes of <paramref name="graph"/>; initializers and wiring stay.</summary>
-    /// <exception cref="ModelMismatchException">A node says something that later operator sets have no words for.</exception>
+    /// <exception cref="ModelMismatchException">A node has no equivalent in later operator sets.</exception>
     public static void Raise(GraphProto graph, long opset, string where) => Rewriting.Of(graph, (node, writer) =>
         {
             switch (node.OpType)
@@ -22,7 +24,7 @@ internal static class OlderOpsets
                 case "Softmax" or "LogSoftmax" or "Hardmax" when opset < 13:
                     return Flattened(node, writer);
                 case "Dropout" when opset < 12:
-                    // Before 12 it says its ratio, but always keeps everything.
+                    // Before set 12, Dropout has a ratio but never drops a value.
                     Forget(node, "ratio");
                     KeepOutputs(node, 1);
                     break;
@@ -60,7 +62,7 @@ internal static class OlderOpsets
             return null;
         });
 
-    // Up to 12 the axis, 1 by default, divided the dimensions into rows and columns, and the function went over whole rows.
+    // Up to set 12, the axis (default 1) split the dimensions into rows and columns, and the function applied to whole rows.
     private static Value? Flattened(NodeProto node, GraphWriter writer)
     {
         var axis = node.Int("axis", 1);
@@ -74,7 +76,7 @@ internal static class OlderOpsets
         return writer.Op(node.OpType, [rows], Attributes.Of("axis", 1L)).Reshape(x.Shape());
     }
 
-    // Up to 10 the nearest value was the one before where an axis grows, and the one after where it shrinks.
+    // Up to set 10, "nearest" rounded down on an axis that grows and up on an axis that shrinks.
     private static Value? Resized(NodeProto node, GraphWriter writer, GraphProto graph)
     {
         node.Attribute.Add(Attributes.Of("coordinate_transformation_mode", "asymmetric"));
@@ -103,7 +105,7 @@ internal static class OlderOpsets
         return null;
     }
 
-    // None where they are computed.
+    // Empty if the factors are computed at run time.
     private static float[] FactorsOf(string name, GraphProto graph)
     {
         var constant = graph.Node.FirstOrDefault(node => node.OpType == "Constant" && node.Output.Contains(name));
@@ -111,7 +113,7 @@ internal static class OlderOpsets
         return tensor is null ? [] : Tensors.TryFloats(tensor) ?? [];
     }
 
-    // Up to 13 the number of outputs told the mode; the last two only helped the backward pass.
+    // Up to set 13, the number of outputs selected the mode. The last two outputs only served the backward pass.
     private static void Normalize(NodeProto node, string where)
     {
         if (node.Int("spatial", 1) == 0)

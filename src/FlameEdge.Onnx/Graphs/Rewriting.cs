@@ -2,12 +2,12 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Goes over the nodes of a graph and lets a rule change each, or put others in its place.</summary>
+/// <summary>Applies a rule that changes or replaces the nodes of a graph.</summary>
 internal static class Rewriting
 {
     /// <summary>
-    /// Applies <paramref name="rule"/> to every node, in order. It may change the node and return null; or it appends other nodes and
-    /// returns the value that takes the place of the first output.
+    /// Applies <paramref name="rule"/> to every node, in order. The rule either changes the node and returns null, or appends other nodes
+    /// and returns the value that replaces the first output.
     /// </summary>
     public static void Of(GraphProto graph, Func<NodeProto, GraphWriter, Value?> rule)
     {

@@ -3,11 +3,11 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Follows lists of sizes through a graph, as exporters write them: Shape, Gather, Concat and the like.</summary>
-/// <remarks>A size is a number, the name of an open one, or null where nothing is known. The runtime itself does not follow them.</remarks>
+/// <summary>Evaluates the lists of sizes that exporters compute with Shape, Gather, Concat and similar nodes.</summary>
+/// <remarks>A size is a number, the name of an open size, or null if unknown. The runtime does not evaluate these lists.</remarks>
 internal sealed class SizeArithmetic
 {
-    // Longer lists are data and no sizes.
+    // Longer lists are treated as data, not as sizes.
     private const int MaxCount = 16;
 
     private readonly Dictionary<string, string?[]> _sizes = new(StringComparer.Ordinal);
@@ -27,7 +27,7 @@ internal sealed class SizeArithmetic
         }
     }
 
-    /// <summary>The sizes in the list <paramref name="value"/>, or null where it is no such list.</summary>
+    /// <summary>The sizes in the list <paramref name="value"/>, or null if the value is not a list of sizes.</summary>
     public string?[]? Of(string value)
     {
         if (_sizes.TryGetValue(value, out var sizes))
@@ -88,7 +88,7 @@ internal sealed class SizeArithmetic
         return parts.All(part => part is not null) ? [.. parts.SelectMany(part => part!)] : null;
     }
 
-    // A name survives only what does not change it.
+    // A named size is kept only if the operation does not change it, such as adding 0.
     private string?[]? Combine(NodeProto node, long neutral, Func<long, long, long> function)
     {
         if (

@@ -4,16 +4,20 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Refuses models whose values would be huge, before the runtime computes constants among them while it opens the model.</summary>
+/// <summary>
+/// Rejects models with huge values. The check must come first, because the runtime computes constant values when it opens a model.
+/// </summary>
 internal static class SizeLimits
 {
-    /// <summary>The most values that one node may make per sample, and all constant nodes together: 2^26, a quarter of a gigabyte of float32.</summary>
+    /// <summary>
+    /// The limit on values that one node produces per sample, and that all constant nodes produce together: 2^26, or 256 MiB of float32.
+    /// </summary>
     public const long MaxValuesPerSample = 1L << 26;
 
     /// <summary>The most nodes that a model may have.</summary>
     public const int MaxNodes = 20_000;
 
-    // Their outputs are as large as the numbers in their inputs say.
+    // The values of these operators' inputs determine the size of their outputs.
     private static readonly HashSet<string> s_growing = new(StringComparer.Ordinal)
     {
         "ConstantOfShape",
@@ -26,7 +30,7 @@ internal static class SizeLimits
     };
 
     /// <summary>Checks every value of <paramref name="forward"/>.</summary>
-    /// <exception cref="ModelMismatchException">A value is too large, or nothing can be told of its size.</exception>
+    /// <exception cref="ModelMismatchException">A value is too large, or its size is unknown.</exception>
     public static void Check(ForwardGraph forward, ValueTypes types)
     {
         var sizes = new SizeArithmetic(forward, types);
@@ -59,8 +63,10 @@ internal static class SizeLimits
         }
     }
 
-    /// <summary>Refuses an axis that no sample can have. ONNX Runtime allocates for each place of it when it optimizes the graph.</summary>
-    /// <exception cref="ModelMismatchException">An input or another value states such an axis.</exception>
+    /// <summary>
+    /// Rejects an axis that is longer than any sample. ONNX Runtime allocates memory for each position when it optimizes the graph.
+    /// </summary>
+    /// <exception cref="ModelMismatchException">An input or another value declares such an axis.</exception>
     public static void CheckAxes(GraphProto graph, string where)
     {
         foreach (var value in graph.Input.Concat(graph.ValueInfo).Concat(graph.Output))
@@ -89,7 +95,7 @@ internal static class SizeLimits
             _ => null,
         };
 
-    // Open sizes count once: they are the batch.
+    // An open size is the batch and counts as 1.
     private static double Count(string?[]? sizes) =>
         sizes?.Aggregate(1.0, (product, size) =>
             double.TryParse(size, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
@@ -108,7 +114,7 @@ internal static class SizeLimits
         }
     }
 
-    // One size may be open without a name: a multiple of the batch. A constant has no batch.
+    // One size may be open and unnamed, as a multiple of the batch. A constant has no batch, so all its sizes must be known.
     private static void RefuseUnknown(string?[]? stated, bool isConstant, NodeProto node, ForwardGraph forward)
     {
         var open = stated?.Count(size => size is null || size.StartsWith('-')) ?? int.MaxValue;

@@ -28,7 +28,7 @@ internal static class Tensors
     public static TensorProto Of(string name, IEnumerable<long> shape, ReadOnlySpan<long> values) =>
         Raw(name, shape, DataType.Int64, MemoryMarshal.AsBytes(values));
 
-    /// <summary>The tensor that a Constant node states, or null where it states something else.</summary>
+    /// <summary>The tensor of a Constant node, or null if the node holds another kind of value.</summary>
     public static TensorProto? Of(NodeProto constant) =>
         constant.Attribute.FirstOrDefault() switch
         {
@@ -40,8 +40,8 @@ internal static class Tensors
             _ => null,
         };
 
-    /// <summary>Refuses a tensor whose values are not in the file, or not as many as its dimensions say. Allocates nothing.</summary>
-    /// <exception cref="ModelMismatchException">The tensor cannot be trusted.</exception>
+    /// <summary>Rejects a tensor whose values are in another file or do not match its dimensions. Allocates nothing.</summary>
+    /// <exception cref="ModelMismatchException">The tensor is damaged or external.</exception>
     public static void Check(TensorProto tensor, string where)
     {
         if (tensor.DataLocation == TensorProto.Types.DataLocation.External || tensor.ExternalData.Count > 0)
@@ -60,7 +60,7 @@ internal static class Tensors
     }
 
     /// <summary>How many bytes the values of <paramref name="tensor"/> take, by its dimensions and type.</summary>
-    /// <exception cref="ModelMismatchException">They are more than any file holds, or of no fixed size.</exception>
+    /// <exception cref="ModelMismatchException">The size exceeds that of any file, or the type has no fixed size.</exception>
     public static long BytesClaimed(TensorProto tensor, string where) =>
         CountClaimed(tensor, where) * BytesOf(tensor.DataType) is var bytes && bytes <= long.MaxValue
             ? (long)bytes
@@ -73,7 +73,7 @@ internal static class Tensors
     public static float[] Floats(TensorProto tensor) =>
         tensor.HasRawData ? [.. MemoryMarshal.Cast<byte, float>(tensor.RawData.Span)] : [.. tensor.FloatData];
 
-    /// <summary>The values of a float32 or double tensor as float32, or null where it is of another type.</summary>
+    /// <summary>The values of a float32 or double tensor as float32, or null if the tensor has another type.</summary>
     public static float[]? TryFloats(TensorProto tensor) =>
         ((DataType)tensor.DataType, tensor.HasRawData) switch
         {
@@ -83,7 +83,7 @@ internal static class Tensors
             _ => null,
         };
 
-    /// <summary>The values of a tensor of truth values or bytes.</summary>
+    /// <summary>The values of a tensor of booleans or bytes.</summary>
     public static byte[] Bytes(TensorProto tensor) =>
         tensor.HasRawData ? tensor.RawData.ToByteArray() : [.. tensor.Int32Data.Select(value => (byte)value)];
 

@@ -5,10 +5,10 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>The model as it is trained: what is random or remembered within it comes from outside, so that a step is a pure function.</summary>
+/// <summary>The model in the form that is trained. Random masks and state are passed in, so that a step is a pure function.</summary>
 /// <remarks>
-/// A Dropout in training mode becomes a product with a mask that is a graph input. A BatchNormalization in training mode keeps its
-/// running statistics in buffers, whose next values are outputs of the node. Nodes in evaluation mode stay as they are.
+/// A Dropout in training mode becomes a product with a mask that is a graph input. A BatchNormalization in training mode keeps its running
+/// statistics in buffers, whose next values are outputs of the node. Nodes in evaluation mode stay as they are.
 /// </remarks>
 internal sealed class TrainingForm
 {
@@ -17,17 +17,22 @@ internal sealed class TrainingForm
 
     private TrainingForm(ForwardGraph graph) => Graph = graph;
 
-    /// <summary>The model; the masks are inputs, the buffers still initializers.</summary>
+    /// <summary>The model, with the masks as inputs and the buffers still as initializers.</summary>
     public ForwardGraph Graph { get; private set; }
 
-    /// <summary>What a feed has to draw anew for every step.</summary>
+    /// <summary>The masks that must be drawn again for every step.</summary>
     public IReadOnlyList<DropoutMask> Masks => _masks;
 
-    /// <summary>Stored tensors that every step replaces. As constants they would be wrong: the runtime folds a Conv and the BatchNormalization after it as if in evaluation mode.</summary>
+    /// <summary>
+    /// Stored tensors that every step replaces. They must not be constants, or the runtime folds a Conv and the following
+    /// BatchNormalization as in evaluation mode.
+    /// </summary>
     public IReadOnlyList<StateBuffer> Buffers => _buffers;
 
-    /// <summary>The training form of <paramref name="forward"/>, which stays as it is.</summary>
-    /// <exception cref="ModelMismatchException">A mask or a buffer cannot be told apart from the rest of the model; the message says which.</exception>
+    /// <summary>Returns the training form without changing <paramref name="forward"/>.</summary>
+    /// <exception cref="ModelMismatchException">
+    /// A mask or a buffer cannot be separated from the rest of the model. The message names it.
+    /// </exception>
     public static TrainingForm Of(ForwardGraph forward)
     {
         var form = new TrainingForm(forward);
@@ -36,7 +41,7 @@ internal sealed class TrainingForm
             return form;
         }
 
-        // The runtime's look at the model comes first: from here on every node has the inputs it needs.
+        // Type inference validates the model, so the code below can assume that every node has its inputs.
         _ = forward.Types;
         var model = forward.Model.Clone();
         var writer = new GraphWriter(model.Graph);
@@ -124,13 +129,15 @@ internal sealed class TrainingForm
     }
 }
 
-/// <summary>A float32 graph input that stands for what a Dropout keeps: 0 with probability <paramref name="Ratio"/>, else 1 / (1 - ratio).</summary>
-/// <param name="Input">Its name.</param>
+/// <summary>
+/// A float32 graph input that holds the mask of a Dropout: 0 with probability <paramref name="Ratio"/>, otherwise 1 / (1 - ratio).
+/// </summary>
+/// <param name="Input">The name of the input.</param>
 /// <param name="SampleShape">Its dimensions after the batch.</param>
 /// <param name="Ratio">Share of values that are dropped, in [0, 1).</param>
 internal sealed record DropoutMask(string Input, IReadOnlyList<int> SampleShape, float Ratio);
 
-/// <summary>A stored tensor that the forward pass itself moves, such as a running mean.</summary>
+/// <summary>A stored tensor that the forward pass updates, such as a running mean.</summary>
 /// <param name="Name">The initializer with its first value.</param>
 /// <param name="Next">The value of the training form that holds its next state.</param>
 internal sealed record StateBuffer(string Name, string Next);

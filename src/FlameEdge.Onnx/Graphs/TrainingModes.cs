@@ -3,10 +3,10 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>Tells which nodes of a file are meant to behave differently while training. The file decides, not the program.</summary>
+/// <summary>Finds the nodes that behave differently during training. The model file sets the mode of each node, not the program.</summary>
 internal static class TrainingModes
 {
-    /// <summary>True for a Dropout or BatchNormalization that the file says is in training mode.</summary>
+    /// <summary>True if the node is a Dropout or BatchNormalization that the file puts in training mode.</summary>
     /// <exception cref="ModelMismatchException">The mode is only known when the model runs.</exception>
     public static bool IsOn(NodeProto node, ForwardGraph graph) =>
         node.OpType switch
@@ -17,7 +17,7 @@ internal static class TrainingModes
         };
 
     /// <summary>The share of values that a Dropout drops.</summary>
-    /// <exception cref="ModelMismatchException">It is no constant, or not in [0, 1).</exception>
+    /// <exception cref="ModelMismatchException">The ratio is not a constant in [0, 1).</exception>
     public static float RatioOf(NodeProto node, ForwardGraph graph)
     {
         if (node.Input.Count < 2 || node.Input[1].Length == 0)
@@ -30,7 +30,7 @@ internal static class TrainingModes
             : throw Refusal(node, graph, "its ratio must be a constant of at least 0 and below 1");
     }
 
-    /// <summary>The reason why a node cannot be put into either form, to be thrown.</summary>
+    /// <summary>Creates the exception for a node that cannot be converted to the training or evaluation form.</summary>
     public static ModelMismatchException Refusal(NodeProto node, ForwardGraph graph, string reason) =>
         new($"{graph.Name}: {node.OpType} '{node.Name}': {reason}");
 

@@ -9,7 +9,7 @@ internal static class TreeChecks
     /// <summary>The operator that holds boosted trees.</summary>
     public const string Operator = "TreeEnsembleRegressor";
 
-    /// <summary>Refuses an index out of range and a circle; <paramref name="where"/> is what messages call the model.</summary>
+    /// <summary>Rejects cycles and indices that are out of range. <paramref name="where"/> names the model in errors.</summary>
     /// <remarks>The runtime checks that each child exists, and that the rows have each feature.</remarks>
     /// <exception cref="ModelMismatchException">The node is damaged.</exception>
     public static void Check(NodeProto node, string where)

@@ -1,7 +1,7 @@
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>A value of a graph under construction; arithmetic on it appends the node that computes it, so a rule reads like its formula.</summary>
-/// <remarks>The default value stands for an optional input that is left out.</remarks>
+/// <summary>A value in a graph that is being built. Each arithmetic operation appends a node, so a rule reads like its formula.</summary>
+/// <remarks>The default value represents an omitted optional input.</remarks>
 internal readonly record struct Value(GraphWriter Graph, string Name)
 {
     public static Value operator +(Value left, Value right) => left.Graph.Op("Add", left, right);
@@ -31,19 +31,21 @@ internal readonly record struct Value(GraphWriter Graph, string Name)
     /// <summary>The sum of all elements, a scalar.</summary>
     public Value Total() => Graph.Op("ReduceSum", [this], Attributes.Of("keepdims", 0));
 
-    /// <summary>True where the value is larger.</summary>
+    /// <summary>A boolean tensor that is true for each element above the limit.</summary>
     public Value Above(float limit) => Graph.Op("Greater", this, Graph.Scalar(limit));
 
-    /// <summary>True where the value is smaller.</summary>
+    /// <summary>A boolean tensor that is true for each element below the limit.</summary>
     public Value Below(float limit) => Graph.Op("Less", this, Graph.Scalar(limit));
 
-    /// <summary>Of a truth value: <paramref name="then"/> where it holds, <paramref name="otherwise"/> elsewhere.</summary>
+    /// <summary>
+    /// For each element of this boolean tensor, selects <paramref name="then"/> if true and <paramref name="otherwise"/> if false.
+    /// </summary>
     public Value Choose(Value then, Value otherwise) => Graph.Op("Where", this, then, otherwise);
 
-    /// <summary>Of a truth value: <paramref name="then"/> where it holds, 0 elsewhere.</summary>
+    /// <summary>For each element of this boolean tensor, selects <paramref name="then"/> if true and 0 if false.</summary>
     public Value Choose(Value then) => Choose(then, Graph.Scalar(0));
 
-    /// <summary>The value as a number of the present precision.</summary>
+    /// <summary>Casts the value to the current precision.</summary>
     public Value ToFloat() => Graph.Op("Cast", [this], Attributes.Of("to", (long)Graph.Precision));
 
     /// <summary>The sizes of the value at run time, int64 [rank].</summary>

@@ -8,18 +8,18 @@ using Microsoft.ML.OnnxRuntime.Tensors;
 
 namespace FlameEdge.Onnx.Graphs;
 
-/// <summary>What is known of a value before anything runs.</summary>
+/// <summary>The inferred type and shape of a value.</summary>
 /// <param name="Type">Type of its elements.</param>
-/// <param name="Dimensions">Its sizes, -1 where only a run will tell.</param>
-/// <param name="Symbols">Names of the open sizes, empty where they have none; equal names are equal sizes.</param>
+/// <param name="Dimensions">The sizes, with -1 for a size that is only known at run time.</param>
+/// <param name="Symbols">The names of the open sizes, or empty for an unnamed size. Equal names mean equal sizes.</param>
 internal sealed record TensorInfo(TensorElementType Type, IReadOnlyList<int> Dimensions, IReadOnlyList<string> Symbols)
 {
-    /// <summary>True where every size is known.</summary>
+    /// <summary>True if every size is known.</summary>
     public bool IsStatic => Dimensions.All(dimension => dimension >= 0);
 }
 
 /// <summary>Types and shapes of all values of a forward model, as ONNX Runtime infers them. Nothing is run.</summary>
-/// <remarks>The inference is also the check of operators, types and sizes: what does not fit is refused with the runtime's own words.</remarks>
+/// <remarks>The inference also checks operators, types and sizes. A mismatch is rejected with the runtime's own message.</remarks>
 internal sealed class ValueTypes
 {
     private readonly FrozenDictionary<string, NodeMetadata> _values;
@@ -35,7 +35,7 @@ internal sealed class ValueTypes
             .ToFrozenDictionary(StringComparer.Ordinal);
     }
 
-    /// <summary>What is known of <paramref name="value"/>, or null where not even the number of its dimensions is.</summary>
+    /// <summary>The type and shape of <paramref name="value"/>, or null if its rank is unknown.</summary>
     public TensorInfo? Of(string value)
     {
         if (_forward.Initializers.TryGetValue(value, out var tensor))
@@ -44,7 +44,7 @@ internal sealed class ValueTypes
             return new TensorInfo((TensorElementType)tensor.DataType, dimensions, [.. dimensions.Select(_ => "")]);
         }
 
-        // The runtime reports no dimensions both for a scalar and for an unknown shape: only the cautious reading is safe.
+        // The runtime reports no dimensions both for a scalar and for an unknown shape, so both count as unknown.
         return _values.TryGetValue(value, out var type) && type.IsTensor && type.Dimensions.Length > 0
             ? new TensorInfo(type.ElementDataType, type.Dimensions, type.SymbolicDimensions)
             : null;
@@ -56,7 +56,7 @@ internal sealed class ValueTypes
         : _values.TryGetValue(value, out var type) && type.IsTensor ? type.ElementDataType
         : TensorElementType.DataTypeMax;
 
-    /// <summary>The integers of <paramref name="value"/> where it is a constant of the model, else null.</summary>
+    /// <summary>The integers of <paramref name="value"/>, or null if it is not an integer constant.</summary>
     public long[]? ConstantOf(string value)
     {
         var tensor = _forward.ConstantOf(value);

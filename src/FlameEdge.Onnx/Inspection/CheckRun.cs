@@ -6,7 +6,7 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Inspection;
 
-/// <summary>A model and the values of its inputs, to be run as often as one likes. Owns both.</summary>
+/// <summary>Runs a model repeatedly on a set of input values. Owns the session and the values.</summary>
 internal sealed class CheckRun : IDisposable
 {
     private readonly InferenceSession _session;
@@ -26,13 +26,13 @@ internal sealed class CheckRun : IDisposable
     /// <summary>The values of an input, to be changed in place.</summary>
     public Span<float> ValuesOf(string input) => _inputs[input].GetTensorMutableDataAsSpan<float>();
 
-    /// <summary>True where the model has an input of that name.</summary>
+    /// <summary>True if the model has an input of that name.</summary>
     public bool Has(string input) => _inputs.ContainsKey(input);
 
     /// <summary>Copies values into an input of the same shape.</summary>
     public void Set(string input, OrtValue value) => value.GetTensorMutableRawData().CopyTo(_inputs[input].GetTensorMutableRawData());
 
-    /// <summary>All outputs.</summary>
+    /// <summary>Runs the model and returns all outputs.</summary>
     /// <exception cref="ModelMismatchException">The runtime cannot run the model on such inputs.</exception>
     public Dictionary<string, (long[] Shape, float[] Values)> Run()
     {

@@ -8,7 +8,7 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Inspection;
 
-/// <summary>Values for every input of a graph: stored ones where the model has them, else drawn.</summary>
+/// <summary>Provides a value for every input of a graph: the stored value if the model has one, otherwise a random value.</summary>
 internal sealed class CheckValues(
     ForwardGraph graph,
     IReadOnlyDictionary<string, IReadOnlyList<long>> shapes,
@@ -35,14 +35,14 @@ internal sealed class CheckValues(
         return model.Graph.Input.Where(input => !except.Contains(input.Name)).Select(input => (input.Name, ValueOf(input)));
     }
 
-    /// <summary>From now on float values are drawn at 1 or above.</summary>
+    /// <summary>Makes all later random float values 1 or greater.</summary>
     public void MakePositive()
     {
         _isPositive = true;
         _drawn.Clear();
     }
 
-    /// <summary>Gives <paramref name="run"/> freshly drawn values.</summary>
+    /// <summary>Copies the current random values into the inputs of <paramref name="run"/>.</summary>
     public void Redraw(CheckRun run)
     {
         foreach (var input in graph.Graph.Input.Where(input => run.Has(input.Name)))
@@ -52,7 +52,7 @@ internal sealed class CheckValues(
         }
     }
 
-    /// <summary>Normal values, [shape].</summary>
+    /// <summary>A tensor of normally distributed values.</summary>
     public static OrtValue Normal(PortableRandom random, long[] shape)
     {
         var value = OrtValue.CreateAllocatedTensorValue(OrtAllocator.DefaultInstance, TensorElementType.Float, shape);
@@ -104,7 +104,7 @@ internal sealed class CheckValues(
 
                 return (type, shape, System.Runtime.InteropServices.MemoryMarshal.AsBytes<float>(floats).ToArray());
             case DataType.Int64 or DataType.Int32 or DataType.Bool:
-                // 0 and 1 are tokens, indices and truth values of every model.
+                // 0 and 1 are valid tokens, indices and booleans in every model.
                 var width = type switch
                 {
                     DataType.Int64 => 8,

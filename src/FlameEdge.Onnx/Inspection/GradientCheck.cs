@@ -14,12 +14,12 @@ namespace FlameEdge.Onnx.Inspection;
 
 /// <summary>Checks that a model can be trained: compares its gradients with slopes that are measured numerically.</summary>
 /// <remarks>
-/// The loss is Σ output × a random weight, so that any model can be checked without data. Single precision and kinks (rectifiers, maxima) blur a measured slope; a
-/// wrong gradient is wrong at every distance, so the best of several distances counts.
+/// The loss is Σ output × a random weight, so any model can be checked without data. Single precision and kinks (rectifiers, maxima) make a
+/// measured slope inexact. A wrong gradient is wrong at every step size, so the check uses the best of several step sizes.
 /// </remarks>
 public sealed class GradientCheck : IDisposable
 {
-    /// <summary>A slope that differs by more than this share is wrong; what single precision and kinks alone do stays below.</summary>
+    /// <summary>The largest accepted relative error of a slope. Errors from single precision and kinks alone stay below it.</summary>
     public const double Tolerance = 0.05;
 
     private const ulong Seed = 1;
@@ -64,7 +64,7 @@ public sealed class GradientCheck : IDisposable
         var shapesOut = _forward.Run();
         if (shapesOut.Values.Any(output => !TensorPrimitives.IsFiniteAll<float>(output.Values)))
         {
-            // A root or a logarithm: once more on its own ground.
+            // A root or a logarithm needs positive inputs, so try again with those.
             values.MakePositive();
             values.Redraw(_forward);
             shapesOut = _forward.Run();
@@ -84,8 +84,10 @@ public sealed class GradientCheck : IDisposable
 
     /// <summary>Checks the file at <paramref name="path"/>.</summary>
     /// <param name="path">A forward ONNX model.</param>
-    /// <param name="shapes">Sizes of inputs by name, where the file leaves them open and 4 rows (8 along other axes) will not do.</param>
-    /// <exception cref="ModelMismatchException">The file cannot be understood, trained or run.</exception>
+    /// <param name="shapes">
+    /// The shapes of inputs, by name. An open size that is not given here is 4 for the rows and 8 for other axes.
+    /// </param>
+    /// <exception cref="ModelMismatchException">The model is not supported, or cannot be trained or run.</exception>
     public static IReadOnlyList<SlopeReport> Of(string path, IReadOnlyDictionary<string, IReadOnlyList<long>> shapes)
     {
         using var check = new GradientCheck(TrainableFile.Read(path), shapes);
@@ -103,10 +105,10 @@ public sealed class GradientCheck : IDisposable
         }
     }
 
-    // A name that no exporter gives.
+    // No exporter produces such a name.
     private static string WeightOf(string output) => $"weight of {output} in the check";
 
-    // The part of a model that makes some of its values; the runtime would run the rest as well.
+    // Keeps only the nodes that these outputs need. Otherwise the runtime would run the other nodes too.
     private static ModelProto Only(IReadOnlyList<string> outputs, ModelProto model)
     {
         var part = model.Clone();
@@ -150,7 +152,7 @@ public sealed class GradientCheck : IDisposable
             );
         }
 
-        // As a share of the steepest slope: where nothing moves, rounding is all there is to measure.
+        // The floor is a share of the steepest slope, because a slope near zero consists only of rounding errors.
         var floor = 0.01 * slopes.Max(slope => Math.Abs(slope.Computed));
         var reports = slopes.Select(slope =>
         {
@@ -165,7 +167,7 @@ public sealed class GradientCheck : IDisposable
         ];
     }
 
-    // Along the gradient and, as far again, along chance: an error across it shows as well.
+    // Mixes the gradient and a random direction in equal parts, so that errors orthogonal to the gradient show too.
     private float[] Direction(float[] gradient)
     {
         var chance = new float[gradient.Length];
@@ -227,13 +229,13 @@ public sealed class GradientCheck : IDisposable
     }
 }
 
-/// <summary>Gradient and measured slope of a tensor.</summary>
-/// <param name="Name">The tensor.</param>
-/// <param name="Computed">By the gradient; 0 where none reaches the tensor.</param>
-/// <param name="Measured">By moving the tensor.</param>
-/// <param name="Error">Their difference as a share of the computed slope, or of 1 % of the model's steepest one where that is more.</param>
+/// <summary>Compares the computed gradient of a tensor with its measured slope.</summary>
+/// <param name="Name">The name of the tensor.</param>
+/// <param name="Computed">The slope according to the gradient; 0 if no gradient reaches the tensor.</param>
+/// <param name="Measured">The slope measured by changing the tensor's values.</param>
+/// <param name="Error">The difference as a share of the computed slope, or of 1 % of the model's steepest slope if that is larger.</param>
 public sealed record SlopeReport(string Name, double Computed, double Measured, double Error)
 {
-    /// <summary>True where the two agree.</summary>
+    /// <summary>True if the computed and the measured slope agree within the tolerance.</summary>
     public bool IsRight => Error <= GradientCheck.Tolerance;
 }

@@ -13,8 +13,8 @@ namespace FlameEdge.Onnx.Inspection;
 /// <summary>Reads what an ONNX file contains, without running it.</summary>
 public static class ModelInspection
 {
-    /// <summary>Reports on the file at <paramref name="path"/>; a model that cannot be trained is reported as well, with what is in the way.</summary>
-    /// <exception cref="ModelMismatchException">There is no such file, or it is not a model that can be understood.</exception>
+    /// <summary>Describes the file at <paramref name="path"/>. If the model cannot be trained, the report gives the reason.</summary>
+    /// <exception cref="ModelMismatchException">The file is missing or is not a supported model.</exception>
     public static ModelReport Of(string path)
     {
         var graph = TrainableFile.Read(path);
@@ -69,7 +69,7 @@ public static class ModelInspection
         }
     }
 
-    // Where the runtime takes no part of the graph, names and operators are still worth showing.
+    // If the runtime rejects the graph, the report still shows names and operators.
     private static ValueTypes? TypesOf(ForwardGraph graph, ref string? obstacle)
     {
         try

@@ -2,58 +2,58 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Onnx.Inspection;
 
-/// <summary>What an ONNX file contains, and which of it can learn.</summary>
+/// <summary>Describes the content of an ONNX file and which parts of it can be trained.</summary>
 public sealed record ModelReport
 {
     /// <summary>The file's name.</summary>
     public required string Name { get; init; }
 
-    /// <summary>What wrote it, as it says itself; may be empty.</summary>
+    /// <summary>The program that wrote the file, according to the file. May be empty.</summary>
     public required string Producer { get; init; }
 
-    /// <summary>Version of the operator set it was written for.</summary>
+    /// <summary>The version of the file's operator set.</summary>
     public required long Opset { get; init; }
 
-    /// <summary>What it takes.</summary>
+    /// <summary>The inputs of the model.</summary>
     public required IReadOnlyList<ValueReport> Inputs { get; init; }
 
     /// <summary>The windows that a job's model has learned from; null for other models.</summary>
     public DescribedWindow? Window { get; init; }
 
-    /// <summary>What it gives.</summary>
+    /// <summary>The outputs of the model.</summary>
     public required IReadOnlyList<ValueReport> Outputs { get; init; }
 
-    /// <summary>Its nodes, in the order in which they run.</summary>
+    /// <summary>The nodes of the model, in the order in which they run.</summary>
     public required IReadOnlyList<NodeReport> Nodes { get; init; }
 
-    /// <summary>Values that are learned.</summary>
+    /// <summary>The number of values that training learns.</summary>
     public required long Trainable { get; init; }
 
-    /// <summary>Values of running statistics, which training moves without a gradient.</summary>
+    /// <summary>The number of values in running statistics, which training updates without a gradient.</summary>
     public required long Buffers { get; init; }
 
-    /// <summary>Float values that stay as they are.</summary>
+    /// <summary>The number of float values that training does not change.</summary>
     public required long Constant { get; init; }
 
-    /// <summary>Why it cannot be trained, every node in the way named; null where it can.</summary>
+    /// <summary>The reason why the model cannot be trained, with every node that prevents it. Null if it can be trained.</summary>
     public string? Obstacle { get; init; }
 
-    /// <summary>Layers that keep their stored weights although the model can be trained; null where there are none.</summary>
+    /// <summary>A notice about layers that keep their stored weights although the model can be trained. Null if there are none.</summary>
     public string? Notice { get; init; }
 }
 
-/// <summary>An input or output.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Type">Type of its elements: <c>float</c>, <c>int64</c>…</param>
-/// <param name="Shape">Its sizes, a name or <c>?</c> where one is open.</param>
+/// <summary>An input or output of a model.</summary>
+/// <param name="Name">The name of the input or output.</param>
+/// <param name="Type">The element type, such as <c>float</c> or <c>int64</c>.</param>
+/// <param name="Shape">The sizes. An open size is a name or <c>?</c>.</param>
 public sealed record ValueReport(string Name, string Type, IReadOnlyList<string> Shape);
 
-/// <summary>A node.</summary>
-/// <param name="Name">Its name, or that of its first output where it has none.</param>
-/// <param name="Operator">Its operator.</param>
-/// <param name="Shape">Sizes of its first output, <c>?</c> where one is open; null where nothing is known.</param>
-/// <param name="Tensors">The stored tensors that it is the first to use.</param>
-/// <param name="Gradient">Whether a gradient passes.</param>
+/// <summary>A node of a model's graph.</summary>
+/// <param name="Name">The name of the node, or of its first output if the node has no name.</param>
+/// <param name="Operator">The ONNX operator.</param>
+/// <param name="Shape">The sizes of the first output, with a name or <c>?</c> for an open size. Null if the shape is unknown.</param>
+/// <param name="Tensors">The stored tensors that this node is the first to use.</param>
+/// <param name="Gradient">Whether a gradient can pass through the node.</param>
 public sealed record NodeReport(
     string Name,
     string Operator,
@@ -62,37 +62,37 @@ public sealed record NodeReport(
     GradientSupport Gradient
 );
 
-/// <summary>A stored tensor.</summary>
-/// <param name="Name">Its name.</param>
-/// <param name="Shape">Its sizes.</param>
-/// <param name="Use">What training makes of it.</param>
+/// <summary>A tensor that is stored in a model.</summary>
+/// <param name="Name">The name of the tensor.</param>
+/// <param name="Shape">The sizes of its axes.</param>
+/// <param name="Use">What training does with the tensor.</param>
 public sealed record TensorReport(string Name, IReadOnlyList<long> Shape, TensorUse Use);
 
 /// <summary>What training does with a stored tensor.</summary>
 public enum TensorUse
 {
-    /// <summary>Nothing: it stays as it is.</summary>
+    /// <summary>Training does not change the tensor.</summary>
     Constant,
 
-    /// <summary>It is learned.</summary>
+    /// <summary>Training learns the tensor.</summary>
     Trained,
 
-    /// <summary>Running statistics, moved by the forward pass.</summary>
+    /// <summary>The tensor holds running statistics, which the forward pass updates.</summary>
     Buffer,
 }
 
-/// <summary>Whether training can pass a node of a model.</summary>
+/// <summary>Whether a gradient can pass through a node of a model.</summary>
 public enum GradientSupport
 {
-    /// <summary>None is needed: the node is not between something to learn and the outputs.</summary>
+    /// <summary>No gradient is needed, because the node is not between a trainable tensor and the outputs.</summary>
     NotNeeded,
 
-    /// <summary>There is a rule.</summary>
+    /// <summary>The operator has a gradient rule.</summary>
     Yes,
 
-    /// <summary>The operator is flat or makes integers: the gradient ends there.</summary>
+    /// <summary>The gradient ends here, because the operator has no slope or produces integers.</summary>
     Stops,
 
-    /// <summary>There is no rule: the model cannot be trained as it is.</summary>
+    /// <summary>The operator has no gradient rule, so the model cannot be trained as it is.</summary>
     Missing,
 }

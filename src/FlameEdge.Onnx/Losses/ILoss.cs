@@ -2,14 +2,16 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Losses;
 
-/// <summary>What training makes small. Appends itself to the forward graph and says where the backward pass starts.</summary>
+/// <summary>
+/// The function that training minimizes. It appends its nodes to the forward graph and provides the start of the backward pass.
+/// </summary>
 internal interface ILoss
 {
-    /// <summary>The values of the forward graph that it reads.</summary>
+    /// <summary>The values of the forward graph that the loss reads.</summary>
     IReadOnlyList<string> Outputs { get; }
 
-    /// <summary>Appends the loss and the gradients of what it reads; further graph inputs, such as labels, are its own.</summary>
-    /// <exception cref="Diagnostics.ModelMismatchException">The values it reads have not the shape it needs.</exception>
+    /// <summary>Appends the loss, the gradients of the values that it reads, and its own graph inputs, such as labels.</summary>
+    /// <exception cref="Diagnostics.ModelMismatchException">A value that the loss reads has the wrong shape.</exception>
     LossTerms Append(GraphWriter graph, ValueTypes types);
 }
 

@@ -3,7 +3,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Onnx.Losses;
 
-/// <summary>The loss a job names, over classes or measured values. <see cref="Scoring"/> counts the same one row by row.</summary>
+/// <summary>
+/// Creates the loss that a job names, for classes or measured values. <see cref="Scoring"/> computes the same loss row by row.
+/// </summary>
 internal static class JobLoss
 {
     /// <param name="training">Names the loss.</param>

@@ -3,7 +3,10 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Losses;
 
-/// <summary>Σ output × weight over given outputs: starts the backward pass with any gradient one likes. Weights are graph inputs of the outputs' shapes.</summary>
+/// <summary>
+/// The sum of output × weight over the given outputs. It starts the backward pass with an arbitrary gradient. The weights are graph inputs
+/// with the shapes of the outputs.
+/// </summary>
 internal sealed class ProjectionLoss(IReadOnlyList<(string Output, string Weight)> terms) : ILoss
 {
     public IReadOnlyList<string> Outputs => [.. terms.Select(term => term.Output)];

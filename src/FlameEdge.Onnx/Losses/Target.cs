@@ -4,7 +4,7 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Losses;
 
-/// <summary>What outputs are compared with: a graph input of classes, or one of values.</summary>
+/// <summary>The target of a loss: a graph input that holds classes or values.</summary>
 internal sealed class Target
 {
     private readonly string _input;
@@ -15,7 +15,7 @@ internal sealed class Target
         IsClass = isClass;
     }
 
-    /// <summary>True where the target of a row is one for its class and zero for the others.</summary>
+    /// <summary>True if the target is one-hot: 1 for the row's class and 0 for the others.</summary>
     public bool IsClass { get; }
 
     /// <summary>int64 [rows] with the class of each row, for outputs [rows, classes].</summary>
@@ -25,7 +25,7 @@ internal sealed class Target
     public static Target Values(string input) => new(input, isClass: false);
 
     /// <summary>Adds the input; the result has the shape of <paramref name="output"/>.</summary>
-    /// <exception cref="ModelMismatchException">The output has not the shape that such a target needs.</exception>
+    /// <exception cref="ModelMismatchException">The output has the wrong shape for this target.</exception>
     public Value Append(GraphWriter graph, ValueTypes types, string output)
     {
         if (types.Of(output) is not { } type)

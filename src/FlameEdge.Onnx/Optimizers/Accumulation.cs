@@ -2,10 +2,13 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Optimizers;
 
-/// <summary>Sums that a matrix product can take along.</summary>
+/// <summary>Merges additions into a matrix product if possible.</summary>
 internal static class Accumulation
 {
-    /// <summary><paramref name="value"/> + factor × <paramref name="input"/>, an input of the graph of the same shape. Where a Gemm that nobody else reads makes the value, it adds the input itself.</summary>
+    /// <summary>
+    /// Returns <paramref name="value"/> + factor × <paramref name="input"/>, which is a graph input of the same shape. If the value comes
+    /// from a Gemm that no other node reads, that Gemm does the addition.
+    /// </summary>
     public static Value PlusMultiple(this Value value, float factor, Value input)
     {
         var graph = value.Graph;

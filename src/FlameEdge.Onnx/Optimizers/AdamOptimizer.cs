@@ -3,12 +3,12 @@ using FlameEdge.Onnx.Graphs;
 namespace FlameEdge.Onnx.Optimizers;
 
 /// <summary>
-/// Adam: m = β₁ m + (1 - β₁) g; u = β₂ u + (1 - β₂) g²; p -= rate (m / (1 - β₁ᵗ)) / (√(u / (1 - β₂ᵗ)) + ε). Weight decay goes into the gradient, or,
-/// decoupled (AdamW), p is first multiplied by 1 - rate decay.
+/// Adam: m = β₁ m + (1 - β₁) g; u = β₂ u + (1 - β₂) g²; p -= rate (m / (1 - β₁ᵗ)) / (√(u / (1 - β₂ᵗ)) + ε). Weight decay goes into the
+/// gradient, or, decoupled (AdamW), p is first multiplied by 1 - rate decay.
 /// </summary>
 /// <remarks>
-/// Kept are M = m / (1 - β₁) and U = u / (1 - β₂), which need no factor before g. What the rule then wants of step t are two
-/// scalars, computed outside in double: p -= A M / (√U + E).
+/// The state is M = m / (1 - β₁) and U = u / (1 - β₂), so g needs no factor. Step t then needs only two scalars, which are computed outside
+/// the graph in double: p -= A M / (√U + E).
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/1412.6980">Kingma and Ba 2015, algorithm 1</seealso>
 /// <seealso href="https://arxiv.org/abs/1711.05101">Loshchilov and Hutter 2019, algorithm 2</seealso>

@@ -6,10 +6,10 @@ namespace FlameEdge.Onnx.Optimizers;
 /// <seealso href="https://arxiv.org/abs/1211.5063">Pascanu et al. 2013, algorithm 1</seealso>
 internal static class Clipping
 {
-    // As torch: keeps a zero gradient from being divided by zero.
+    // Avoids a division by zero for a zero gradient, as in PyTorch.
     private const float Least = 1e-6f;
 
-    /// <summary>The limited gradients; they come, and go, multiplied by <paramref name="scale"/>.</summary>
+    /// <summary>Returns the clipped gradients. Both the arguments and the results are multiplied by <paramref name="scale"/>.</summary>
     public static IReadOnlyList<Value> Limit(IReadOnlyList<Value> gradients, float limit, float scale)
     {
         if (gradients.Count == 0)

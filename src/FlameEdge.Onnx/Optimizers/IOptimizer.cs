@@ -2,13 +2,18 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Optimizers;
 
-/// <summary>The rule of an optimizer step written into the graph, the same for every parameter. Its settings are constants of the graph.</summary>
+/// <summary>
+/// Writes an optimizer step into the graph, with the same rule for every parameter. The settings become constants of the graph.
+/// </summary>
 internal interface IOptimizer
 {
-    /// <summary>What it wants the gradient multiplied with. At the loss that costs one small node; behind the backward pass it would cost one per parameter.</summary>
+    /// <summary>
+    /// The factor that the gradient must be multiplied by. Applied at the loss, it costs one small node. After the backward pass, it would
+    /// cost one per parameter.
+    /// </summary>
     float GradientScale { get; }
 
-    /// <summary>Names of the tensors it keeps per parameter, each of the parameter's shape and zero at the start.</summary>
+    /// <summary>The names of the optimizer's state tensors for each parameter. Each has the parameter's shape and starts at zero.</summary>
     IReadOnlyList<string> Slots { get; }
 
     /// <summary>Names of its scalar inputs, which change from step to step.</summary>

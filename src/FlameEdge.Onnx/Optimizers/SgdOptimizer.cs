@@ -2,10 +2,12 @@ using FlameEdge.Onnx.Graphs;
 
 namespace FlameEdge.Onnx.Optimizers;
 
-/// <summary>Stochastic gradient descent: g += decay p; v = momentum v + g; p -= rate v, or with Nesterov p -= rate (g + momentum v). No dampening.</summary>
+/// <summary>
+/// Stochastic gradient descent: g += decay p; v = momentum v + g; p -= rate v, or with Nesterov p -= rate (g + momentum v). No dampening.
+/// </summary>
 /// <remarks>
-/// The gradient comes as d = -rate g and the velocity is kept as u = -rate v, so that p += u is all that is left to do; what is not
-/// asked for has no nodes: without momentum there is no velocity.
+/// The gradient arrives as d = -rate g and the velocity is stored as u = -rate v, so the step is only p += u. Unused options add no nodes:
+/// without momentum there is no velocity.
 /// </remarks>
 internal sealed class SgdOptimizer(double rate, double momentum, bool isNesterov, double decay) : IOptimizer
 {
@@ -17,7 +19,7 @@ internal sealed class SgdOptimizer(double rate, double momentum, bool isNesterov
 
     public void Write(long step, Span<float> scalars)
     {
-        // Its scalars are constants.
+        // SGD has no scalar inputs: its factors are constants.
     }
 
     public OptimizerStep Step(Value parameter, Value gradient, IReadOnlyList<Value> slots, IReadOnlyList<Value> scalars)

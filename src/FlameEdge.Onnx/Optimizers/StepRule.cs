@@ -2,14 +2,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Onnx.Optimizers;
 
-/// <summary>How a gradient becomes a step: what is added to it, how long it may be, and the optimizer's rule.</summary>
-/// <param name="Optimizer">The rule.</param>
+/// <summary>Defines how a gradient becomes a step: added terms, clipping and the optimizer.</summary>
+/// <param name="Optimizer">The optimizer that makes the step.</param>
 /// <param name="Proximal">Strength of the pull towards the anchor; 0 for none.</param>
-/// <param name="ClipNorm">Longest gradient over all parameters; null for any length.</param>
-/// <param name="IsCorrected">True where a vector from outside is added to the gradient.</param>
+/// <param name="ClipNorm">The limit on the gradient's norm over all parameters; null for no limit.</param>
+/// <param name="IsCorrected">True if an external correction vector is added to the gradient.</param>
 internal sealed record StepRule(IOptimizer Optimizer, float Proximal = 0, float? ClipNorm = null, bool IsCorrected = false)
 {
-    /// <summary>The rule that a job states.</summary>
+    /// <summary>Creates the rule from a job's training settings.</summary>
     public static StepRule Of(TrainingSpec training) =>
         new(
             training.Optimizer == OptimizerKind.Sgd

@@ -5,8 +5,10 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Predicting;
 
-/// <summary>Appends the inputs of measured columns and the nodes that make features of them, scaled, in double.</summary>
-/// <remarks>Plain values are one piece of the graph and cycles another, so that nodes grow in number with text columns only.</remarks>
+/// <summary>Appends inputs for the measured columns, and nodes that turn them into scaled features in double.</summary>
+/// <remarks>
+/// All plain values share one set of nodes, and all cycles share another. Only text columns increase the number of nodes.
+/// </remarks>
 internal sealed class ColumnFeatures
 {
     private readonly GraphProto _graph;
@@ -77,7 +79,7 @@ internal sealed class ColumnFeatures
 
     private Value Values(DescribedFeature[] features) => Columns(features, 1);
 
-    // Sine and cosine of 2π (x − offset) / period. The runtime has no cosine of doubles: it is the sine a quarter of a turn later.
+    // Sine and cosine of 2π (x − offset) / period. The runtime has no cosine for doubles, so this uses sin(x + π/2).
     private Value Cycles(DescribedFeature[] features)
     {
         var offset = _writer.Store([.. features.SelectMany(feature => Enumerable.Repeat(feature.Offset ?? 0, 2))]);
@@ -88,7 +90,7 @@ internal sealed class ColumnFeatures
 
     private Value Compass(DescribedFeature feature)
     {
-        // The last row stands for whatever is no compass point.
+        // The last row of the table is for any text that is not a compass point.
         var points = CompassPoints.Names.Count;
         double[] table =
         [
@@ -114,7 +116,7 @@ internal sealed class ColumnFeatures
             .ToFloat();
     }
 
-    // The index of each text, int64 [rows, 1]; for any other text their number.
+    // The index of each text, int64 [rows, 1]. An unknown text gets the number of known texts.
     private Value Code(DescribedFeature feature, IReadOnlyList<string> texts)
     {
         var code = _writer.Op(
@@ -128,7 +130,7 @@ internal sealed class ColumnFeatures
         return code;
     }
 
-    // The column of each feature, so many times beside itself.
+    // The column of each feature, repeated the given number of times in a row.
     private Value Columns(DescribedFeature[] features, int times)
     {
         var index = _columns.Numbers.Index().ToDictionary(column => column.Item, column => column.Index, StringComparer.Ordinal);

@@ -12,7 +12,7 @@ internal static class Doubles
     public static Value Store(this GraphWriter writer, long[] shape, double[] values) =>
         writer.Add(Tensors.Of(writer.Fresh("constant"), shape, values));
 
-    /// <summary>Multiplies by <paramref name="scale"/>, where it is not 1.</summary>
+    /// <summary>Multiplies by <paramref name="scale"/>, unless it is 1.</summary>
     public static Value Scaled(this GraphWriter writer, Value features, double scale) =>
         scale == 1 ? features : features * writer.Store([scale]);
 }

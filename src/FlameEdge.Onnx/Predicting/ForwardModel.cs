@@ -11,13 +11,13 @@ namespace FlameEdge.Onnx.Predicting;
 /// <summary>Makes the ONNX model of a job from its learned values.</summary>
 public static class ForwardModel
 {
-    /// <summary>The model as a file's content.</summary>
-    /// <param name="job">The job; it names a model.</param>
-    /// <param name="model">Its model, with the path of its file here.</param>
+    /// <summary>Returns the bytes of the model's ONNX file.</summary>
+    /// <param name="job">The job, which must name a model.</param>
+    /// <param name="model">The job's model, with the local path of its file.</param>
     /// <param name="shape">Shape of a sample.</param>
     /// <param name="classes">Number of classes.</param>
-    /// <param name="parameters">What it learned, as <c>model.parameters</c> holds it; null for its start.</param>
-    /// <exception cref="ModelMismatchException">There is no such model, or the values are another's.</exception>
+    /// <param name="parameters">The learned values, in the format of <c>model.parameters</c>; null for the initial values.</param>
+    /// <exception cref="ModelMismatchException">The model does not exist, or the values belong to another model.</exception>
     /// <exception cref="PayloadException">The values cannot be read.</exception>
     public static byte[] Of(JobSpec job, ModelSpec model, IReadOnlyList<int> shape, int classes, ReadOnlyMemory<byte>? parameters)
     {

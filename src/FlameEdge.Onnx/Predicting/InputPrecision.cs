@@ -2,14 +2,17 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Onnx.Predicting;
 
-/// <summary>Finds columns whose values are too large, measured by their deviation, for the float32 inputs of a predictor; training reads them as doubles.</summary>
+/// <summary>
+/// Finds columns whose values are so large, relative to their deviation, that a predictor's float32 inputs lose precision. Training reads
+/// the columns as doubles.
+/// </summary>
 public static class InputPrecision
 {
     // Half a unit in the last place of a float32, and the error of a standardized value that a network should not notice.
     private const double RelativeError = 6e-8;
     private const double Tolerable = 1e-3;
 
-    /// <summary>A line for each such column; none as a rule.</summary>
+    /// <summary>Returns one warning for each column that loses precision. The list is usually empty.</summary>
     public static IReadOnlyList<string> Warnings(DataDescription description) =>
         [
             .. description

@@ -28,7 +28,7 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
     /// <inheritdoc/>
     DescribedWindow? IWindowedModel.Window => _predictor.Description.Window;
 
-    /// <summary>Opens what a run leaves, of classes or of measured values, or a classifier of the user's own.</summary>
+    /// <summary>Opens a job's predictor, for classes or measured values, or a classifier that the user made elsewhere.</summary>
     /// <inheritdoc cref="OpenClassifier"/>
     public static IWindowClassifier Open(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes)
     {
@@ -59,7 +59,7 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
         }
     }
 
-    /// <summary>Says what a model needs and windows do not have.</summary>
+    /// <summary>Creates the exception for inputs that a model needs and the dataset's windows lack.</summary>
     internal static ModelMismatchException Missing(string name, DataDescription description, string[] missing, IReadOnlyList<string> values)
     {
         if (description.Window is not { Columns: { } columns, Features: { } features } window)
@@ -70,7 +70,7 @@ public sealed class LiveClassifier : IWindowClassifier, IWindowedModel
             );
         }
 
-        // Such a model has hundreds of inputs, and three settings make them all.
+        // A model of windows has hundreds of inputs, so the message names the three settings that produce them.
         var places = ColumnPlaces.Of(columns, WindowNames.FieldsOf(values));
         var fields = places.Contains(-1) ? $"\"fields\": {Listed(columns)}, " : string.Empty;
         return new(

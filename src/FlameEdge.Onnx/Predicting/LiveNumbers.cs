@@ -6,16 +6,16 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Onnx.Predicting;
 
-/// <summary>Uses the <c>predictor.onnx</c> of a job that learned measured values on live data.</summary>
+/// <summary>Predicts measured values from live data with a job's <c>predictor.onnx</c>.</summary>
 internal sealed class LiveNumbers : INumberModel, IWindowedModel
 {
     private readonly Predictor _predictor;
     private readonly int[] _places;
 
-    /// <param name="predictor">What the job has left; closed with this.</param>
-    /// <param name="name">What messages call it.</param>
+    /// <param name="predictor">The job's predictor. This object disposes it.</param>
+    /// <param name="name">The model's name in error messages.</param>
     /// <param name="values">The names of a window's values.</param>
-    /// <exception cref="ModelMismatchException">It needs values that windows do not have.</exception>
+    /// <exception cref="ModelMismatchException">The model needs values that the windows do not have.</exception>
     public LiveNumbers(Predictor predictor, string name, IReadOnlyList<string> values)
     {
         var description = predictor.Description;
@@ -73,7 +73,7 @@ internal sealed class LiveNumbers : INumberModel, IWindowedModel
     private MeasuredRows RowsOf(IReadOnlyList<float[]> windows) =>
         new(windows.Count, [.. windows.SelectMany(window => _places.Select(place => window[place]))], []);
 
-    // A file has the value itself, a window its mean.
+    // A column in a file corresponds to the mean of that value in a window.
     private static int PlaceOf(string column, IReadOnlyList<string> values) =>
         ColumnPlaces.Of([column, $"{column} mean"], values).FirstOrDefault(static place => place >= 0, -1);
 }

@@ -7,10 +7,13 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Predicting;
 
-/// <summary>Mean and population deviation of features over measured rows, as a device finds them for itself: missing values do not count, a deviation of 0 is 1, categories stay as they are.</summary>
+/// <summary>
+/// Computes the mean and population deviation of each feature, as a trainer does for its own rows. Missing values are skipped, a deviation
+/// of 0 becomes 1, and categories are not standardized.
+/// </summary>
 internal static class LocalFigures
 {
-    /// <summary>Goes over the rows once.</summary>
+    /// <summary>Computes the figures in one pass over the rows.</summary>
     public static StandardFigures Of(DataDescription description, IEnumerable<MeasuredRows> rows)
     {
         using var session = Sessions.Open(
@@ -43,7 +46,7 @@ internal static class LocalFigures
         return model;
     }
 
-    // Welford's update: a large mean costs no digits.
+    // Welford's algorithm, which loses no precision if the mean is large.
     private sealed class Moments(int width)
     {
         private readonly double[] _mean = new double[width];

@@ -10,7 +10,7 @@ using FlameEdge.Onnx.Format;
 
 namespace FlameEdge.Onnx.Predicting;
 
-/// <summary>What a model file says of itself, in the properties that any ONNX runtime shows.</summary>
+/// <summary>The metadata properties of a model file, which any ONNX runtime can show.</summary>
 internal static class ModelMetadata
 {
     /// <summary>Name of the job.</summary>
@@ -25,13 +25,13 @@ internal static class ModelMetadata
     /// <summary><see cref="Measured"/> or <see cref="Prepared"/>.</summary>
     public const string Rows = "flameedge.rows";
 
-    /// <summary>JSON list: what the columns of the first input are.</summary>
+    /// <summary>A JSON list with the column names of the first input.</summary>
     public const string Features = "flameedge.features";
 
-    /// <summary>JSON list: what the columns of the outputs are.</summary>
+    /// <summary>A JSON list with the class of each output column.</summary>
     public const string Classes = "flameedge.classes";
 
-    /// <summary>JSON list: what the columns of the output are, where the model gives measured values.</summary>
+    /// <summary>A JSON list with the name of each output column, if the model predicts measured values.</summary>
     public const string Labels = "flameedge.labels";
 
     /// <summary>JSON: the job's data description, with all preprocessing.</summary>
@@ -43,7 +43,7 @@ internal static class ModelMetadata
     /// <summary>The file takes rows as they are measured.</summary>
     public const string Measured = "measured";
 
-    /// <summary>The file takes rows that were scaled and standardized as <see cref="Data"/> says.</summary>
+    /// <summary>The file takes rows that were scaled and standardized as described in <see cref="Data"/>.</summary>
     public const string Prepared = "prepared";
 
     /// <summary>The windows that a job's model has learned from; null for other models, and for a damaged description.</summary>
@@ -60,7 +60,7 @@ internal static class ModelMetadata
         }
     }
 
-    /// <summary>Writes all properties; others that the file has stay.</summary>
+    /// <summary>Writes all FlameEdge properties and keeps the file's other properties.</summary>
     public static void Write(ModelProto model, DataDescription description, ModelOrigin origin, string rows)
     {
         Set(model, Job, origin.Job);
@@ -85,12 +85,12 @@ internal static class ModelMetadata
         Set(model, Data, Encoding.UTF8.GetString(DescriptionText.Write(description)));
     }
 
-    /// <summary>A list that <see cref="Write"/> wrote.</summary>
-    /// <exception cref="JsonException">It is none.</exception>
+    /// <summary>Parses a list that <see cref="Write"/> wrote.</summary>
+    /// <exception cref="JsonException">The text is not a list of strings.</exception>
     public static IReadOnlyList<string> ListOf(string json) =>
         JsonSerializer.Deserialize(json, MetadataJson.Readable.IReadOnlyListString) ?? throw new JsonException("null is no list");
 
-    // A job may ask for more classes than have names: those are called by their number.
+    // A job may have more classes than class names. The other classes are named by their number.
     private static IReadOnlyList<string> ClassesOf(DataDescription description) =>
         [
             .. description.Classes,
@@ -112,7 +112,7 @@ internal static class ModelMetadata
     }
 }
 
-/// <summary>JSON of lists of names, generated ahead of time; letters of all languages stay readable.</summary>
+/// <summary>The source-generated JSON context for lists of names. It does not escape non-ASCII letters.</summary>
 [JsonSerializable(typeof(IReadOnlyList<string>))]
 internal sealed partial class MetadataJson : JsonSerializerContext
 {

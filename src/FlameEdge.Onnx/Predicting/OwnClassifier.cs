@@ -7,7 +7,10 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Predicting;
 
-/// <summary>A classifier that a user has made elsewhere: it takes the values of a window in their order, and its outputs are the dataset's classes in their order.</summary>
+/// <summary>
+/// A classifier that the user made elsewhere. Its input is the values of a window, in order. Its outputs are the dataset's classes, in
+/// order.
+/// </summary>
 internal sealed class OwnClassifier : IWindowClassifier
 {
     private readonly InferenceSession _session;
@@ -100,7 +103,7 @@ internal sealed class OwnClassifier : IWindowClassifier
         _session.Dispose();
     }
 
-    // Else they are logits.
+    // Outputs that are not a probability distribution are treated as logits.
     private static bool IsDistribution(float[] values) =>
         Array.TrueForAll(values, static value => value is >= 0 and <= 1) && Math.Abs(values.Sum() - 1) < 1e-3;
 }

@@ -7,7 +7,10 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Predicting;
 
-/// <summary>Predicts classes or measured values with a <c>predictor.onnx</c>. It takes rows as they were measured. Safe for many threads, but for <see cref="StandardizeBy"/>.</summary>
+/// <summary>
+/// Predicts classes or measured values with a <c>predictor.onnx</c>. It takes rows as they were measured. All members except
+/// <see cref="StandardizeBy"/> are thread-safe.
+/// </summary>
 public sealed class Predictor : IDisposable
 {
     private readonly InferenceSession _session;
@@ -30,7 +33,7 @@ public sealed class Predictor : IDisposable
     /// <summary>The bytes of the file.</summary>
     public ReadOnlyMemory<byte> Content { get; }
 
-    /// <summary>The data that the model learned from.</summary>
+    /// <summary>The description of the data that the model learned from.</summary>
     public DataDescription Description { get; }
 
     /// <summary>Names of the classes, in the order of the probabilities; empty for a model that gives measured values.</summary>
@@ -39,29 +42,31 @@ public sealed class Predictor : IDisposable
     /// <summary>The measured values that the model gives, with their units; empty for a model of classes.</summary>
     public IReadOnlyList<NumberLabel> Labels => field ??= [.. (Description.Measured ?? []).Select(static label => label.Scaled)];
 
-    /// <summary>How much later than its row a value will be measured; null for at once.</summary>
+    /// <summary>How far ahead of its row a predicted value lies; null if the value belongs to the row's own time.</summary>
     public TimeSpan? Ahead => Description.Ahead is { } seconds ? TimeSpan.FromSeconds(seconds) : null;
 
     /// <summary>The job and the run that the model comes from.</summary>
     public ModelOrigin Origin { get; }
 
-    /// <summary>The columns that it reads.</summary>
+    /// <summary>The columns that the model reads.</summary>
     public MeasuredColumns Columns => field ??= MeasuredColumns.Of(Description);
 
     /// <summary>True for a model that learned with <c>standardize: local</c>, until <see cref="StandardizeBy"/> is called.</summary>
-    /// <remarks>While it is true, the model takes rows as standardized already. Measured rows then get wrong predictions.</remarks>
+    /// <remarks>
+    /// While this is true, the model assumes that rows are already standardized. Measured rows then get wrong predictions.
+    /// </remarks>
     public bool NeedsMeanAndDeviation => Description.Standardize == "local" && _figures is null;
 
-    /// <summary>Opens a file.</summary>
-    /// <exception cref="ModelMismatchException">There is no such file, or it is no predictor.</exception>
+    /// <summary>Opens a <c>predictor.onnx</c> file.</summary>
+    /// <exception cref="ModelMismatchException">The file is missing or is not a predictor.</exception>
     public static Predictor Open(string path) => new(PredictorFile.Read(path), Path.GetFileName(path));
 
-    /// <summary>Opens the bytes of a file; <paramref name="name"/> is what messages call it.</summary>
-    /// <exception cref="ModelMismatchException">It is no predictor.</exception>
+    /// <summary>Opens a predictor from its bytes. <paramref name="name"/> names the model in errors.</summary>
+    /// <exception cref="ModelMismatchException">The bytes are not a predictor.</exception>
     public static Predictor Open(byte[] content, string name) => new(PredictorFile.Parse(content, name), name);
 
     /// <summary>Takes mean and deviation from these rows, for models that learned with <c>standardize: local</c>.</summary>
-    /// <exception cref="InvalidOperationException">The model's devices standardized otherwise; it has the figures itself.</exception>
+    /// <exception cref="InvalidOperationException">The model did not learn with local standardization, so it needs no figures.</exception>
     public void StandardizeBy(IEnumerable<MeasuredRows> rows) =>
         _figures =
             Description.Standardize == "local"
@@ -70,11 +75,16 @@ public sealed class Predictor : IDisposable
 
     /// <summary>Predicts the class of each row.</summary>
     /// <exception cref="ArgumentException">The rows do not have the model's columns.</exception>
-    /// <exception cref="ModelMismatchException">The file is damaged: it cannot run, or names other classes than it has outputs.</exception>
-    /// <exception cref="InvalidOperationException">The model gives measured values: <see cref="PredictNumbers"/>.</exception>
+    /// <exception cref="ModelMismatchException">
+    /// The file is damaged: it cannot run, or its class names do not match its outputs.
+    /// </exception>
+    /// <exception cref="InvalidOperationException">The model predicts measured values. Use <see cref="PredictNumbers"/>.</exception>
     public IReadOnlyList<Prediction> Predict(MeasuredRows rows) => Predict(rows, out _);
 
-    /// <summary>Predicts the class of each row, with the probabilities of all classes: [rows, <see cref="Classes"/>], NaN where a value is missing that nothing stands in for.</summary>
+    /// <summary>
+    /// Predicts the class of each row and the probabilities of all classes, as [rows, <see cref="Classes"/>]. The probabilities are NaN if
+    /// a value is missing and the model has no replacement.
+    /// </summary>
     /// <inheritdoc cref="Predict(MeasuredRows)"/>
     public IReadOnlyList<Prediction> Predict(MeasuredRows rows, out float[] probabilities)
     {
@@ -96,10 +106,12 @@ public sealed class Predictor : IDisposable
     }
 
     /// <summary>Predicts the measured values of each row.</summary>
-    /// <returns>[rows, <see cref="Labels"/>], each in its own unit; NaN if a feature is missing and the model has no replacement for it.</returns>
+    /// <returns>
+    /// [rows, <see cref="Labels"/>], each in its own unit; NaN if a feature is missing and the model has no replacement for it.
+    /// </returns>
     /// <exception cref="ArgumentException">The rows do not have the model's columns.</exception>
-    /// <exception cref="ModelMismatchException">The file is damaged: it cannot run, or names other values than it has outputs.</exception>
-    /// <exception cref="InvalidOperationException">The model gives classes: <see cref="Predict(MeasuredRows)"/>.</exception>
+    /// <exception cref="ModelMismatchException">The file is damaged: it cannot run, or its labels do not match its outputs.</exception>
+    /// <exception cref="InvalidOperationException">The model predicts classes. Use <see cref="Predict(MeasuredRows)"/>.</exception>
     public float[] PredictNumbers(MeasuredRows rows) =>
         Labels.Count > 0
             ? Run(rows, PredictorGraph.Values, Labels.Count)
@@ -112,8 +124,8 @@ public sealed class Predictor : IDisposable
         _session.Dispose();
     }
 
-    /// <summary>This predictor, for callers whose rows are always as measured.</summary>
-    /// <exception cref="InvalidOperationException">It lacks mean and deviation.</exception>
+    /// <summary>Returns this predictor after checking that it can take measured rows.</summary>
+    /// <exception cref="InvalidOperationException">The predictor still needs the mean and deviation.</exception>
     internal Predictor ForMeasuredRows() =>
         NeedsMeanAndDeviation
             ? throw new InvalidOperationException("the model needs 'mean' and 'deviation' of this machine; call ScaleBy first")

@@ -12,12 +12,12 @@ namespace FlameEdge.Onnx.Predicting;
 /// <summary>The content of a <c>predictor.onnx</c>, checked before a runtime opens it.</summary>
 /// <param name="Content">The bytes.</param>
 /// <param name="Description">The job's data description.</param>
-/// <param name="Classes">Names of the outputs; empty where they are measured values.</param>
-/// <param name="Origin">Where the model comes from.</param>
+/// <param name="Classes">The names of the outputs; empty if the outputs are measured values.</param>
+/// <param name="Origin">The job and run that produced the model.</param>
 internal sealed record PredictorFile(byte[] Content, DataDescription Description, IReadOnlyList<string> Classes, ModelOrigin Origin)
 {
     /// <summary>Reads the file.</summary>
-    /// <exception cref="ModelMismatchException">There is no such file, or it is no predictor.</exception>
+    /// <exception cref="ModelMismatchException">The file is missing or is not a predictor.</exception>
     public static PredictorFile Read(string path)
     {
         try
@@ -34,11 +34,11 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
         }
     }
 
-    /// <summary>True for what a run leaves; false for a model of other origin.</summary>
+    /// <summary>True if a FlameEdge run wrote the model.</summary>
     public static bool IsPredictor(ModelProto model) => model.MetadataProps.Any(static property => property.Key == ModelMetadata.Rows);
 
-    /// <summary>Reads the bytes of a file; <paramref name="name"/> is what messages call it.</summary>
-    /// <exception cref="ModelMismatchException">It is no predictor.</exception>
+    /// <summary>Parses the bytes of a file. <paramref name="name"/> names the model in errors.</summary>
+    /// <exception cref="ModelMismatchException">The bytes are not a predictor.</exception>
     public static PredictorFile Parse(byte[] content, string name)
     {
         try
@@ -89,7 +89,7 @@ internal sealed record PredictorFile(byte[] Content, DataDescription Description
             );
         }
 
-        // The runtime would open whatever file a tensor names.
+        // Without these checks, the runtime would open any file that a tensor names.
         SizeLimits.CheckAxes(model.Graph ?? new(), name);
         foreach (var tensor in model.Graph?.Initializer ?? [])
         {

@@ -8,7 +8,9 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Predicting;
 
-/// <summary>Puts the preparation of rows before a learned network, and behind it probabilities, or values in their own unit.</summary>
+/// <summary>
+/// Builds a predictor's graph: row preparation, then the learned network, then probabilities or values in their own unit.
+/// </summary>
 internal sealed class PredictorGraph
 {
     /// <summary>The domain of the operators that look texts up and that hold trees; imported only if one of them is used.</summary>
@@ -42,8 +44,8 @@ internal sealed class PredictorGraph
         _writer.Fresh(description.Measured is null ? Probabilities : Values);
     }
 
-    /// <summary>The predictor of a network that this engine exported; the network stays as it is.</summary>
-    /// <exception cref="ModelMismatchException">The network takes other rows than those that the description makes.</exception>
+    /// <summary>Builds the predictor of a network that this engine exported. The network is not changed.</summary>
+    /// <exception cref="ModelMismatchException">The network's input does not match the rows of the description.</exception>
     public static ModelProto Of(ModelProto network, DataDescription description, LossKind loss) =>
         new PredictorGraph(network, description).Build(loss);
 
@@ -72,7 +74,7 @@ internal sealed class PredictorGraph
         return model;
     }
 
-    // In double: a value may be large beside its deviation.
+    // Computes in double, because a value may be large relative to its deviation.
     private void AppendValues(NumberLabel[] labels)
     {
         var outputs = _writer.Op("Cast", [_writer.Existing(Logits)], Attributes.Of("to", (long)DataType.Double));
@@ -93,7 +95,7 @@ internal sealed class PredictorGraph
             LossKind.CrossEntropy => _writer.Op("Softmax", [logits], Attributes.Of("axis", -1L)),
             LossKind.BinaryCrossEntropy => _writer.Op("Sigmoid", logits),
 
-            // The least squared distance from zeros and ones is at the share of ones: the outputs are probabilities, but for their errors.
+            // Squared error against zeros and ones is smallest at the share of ones. The outputs therefore approximate probabilities.
             _ => _writer.Op("Clip", logits, _writer.Scalar(0), _writer.Scalar(1)),
         };
         _graph.Node[^1].Output[0] = Probabilities;
@@ -103,7 +105,7 @@ internal sealed class PredictorGraph
         }
     }
 
-    // A network of images may take the values of a flat row in rows and columns.
+    // An image network may need a flat row reshaped into rows and columns.
     private Value Shaped(Value rows)
     {
         long[] sizes = [.. (_input.Type.TensorType.Shape?.Dim ?? []).Skip(1).Select(size => size.DimValue)];
@@ -119,7 +121,7 @@ internal sealed class PredictorGraph
             : rows.Reshape([0, .. sizes]);
     }
 
-    // Names of the network may be those of a column: such values are renamed.
+    // Renames values of the network whose names collide with a column.
     private void CopyNetwork()
     {
         foreach (var tensor in _network.Graph.Initializer)

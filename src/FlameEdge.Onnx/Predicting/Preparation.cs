@@ -5,16 +5,19 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Predicting;
 
-/// <summary>Appends what the loader does to measured rows before a model sees them: in double, by the same operations in the same order, rounded once to float32.</summary>
+/// <summary>
+/// Appends nodes that prepare measured rows exactly as the data loader does. They run the same operations in the same order, in double, and
+/// round once to float32.
+/// </summary>
 internal sealed class Preparation
 {
     /// <summary>The input of all columns that hold numbers, or of images.</summary>
     public const string Numbers = "numbers";
 
-    /// <summary>The input for the mean of each feature, where devices standardize by their own rows.</summary>
+    /// <summary>The input for the mean of each feature, if trainers standardize by their own rows.</summary>
     public const string Mean = "mean";
 
-    /// <summary>The input for the deviation of each feature, where devices standardize by their own rows.</summary>
+    /// <summary>The input for the deviation of each feature, if trainers standardize by their own rows.</summary>
     public const string Deviation = "deviation";
 
     /// <summary>The open size of a batch.</summary>
@@ -34,17 +37,17 @@ internal sealed class Preparation
         _shape = description.Shape is { } shape ? [.. shape.Select(size => (long)size)] : [description.Width];
     }
 
-    /// <summary>Writes the inputs and all steps into a graph; the rows as a model learns from them, float32 [rows, …].</summary>
+    /// <summary>Writes the inputs and all steps into a graph. Returns the prepared rows, float32 [rows, …].</summary>
     public static Value Append(GraphProto graph, GraphWriter writer, DataDescription description) =>
         new Preparation(graph, writer, description).Standardized();
 
-    /// <summary>The same up to the standardization; double [rows, …], NaN where a value is missing.</summary>
+    /// <summary>Writes the inputs and the steps before standardization. Returns double [rows, …], with NaN for missing values.</summary>
     public static Value AppendMeasured(GraphProto graph, GraphWriter writer, DataDescription description) =>
         new Preparation(graph, writer, description).Measured();
 
     private Value Standardized()
     {
-        // Inputs first: their names are a promise, those of nodes are not.
+        // Creates the inputs first, because callers rely on their names. Nodes can take any name.
         var figures = Figures();
         var features = Measured();
         if (figures is var (mean, deviation))
@@ -75,7 +78,7 @@ internal sealed class Preparation
         }
     }
 
-    // An input whose stored value stands where the caller gives none.
+    // An optional input, with a stored default value.
     private Value Default(string name, double value)
     {
         var input = _writer.Input(name, DataType.Double, _shape.Cast<object>());

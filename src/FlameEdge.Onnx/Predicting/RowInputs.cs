@@ -4,14 +4,14 @@ using Microsoft.ML.OnnxRuntime.Tensors;
 
 namespace FlameEdge.Onnx.Predicting;
 
-/// <summary>Makes a predictor's inputs of rows.</summary>
-/// <param name="names">The graph's inputs in order: the numbers where there are any, then the texts.</param>
-/// <param name="description">What the rows are.</param>
+/// <summary>Converts rows to the inputs of a predictor.</summary>
+/// <param name="names">The graph's inputs in order: the numbers, if any, then the texts.</param>
+/// <param name="description">The description of the rows.</param>
 internal sealed class RowInputs(IReadOnlyList<string> names, DataDescription description)
 {
     private readonly MeasuredColumns _columns = MeasuredColumns.Of(description);
 
-    /// <summary>The inputs for <paramref name="rows"/>, which must stay as they are until these are disposed.</summary>
+    /// <summary>Creates the inputs for <paramref name="rows"/>. The rows must not change until the inputs are disposed.</summary>
     /// <exception cref="ArgumentException">The rows do not have the model's columns.</exception>
     public Inputs Of(MeasuredRows rows, StandardFigures? figures)
     {

@@ -8,7 +8,9 @@ namespace FlameEdge.Onnx.Predicting;
 /// <param name="Deviation">[features]</param>
 internal sealed record StandardFigures(double[] Mean, double[] Deviation)
 {
-    /// <summary>The figures that the job's workers agreed on; those of a category leave its zeros and ones as they are.</summary>
+    /// <summary>
+    /// The figures that the job's workers agreed on. A category gets mean 0 and deviation 1, so its values do not change.
+    /// </summary>
     /// <exception cref="ModelMismatchException">The description lacks them.</exception>
     public static StandardFigures Of(DataDescription description)
     {

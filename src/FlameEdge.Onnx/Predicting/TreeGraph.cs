@@ -65,7 +65,7 @@ internal sealed class TreeGraph
             Attributes.OfFloats("nodes_values", _nodes.Select(node => node.Limit)),
             Attributes.Of("nodes_truenodeids", _nodes.Select(node => (long)node.Left)),
             Attributes.Of("nodes_falsenodeids", _nodes.Select(node => (long)node.Right)),
-            // A missing value goes the way of the mean, which is zero.
+            // A missing value takes the same branch as the mean, which is zero.
             Attributes.Of("nodes_missing_value_tracks_true", _nodes.Select(node => node.Limit > 0 ? 1L : 0)),
             Attributes.Of("target_treeids", _weights.Select(weight => (long)_nodes[weight.Node].Tree)),
             Attributes.Of("target_nodeids", _weights.Select(weight => (long)_nodes[weight.Node].Id)),
@@ -74,7 +74,7 @@ internal sealed class TreeGraph
         ];
     }
 
-    // Appends a node and all below it, and returns its id. Ids count from the tree's root, which is at that place of the list.
+    // Appends a node and its subtree, and returns the node's id. Ids count from 'root', the list index of the tree's root.
     private int Append(TreeModel trees, int tree, int node, int root)
     {
         var shape = trees.Shape;
@@ -109,6 +109,6 @@ internal sealed class TreeGraph
         _nodes.Add(leaf);
     }
 
-    // A leaf has zeros for all but its tree and its id.
+    // In a leaf, all members except Tree and Id are zero.
     private readonly record struct TreeNode(int Tree, int Id, int Feature = 0, float Limit = 0, int Left = 0, int Right = 0);
 }

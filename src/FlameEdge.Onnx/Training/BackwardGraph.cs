@@ -12,14 +12,18 @@ internal sealed class BackwardGraph
 {
     private readonly Differentiation _gradients;
 
-    /// <summary>Differentiates <paramref name="loss"/> by the tensors named in <paramref name="trainables"/>; <paramref name="forward"/> stays as it is.</summary>
+    /// <summary>
+    /// Differentiates <paramref name="loss"/> with respect to <paramref name="trainables"/>. <paramref name="forward"/> is not changed.
+    /// </summary>
     /// <param name="forward">The forward model.</param>
     /// <param name="trainables">Initializers to learn.</param>
-    /// <param name="loss">What to make small.</param>
-    /// <param name="wanted">Further values whose gradient is asked for, though nothing below them may learn.</param>
-    /// <param name="scale">What all gradients come multiplied with.</param>
-    /// <param name="isEvaluation">True to differentiate the model as it is scored: nothing is masked, buffers stay.</param>
-    /// <exception cref="ModelMismatchException">A trainable is missing or not float32, or a gradient cannot be formed; the message lists why.</exception>
+    /// <param name="loss">The loss to minimize.</param>
+    /// <param name="wanted">Other values that need a gradient, even if no trainable tensor precedes them.</param>
+    /// <param name="scale">The factor that all gradients are multiplied by.</param>
+    /// <param name="isEvaluation">True to differentiate the evaluation form, which has no masks and does not update buffers.</param>
+    /// <exception cref="ModelMismatchException">
+    /// A trainable is missing or not float32, or a gradient cannot be formed; the message lists why.
+    /// </exception>
     public BackwardGraph(
         ForwardGraph forward,
         IReadOnlyList<string> trainables,
@@ -56,10 +60,10 @@ internal sealed class BackwardGraph
     /// <summary>The forward model as it is trained.</summary>
     public TrainingForm Form { get; }
 
-    /// <summary>Inputs of the model that stand for what Dropout keeps.</summary>
+    /// <summary>The model's inputs for the Dropout masks.</summary>
     public IReadOnlyList<DropoutMask> Masks { get; }
 
-    /// <summary>Inputs of the model that the forward pass itself moves, or that stay as they are.</summary>
+    /// <summary>The model's inputs for running statistics. The forward pass updates them, except in the evaluation form.</summary>
     public IReadOnlyList<StateBuffer> Buffers { get; }
 
     /// <summary>Appends to the model.</summary>
@@ -71,7 +75,7 @@ internal sealed class BackwardGraph
     /// <summary>The loss, a float32 scalar.</summary>
     public Value Loss { get; }
 
-    /// <summary>The gradient of any value between a trainable or wanted one and the loss, or null where none reaches it.</summary>
+    /// <summary>The gradient of a value between a trainable or wanted value and the loss. Null if no gradient reaches the value.</summary>
     public Value? GradientOf(string value) => _gradients.GradientOf(value);
 
     private static void CheckTrainable(ForwardGraph forward, string name)

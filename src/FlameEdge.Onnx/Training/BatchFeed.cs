@@ -3,10 +3,9 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>Brings rows of a dataset to a session, batch after batch. Its buffers serve every round.</summary>
+/// <summary>Feeds the rows of a dataset to a session in batches. Reuses its buffers in every round.</summary>
 internal abstract class BatchFeed(Dataset data) : IDisposable
 {
-    /// <summary>The rows.</summary>
     public Dataset Data => data;
 
     /// <summary>Rows of the batch that is bound.</summary>
@@ -15,7 +14,7 @@ internal abstract class BatchFeed(Dataset data) : IDisposable
     /// <summary>Batches of one epoch.</summary>
     public abstract int BatchesPerEpoch { get; }
 
-    /// <summary>Begins anew; the order of rows depends on <paramref name="seed"/> alone.</summary>
+    /// <summary>Restarts the feed. The order of rows depends only on <paramref name="seed"/>.</summary>
     public abstract void Start(ulong seed);
 
     /// <summary>Binds the next batch.</summary>
@@ -23,9 +22,12 @@ internal abstract class BatchFeed(Dataset data) : IDisposable
 
     public abstract void Dispose();
 
-    /// <summary>A feed for <paramref name="data"/>: in row order and without a copy where a batch holds all rows, else shuffled anew for every epoch.</summary>
-    /// <param name="session">Where batches go.</param>
-    /// <param name="inputs">Names of its samples and labels.</param>
+    /// <summary>
+    /// Creates a feed for <paramref name="data"/>. If one batch holds all rows, they are used in order without a copy. Otherwise they are
+    /// shuffled for every epoch.
+    /// </summary>
+    /// <param name="session">The session that receives the batches.</param>
+    /// <param name="inputs">The names of the session's inputs for samples and labels.</param>
     /// <param name="sampleShape">Dimensions of one sample as the model wants them.</param>
     /// <param name="data">The rows; at least one.</param>
     /// <param name="batchSize">Rows per batch; the last one of an epoch may be shorter. Null for all.</param>
@@ -40,7 +42,7 @@ internal abstract class BatchFeed(Dataset data) : IDisposable
             ? new ShuffledFeed(session, inputs, sampleShape, data, size)
             : new WholeFeed(session, inputs, sampleShape, data);
 
-    /// <summary>A tensor over memory of ours; samples first.</summary>
+    /// <summary>Wraps managed memory in a tensor whose first axis is the rows.</summary>
     protected static OrtValue Tensor<T>(Memory<T> memory, int rows, IReadOnlyList<int>? sampleShape = null)
         where T : unmanaged =>
         OrtValue.CreateTensorValueFromMemory(

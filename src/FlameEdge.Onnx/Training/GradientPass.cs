@@ -7,8 +7,11 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>Forward and backward passes over a trainer's state, with a loss of the caller's own between them.</summary>
-/// <remarks>A backward pass computes the forward values once more: the runtime keeps none of them between two runs. Samples are copied, so their memory may change after <see cref="Forward"/>.</remarks>
+/// <summary>Runs forward and backward passes on a trainer's state. The caller computes its own loss between them.</summary>
+/// <remarks>
+/// A backward pass computes the forward values once more: the runtime keeps none of them between two runs. Samples are copied, so their
+/// memory may change after <see cref="Forward"/>.
+/// </remarks>
 internal sealed class GradientPass : IGradientPass
 {
     private const string SeedName = "logit_gradients";
@@ -34,7 +37,9 @@ internal sealed class GradientPass : IGradientPass
     private (StepSession Session, StepRule Rule, string Seed)? _step;
     private int _rows;
 
-    /// <summary>Opens passes that watch <paramref name="taps"/>; <paramref name="rule"/> tells the trainer's present one.</summary>
+    /// <summary>
+    /// Opens passes that expose the values at <paramref name="taps"/>. <paramref name="rule"/> returns the trainer's current step rule.
+    /// </summary>
     public GradientPass(
         ClassifierModel model,
         StateBuffers state,
@@ -91,7 +96,7 @@ internal sealed class GradientPass : IGradientPass
     private ProjectionLoss Loss => new([(_model.Logits, SeedName)]);
 
     /// <inheritdoc/>
-    /// <exception cref="ArgumentException">The samples are no whole rows, or the logits not as many.</exception>
+    /// <exception cref="ArgumentException">The samples are not whole rows, or the number of logits does not match the rows.</exception>
     public void Forward(ReadOnlyMemory<float> samples, Span<float> logits)
     {
         var rows = samples.Length / _featureCount;
@@ -155,7 +160,7 @@ internal sealed class GradientPass : IGradientPass
     private static string? OutputOf(BackwardGraph backward, string value) =>
         backward.GradientOf(value) is { } gradient ? backward.Writer.Output(gradient, $"{value}.gradient") : null;
 
-    // Memory and its bindings stay while batches have the same length.
+    // Reuses the memory and its bindings while the batch size stays the same.
     private void Fit(int rows)
     {
         if (rows == _rows)

@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>Trains on a dataset: brings batches and masks to the steps. Its buffers serve every round.</summary>
+/// <summary>Trains on a dataset by feeding batches and masks to the optimizer steps. Reuses its buffers in every round.</summary>
 internal sealed class LocalTraining : IDisposable
 {
     private readonly ClassifierModel _model;
@@ -26,7 +26,7 @@ internal sealed class LocalTraining : IDisposable
         _masks = new MaskFeed(_session, graph.Masks);
     }
 
-    /// <summary>Makes the steps of one round on <paramref name="data"/>, which has rows.</summary>
+    /// <summary>Runs the steps of one round. <paramref name="data"/> must not be empty.</summary>
     public TrainingResult Run(Dataset data, ulong seed, CancellationToken cancellationToken)
     {
         _state.ResetOptimizer();
@@ -53,7 +53,7 @@ internal sealed class LocalTraining : IDisposable
         _session.Dispose();
     }
 
-    // A worker sees the same rows round after round: the buffers for them are made once.
+    // A worker trains on the same rows in every round, so the feed and its buffers are reused.
     private BatchFeed FeedOf(Dataset data)
     {
         if (_feed is not null && ReferenceEquals(_feed.Data, data))

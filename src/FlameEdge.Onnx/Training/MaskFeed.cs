@@ -4,15 +4,15 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>Draws the masks of a model's Dropout nodes anew for every step. Its buffers serve every round.</summary>
+/// <summary>Draws new masks for a model's Dropout nodes in every step. Reuses its buffers in every round.</summary>
 internal sealed class MaskFeed(StepSession session, IReadOnlyList<DropoutMask> masks) : IDisposable
 {
-    // A batch has one length, and the last of an epoch another one.
+    // Keyed by batch size, because the last batch of an epoch may be shorter.
     private readonly Dictionary<int, (float[] Values, OrtValue Tensor)[]> _byRows = [];
     private PortableRandom _generator = new(0);
     private int _bound;
 
-    /// <summary>Begins anew; masks depend on <paramref name="seed"/> alone, and not on the order of rows.</summary>
+    /// <summary>Restarts the feed. The masks depend only on <paramref name="seed"/>, not on the order of rows.</summary>
     public void Start(ulong seed) => _generator = new PortableRandom(seed, 1);
 
     /// <summary>Draws and binds masks for a batch of <paramref name="rows"/>.</summary>
@@ -43,7 +43,7 @@ internal sealed class MaskFeed(StepSession session, IReadOnlyList<DropoutMask> m
         }
     }
 
-    // Apart from Next, which would else make room for the captured number at every step.
+    // A separate method, so that Next does not allocate a closure in every step.
     private (float[] Values, OrtValue Tensor)[] Allocate(int rows) => [.. masks.Select(mask => Allocate(mask, rows))];
 
     private static (float[] Values, OrtValue Tensor) Allocate(DropoutMask mask, int rows)

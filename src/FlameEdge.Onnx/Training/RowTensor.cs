@@ -2,7 +2,7 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>Memory for so many float32 values per row, and a tensor over as many rows as a batch has. It grows with the largest batch.</summary>
+/// <summary>A float32 tensor with a fixed shape per row and a variable number of rows. Its buffer grows to fit the largest batch.</summary>
 internal sealed class RowTensor(IReadOnlyList<int> shape) : IDisposable
 {
     private readonly int _width = shape.Aggregate(1, (product, size) => checked(product * size));
@@ -16,7 +16,9 @@ internal sealed class RowTensor(IReadOnlyList<int> shape) : IDisposable
     /// <summary>Its values, row-major.</summary>
     public Span<float> Values => _values.AsSpan(0, _rows * _width);
 
-    /// <summary>Makes room for <paramref name="rows"/>; values are zero where the number changes. True where the tensor is another one now.</summary>
+    /// <summary>
+    /// Resizes to <paramref name="rows"/>. If the number changes, clears the values, replaces the tensor and returns true.
+    /// </summary>
     public bool Fit(int rows)
     {
         if (rows == _rows)

@@ -3,10 +3,12 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>Opens ONNX Runtime the way a shared edge device wants it: few threads, none of them spinning, errors as exceptions only.</summary>
+/// <summary>
+/// Opens ONNX Runtime sessions for a shared edge computer. They use few threads, never spin, and report errors only as exceptions.
+/// </summary>
 internal static class Sessions
 {
-    /// <summary>Opens a model from memory; a model the runtime does not take is refused.</summary>
+    /// <summary>Opens a model from memory.</summary>
     /// <exception cref="ModelMismatchException">The runtime found an operator, a type or a size that does not fit.</exception>
     public static InferenceSession Open(byte[] model, string name, GraphOptimizationLevel optimization, int threads = 1)
     {
@@ -17,7 +19,7 @@ internal static class Sessions
         options.GraphOptimizationLevel = optimization;
         options.LogSeverityLevel = OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL;
 
-        // A spinning pool burns the core that the next worker on the device needs.
+        // A spinning thread pool would occupy a core that another worker needs.
         options.AddSessionConfigEntry("session.intra_op.allow_spinning", "0");
         options.AddSessionConfigEntry("session.inter_op.allow_spinning", "0");
         try

@@ -3,7 +3,7 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>Batches of rows in an order that is drawn anew for every epoch, gathered into one buffer.</summary>
+/// <summary>Shuffles the rows for every epoch and copies each batch into one buffer.</summary>
 internal sealed class ShuffledFeed : BatchFeed
 {
     private readonly StepSession _session;
@@ -77,7 +77,7 @@ internal sealed class ShuffledFeed : BatchFeed
             return;
         }
 
-        var (samples, labels) = rows == _order.Size ? _full : _rest!.Value; // a shorter batch has only this one length
+        var (samples, labels) = rows == _order.Size ? _full : _rest!.Value; // only the last batch can be shorter
         _session.Bind(_inputs.Samples, samples);
         _session.Bind(_inputs.Labels, labels);
         _bound = rows;

@@ -4,8 +4,13 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>A trainer's parameters, buffers and optimizer state, in memory that sessions read and write in place. Not thread-safe.</summary>
-/// <remarks>There are two sets: each step reads one and writes the other, and no value is copied. One would not do: the runtime may write the next weights before the backward pass has read the present ones.</remarks>
+/// <summary>
+/// A trainer's parameters, buffers and optimizer state, in memory that sessions read and write in place. Not thread-safe.
+/// </summary>
+/// <remarks>
+/// There are two sets. Each step reads one and writes the other, so no value is copied. With one set, the runtime could write the next
+/// weights before the backward pass has read the current ones.
+/// </remarks>
 internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDisposable
 {
     private readonly StepState[] _sides =
@@ -17,25 +22,25 @@ internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDis
     /// <summary>Names, shapes and offsets within <see cref="Parameters"/>.</summary>
     public ParameterLayout Layout => layout;
 
-    /// <summary>Which of the two sets holds the present state.</summary>
+    /// <summary>The index of the set that holds the current state.</summary>
     public int Current { get; private set; }
 
     /// <summary>Steps since the optimizer's state was zero.</summary>
     public long StepCount { get; private set; }
 
-    /// <summary>The present parameters and buffers, in the order of the layout; valid until the next step.</summary>
+    /// <summary>The current parameters and buffers, in the order of the layout. Valid until the next step.</summary>
     public Span<float> Parameters => _sides[Current].Parameters;
 
-    /// <summary>What the proximal term pulls towards; null where the rule has none.</summary>
+    /// <summary>The parameters that the proximal term pulls towards; null if the rule has no such term.</summary>
     public TensorSet? Anchor { get; } = rule.Proximal > 0 ? new TensorSet(layout) : null;
 
-    /// <summary>What is added to every gradient, scaled as the optimizer wants it; null until there is such a thing.</summary>
+    /// <summary>The vector that is added to every gradient, multiplied by the optimizer's gradient scale. Null until it is set.</summary>
     public TensorSet? Correction { get; private set; }
 
     /// <summary>One of the two sets.</summary>
     public StepState Side(int index) => _sides[index];
 
-    /// <summary>Begins anew from what <see cref="Parameters"/> holds now: no optimizer state, and this is the anchor.</summary>
+    /// <summary>Resets the optimizer and makes the current <see cref="Parameters"/> the anchor.</summary>
     public void Received()
     {
         ResetOptimizer();
@@ -52,14 +57,14 @@ internal sealed class StateBuffers(ParameterLayout layout, StepRule rule) : IDis
         _sides[Current].ClearSlots();
     }
 
-    /// <summary>The other set holds the present state now.</summary>
+    /// <summary>Switches to the other set after a step.</summary>
     public void Advance()
     {
         Current = 1 - Current;
         StepCount++;
     }
 
-    /// <summary>Sets what is added to every gradient.</summary>
+    /// <summary>Sets the vector that is added to every gradient.</summary>
     public void Correct(ReadOnlySpan<float> correction)
     {
         Correction ??= new TensorSet(layout);

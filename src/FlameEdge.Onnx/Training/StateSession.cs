@@ -5,7 +5,7 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>A session that reads a trainer's present parameters in place, whichever of the two sets holds them. Not thread-safe.</summary>
+/// <summary>A session that reads a trainer's current parameters in place, from either of the two sets. Not thread-safe.</summary>
 internal sealed class StateSession : IDisposable
 {
     private readonly InferenceSession _session;
@@ -26,10 +26,10 @@ internal sealed class StateSession : IDisposable
         }
     }
 
-    /// <summary>Where a run that begins at set <paramref name="side"/> reads and writes.</summary>
+    /// <summary>The input and output bindings of a run that reads set <paramref name="side"/>.</summary>
     public OrtIoBinding Binding(int side) => _bindings[side];
 
-    /// <summary>Makes every coming run read <paramref name="value"/> as <paramref name="input"/>; the caller keeps owning it.</summary>
+    /// <summary>Binds <paramref name="value"/> to <paramref name="input"/> for all later runs. The caller still owns the value.</summary>
     /// <exception cref="DatasetException">The model has no such input, or it takes values of another type or shape.</exception>
     public void BindInput(string input, OrtValue value)
     {
@@ -38,14 +38,14 @@ internal sealed class StateSession : IDisposable
         _bindings[1].BindInput(input, value);
     }
 
-    /// <summary>Makes every coming run write <paramref name="output"/> to <paramref name="value"/>; the caller keeps owning it.</summary>
+    /// <summary>Binds <paramref name="output"/> to <paramref name="value"/> for all later runs. The caller still owns the value.</summary>
     public void BindOutput(string output, OrtValue value)
     {
         _bindings[0].BindOutput(output, value);
         _bindings[1].BindOutput(output, value);
     }
 
-    /// <summary>Runs at the present parameters.</summary>
+    /// <summary>Runs the model with the current parameters.</summary>
     public void Run() => _session.RunWithBinding(_options, _bindings[_state.Current]);
 
     /// <inheritdoc/>
@@ -60,7 +60,7 @@ internal sealed class StateSession : IDisposable
         _session.Dispose();
     }
 
-    // The runtime would find out as well, but only in the middle of the first step.
+    // The runtime would detect a mismatch too, but only during the first step.
     private void CheckFits(string input, OrtTensorTypeAndShapeInfo value)
     {
         var takes = _session.InputMetadata.GetValueOrDefault(input) ?? throw new DatasetException($"the model has no input '{input}'");

@@ -14,7 +14,9 @@ internal sealed class StepSession : IDisposable
     private readonly float[] _scalars;
     private readonly List<OrtValue> _values = [];
 
-    /// <summary>Opens <paramref name="graph"/> over <paramref name="state"/>, which has the graph's layout and stays the caller's.</summary>
+    /// <summary>
+    /// Opens <paramref name="graph"/> on <paramref name="state"/>. The state must have the graph's layout, and the caller still owns it.
+    /// </summary>
     /// <exception cref="ModelMismatchException">The runtime does not take the graph.</exception>
     public StepSession(TrainingGraph graph, StateBuffers state, string name, int threads)
     {
@@ -36,7 +38,9 @@ internal sealed class StepSession : IDisposable
         }
     }
 
-    /// <summary>Makes every coming step read <paramref name="value"/> as the data input <paramref name="input"/>; the caller keeps owning it.</summary>
+    /// <summary>
+    /// Binds <paramref name="value"/> to the data input <paramref name="input"/> for all later steps. The caller still owns the value.
+    /// </summary>
     /// <exception cref="DatasetException">The model has no such input, or it takes values of another type or shape.</exception>
     public void Bind(string input, OrtValue value) => _session.BindInput(input, value);
 
@@ -67,7 +71,7 @@ internal sealed class StepSession : IDisposable
 
             if (graph.Parameters[i].Correction is { } correction)
             {
-                _session.BindInput(correction, _state.Correction!.Tensors[i]); // a rule is corrected once there is a correction
+                _session.BindInput(correction, _state.Correction!.Tensors[i]); // a corrected rule always has a correction
             }
         }
     }

@@ -3,10 +3,10 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>One contiguous float buffer and, over its parts, the tensors that the runtime reads and writes in place.</summary>
+/// <summary>One contiguous float buffer, divided into tensors that the runtime reads and writes in place.</summary>
 internal sealed class TensorSet : IDisposable
 {
-    // Pinned for life: the runtime holds addresses into it.
+    // Always pinned, because the runtime holds pointers into it.
     private readonly float[] _values;
     private readonly List<OrtValue> _tensors;
 

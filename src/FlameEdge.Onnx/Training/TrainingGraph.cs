@@ -7,7 +7,10 @@ using DataType = FlameEdge.Onnx.Format.TensorProto.Types.DataType;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>One optimizer step as a graph: data, parameters and optimizer state in; loss, next parameters and next state out.</summary>
+/// <summary>
+/// The graph of one optimizer step. It takes data, parameters and optimizer state, and returns the loss, the next parameters and the next
+/// state.
+/// </summary>
 internal sealed class TrainingGraph
 {
     private readonly BackwardGraph _backward;
@@ -15,9 +18,9 @@ internal sealed class TrainingGraph
     /// <summary>Differentiates <paramref name="loss"/> and appends a step of <paramref name="rule"/>.</summary>
     /// <param name="forward">The forward model, which stays as it is.</param>
     /// <param name="trainables">Initializers to learn.</param>
-    /// <param name="loss">What to make small.</param>
+    /// <param name="loss">The loss to minimize.</param>
     /// <param name="rule">How a gradient becomes a step.</param>
-    /// <param name="isEvaluation">True to run the model as it is scored: nothing is masked, buffers stay.</param>
+    /// <param name="isEvaluation">True to use the evaluation form, which has no masks and does not update buffers.</param>
     /// <exception cref="Diagnostics.ModelMismatchException">The model cannot be trained; the message lists why.</exception>
     public TrainingGraph(ForwardGraph forward, IReadOnlyList<string> trainables, ILoss loss, StepRule rule, bool isEvaluation = false)
     {
@@ -45,7 +48,7 @@ internal sealed class TrainingGraph
     /// <summary>How a gradient becomes a step.</summary>
     public StepRule Rule { get; }
 
-    /// <summary>Names of the inputs that are neither parameters, nor state, nor masks, nor scalars: samples, labels.</summary>
+    /// <summary>The names of the data inputs, such as samples and labels. Excludes parameters, state, masks and scalars.</summary>
     public IReadOnlyList<string> Data { get; }
 
     /// <summary>Inputs to be drawn anew for every step.</summary>
@@ -57,10 +60,10 @@ internal sealed class TrainingGraph
     /// <summary>Name of the loss, a float32 scalar at the parameters before the step.</summary>
     public string Loss { get; }
 
-    /// <summary>What is learned.</summary>
+    /// <summary>The tensors that are learned.</summary>
     public IReadOnlyList<TrainedTensor> Parameters { get; }
 
-    /// <summary>What the forward pass moves without a gradient; no optimizer state.</summary>
+    /// <summary>The tensors that the forward pass updates without a gradient. They have no optimizer state.</summary>
     public IReadOnlyList<TrainedTensor> Buffers { get; }
 
     /// <summary>Everything that goes from step to step: <see cref="Parameters"/>, then <see cref="Buffers"/>.</summary>
@@ -77,7 +80,7 @@ internal sealed class TrainingGraph
         ParameterKind kind
     ) => tensors.Select(tensor => (tensor.Name, (IReadOnlyList<int>)[.. tensor.Shape.Select(size => checked((int)size))], kind));
 
-    // What the optimizer gets for each tensor that a path connects with the loss.
+    // The optimizer's input for each tensor that the loss depends on.
     private Dictionary<string, Slope> Slopes()
     {
         var slopes = new Dictionary<string, Slope>(StringComparer.Ordinal);
@@ -86,7 +89,7 @@ internal sealed class TrainingGraph
         {
             if (_backward.GradientOf(tensor.Name) is { } gradient)
             {
-                // Two tensors may share a gradient; what is added for one must not reach the other.
+                // Two tensors may share a gradient. A term that is added for one must not affect the other.
                 var own = used.Add(gradient) ? gradient : Writer.Op("Identity", gradient);
                 slopes.Add(tensor.Name, Pulled(tensor, own));
             }
@@ -139,7 +142,7 @@ internal sealed class TrainingGraph
         var parameter = Writer.Existing(tensor.Name);
         Value[] slots = [.. Rule.Optimizer.Slots.Select(slot => Input(tensor, slot))];
 
-        // What no path connects with the loss stays as it is, weight decay included.
+        // A tensor that the loss does not depend on stays unchanged, even with weight decay.
         var next = slope is null ? new OptimizerStep(parameter, slots) : Rule.Optimizer.Step(parameter, slope.Gradient, slots, scalars);
         return new TrainedTensor(
             tensor.Name,
@@ -154,13 +157,13 @@ internal sealed class TrainingGraph
     private sealed record Slope(Value Gradient, string? Anchor, string? Correction);
 }
 
-/// <summary>The names under which a tensor goes in and comes out.</summary>
+/// <summary>The names of a tensor's inputs and outputs in the training graph.</summary>
 /// <param name="Name">The input.</param>
 /// <param name="Shape">Its dimensions.</param>
 /// <param name="Next">The output with its next value.</param>
 /// <param name="Slots">Inputs and outputs of the optimizer's state.</param>
 /// <param name="Anchor">The input with the value it is pulled towards, or null.</param>
-/// <param name="Correction">The input with what is added to its gradient, or null.</param>
+/// <param name="Correction">The input with the vector that is added to its gradient, or null.</param>
 internal sealed record TrainedTensor(
     string Name,
     long[] Shape,

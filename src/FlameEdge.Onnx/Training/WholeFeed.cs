@@ -4,7 +4,7 @@ using Microsoft.ML.OnnxRuntime;
 
 namespace FlameEdge.Onnx.Training;
 
-/// <summary>One batch of all rows, in the order and the memory of the dataset.</summary>
+/// <summary>Feeds all rows as one batch, in their order and directly from the dataset's memory.</summary>
 internal sealed class WholeFeed : BatchFeed
 {
     private readonly OrtValue _samples;
@@ -33,7 +33,7 @@ internal sealed class WholeFeed : BatchFeed
 
     public override void Next()
     {
-        // The one batch there is stays bound.
+        // The only batch is already bound.
     }
 
     public override void Dispose()

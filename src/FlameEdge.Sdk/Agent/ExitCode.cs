@@ -3,7 +3,7 @@ namespace FlameEdge.Agent;
 /// <summary>The exit codes of both programs; docs/exit-codes.md has the cause and the remedy of each.</summary>
 public static class ExitCode
 {
-    /// <summary>Done.</summary>
+    /// <summary>The program finished successfully.</summary>
     public const int Ok = 0;
 
     /// <summary>The command line, the job file or the topology cannot work as written.</summary>
@@ -18,19 +18,19 @@ public static class ExitCode
     /// <summary>Another controller is in charge.</summary>
     public const int Superseded = 12;
 
-    /// <summary>The job was given up by its own stop rules: no quorum.</summary>
+    /// <summary>The job's own stop rules ended it, because it had no quorum.</summary>
     public const int JobFailed = 30;
 
     /// <summary>Data or a model file is missing, broken or does not fit.</summary>
     public const int BadData = 40;
 
-    /// <summary>A peer this process cannot work without did not come in time.</summary>
+    /// <summary>A peer that this process needs did not join in time.</summary>
     public const int TimedOut = 50;
 
     /// <summary>The state or output folder cannot be read or written.</summary>
     public const int BadState = 60;
 
-    /// <summary>A fault of our own; the message asks for a report.</summary>
+    /// <summary>An internal error of FlameEdge. The message asks for a bug report.</summary>
     public const int Internal = 70;
 
     /// <summary>Interrupted by the user.</summary>

@@ -2,7 +2,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Agent;
 
-/// <summary>Which exit code a fault ends a program with.</summary>
+/// <summary>Maps an exception to the program's exit code.</summary>
 internal static class ExitCodes
 {
     public static int Of(Exception exception) =>
@@ -16,7 +16,7 @@ internal static class ExitCodes
             JobFailedException { IsTimeout: true } => ExitCode.TimedOut,
             JobFailedException or UserCodeException => ExitCode.JobFailed,
 
-            // An IOException is mostly a reader of our output that went away, as in `flame-edge … | head`.
+            // An IOException usually means that the reader of the output closed the pipe, as in `flame-edge … | head`.
             StateException or IOException or UnauthorizedAccessException => ExitCode.BadState,
             _ => ExitCode.Internal,
         };

@@ -4,7 +4,10 @@ using FlameEdge.Live.Settings;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>Puts the configuration of a host's agent together. Layers, lowest first: defaults of a host, <c>FlameEdge:Mqtt</c>, the named file, <c>FlameEdge:Agent</c>, the host's code.</summary>
+/// <summary>
+/// Builds the configuration of a hosted agent. The layers, lowest first, are the host defaults, <c>FlameEdge:Mqtt</c>, the named file,
+/// <c>FlameEdge:Agent</c> and the host's code.
+/// </summary>
 /// <param name="parts">What the services of the host share.</param>
 /// <param name="options">What the host's code sets.</param>
 internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions options) : IStartChecked
@@ -13,7 +16,7 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
 
     public HostedParts Parts => parts;
 
-    /// <summary>The configuration. The embedded broker, if there is one, has an address only once it runs.</summary>
+    /// <summary>Reads the configuration. An embedded broker has an address only after it has started.</summary>
     /// <exception cref="InvalidOperationException">The section <c>FlameEdge:Mqtt</c> cannot be read.</exception>
     public AgentConfiguration Read()
     {
@@ -40,7 +43,7 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
         return [("the name", settings.Name), ("the state folder", Path.GetFullPath(settings.State))];
     }
 
-    // One core stays with the host's own work.
+    // Leaves one core for the host's own work.
     private static ConfigLayer Defaults(string name) =>
         ConfigLayer.OfHost(
             "host",
@@ -62,7 +65,7 @@ internal sealed class AgentRecipe(HostedParts parts, FlameEdgeAgentOptions optio
         var layer = ConfigLayer.OfHost(
             "code",
             [.. own.Where(static value => value.Value is not null).Select(static value => (value.Key, value.Value!, Code))]
-        ); // not null: just asked
+        ); // not null: filtered above
         return parts.Monitors.Count == 0
             ? layer
             : layer.With([

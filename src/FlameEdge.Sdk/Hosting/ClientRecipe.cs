@@ -4,14 +4,14 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>Puts the options of a host's client together: <c>FlameEdge:Mqtt</c>, the section <c>FlameEdge:Client</c>, then the host's code.</summary>
+/// <summary>Builds the options of a hosted client from <c>FlameEdge:Mqtt</c>, then <c>FlameEdge:Client</c>, then the host's code.</summary>
 /// <param name="parts">What the services of the host share.</param>
 /// <param name="configure">What the host's code sets.</param>
 internal sealed class ClientRecipe(HostedParts parts, Action<FlameEdgeClientOptions>? configure) : IStartChecked, IHostedService
 {
     private Func<ValueTask> _disconnectAsync = static () => ValueTask.CompletedTask;
 
-    /// <summary>The host's client.</summary>
+    /// <summary>Creates the host's client.</summary>
     public FlameEdgeClient Open(IServiceProvider services)
     {
         var client = new FlameEdgeClient(Read(), services.GetService<ILoggerFactory>(), services.GetService<TimeProvider>());
@@ -22,10 +22,10 @@ internal sealed class ClientRecipe(HostedParts parts, Action<FlameEdgeClientOpti
     /// <inheritdoc/>
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Disconnects before the embedded broker stops; afterwards it would wait for the broker.</summary>
+    /// <summary>Disconnects before the embedded broker stops. A later disconnect would wait for the stopped broker.</summary>
     public async Task StopAsync(CancellationToken cancellationToken) => await _disconnectAsync();
 
-    /// <exception cref="InvalidOperationException">A key is unknown or its value has no meaning; the message names it.</exception>
+    /// <exception cref="InvalidOperationException">A key is unknown or its value is invalid. The message names the key.</exception>
     public FlameEdgeClientOptions Read()
     {
         var options = new FlameEdgeClientOptions { Mqtt = parts.ReadMqtt() };

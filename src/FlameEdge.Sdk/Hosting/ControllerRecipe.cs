@@ -3,14 +3,14 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>Puts the options of a host's controller together: the section <c>FlameEdge:Controller</c>, then the host's code.</summary>
+/// <summary>Builds the options of a hosted controller from the section <c>FlameEdge:Controller</c>, then the host's code.</summary>
 /// <param name="parts">What the services of the host share.</param>
 /// <param name="configure">What the host's code sets.</param>
 internal sealed class ControllerRecipe(HostedParts parts, Action<ControllerOptions>? configure) : IStartChecked
 {
     public HostedParts Parts => parts;
 
-    /// <exception cref="InvalidOperationException">A key is unknown or its value has no meaning; the message names it.</exception>
+    /// <exception cref="InvalidOperationException">A key is unknown or its value is invalid. The message names the key.</exception>
     public ControllerOptions Read()
     {
         var options = new ControllerOptions { State = string.Empty };

@@ -14,25 +14,23 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>A controller with its state and its connection. Killed and started again it goes on where it was.</summary>
-/// <param name="mqtt">How the broker is reached.</param>
-/// <param name="options">How the controller behaves.</param>
-/// <param name="loggers">Where logs go.</param>
-/// <param name="time">The clock.</param>
+/// <summary>
+/// Runs a controller with its state and its connection. After a crash and restart, the controller continues from its stored state.
+/// </summary>
 internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions options, ILoggerFactory loggers, TimeProvider time)
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(30);
 
-    // After a refusal of the broker, whose rights may be mended meanwhile.
+    // The pause after the broker refuses renewals. Its access rules may be corrected meanwhile.
     private static readonly TimeSpan s_renewalsAgain = TimeSpan.FromMinutes(10);
 
     /// <summary>Answers requests for certificates; null if the operator does that.</summary>
     public RenewalAuthority? Authority { get; init; }
 
-    /// <summary>Runs jobs until it is told to stop. Jobs go on without it.</summary>
+    /// <summary>Runs the controller until cancelled. Jobs continue after it stops.</summary>
     /// <param name="started">Called once the controller is connected. What it returns is disposed with the connection.</param>
-    /// <param name="wait">Takes a sentence whenever the broker was not there; the next attempt follows.</param>
-    /// <param name="cancellationToken">Stops it.</param>
+    /// <param name="wait">Receives a message whenever the broker is unreachable, before the next attempt.</param>
+    /// <param name="cancellationToken">Stops the controller.</param>
     public async Task RunAsync(
         Func<Controller, MqttSession, Task<IAsyncDisposable?>> started,
         Func<string, Task> wait,
@@ -108,7 +106,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
-            // A service manager's way to say good-bye: jobs go on, and so does the next controller.
+            // The service manager has stopped the controller. Jobs continue, and the next controller resumes them.
         }
     }
 
@@ -122,7 +120,7 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
             var path => [new(Path.GetFullPath(HomeFolder.Resolve(path)))],
         };
 
-    // Waits for a broker that is not there for as long as it takes.
+    // Waits for an unreachable broker without a time limit.
     private async Task<MqttSession> ConnectAsync(Func<string, Task> wait, CancellationToken cancellationToken)
     {
         mqtt.StartTimeout = s_patience;

@@ -2,10 +2,10 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>What is wrong with a section of a host's configuration.</summary>
+/// <summary>Collects the errors in a section of a host's configuration.</summary>
 internal static class HostFaults
 {
-    /// <summary>The message of what a reading throws; nothing where it succeeds.</summary>
+    /// <summary>Runs <paramref name="read"/> and returns the message of its exception, or nothing if it succeeds.</summary>
     public static IEnumerable<string> Of(Action read)
     {
         try

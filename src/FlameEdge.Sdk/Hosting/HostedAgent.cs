@@ -45,7 +45,7 @@ internal sealed partial class HostedAgent : BackgroundService
         }
         catch (Exception exception) when (!stoppingToken.IsCancellationRequested)
         {
-            // The host stops, and a service manager starts it again only where its exit code says that it failed.
+            // The host stops now. A service manager restarts it only if the exit code reports a failure.
             Environment.ExitCode = ExitCodes.Of(exception);
             throw;
         }

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 namespace FlameEdge.Hosting;
 
 /// <summary>A broker within a host. It starts before all other services of the host and stops after them.</summary>
-/// <param name="parts">Learn its address.</param>
+/// <param name="parts">Receives the broker's address.</param>
 /// <param name="configure">What the host's code sets.</param>
 internal sealed class HostedBroker(HostedParts parts, Action<EmbeddedBrokerOptions>? configure) : IHostedLifecycleService, IStartChecked
 {

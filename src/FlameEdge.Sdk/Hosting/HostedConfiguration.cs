@@ -8,16 +8,15 @@ using Microsoft.Extensions.Configuration;
 namespace FlameEdge.Hosting;
 
 /// <summary>The section <c>FlameEdge</c> of a host's configuration.</summary>
-/// <param name="section">The section.</param>
 internal sealed class HostedConfiguration(IConfiguration section)
 {
-    /// <summary>True where the host names a broker.</summary>
+    /// <summary>True if the host's configuration names a broker.</summary>
     public bool NamesBroker => Mqtt["Broker"] is not null;
 
     private IConfigurationSection Mqtt => section.GetSection("Mqtt");
 
-    /// <summary>How the host's services reach the broker.</summary>
-    /// <exception cref="InvalidOperationException">A key is unknown or its value has no meaning; the message names it.</exception>
+    /// <summary>Reads the MQTT options that all services of the host share.</summary>
+    /// <exception cref="InvalidOperationException">A key is unknown or its value is invalid. The message names the key.</exception>
     public MqttOptions ReadMqtt()
     {
         var options = new MqttOptions();
@@ -25,8 +24,8 @@ internal sealed class HostedConfiguration(IConfiguration section)
         return options;
     }
 
-    /// <summary>The embedded broker's section.</summary>
-    /// <exception cref="InvalidOperationException">As above.</exception>
+    /// <summary>Reads the embedded broker's section.</summary>
+    /// <exception cref="InvalidOperationException">A key is unknown or its value is invalid.</exception>
     public void ReadBroker(EmbeddedBrokerOptions options)
     {
         var broker = section.GetSection("Broker");
@@ -40,19 +39,19 @@ internal sealed class HostedConfiguration(IConfiguration section)
         }
     }
 
-    /// <summary>The controller's section.</summary>
-    /// <exception cref="InvalidOperationException">As above.</exception>
+    /// <summary>Reads the controller's section.</summary>
+    /// <exception cref="InvalidOperationException">A key is unknown or its value is invalid.</exception>
     public void ReadController(ControllerOptions options) =>
         section.GetSection("Controller").Bind(options, static binding => binding.ErrorOnUnknownConfiguration = true);
 
-    /// <summary>The client's section, whose own <c>Mqtt</c> stands above that of all services.</summary>
-    /// <exception cref="InvalidOperationException">As above.</exception>
+    /// <summary>Reads the client's section. Its own <c>Mqtt</c> overrides the shared one.</summary>
+    /// <exception cref="InvalidOperationException">A key is unknown or its value is invalid.</exception>
     public void ReadClient(FlameEdgeClientOptions options)
     {
         var client = section.GetSection("Client");
         if (client["Mqtt:Broker"] is not null)
         {
-            // The binder would add to the addresses of all services.
+            // Otherwise the binder would append to the shared addresses.
             options.Mqtt.OtherBrokers = [];
         }
 
@@ -60,11 +59,10 @@ internal sealed class HostedConfiguration(IConfiguration section)
             .Bind(options, static binding => binding.ErrorOnUnknownConfiguration = true);
     }
 
-    /// <summary>The section of agents, in the layer's form.</summary>
+    /// <summary>Reads the agents' section as a configuration layer.</summary>
     public ConfigLayer ReadAgent() => ConfigLayer.OfConfiguration(section.GetSection("Agent"));
 
-    /// <summary>What agents take over from <see cref="ReadMqtt"/>.</summary>
-    /// <param name="options">The options as read.</param>
+    /// <summary>Converts the options from <see cref="ReadMqtt"/> to a configuration layer for agents.</summary>
     public ConfigLayer ReadAgentsBroker(MqttOptions options)
     {
         (string Name, string Key, string? Value)[] all =
@@ -85,7 +83,7 @@ internal sealed class HostedConfiguration(IConfiguration section)
         return ConfigLayer.OfHost(
             "Mqtt",
             [.. all.Where(static value => value.Value is not null).Select(value => (value.Key, value.Value!, $"{Mqtt.Path}:{value.Name}"))]
-        ); // not null: just asked
+        ); // not null: filtered above
     }
 
     // The binder reads one address for each key.
@@ -105,7 +103,7 @@ internal sealed class HostedConfiguration(IConfiguration section)
         return copy;
     }
 
-    // The agent's firmware profile has a say where the host has none.
+    // Null if the host does not set the value, so that the agent's firmware profile applies.
     private string? Seconds(string name, TimeSpan value) =>
         Mqtt[name] is null ? null : Math.Ceiling(value.TotalSeconds).ToString(CultureInfo.InvariantCulture);
 }

@@ -9,7 +9,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>What the services of one host share: its configuration, its roles and kinds, and what its code brings.</summary>
+/// <summary>
+/// The objects that the services of one host share: its configuration, its roles and kinds, and the additions of its code.
+/// </summary>
 /// <param name="configuration">The host's configuration.</param>
 /// <param name="roles">The programs of its workers.</param>
 internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog roles)
@@ -29,22 +31,22 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
     /// <summary>Engines besides ONNX Runtime.</summary>
     public List<IEngine> Engines { get; } = [];
 
-    /// <summary>What the host's code wants to be watched.</summary>
+    /// <summary>The monitors that the host's code adds.</summary>
     public List<MonitorSettings> Monitors { get; } = [];
 
-    /// <summary>Whatever can be wrong before the host starts.</summary>
+    /// <summary>The services whose settings are checked before the host starts.</summary>
     public List<IStartChecked> Checked { get; } = [];
 
     /// <summary>The services that run, for the health checks.</summary>
     public List<HostedSigns> Running { get; } = [];
 
-    /// <summary>The embedded broker's address; null where there is none.</summary>
+    /// <summary>The embedded broker's address; null if there is none.</summary>
     public Uri? EmbeddedBroker { get; set; }
 
-    /// <summary>What workers are made of. Engines have to be known by then.</summary>
+    /// <summary>The roles and engines of workers. All engines must be added before the first use.</summary>
     public HostParts Program => _program ??= HostParts.With(roles, [.. Engines]);
 
-    /// <summary>Datasets that the host's code brings, written as in a job file.</summary>
+    /// <summary>The datasets that the host's code provides, written as in a job file.</summary>
     public SpecSequence Datasets =>
         new(
             new("AddDataset"),
@@ -55,7 +57,9 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
             ]
         );
 
-    /// <summary>How the services of the host reach the broker: by default the embedded one, which has an address once it runs.</summary>
+    /// <summary>
+    /// Reads the MQTT options of the host's services. The default broker is the embedded one, which has an address after it has started.
+    /// </summary>
     /// <exception cref="InvalidOperationException">The section <c>FlameEdge:Mqtt</c> cannot be read; the message names the key.</exception>
     public MqttOptions ReadMqtt()
     {
@@ -68,7 +72,7 @@ internal sealed class HostedParts(HostedConfiguration configuration, RoleCatalog
         return options;
     }
 
-    /// <summary>Adds a dataset: a format of its own without files.</summary>
+    /// <summary>Adds a dataset by registering a new format that needs no files.</summary>
     /// <exception cref="ArgumentException">The name is taken or not valid.</exception>
     public void AddDataset(string name, Func<IServiceProvider, Func<CancellationToken, Task<Dataset>>> rows)
     {

@@ -1,7 +1,7 @@
 namespace FlameEdge.Hosting;
 
-/// <summary>How a service of a host goes, for the health checks.</summary>
-/// <param name="name">The service, for people.</param>
+/// <summary>Tracks the health of a hosted service for the health checks.</summary>
+/// <param name="name">The service's display name.</param>
 /// <param name="time">The clock.</param>
 internal sealed class HostedSigns(string name, TimeProvider time) : IServiceSigns
 {
@@ -11,13 +11,15 @@ internal sealed class HostedSigns(string name, TimeProvider time) : IServiceSign
     private volatile bool _isEnding;
     private volatile string _status = "starting";
 
-    /// <summary>Below <see cref="s_patience"/>, since a sign follows up to a third of this later.</summary>
+    /// <summary>Shorter than <see cref="s_patience"/>, because a heartbeat may follow up to a third of this time later.</summary>
     public TimeSpan? Watchdog => TimeSpan.FromSeconds(20);
 
-    /// <summary>True while its main loop turns. A lost broker may hold the loop up, and a restart would not help.</summary>
+    /// <summary>
+    /// True while the main loop runs. Also true while the broker is lost, because that may block the loop and a restart would not help.
+    /// </summary>
     public bool IsLive => _isEnding || _isConnected?.Invoke() == false || time.GetElapsedTime(Interlocked.Read(ref _last)) < s_patience;
 
-    /// <summary>True while it is connected.</summary>
+    /// <summary>True while the service is connected.</summary>
     public bool IsReady => !_isEnding && _isConnected?.Invoke() == true;
 
     /// <summary>Name and status.</summary>

@@ -1,6 +1,6 @@
 namespace FlameEdge.Hosting;
 
-/// <summary>Where the services of a host keep their state unless told otherwise.</summary>
+/// <summary>The default state folders of a host's services.</summary>
 internal static class HostedState
 {
     /// <summary>A folder for a service: below the folder that systemd gives the program, else in the user's application data.</summary>

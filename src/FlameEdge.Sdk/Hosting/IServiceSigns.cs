@@ -1,24 +1,24 @@
 namespace FlameEdge.Hosting;
 
-/// <summary>Hears from a service how it goes.</summary>
+/// <summary>Receives the health reports of a service.</summary>
 internal interface IServiceSigns
 {
-    /// <summary>Without a sign of life for so long the service counts as stuck; null where nobody watches.</summary>
+    /// <summary>The service counts as stuck after this long without a heartbeat. Null if there is no watchdog.</summary>
     TimeSpan? Watchdog { get; }
 
-    /// <summary>It runs.</summary>
+    /// <summary>Reports that the service has started.</summary>
     void Ready();
 
-    /// <summary>It is about to end.</summary>
+    /// <summary>Reports that the service is about to stop.</summary>
     void Stopping();
 
-    /// <summary>Its main loop turns.</summary>
+    /// <summary>Sends a heartbeat, which shows that the main loop runs.</summary>
     void Alive();
 
-    /// <summary>It has reached its broker for the first time.</summary>
-    /// <param name="isConnected">Whether it is still connected.</param>
+    /// <summary>Reports the first connection to the broker.</summary>
+    /// <param name="isConnected">Returns whether the service is still connected.</param>
     void Connected(Func<bool> isConnected);
 
-    /// <summary>One line for people.</summary>
+    /// <summary>Reports a readable status line.</summary>
     void Status(string line);
 }

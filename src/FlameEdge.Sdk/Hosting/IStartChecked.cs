@@ -1,9 +1,9 @@
 namespace FlameEdge.Hosting;
 
-/// <summary>A service of a host whose settings can be wrong.</summary>
+/// <summary>A hosted service whose settings are checked before the host starts.</summary>
 internal interface IStartChecked
 {
-    /// <summary>A sentence for each setting that cannot be; each names its key.</summary>
+    /// <summary>One message for each invalid setting. Each message names the key.</summary>
     IEnumerable<string> Faults();
 
     /// <summary>Names and folders that no other service of the host may use, each with what it is: <c>the name</c>, <c>the state folder</c>.</summary>

@@ -3,14 +3,14 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>Checks that a controller still works: its loop must turn once every few seconds.</summary>
+/// <summary>Checks every few seconds that a controller's main loop still runs.</summary>
 internal sealed class LoopWatch : IAsyncDisposable
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
     private readonly TaskGroup _tasks;
 
     /// <param name="controller">The controller.</param>
-    /// <param name="signs">Gets a sign of life for each turn.</param>
+    /// <param name="signs">Receives a heartbeat after each successful check.</param>
     /// <param name="time">The clock.</param>
     public LoopWatch(Controller controller, IServiceSigns signs, TimeProvider time)
     {

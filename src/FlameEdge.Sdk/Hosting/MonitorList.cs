@@ -6,7 +6,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>The key <c>monitors</c> with those that a host's code adds.</summary>
+/// <summary>Adds the monitors from a host's code to the key <c>monitors</c>.</summary>
 internal static class MonitorList
 {
     /// <param name="configured">The value so far; null for none.</param>
@@ -24,7 +24,7 @@ internal static class MonitorList
     }
 }
 
-/// <summary>JSON of monitors, generated ahead of time.</summary>
+/// <summary>The source-generated JSON context for monitors.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

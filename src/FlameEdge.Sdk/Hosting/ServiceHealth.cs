@@ -2,9 +2,11 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>A health check over all services of a host. A lost broker makes it unready, never dead: a restart would not help.</summary>
+/// <summary>
+/// A health check for all services of a host. A lost broker fails readiness but never liveness, because a restart would not help.
+/// </summary>
 /// <param name="parts">The services.</param>
-/// <param name="isReady">True to ask for the connection, false to ask whether the main loops turn.</param>
+/// <param name="isReady">True to check the connection, false to check that the main loops run.</param>
 internal sealed class ServiceHealth(HostedParts parts, bool isReady) : IHealthCheck
 {
     /// <inheritdoc/>

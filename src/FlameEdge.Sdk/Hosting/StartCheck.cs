@@ -3,7 +3,7 @@ using Microsoft.Extensions.Options;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>Ends a host's start where a setting is wrong, before any service runs. The message has a line for each problem.</summary>
+/// <summary>Fails a host's start, before any service runs, if a setting is wrong. The message has one line for each problem.</summary>
 internal sealed class StartCheck(HostedParts parts) : IHostedLifecycleService
 {
     /// <inheritdoc/>

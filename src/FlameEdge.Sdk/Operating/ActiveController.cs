@@ -14,7 +14,7 @@ internal static class ActiveController
 {
     private static readonly AgentId s_usual = new(ControllerOptions.UsualName);
 
-    /// <summary>The one with the highest epoch; the usual name if the broker shows this client no other.</summary>
+    /// <summary>Returns the controller with the highest epoch, or the default name if the broker shows this client no other.</summary>
     public static async Task<AgentId> FindAsync(
         MqttSession session,
         SenderRules senders,
@@ -26,7 +26,7 @@ internal static class ActiveController
         ControllerBirth? highest = null;
         var active = session.Topics.Notice(StandbyTopics.Active);
 
-        // A broker sends the retained message of a subscription before it confirms the next, so the last one only marks the end.
+        // A broker sends the retained message of a subscription before it confirms the next one. The last filter only marks the end.
         string[] filters = [active, session.Topics.Notice(BulletinTopic.OfFleet(s_usual, BulletinKind.Birth)), active];
         await Deadline.TryAsync(timeout, session.Time, ListenAsync, cancellationToken).ConfigureAwait(false);
         lock (gate)

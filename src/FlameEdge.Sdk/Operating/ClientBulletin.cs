@@ -3,7 +3,7 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Operating;
 
-/// <summary>The messages of a client's connection, which is made when they are first needed.</summary>
+/// <summary>Publishes and reads messages over a client's connection, which opens on first use.</summary>
 internal sealed class ClientBulletin(ClientConnection connection) : IBulletin
 {
     /// <inheritdoc/>

@@ -9,7 +9,7 @@ namespace FlameEdge.Operating;
 /// <summary>The one connection of a client, made when it is first needed. Thread-safe.</summary>
 internal sealed class ClientConnection(FlameEdgeClientOptions options, ILoggerFactory? loggers, TimeProvider time) : IAsyncDisposable
 {
-    // Calls that follow each other need not all ask for the active controller.
+    // Caches the active controller, so that calls in quick succession share one look-up.
     private static readonly TimeSpan s_activeStays = TimeSpan.FromSeconds(2);
 
     private readonly AsyncLock _gate = new();
@@ -19,7 +19,7 @@ internal sealed class ClientConnection(FlameEdgeClientOptions options, ILoggerFa
 
     public bool IsConnected => _session?.IsConnected == true;
 
-    /// <summary>The connection, which comes back by itself when it was lost.</summary>
+    /// <summary>Returns the connection, which reconnects automatically.</summary>
     /// <exception cref="Diagnostics.ChannelException">The broker cannot be reached.</exception>
     /// <exception cref="ObjectDisposedException">The client is disposed.</exception>
     public async ValueTask<MqttSession> OpenAsync(CancellationToken cancellationToken)
@@ -32,7 +32,7 @@ internal sealed class ClientConnection(FlameEdgeClientOptions options, ILoggerFa
         using var held = await _gate.EnterAsync(cancellationToken).ConfigureAwait(false);
         ObjectDisposedException.ThrowIf(_isDisposed, typeof(FlameEdgeClient));
 
-        // Not on the caller's thread: a program with windows may wait on its only one.
+        // Leaves the caller's thread, because a desktop application may block its UI thread while it waits.
         return _session ??= await Task.Run(ConnectAsync, cancellationToken).ConfigureAwait(false);
 
         Task<MqttSession> ConnectAsync() =>

@@ -6,7 +6,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Operating;
 
-/// <summary>The configurations of all listed controllers: each keeps its own, since any of them may take over.</summary>
+/// <summary>The configurations of all listed controllers. Each controller has its own, because any of them may take over.</summary>
 internal sealed class ControllerConfigs
 {
     private readonly OperatorSession _session;
@@ -26,7 +26,7 @@ internal sealed class ControllerConfigs
     /// <summary>Agents that have announced themselves.</summary>
     public IReadOnlyList<string> Agents { get; }
 
-    /// <summary>Makes sure that the controller is there, and reads what stands retained.</summary>
+    /// <summary>Checks that the controller answers, then reads the retained configurations.</summary>
     /// <exception cref="JobFailedException">The controller did not answer in time.</exception>
     public static async Task<ControllerConfigs> RequireAsync(OperatorSession session, CancellationToken cancellationToken)
     {
@@ -34,7 +34,7 @@ internal sealed class ControllerConfigs
         return await ReadAsync(session, cancellationToken);
     }
 
-    /// <summary>Reads what stands retained; the controller may be away, and hears of a change when it is back.</summary>
+    /// <summary>Reads the retained configurations. The controller may be offline; it receives a change when it reconnects.</summary>
     /// <exception cref="TopologyException">There has never been such a controller.</exception>
     public static async Task<ControllerConfigs> ReadAsync(OperatorSession session, CancellationToken cancellationToken)
     {
@@ -65,15 +65,17 @@ internal sealed class ControllerConfigs
         return new(session, known, [.. FleetReading.Of(notices).Select(reading => reading.Birth.Agent)]);
     }
 
-    /// <summary>The configuration that a controller keeps to. Where a broker has lost the text, the controller still knows whom it drains.</summary>
+    /// <summary>
+    /// A controller's current configuration. If the broker has lost the message, the drained agents come from the controller's listing.
+    /// </summary>
     /// <param name="session">The connection that the notices were read with.</param>
-    /// <param name="notices">What stands retained, with all of the fleet's births.</param>
+    /// <param name="notices">The retained messages, including all birth messages of the fleet.</param>
     /// <param name="topic">The controller's <c>config</c>.</param>
     public static ControllerConfig Of(OperatorSession session, IReadOnlyDictionary<BulletinTopic, Bulletin> notices, BulletinTopic topic) =>
         (notices.TryGetValue(topic, out var notice) ? FleetJson.Read(notice.Json.Span, FleetJson.Default.ControllerConfig) : null)
         ?? new() { Draining = [.. session.Drained.Order(StringComparer.Ordinal)] };
 
-    /// <summary>Refuses a name that neither an agent nor a controller knows.</summary>
+    /// <summary>Rejects a name that belongs neither to an announced agent nor to a retired one.</summary>
     /// <exception cref="TopologyException">There is no such agent.</exception>
     public void Require(string agent)
     {
@@ -86,7 +88,7 @@ internal sealed class ControllerConfigs
         }
     }
 
-    /// <summary>Changes all of them; returns the one of the controller that was asked for.</summary>
+    /// <summary>Changes the configuration of every controller. Returns that of the session's controller.</summary>
     public async Task<ControllerConfig> ChangeAsync(Func<ControllerConfig, ControllerConfig> change, CancellationToken cancellationToken)
     {
         var changed = _known.ToDictionary(config => config.Key, config => change(config.Value));

@@ -10,21 +10,23 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Operating;
 
-/// <summary>An agent as its retained notices show it.</summary>
-/// <param name="Birth">What it is.</param>
-/// <param name="State">How it is; null where it has not said.</param>
-/// <param name="Alive">Its life sign; null for none.</param>
+/// <summary>An agent as its retained messages show it.</summary>
+/// <param name="Birth">The agent's birth message.</param>
+/// <param name="State">The agent's state; null if it has reported none.</param>
+/// <param name="Alive">The agent's alive message; null for none.</param>
 internal sealed record AgentReading(AgentBirth Birth, AgentState? State, AliveNote? Alive)
 {
-    /// <summary>True where the controller has not heard of it for long, though the broker still shows it as connected.</summary>
+    /// <summary>
+    /// True if the controller has received nothing from the agent for a long time, although the broker shows it as connected.
+    /// </summary>
     public bool IsSilent { get; init; }
 
-    /// <summary>True where the controller gives it no work.</summary>
+    /// <summary>True if the controller gives the agent no work.</summary>
     public bool IsDrained { get; init; }
 
     public bool IsUp => !IsSilent && Alive is { State: AliveNote.Online };
 
-    /// <summary>In one word: what it says while it is there, what the broker says otherwise.</summary>
+    /// <summary>The state that the agent reports while it is connected, otherwise "disconnected" or "lost".</summary>
     public string Condition =>
         !IsUp
             ? State?.State == AgentCondition.Disconnected
@@ -33,7 +35,7 @@ internal sealed record AgentReading(AgentBirth Birth, AgentState? State, AliveNo
             : (State?.State ?? AgentCondition.Init).ToString().ToLowerInvariant();
 }
 
-/// <summary>Reads a fleet: the one at the broker, or one made up of firmware profiles.</summary>
+/// <summary>Reads the fleet at the broker, or builds a hypothetical fleet from firmware profiles.</summary>
 internal static class FleetReading
 {
     public static IReadOnlyList<BulletinTopic> Topics { get; } =
@@ -62,9 +64,9 @@ internal static class FleetReading
         ];
     }
 
-    /// <summary>The agents in these notices; what an agent says under another's name does not count.</summary>
+    /// <summary>The agents in these messages. Ignores messages that an agent sends under another agent's name.</summary>
     /// <param name="notices">The notices by topic.</param>
-    /// <param name="senders">Who may be what; null for any.</param>
+    /// <param name="senders">The rules for which senders count as agents; null to accept all.</param>
     public static IReadOnlyList<AgentReading> Of(IReadOnlyDictionary<BulletinTopic, Bulletin> notices, SenderRules? senders = null)
     {
         var births = notices
@@ -103,9 +105,9 @@ internal static class FleetReading
         where
             notice.Topic is { Kind: BulletinKind.Alive, Agent: not null }
             && PresenceJson.ReadAlive(notice.Json.Span) is { State: not AliveNote.Online }
-        select notice.Topic.Agent!.Value.Value; // not null: just asked
+        select notice.Topic.Agent!.Value.Value; // not null: filtered above
 
-    /// <summary>What the agents that are there have to offer, their present work counted.</summary>
+    /// <summary>The capacity that the connected agents offer, with their current work counted.</summary>
     public static IReadOnlyList<PlacementOffer> Offers(IEnumerable<AgentReading> fleet) =>
         [
             .. fleet
@@ -113,7 +115,7 @@ internal static class FleetReading
                 .Select(agent => new PlacementOffer(agent.Birth, agent.State?.WorkCount?.Values.Sum() ?? agent.State?.Work.Count ?? 0)),
         ];
 
-    /// <summary>Writes a line where agents that are there cannot take part, since they need dataset names of their own.</summary>
+    /// <summary>Writes a warning if connected agents cannot take part because they need dataset names of their own.</summary>
     public static void WarnOfSharedNames(IEnumerable<AgentReading> fleet, JsonElement job, TextWriter error)
     {
         if (PatternFilling.Warning(job, fleet.Where(agent => agent.IsUp).Select(agent => agent.Birth)) is { } warning)
@@ -202,7 +204,7 @@ internal static class FleetReading
         }
     }
 
-    // Sensors run no agent; their profiles stand in the same folder.
+    // Sensors run no agent, but their profiles are in the same folder.
     private static bool IsOfSensor(string path)
     {
         using var profile = JsonDocument.Parse(File.ReadAllBytes(path));

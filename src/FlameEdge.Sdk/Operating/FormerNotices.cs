@@ -11,29 +11,29 @@ using FlameEdge.Watching;
 
 namespace FlameEdge.Operating;
 
-/// <summary>What a retired device has left at the broker: life sign, presence, notices of jobs, live data and announcements.</summary>
+/// <summary>Clears the retained messages of a retired agent: alive message, presence, job messages, live data and announcements.</summary>
 internal static class FormerNotices
 {
-    // Retained messages come in one go after a subscription; silence of this length is their end.
+    // Retained messages arrive in one burst after a subscription. A pause of this length marks the end.
     private static readonly TimeSpan s_quiet = TimeSpan.FromSeconds(1);
 
-    // A device has a few for each job; the rest is cleared when it is retired again.
+    // An agent has only a few topics for each job. Any above this limit are cleared when it is retired again.
     private const int Most = 10_000;
 
     // An agent has 32 monitors at most, and each may just have changed its prefix.
     private const int MostPrefixes = 64;
 
-    /// <summary>Takes all of it down.</summary>
+    /// <summary>Clears all retained messages of the agent.</summary>
     /// <param name="session">A connection of a controller.</param>
     /// <param name="prefix">The first level of every topic.</param>
-    /// <param name="agent">The device.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="agent">The retired agent.</param>
+    /// <param name="cancellationToken">Cancels the clearing.</param>
     public static async Task TakeDownAsync(MqttSession session, string prefix, AgentId agent, CancellationToken cancellationToken)
     {
         string[] filters = [$"{prefix}/fleet/{agent}/+", $"{prefix}/here/+/+/+/{agent}/+", $"{prefix}/job/+/{agent}/+"];
         var notices = await FindAsync(session, filters, static _ => true, cancellationToken);
 
-        // Some brokers send nothing retained for a wildcard, so topics that are known are named.
+        // Some brokers send no retained messages for a wildcard, so known topics are cleared by name.
         await ClearAsync(session, notices.Union([session.Topics.Alive(agent)]), cancellationToken);
         var listTopic = session.Topics.Live(new(agent, string.Empty, string.Empty, LiveKind.Devices));
         ReadOnlyMemory<byte> list = default;
@@ -44,14 +44,14 @@ internal static class FormerNotices
         }
         catch (ChannelException)
         {
-            // Rights that were made out before there were monitors do not cover this, and then there is nothing.
+            // Access rules from before monitors existed do not cover these topics. In that case there is nothing to clear.
             return;
         }
 
         // Announcements first: Home Assistant's templates fail on an empty state.
         var refusal = await ClearAnnouncementsAsync(session, agent, list, cancellationToken);
 
-        // The list names the prefixes for the next try.
+        // After a refusal, the list stays, because the next attempt needs its prefixes.
         await ClearAsync(session, live.Where(topic => refusal is null || topic != listTopic), cancellationToken);
         if (refusal is not null)
         {
@@ -121,7 +121,7 @@ internal static class FormerNotices
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // That was all.
+            // No more retained messages have arrived.
         }
 
         return found;

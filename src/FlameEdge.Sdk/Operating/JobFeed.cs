@@ -12,7 +12,7 @@ internal sealed class JobFeed(OperatorSession session)
     private readonly Dictionary<JobId, (JobStatus Status, Bulletin Notice)> _jobs = [];
     private readonly HashSet<string> _lost = new(StringComparer.Ordinal);
 
-    /// <summary>Each job that is there or changes, until cancelled. Call it once.</summary>
+    /// <summary>Streams the existing jobs, then each change, until cancelled. Call it only once.</summary>
     public async IAsyncEnumerable<IReadOnlyCollection<FleetJob>> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         await foreach (var notice in session.WatchAsync(JobList.Topics, cancellationToken).ConfigureAwait(false))

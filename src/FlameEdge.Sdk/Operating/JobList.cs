@@ -7,14 +7,14 @@ namespace FlameEdge.Operating;
 /// <summary>Reads the jobs of a fleet. The state of a job whose controller is lost or does not answer is in doubt, unless the job had ended.</summary>
 internal static class JobList
 {
-    /// <summary>Where jobs and lost controllers are reported.</summary>
+    /// <summary>The topics that report jobs and lost controllers.</summary>
     public static IReadOnlyList<BulletinTopic> Topics { get; } =
     [BulletinTopic.AnyJob(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)];
 
     /// <summary>The jobs in these notices, by name.</summary>
     /// <param name="session">The operator's connection.</param>
-    /// <param name="notices">States of jobs, and life signs.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="notices">The state messages of jobs, and alive messages.</param>
+    /// <param name="cancellationToken">Cancels the reading.</param>
     public static async Task<IReadOnlyList<FleetJob>> OfAsync(
         OperatorSession session,
         IEnumerable<Bulletin> notices,
@@ -51,7 +51,7 @@ internal static class JobList
         return await OfAsync(session, found, cancellationToken) is [var first, ..] ? first : null;
     }
 
-    /// <summary>What is wrong with a lost controller.</summary>
+    /// <summary>The fault text for a lost controller.</summary>
     public const string IsLost = "is lost";
 
     /// <summary>A job as its notice describes it.</summary>

@@ -10,11 +10,11 @@ using FlameEdge.Writing;
 
 namespace FlameEdge.Operating;
 
-/// <summary>A job as it is submitted: its text as JSON, and the files it needs by their hashes.</summary>
+/// <summary>A job as it is submitted: its text as JSON, and the files that it needs by their hashes.</summary>
 /// <param name="Job">Its name.</param>
-/// <param name="Text">The job, with paths of parcelled files as they will be called on the devices.</param>
-/// <param name="Files">Path in the text to SHA-256.</param>
-/// <param name="Content">SHA-256 to what reads the content here.</param>
+/// <param name="Text">The job, in which the packed files have the paths that they will have on the agents.</param>
+/// <param name="Files">Maps each path in the text to its SHA-256.</param>
+/// <param name="Content">Maps each SHA-256 to a function that reads the local file.</param>
 internal sealed record JobParcel(
     JobId Job,
     JsonElement Text,
@@ -25,8 +25,8 @@ internal sealed record JobParcel(
     private const long LargestFile = 512L << 20;
 
     /// <summary>Reads a job and packs it.</summary>
-    /// <exception cref="TopologyException">It cannot run as it is written.</exception>
     /// <inheritdoc cref="Of"/>
+    /// <exception cref="TopologyException">The job is invalid.</exception>
     public static JobParcel Read(string path, bool isWithData)
     {
         var reading = new JobSource(YamlSpecReader.Read).Read(path, [], programs: null);
@@ -36,7 +36,7 @@ internal sealed record JobParcel(
     /// <summary>Reads a job that has no folder, and so cannot bring files along.</summary>
     /// <param name="text">The job file's text, YAML or JSON.</param>
     /// <param name="name">Name of the text in messages.</param>
-    /// <exception cref="TopologyException">It cannot run as it is written, or needs the file of a model.</exception>
+    /// <exception cref="TopologyException">The job is invalid or needs a model file.</exception>
     public static JobParcel OfText(string text, string name)
     {
         var reading = new JobSource(YamlSpecReader.Read).ReadText(text, name);
@@ -48,9 +48,12 @@ internal sealed record JobParcel(
             : Of(reading, Path.DirectorySeparatorChar.ToString(), isWithData: false);
     }
 
-    /// <summary>Packs the job: its model's file always, data only where <paramref name="isWithData"/> says so, for data belongs on the devices.</summary>
+    /// <summary>
+    /// Packs the job with its model file. Packs data files only if <paramref name="isWithData"/> is true, because data usually stays on the
+    /// agents.
+    /// </summary>
     /// <exception cref="DatasetException">A file is missing or too large.</exception>
-    /// <exception cref="ModelMismatchException">The model's file cannot be read as one.</exception>
+    /// <exception cref="ModelMismatchException">The model file is not a valid model.</exception>
     public static JobParcel Of(JobReading reading, string path, bool isWithData)
     {
         var root = reading.Text
@@ -74,7 +77,7 @@ internal sealed record JobParcel(
             Pack(dataset, "labelsPath", File.ReadAllBytes);
             for (var at = 0; dataset["paths"] is JsonArray paths && at < paths.Count; at++)
             {
-                paths[at] = JsonValue.Create(Packed(paths[at]!.ToString(), File.ReadAllBytes)); // not null: the reader has taken it
+                paths[at] = JsonValue.Create(Packed(paths[at]!.ToString(), File.ReadAllBytes)); // not null: the job reader has accepted it
             }
         }
 

@@ -16,7 +16,7 @@ namespace FlameEdge.Operating;
 /// <summary>Fetches what the controller keeps of a job: its description and its last checkpoint.</summary>
 internal static class JobResults
 {
-    /// <summary>Writes its model; what was written and what was not, a line each.</summary>
+    /// <summary>Writes the job's model files. Returns one line for each file that was written or could not be made.</summary>
     /// <exception cref="DatasetException">The controller has no checkpoint of the job.</exception>
     public static Task<IReadOnlyList<string>> FetchAsync(
         OperatorSession session,
@@ -34,9 +34,9 @@ internal static class JobResults
             cancellationToken
         );
 
-    /// <summary>The content of its <c>predictor.onnx</c>.</summary>
+    /// <summary>Fetches the content of the job's <c>predictor.onnx</c>.</summary>
     /// <exception cref="DatasetException">The controller has no checkpoint of the job.</exception>
-    /// <exception cref="ModelMismatchException">No such file can be made; the message says why.</exception>
+    /// <exception cref="ModelMismatchException">No such file can be made. The message gives the reason.</exception>
     public static Task<ReadOnlyMemory<byte>> FetchPredictorAsync(
         OperatorSession session,
         JobId job,
@@ -52,7 +52,7 @@ internal static class JobResults
             cancellationToken
         );
 
-    /// <summary>The records of its rounds.</summary>
+    /// <summary>Fetches the records of the job's rounds.</summary>
     /// <exception cref="DatasetException">The controller has no checkpoint of the job.</exception>
     public static Task<IReadOnlyList<RoundResult>> ReadRoundsAsync(
         OperatorSession session,
@@ -68,8 +68,8 @@ internal static class JobResults
             cancellationToken
         );
 
-    /// <summary>The job with its workers as they are placed. It needs no checkpoint.</summary>
-    /// <exception cref="DatasetException">The controller has not written it down yet.</exception>
+    /// <summary>Fetches the job with the placement of its workers. This needs no checkpoint.</summary>
+    /// <exception cref="DatasetException">The controller has not stored the description yet.</exception>
     public static Task<JobPlan> ReadPlanAsync(OperatorSession session, JobId job, TimeSpan timeout, CancellationToken cancellationToken) =>
         UseAsync(
             session,
@@ -99,7 +99,7 @@ internal static class JobResults
             throw NoCheckpoint(session, job.Value);
         }
 
-        // The controller meets on a job's channel only whom it knows of.
+        // The controller only serves clients on a job's channel that have announced themselves.
         await session.Bulletin.PostAsync(
             BulletinTopic.OfJob(job, session.Self, BulletinKind.Desired),
             FleetJson.Write(new DesiredJob { State = "read" }, FleetJson.Default.DesiredJob),

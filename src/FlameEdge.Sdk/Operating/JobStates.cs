@@ -7,13 +7,13 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Operating;
 
-/// <summary>Follows what a controller says of a job.</summary>
+/// <summary>Follows the status that a controller reports for a job.</summary>
 internal static class JobStates
 {
-    /// <summary>True where a job that has ended goes on by itself.</summary>
+    /// <summary>True if a job that has ended will continue automatically.</summary>
     public static bool GoesOn(JobStatus status) => status.Run is not null && (status.NextRun is not null || status.Trial is not null);
 
-    /// <summary>True where nothing follows.</summary>
+    /// <summary>True if the job has ended and will not continue.</summary>
     public static bool IsOver(JobStatus status) =>
         !GoesOn(status) && status.State is JobPhase.Completed or JobPhase.Stopped or JobPhase.Failed or JobPhase.Refused;
 
@@ -48,7 +48,7 @@ internal static class JobStates
         }
     }
 
-    /// <summary>The refusal of a name nobody knows.</summary>
+    /// <summary>Creates the exception for an unknown job name.</summary>
     public static async Task<TopologyException> UnknownAsync(OperatorSession session, string name, CancellationToken cancellationToken)
     {
         var found = await session.ReadAsync([BulletinTopic.AnyJob(BulletinKind.State)], cancellationToken).ConfigureAwait(false);

@@ -7,9 +7,9 @@ namespace FlameEdge.Operating;
 /// <summary>Gives a job to a controller, with the files that it asks for.</summary>
 internal static class JobSubmission
 {
-    /// <summary>The job as the controller has taken it.</summary>
-    /// <exception cref="Diagnostics.TopologyException">It refuses.</exception>
-    /// <exception cref="Diagnostics.JobFailedException">It does not answer.</exception>
+    /// <summary>Submits the job and returns its status after the controller has accepted it.</summary>
+    /// <exception cref="Diagnostics.TopologyException">The controller rejects the job.</exception>
+    /// <exception cref="Diagnostics.JobFailedException">The controller does not answer.</exception>
     public static async Task<JobStatus> SendAsync(OperatorSession session, JobParcel parcel, CancellationToken cancellationToken)
     {
         await using var backend = new MqttChannelBackend(session.Session);

@@ -7,7 +7,7 @@ namespace FlameEdge.Operating;
 /// <summary>The workers of a job, as their agents and the controller report them.</summary>
 internal static class JobWorkers
 {
-    /// <summary>All of them: first those that agents report, by name, then those that are missing.</summary>
+    /// <summary>Lists all workers: first those that agents report, ordered by name, then the missing ones.</summary>
     /// <param name="status">The job.</param>
     /// <param name="agents">What agents report.</param>
     /// <param name="lost">Agents that are lost.</param>
@@ -21,7 +21,7 @@ internal static class JobWorkers
         ];
         var names = reported.Select(static worker => worker.Name).ToHashSet(StringComparer.Ordinal);
 
-        // A device does not report a worker that waits for its next attempt.
+        // An agent does not report a worker that waits for its next attempt.
         var missing = (status.Missing ?? [])
             .Where(worker => IsAway(worker) || (worker.Why == "failed" && !names.Contains(worker.Worker)))
             .OrderBy(static worker => !IsAway(worker));
@@ -52,7 +52,7 @@ internal static class JobWorkers
         return Of(status, states, FleetReading.Lost(notices.Values).Concat(session.Lost).ToHashSet(StringComparer.Ordinal));
     }
 
-    /// <summary>Those that one agent reports.</summary>
+    /// <summary>Lists the workers that one agent reports.</summary>
     /// <param name="status">The job.</param>
     /// <param name="agent">What the agent reports.</param>
     /// <param name="isLost">True if the agent is lost.</param>
@@ -70,7 +70,7 @@ internal static class JobWorkers
             Known = work.Known,
         };
 
-    // Of these their devices say nothing, or what was true before they were lost.
+    // For these workers, the agent reports nothing, or only the state from before it was lost.
     private static bool IsAway(MissingWorker worker) => worker.Why is "lost" or "refused" or "unplaced";
 
     // Agents of the first release leave their last state behind when they are killed.

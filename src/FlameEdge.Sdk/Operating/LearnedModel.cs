@@ -11,16 +11,16 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Operating;
 
-/// <summary>The files of what a job has learned, made from its document and its last snapshot.</summary>
+/// <summary>The model files of a job, built from its document and its last snapshot.</summary>
 /// <param name="Parameters">The content of <c>model.parameters</c>.</param>
 /// <param name="Files">The ONNX files.</param>
 internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles Files)
 {
-    /// <summary>Makes them.</summary>
-    /// <param name="document">The job; null where the controller names none.</param>
-    /// <param name="snapshot">What it learned.</param>
+    /// <summary>Builds the model files.</summary>
+    /// <param name="document">The job; null if the controller names none.</param>
+    /// <param name="snapshot">The snapshot with the learned values.</param>
     /// <param name="fetch">Reads a file that the document names.</param>
-    /// <exception cref="TopologyException">The job does not say enough of its model.</exception>
+    /// <exception cref="TopologyException">The job does not describe its model completely.</exception>
     /// <exception cref="ModelMismatchException">The values are another model's.</exception>
     public static async Task<LearnedModel> OfAsync(
         JobDocument? document,
@@ -55,7 +55,7 @@ internal sealed record LearnedModel(ReadOnlyMemory<byte> Parameters, ModelFiles 
         }
     }
 
-    /// <summary>The file with which devices classify live data.</summary>
+    /// <summary>Builds the file that agents use to classify live data.</summary>
     /// <inheritdoc cref="MakeModel"/>
     public static async Task<ReadOnlyMemory<byte>> PredictorAsync(
         JobDocument? document,

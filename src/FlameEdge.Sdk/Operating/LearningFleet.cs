@@ -14,7 +14,7 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
     /// <summary>The number of gateways that a live job takes at once.</summary>
     public int SiteCount => Gateways.Count(HasClasses);
 
-    /// <summary>A line on gateways that no job takes; null if there is none.</summary>
+    /// <summary>A message about the gateways that cannot join a job; null if there are none.</summary>
     public string? LeftOut =>
         Gateways.Where(agent => !HasClasses(agent)).Select(NameOf).ToList() is { Count: > 0 } names
             ? $"{List(names)} cannot learn '{dataset}' yet. Give the dataset \"classes\": [\"ok\"] there. "
@@ -26,7 +26,7 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
         Gateways.SelectMany(agent => agent.Birth.Telemetry?.GetValueOrDefault(dataset)?.Rows.Keys ?? []).Distinct().Count() < 2;
 
     /// <summary>Checks that the job can work. A shared model needs no second gateway.</summary>
-    /// <exception cref="TopologyException">It cannot.</exception>
+    /// <exception cref="TopologyException">The job cannot work on this fleet.</exception>
     public void Require(bool isShared)
     {
         string[] away = [.. fleet.Where(agent => !agent.IsUp && DatasetsOf(agent).Contains(dataset)).Select(NameOf)];
@@ -61,7 +61,7 @@ internal sealed class LearningFleet(IReadOnlyList<AgentReading> fleet, string da
 
     private IReadOnlyList<AgentReading> Gateways { get; } = [.. fleet.Where(agent => agent.IsUp && DatasetsOf(agent).Contains(dataset))];
 
-    // The figures are left out of a birth that is too long.
+    // A birth message that is too long omits the telemetry figures.
     private static IEnumerable<string> DatasetsOf(AgentReading agent) =>
         agent.Birth.Telemetry?.Keys ?? agent.Birth.DatasetsFor(isLive: true).Select(static one => one.Name);
 

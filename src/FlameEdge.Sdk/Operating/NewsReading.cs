@@ -13,11 +13,11 @@ namespace FlameEdge.Operating;
 /// <summary>Reads rounds and events of jobs.</summary>
 internal static class NewsReading
 {
-    /// <summary>What happens, until cancelled.</summary>
+    /// <summary>Streams rounds and events until cancelled.</summary>
     /// <param name="session">The connection.</param>
     /// <param name="job">The job; null for all.</param>
     /// <param name="time">The clock.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="cancellationToken">Ends the stream.</param>
     public static async IAsyncEnumerable<JobNews> WatchAsync(
         OperatorSession session,
         JobId? job,
@@ -37,13 +37,13 @@ internal static class NewsReading
         }
     }
 
-    /// <summary>What a notice reports; null for something else.</summary>
+    /// <summary>Parses a message. Returns null if it is not a round or an event of a job.</summary>
     /// <param name="notice">The notice.</param>
-    /// <param name="senders">Who may be what.</param>
-    /// <param name="now">Stands for the time of a notice that has none.</param>
+    /// <param name="senders">The rules for which senders count as agents and controllers.</param>
+    /// <param name="now">The time to use if the message has none.</param>
     public static JobNews? NewsOf(Bulletin notice, SenderRules senders, DateTimeOffset now)
     {
-        // Of a job only its agents and controllers speak.
+        // Only agents and controllers may report on a job.
         if (
             notice.Topic is not { Job: { } job, Agent: { } sender }
             || notice.Json.IsEmpty
@@ -80,7 +80,7 @@ internal static class NewsReading
         };
     }
 
-    // Values that cannot be are refused as in other notices.
+    // Rejects invalid values, as for other messages.
     private static T? Read<T>(Bulletin notice, JsonTypeInfo<T> type)
         where T : class => FleetJson.Read(notice.Json.Span, type);
 }

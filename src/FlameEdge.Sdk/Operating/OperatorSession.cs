@@ -10,10 +10,13 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Operating;
 
-/// <summary>An operator's connection to the broker: reads what agents and controllers post, and asks things of a controller.</summary>
+/// <summary>
+/// An operator's connection to the broker. It reads the messages of agents and controllers, and sends requests to a controller.
+/// </summary>
 internal sealed class OperatorSession(MqttSession session, AgentId controller, TimeSpan timeout) : IAsyncDisposable
 {
-    // Retained notices come in one go after a subscription; silence of this length, or of two round trips on a slow line, is their end.
+    // Retained messages arrive in one burst after a subscription. A pause of this length, or of two round trips on a slow link, marks the
+    // end.
     private static readonly TimeSpan s_quiet = TimeSpan.FromMilliseconds(400);
 
     // A controller answers at most five times a second, and may be busy with a large fleet.
@@ -28,21 +31,23 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
 
     public MqttSession Session => session;
 
-    /// <summary>Who may be what; without a policy a sender counts as what its messages say.</summary>
+    /// <summary>
+    /// The rules for which senders count as agents and controllers. Without a policy, each sender is trusted in the role that it claims.
+    /// </summary>
     public SenderRules Senders { get; init; } = SenderRules.Open;
 
     public IBulletin Bulletin => session.Bulletin;
 
-    /// <summary>What messages call the settings that may be wrong.</summary>
+    /// <summary>The names of settings, for error messages.</summary>
     public OptionNames Names { get; init; } = OptionNames.Tool;
 
-    /// <summary>Connects as a visitor: nothing of it stays at the broker.</summary>
+    /// <summary>Connects temporarily, so that nothing of the connection stays at the broker.</summary>
     /// <param name="options">The broker and the login; some of them are set here.</param>
-    /// <param name="name">The visitor's name; null for one that nobody else has.</param>
-    /// <param name="timeout">Longest time for the first connection.</param>
+    /// <param name="name">The client's name; null for a random one.</param>
+    /// <param name="timeout">The timeout of the first connection.</param>
     /// <param name="time">The clock.</param>
-    /// <param name="loggers">Where logs go.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="loggers">The logger factory.</param>
+    /// <param name="cancellationToken">Cancels the attempt.</param>
     /// <exception cref="ChannelException">The broker cannot be reached.</exception>
     public static Task<MqttSession> VisitAsync(
         MqttOptions options,
@@ -65,13 +70,13 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         );
     }
 
-    /// <summary>Agents that the controller counted as lost when it was last asked, whatever their own notices say.</summary>
+    /// <summary>The agents that the controller reported as lost in its last listing, regardless of their own messages.</summary>
     public IReadOnlySet<string> Lost { get; private set; } = new HashSet<string>(StringComparer.Ordinal);
 
-    /// <summary>Agents that the controller gave no work when it was last asked.</summary>
+    /// <summary>The agents that the controller reported as drained in its last listing.</summary>
     public IReadOnlySet<string> Drained { get; private set; } = new HashSet<string>(StringComparer.Ordinal);
 
-    /// <summary>What stands retained under these topics now, by topic.</summary>
+    /// <summary>Reads the retained messages of these topics.</summary>
     public async Task<IReadOnlyDictionary<BulletinTopic, Bulletin>> ReadAsync(
         IReadOnlyList<BulletinTopic> topics,
         CancellationToken cancellationToken
@@ -81,7 +86,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         using var deadline = new Deadline(timeout, TimeProvider.System, cancellationToken);
         using var silence = new Deadline(Timeout.InfiniteTimeSpan, TimeProvider.System, deadline.Token);
         var watch = new RetainedWatch(session.Bulletin, Self, Controller);
-        var patience = s_quiet + s_quiet; // At first, for a controller that is busy.
+        var patience = s_quiet + s_quiet; // The first wait is longer, in case the controller is busy.
         try
         {
             await foreach (var notice in watch.RunAsync(topics, Listen, silence.Token))
@@ -91,7 +96,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // That was all.
+            // No more retained messages have arrived.
         }
 
         Lost = watch.Lost;
@@ -105,7 +110,10 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         }
     }
 
-    /// <summary>Reads a job's state with other topics. A missing state is read twice: a busy machine mistakes delays for the end.</summary>
+    /// <summary>
+    /// Reads a job's state together with other topics. Tries again if the state is missing, because a busy computer can mistake a delay for
+    /// the end of the messages.
+    /// </summary>
     public async Task<IEnumerable<Bulletin>> ReadJobAsync(JobId job, BulletinTopic[] others, CancellationToken cancellationToken)
     {
         var state = BulletinTopic.OfJob(job, Controller, BulletinKind.State);
@@ -117,13 +125,15 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
     public IAsyncEnumerable<Bulletin> WatchAsync(IReadOnlyList<BulletinTopic> topics, CancellationToken cancellationToken) =>
         new RetainedWatch(session.Bulletin, Self, Controller).RunAsync(topics, static () => { }, cancellationToken);
 
-    /// <summary>How the controller says a job stands; null where it says nothing of it.</summary>
+    /// <summary>The status that the controller reports for a job; null if it reports none.</summary>
     public async Task<JobStatus?> StatusAsync(JobId job, CancellationToken cancellationToken) =>
         (await ReadJobAsync(job, [], cancellationToken)).Select(notice => StatusReading.StatusOf(notice, Senders)).FirstOrDefault();
 
-    /// <summary>Asks something of a job and waits for the controller's answer; the status that answers it, null where the job is gone.</summary>
+    /// <summary>
+    /// Sends a request about a job and waits for the controller's answer. Returns the resulting status, or null if the job was deleted.
+    /// </summary>
     /// <exception cref="JobFailedException">The controller did not answer in time.</exception>
-    /// <exception cref="TopologyException">It refused.</exception>
+    /// <exception cref="TopologyException">The controller rejected the request.</exception>
     public async Task<JobStatus?> AskAsync(JobId job, DesiredJob wish, CancellationToken cancellationToken)
     {
         var request = $"{Self.Value}-{Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(4))}";
@@ -149,7 +159,10 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         };
     }
 
-    /// <summary>Asks the controller for a sign of life. False where it keeps silent, though the broker delivers the question: one that cannot write its state waits, and what it posted before grows old.</summary>
+    /// <summary>
+    /// Checks that the controller answers. Returns false if the broker delivers the question and no answer comes. A controller that cannot
+    /// write its state blocks, and its retained messages become stale.
+    /// </summary>
     public async Task<bool> IsControllerAnsweringAsync(CancellationToken cancellationToken)
     {
         var own = BulletinTopic.OfFleet(Self, BulletinKind.Event);
@@ -157,7 +170,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         using var deadline = new Deadline(s_longestEcho, TimeProvider.System, cancellationToken);
         try
         {
-            // The first notice is what the watch itself posts: from then on no answer is missed.
+            // The first message is the watch's own. After it arrives, no answer can be missed.
             await foreach (var notice in WatchAsync([own, BulletinTopic.OfFleet(Controller, BulletinKind.Event)], deadline.Token))
             {
                 if (FleetJson.Read(notice.Json.Span, FleetJson.Default.FleetListing) is not null)
@@ -179,14 +192,14 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // It kept silent, or this operator may not ask.
+            // The controller did not answer, or this operator may not ask.
         }
 
         return !hasAsked;
     }
 
-    /// <summary>Makes sure that the controller is there, before something is left for it.</summary>
-    /// <exception cref="JobFailedException">It did not answer in time.</exception>
+    /// <summary>Checks that the controller is running, before a message is published for it.</summary>
+    /// <exception cref="JobFailedException">The controller did not answer in time.</exception>
     public async Task RequireControllerAsync(CancellationToken cancellationToken)
     {
         var json = FleetJson.Write(new FleetQuestion { Ask = "listing" }, FleetJson.Default.FleetQuestion);
@@ -241,7 +254,7 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
             }
             catch (ChannelException refused)
             {
-                // To scripts it is the same as a controller that does not answer.
+                // Scripts get the same result as for a controller that does not answer.
                 throw new JobFailedException($"controller '{Controller}' was not asked: {refused.Message}", refused) { IsTimeout = true };
             }
         }

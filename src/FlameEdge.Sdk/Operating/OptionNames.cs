@@ -1,8 +1,8 @@
 namespace FlameEdge.Operating;
 
-/// <summary>What messages call the settings that may be wrong, as the caller knows them.</summary>
-/// <param name="Controller">The name of the controller.</param>
-/// <param name="Prefix">The first level of topics.</param>
+/// <summary>The names of settings as the caller knows them, for use in error messages.</summary>
+/// <param name="Controller">The setting for the controller's name.</param>
+/// <param name="Prefix">The setting for the first level of topics.</param>
 internal sealed record OptionNames(string Controller, string Prefix)
 {
     /// <summary>Options of the command line.</summary>

@@ -8,7 +8,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Operating;
 
-/// <summary>Notices of several topics in one stream. Where a wildcard brings nothing that stands retained (RabbitMQ), the controller is asked for the names it knows, and what stands there is read by name.</summary>
+/// <summary>
+/// Merges the messages of several topics into one stream. Some brokers (RabbitMQ) send no retained messages for a wildcard. The watch
+/// therefore asks the controller for the names that it knows, and reads those topics one by one.
+/// </summary>
 internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId controller)
 {
     // Each name costs a subscription for a moment.
@@ -16,7 +19,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     private const int MostNames = 65_536;
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(2);
 
-    // The subscriptions must stand before the answer comes, and a controller may just be starting.
+    // The subscriptions must be active before the answer arrives, and a controller may still be starting.
     private static readonly TimeSpan[] s_askAfter = [TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(2)];
 
     private readonly Channel<Bulletin> _merged = Channel.CreateBounded<Bulletin>(1024);
@@ -25,19 +28,21 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
     private readonly Channel<BulletinTopic> _names = Queues.DropNewest<BulletinTopic>(MostNames, "notices");
     private volatile bool _isAnswered;
 
-    /// <summary>How long the broker took to answer; by then it has begun to tell what stands retained.</summary>
+    /// <summary>How long the broker took to answer. After this time it has started to send the retained messages.</summary>
     public TimeSpan RoundTrip { get; private set; }
 
-    /// <summary>Agents that the controller counts as lost, as far as it has answered.</summary>
+    /// <summary>The agents that the controller has reported as lost so far.</summary>
     public HashSet<string> Lost { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Agents that the controller gives no work, as far as it has answered.</summary>
+    /// <summary>The agents that the controller has reported as drained so far.</summary>
     public HashSet<string> Drained { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Watches until cancelled; of a retained notice only what is new is told.</summary>
-    /// <param name="topics">What to watch.</param>
-    /// <param name="heard">Called when the broker has answered, and after that when a topic speaks for the first time and for each of the controller's answers.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <summary>Streams messages until cancelled. A retained message is passed on only if it has changed.</summary>
+    /// <param name="topics">The topics to watch.</param>
+    /// <param name="heard">
+    /// Called when the broker has answered, then for the first message of each retained topic and for each answer of the controller.
+    /// </param>
+    /// <param name="cancellationToken">Ends the stream.</param>
     public async IAsyncEnumerable<Bulletin> RunAsync(
         IReadOnlyList<BulletinTopic> topics,
         Action heard,
@@ -125,7 +130,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
         }
     }
 
-    // The broker acknowledges what was sent after the subscriptions, be it allowed or not.
+    // The broker acknowledges a message that follows the subscriptions, whether the message is allowed or not.
     private async Task AskAsync(bool hasQuestion, Action heard, CancellationToken cancellationToken)
     {
         var message = hasQuestion
@@ -178,7 +183,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
             cancellationToken
         );
 
-    // Who may not ask, or not read one name, still sees the rest.
+    // A client that may not ask, or may not read one topic, still receives the other topics.
     private static async Task UntilCancelledAsync(Func<Task> work, CancellationToken cancellationToken)
     {
         try
@@ -188,7 +193,7 @@ internal sealed class RetainedWatch(IBulletin bulletin, AgentId self, AgentId co
         catch (Exception exception)
             when (exception is ChannelException || (exception is OperationCanceledException && cancellationToken.IsCancellationRequested))
         {
-            // Not allowed, or seen enough.
+            // Access was denied, or the watch has ended.
         }
     }
 }

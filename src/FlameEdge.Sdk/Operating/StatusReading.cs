@@ -6,10 +6,10 @@ using FlameEdge.Control.Jobs;
 
 namespace FlameEdge.Operating;
 
-/// <summary>Reads what controllers say of jobs. What another sender says in a controller's name does not count.</summary>
+/// <summary>Reads the job status that controllers publish. Ignores messages that another sender publishes in a controller's name.</summary>
 internal static class StatusReading
 {
-    /// <summary>How a job stands; null where the notice is no status, or none of a controller.</summary>
+    /// <summary>The job's status; null if the message is not a status or does not come from a controller.</summary>
     public static JobStatus? StatusOf(Bulletin notice, SenderRules senders) =>
         FleetJson.Read(notice.Json.Span, FleetJson.Default.JobStatus) is { } status
         && status.Controller == notice.Topic.Agent?.Value
@@ -17,7 +17,7 @@ internal static class StatusReading
             ? status
             : null;
 
-    /// <summary>When a notice was posted; null where it does not say.</summary>
+    /// <summary>When a message was published; null if it has no time.</summary>
     public static DateTimeOffset? TimeOf(Bulletin notice) =>
         FleetJson.Read(notice.Json.Span, FleetJson.Default.JsonObject)?["time"] is JsonValue value
         && value.TryGetValue(out string? text)

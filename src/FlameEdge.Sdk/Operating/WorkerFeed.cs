@@ -15,7 +15,7 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
     private readonly Dictionary<string, JobWorker> _workers = new(StringComparer.Ordinal);
     private JobStatus? _status;
 
-    /// <summary>Each worker that is there or changes, until cancelled. Call it once.</summary>
+    /// <summary>Streams the existing workers, then each change, until cancelled. Call it only once.</summary>
     public async IAsyncEnumerable<IReadOnlyCollection<JobWorker>> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         BulletinTopic[] topics = [BulletinTopic.AnyOfFleet(BulletinKind.State), BulletinTopic.AnyOfFleet(BulletinKind.Alive)];
@@ -57,7 +57,7 @@ internal sealed class WorkerFeed(OperatorSession session, JobId job)
         }
         else if (!_agents.Remove(agent))
         {
-            return []; // It has nothing to do with the job.
+            return []; // The agent has no worker of this job.
         }
 
         // Most messages report the next round of the same workers.

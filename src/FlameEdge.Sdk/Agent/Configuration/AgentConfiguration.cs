@@ -3,15 +3,15 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>An agent's configuration: layers, the later above the earlier, and the settings they make.</summary>
+/// <summary>An agent's configuration layers and the resulting settings. A later layer overrides an earlier one.</summary>
 internal sealed class AgentConfiguration
 {
     private readonly IReadOnlyList<ConfigLayer> _layers;
     private readonly HostTerms? _host;
 
     /// <param name="layers">The layers, the lowest first.</param>
-    /// <param name="kinds">Kinds of the program's own, for its datasets.</param>
-    /// <param name="host">What the program that contains the agent decides itself; null for the agent as a program of its own.</param>
+    /// <param name="kinds">The kinds that the program adds, for its datasets.</param>
+    /// <param name="host">The settings that the hosting program controls; null if the agent runs as its own program.</param>
     public AgentConfiguration(IReadOnlyList<ConfigLayer> layers, KindCatalog kinds, HostTerms? host = null)
     {
         _layers = layers;
@@ -50,24 +50,24 @@ internal sealed class AgentConfiguration
         Problems = problems;
     }
 
-    /// <summary>What they make.</summary>
+    /// <summary>The settings that result from all layers.</summary>
     public AgentSettings Settings { get; }
 
-    /// <summary>Every key that is set, with the value that holds.</summary>
+    /// <summary>Every key that is set, with its effective value.</summary>
     public IReadOnlyDictionary<string, ConfigValue> Values { get; }
 
     /// <summary>The datasets, sensors and monitors, each as <c>monitors.presses</c>.</summary>
     public IEnumerable<string> Items => NamedItems.AllOf(list => Values.GetValueOrDefault(list)?.Node);
 
-    /// <summary>All that cannot be.</summary>
+    /// <summary>The invalid keys and values.</summary>
     public IReadOnlyList<ConfigProblem> Problems { get; }
 
-    /// <summary>A sentence for each of them, and for each sensor or monitor that cannot be.</summary>
+    /// <summary>A message for each problem, and for each invalid sensor or monitor.</summary>
     public IReadOnlyList<string> Faults => [.. Problems.Select(problem => problem.Message), .. ItemFaults.Of(Settings, Values)];
 
-    /// <summary>The same with a layer above.</summary>
+    /// <summary>Returns this configuration with another layer on top.</summary>
     public AgentConfiguration With(ConfigLayer above) => new([.. _layers, above], Settings.Kinds, _host);
 
-    /// <summary>Why the program that contains the agent does not let others set a key; null where it does.</summary>
+    /// <summary>The reason why the hosting program does not let others set a key; null if it does.</summary>
     public string? RefusalOfHost(string path) => _host is null ? null : HostTerms.RefusalOf(path);
 }

@@ -7,7 +7,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>What the owner of a device allows. It can only restrict. Names are patterns with <c>*</c>. A key that is missing allows everything; an unknown key is refused.</summary>
+/// <summary>
+/// The restrictions that the owner of a gateway sets. A policy can only restrict. Names are patterns with <c>*</c>. A missing key allows
+/// everything, and an unknown key is rejected.
+/// </summary>
 internal sealed record AgentPolicy
 {
     /// <summary>Programs that roles may run, such as <c>trainer</c>.</summary>
@@ -16,21 +19,21 @@ internal sealed record AgentPolicy
     /// <summary>Jobs that may run.</summary>
     public IReadOnlyList<string>? Jobs { get; init; }
 
-    /// <summary>Controllers that may give work to the device.</summary>
+    /// <summary>Controllers that may give work to the agent.</summary>
     public IReadOnlyList<string>? Controllers { get; init; }
 
-    /// <summary>Operators whose configuration and requests count, if <see cref="RequireSigned"/> is set.</summary>
+    /// <summary>Operators whose configuration and requests are accepted, if <see cref="RequireSigned"/> is set.</summary>
     public IReadOnlyList<string>? Operators { get; init; }
 
     /// <summary><c>true</c> accepts work and configuration only if they are signed. Needs <see cref="Controllers"/>, <see cref="Operators"/> and <c>broker.caFile</c>.</summary>
     public bool RequireSigned { get; init; }
 
-    /// <summary>The most that the agent may use, whatever its configuration allows.</summary>
+    /// <summary>Upper limits on the agent's resources, which its configuration cannot raise.</summary>
     public AgentLimits Most
     {
         get;
         init => field = value ?? new();
-    } = new(); // The generated reader gives null where a file lacks the key.
+    } = new(); // The generated reader sets null if the file lacks the key.
 
     /// <summary>Keys of the configuration that operators may set through the broker, such as <c>labels.*</c>.</summary>
     public IReadOnlyList<string>? ConfigKeys { get; init; }
@@ -38,7 +41,7 @@ internal sealed record AgentPolicy
     /// <summary><c>false</c> refuses the command <c>history</c>, which sends a watched device's windows through the broker.</summary>
     public bool? History { get; init; }
 
-    /// <summary>Who may be what.</summary>
+    /// <summary>The rules for which senders count as controllers and operators.</summary>
     [JsonIgnore]
     public SenderRules Senders =>
         new()
@@ -48,8 +51,8 @@ internal sealed record AgentPolicy
             RequireSigned = RequireSigned,
         };
 
-    /// <summary>Reads the policy of a whole fleet: it lists controllers and operators by their full names.</summary>
-    /// <exception cref="TopologyException">The file is missing or no such policy.</exception>
+    /// <summary>Reads the policy of a whole fleet, which must list controllers and operators by their full names.</summary>
+    /// <exception cref="TopologyException">The file is missing or is not a valid fleet policy.</exception>
     public static AgentPolicy ReadOfFleet(string path)
     {
         var policy = Read(path);
@@ -66,7 +69,9 @@ internal sealed record AgentPolicy
     }
 
     /// <summary>Reads a policy.</summary>
-    /// <exception cref="TopologyException">The file is missing or no policy; an agent does not start without the one it was given.</exception>
+    /// <exception cref="TopologyException">
+    /// The file is missing or is not a valid policy. An agent does not start without its configured policy.
+    /// </exception>
     public static AgentPolicy Read(string path)
     {
         try
@@ -89,8 +94,8 @@ internal sealed record AgentPolicy
         }
     }
 
-    /// <summary>Refuses a policy that requires signatures where no authority is known to judge them by.</summary>
-    /// <exception cref="TopologyException">It does.</exception>
+    /// <summary>Checks that a policy that requires signatures has a certificate authority to verify them.</summary>
+    /// <exception cref="TopologyException">Signatures are required, but there is no CA file.</exception>
     public void RequireAuthority(string? caFile)
     {
         if (RequireSigned && caFile is null)
@@ -106,7 +111,9 @@ internal sealed record AgentPolicy
         patterns is null || patterns.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false));
 }
 
-/// <summary>JSON of policies, generated ahead of time. A key nobody knows is a mistake here: it would be a bound that is not kept.</summary>
+/// <summary>
+/// The source-generated JSON context for policies. An unknown key is an error, because it would be a limit that is not enforced.
+/// </summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -10,7 +10,9 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>What an agent keeps to, all layers put together. <see cref="ConfigKeys"/> says what each key means, and which may come from afar.</summary>
+/// <summary>
+/// An agent's effective settings from all layers. <see cref="ConfigKeys"/> describes each key and marks those that can be set remotely.
+/// </summary>
 internal sealed class AgentSettings
 {
     /// <summary>The agent's name in the fleet; by default the machine's, made safe for topics.</summary>
@@ -22,13 +24,13 @@ internal sealed class AgentSettings
     /// <summary>The broker.</summary>
     public BrokerSettings Broker { get; } = new();
 
-    /// <summary>How peers are met directly.</summary>
+    /// <summary>The settings for direct connections to peers.</summary>
     public DirectOptions Peer { get; } = new();
 
     /// <summary>A firmware profile: a file, or the name of a class; null for none.</summary>
     public string? Profile { get; set; }
 
-    /// <summary>Where the agent keeps its memory, its jobs' state and their results.</summary>
+    /// <summary>The folder for the agent's own state, its jobs' state and their results.</summary>
     public string State { get; set; } = "/var/lib/flameedge";
 
     /// <summary>The only folder jobs may read; <c>data</c> in the state folder by default.</summary>
@@ -37,41 +39,41 @@ internal sealed class AgentSettings
     /// <summary>Labels jobs may ask for.</summary>
     public Dictionary<string, string> Labels { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>Kinds of the program's own.</summary>
+    /// <summary>The kinds that the program adds.</summary>
     public KindCatalog Kinds { get; init; } = new();
 
     /// <summary>Datasets on board, by name.</summary>
     public IReadOnlyDictionary<DatasetId, DatasetSpec> Datasets { get; set; } = new Dictionary<DatasetId, DatasetSpec>();
 
-    /// <summary>What it may use, before profile and policy.</summary>
+    /// <summary>The agent's resource limits, before the profile and the policy apply.</summary>
     public AgentLimits Limits { get; set; } = new();
 
-    /// <summary>How bytes travel.</summary>
+    /// <summary>The window and chunk sizes of transfers.</summary>
     public TransferSettings Transfer { get; } = new();
 
-    /// <summary>What is collected from sensors, and what of it was refused.</summary>
+    /// <summary>The configured telemetry sources, and those that were rejected.</summary>
     public TelemetryReading Telemetry { get; set; } = new([], []);
 
-    /// <summary>What is to be watched of it, as it was written.</summary>
+    /// <summary>The monitors, as configured.</summary>
     public MonitorReading Monitors { get; set; } = new([], []);
 
-    /// <summary>The same, without monitors of datasets that are not collected.</summary>
+    /// <summary>The monitors, except those whose dataset is not collected.</summary>
     public MonitorReading Watched => Monitors.For([.. Telemetry.Sources.Select(static source => source.Name)]);
 
     /// <summary>The webhooks that alarms are sent to.</summary>
     public IReadOnlyList<WebhookSettings> Notify { get; set; } = [];
 
-    /// <summary>The least level that is logged.</summary>
+    /// <summary>The minimum log level.</summary>
     public LogLevel LogLevel { get; set; } = LogLevel.Information;
 
-    /// <summary>The device's own policy; null for none.</summary>
+    /// <summary>The path of the agent's own policy file; null for none.</summary>
     public string? Policy { get; set; }
 
-    /// <summary>The data folder in full.</summary>
+    /// <summary>The full path of the data folder.</summary>
     public string DataFolder => Path.GetFullPath(Data ?? Path.Combine(State, "data"));
 }
 
-/// <summary>Which broker, and as whom.</summary>
+/// <summary>The broker's address and the agent's credentials.</summary>
 internal sealed class BrokerSettings
 {
     /// <summary><c>mqtt://host:port</c>, or <c>mqtts://host:port</c> for TLS; several for a cluster.</summary>
@@ -80,10 +82,10 @@ internal sealed class BrokerSettings
     /// <summary>True if the one address is a load balancer in front of a cluster.</summary>
     public bool IsBalanced { get; set; }
 
-    /// <summary>True for a cluster, which keeps nothing for an agent that is away.</summary>
+    /// <summary>True for a cluster, which stores nothing for an agent that is offline.</summary>
     public bool IsCluster => IsBalanced || Url.Addresses.Count > 1;
 
-    /// <summary>The MQTT user; the agent's name where there is a password.</summary>
+    /// <summary>The MQTT user. If there is a password, the default is the agent's name.</summary>
     public string? User { get; set; }
 
     /// <summary>A file whose first line is the password.</summary>
@@ -101,22 +103,24 @@ internal sealed class BrokerSettings
     /// <summary><c>auto</c>, <c>5</c> or <c>3.1.1</c>.</summary>
     public string Protocol { get; set; } = "auto";
 
-    /// <summary>A file with what the broker can do, as <c>flame-edge broker probe</c> writes it; null for one that does what the standard says.</summary>
+    /// <summary>
+    /// A file with the broker's capabilities, as <c>flame-edge broker probe</c> writes it; null for a broker that follows the standard.
+    /// </summary>
     public string? Profile { get; set; }
 
-    /// <summary>Silence after which the broker is asked, in seconds; null for the profile's, or 10.</summary>
+    /// <summary>The idle time before the agent pings the broker, in seconds; null for the profile's value, or 10.</summary>
     public int? KeepAliveSeconds { get; set; }
 
-    /// <summary>How long the broker keeps the session of an agent that is away, in seconds; null for the profile's, or 3600.</summary>
+    /// <summary>How long the broker keeps the session of an offline agent, in seconds; null for the profile's value, or 3600.</summary>
     public int? SessionExpirySeconds { get; set; }
 }
 
-/// <summary>How bytes travel.</summary>
+/// <summary>The window and chunk sizes of transfers.</summary>
 internal sealed class TransferSettings
 {
-    /// <summary>Bytes of a transfer under way at once; null for the profile's, or the transport's own.</summary>
+    /// <summary>The bytes of a transfer that may be in flight at once; null for the profile's value, or the transport's default.</summary>
     public int? WindowBytes { get; set; }
 
-    /// <summary>Bytes of one chunk; null for the transport's own.</summary>
+    /// <summary>The size of one chunk in bytes; null for the transport's default.</summary>
     public int? ChunkBytes { get; set; }
 }

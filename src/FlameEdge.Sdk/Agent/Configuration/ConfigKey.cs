@@ -2,17 +2,17 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>One thing that can be configured.</summary>
-/// <param name="Path">Its place, such as <c>broker.url</c>; <c>labels.*</c> stands for every key below <c>labels</c>.</param>
-/// <param name="Default">Its default, for people.</param>
-/// <param name="Meaning">What it is, with its unit.</param>
-/// <param name="Apply">Puts a value into settings: key below a star, value, settings; the fault, or null.</param>
+/// <summary>A key of the agent's configuration.</summary>
+/// <param name="Path">The key's path, such as <c>broker.url</c>. <c>labels.*</c> matches every key below <c>labels</c>.</param>
+/// <param name="Default">The default, as readable text.</param>
+/// <param name="Meaning">The key's description, with its unit.</param>
+/// <param name="Apply">Takes a path, a value and the settings, and stores the value. Returns an error text, or null.</param>
 internal sealed record ConfigKey(string Path, string Default, string Meaning, Func<string, SpecNode, AgentSettings, string?> Apply)
 {
-    /// <summary>True where the retained <c>config</c> topic may set it.</summary>
+    /// <summary>True if the retained <c>config</c> topic may set the key.</summary>
     public bool IsFromAfar { get; init; }
 
-    /// <summary>True where a change takes effect at the next start only.</summary>
+    /// <summary>True if a change takes effect only at the next start.</summary>
     public bool NeedsRestart { get; init; }
 
     /// <summary>True for a key whose value is a list or a mapping, taken from one layer as a whole.</summary>

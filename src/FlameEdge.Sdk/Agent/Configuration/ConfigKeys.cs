@@ -9,7 +9,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>Every key of an agent's configuration; docs/reference/configuration.md is made of them.</summary>
+/// <summary>Every key of an agent's configuration. docs/reference/configuration.md is generated from this list.</summary>
 internal static class ConfigKeys
 {
     private const int LongestLabel = 64;
@@ -231,10 +231,10 @@ internal static class ConfigKeys
         ),
     ];
 
-    /// <summary>The key of a path; null where there is none.</summary>
+    /// <summary>The key that matches a path, or null if there is none.</summary>
     public static ConfigKey? Find(string path) => All.FirstOrDefault(key => key.Is(path));
 
-    /// <summary>" (did you mean 'x'?)", or nothing.</summary>
+    /// <summary>Returns " (did you mean 'x'?)" if a key has a similar name, otherwise an empty string.</summary>
     public static string Hint(string path) =>
         NearestName.Of(path, All.Select(key => key.Path)) is { } nearest ? $" (did you mean '{nearest}'?)" : string.Empty;
 
@@ -251,7 +251,7 @@ internal static class ConfigKeys
         return null;
     }
 
-    /// <summary>One of a few words, in capitals or not.</summary>
+    /// <summary>Accepts one of the given words, ignoring case.</summary>
     private static string? Word(SpecNode node, string[] words, Action<string> set) =>
         Text(
             node,

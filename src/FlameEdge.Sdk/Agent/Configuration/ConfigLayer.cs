@@ -5,7 +5,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>Values of one layer by key, each with the place it stands at.</summary>
+/// <summary>The values of one configuration layer by key, each with its source location.</summary>
 internal sealed class ConfigLayer
 {
     private const string VariablePrefix = "FLAMEEDGE_AGENT_";
@@ -18,16 +18,15 @@ internal sealed class ConfigLayer
     /// <summary><c>file</c>, <c>drop-in</c>, <c>environment</c>, <c>command line</c>, <c>topic</c>, or a part of the program that contains the agent.</summary>
     public string Name { get; }
 
-    /// <summary>The values.</summary>
     public IReadOnlyDictionary<string, ConfigValue> Values => _values;
 
-    /// <summary>What cannot be.</summary>
+    /// <summary>The errors found while the layer was read.</summary>
     public IReadOnlyList<ConfigProblem> Problems => _problems;
 
     /// <summary>A layer that sets nothing.</summary>
     public static ConfigLayer Empty(string name) => new(name);
 
-    /// <summary>A text in JSON.</summary>
+    /// <summary>Reads a layer from JSON text.</summary>
     /// <param name="name">The layer.</param>
     /// <param name="place">The file or topic, for messages.</param>
     /// <param name="utf8">The text.</param>
@@ -61,7 +60,7 @@ internal sealed class ConfigLayer
         return layer;
     }
 
-    /// <summary>Variables <c>FLAMEEDGE_AGENT_BROKER__URL=…</c>; letters' case is free.</summary>
+    /// <summary>Reads variables such as <c>FLAMEEDGE_AGENT_BROKER__URL=…</c>. The part after the prefix is not case-sensitive.</summary>
     public static ConfigLayer OfEnvironment(IEnumerable<KeyValuePair<string, string>> variables)
     {
         var layer = new ConfigLayer("environment");
@@ -79,11 +78,11 @@ internal sealed class ConfigLayer
         return layer;
     }
 
-    /// <summary>Options and <c>--set key=value</c>, the later above the earlier.</summary>
+    /// <summary>Reads options and <c>--set key=value</c>. A later option overrides an earlier one.</summary>
     public static ConfigLayer OfCommandLine(IEnumerable<(string Key, string Text, string Place)> options) =>
         OfHost("command line", options);
 
-    /// <summary>A section of the configuration of a program that contains the agent.</summary>
+    /// <summary>Reads a section of the hosting program's configuration.</summary>
     public static ConfigLayer OfConfiguration(IConfigurationSection section)
     {
         var layer = new ConfigLayer("host");
@@ -95,7 +94,7 @@ internal sealed class ConfigLayer
         return layer;
     }
 
-    /// <summary>Values from the code of such a program.</summary>
+    /// <summary>Takes values that the hosting program sets in code.</summary>
     public static ConfigLayer OfHost(string name, IEnumerable<(string Key, string Text, string Place)> options)
     {
         var layer = new ConfigLayer(name);
@@ -107,7 +106,7 @@ internal sealed class ConfigLayer
         return layer;
     }
 
-    /// <summary>The values without those of these keys, and without problems.</summary>
+    /// <summary>Returns a copy without these keys and without the list of problems.</summary>
     public ConfigLayer Without(IEnumerable<string> keys)
     {
         var layer = new ConfigLayer(Name);
@@ -119,7 +118,7 @@ internal sealed class ConfigLayer
         return layer;
     }
 
-    /// <summary>The values and others beside them, which take the place of those of the same keys.</summary>
+    /// <summary>Returns a copy with these values added. They replace values that have the same keys.</summary>
     public ConfigLayer With(IEnumerable<KeyValuePair<string, ConfigValue>> others)
     {
         var layer = Without([]);
@@ -131,7 +130,7 @@ internal sealed class ConfigLayer
         return layer;
     }
 
-    /// <summary>The values as JSON that <see cref="OfJson"/> reads: one member a key, with dots in its name.</summary>
+    /// <summary>Writes the values as JSON that <see cref="OfJson"/> reads, with one member for each dotted key.</summary>
     public byte[] ToJson() =>
         Encoding.UTF8.GetBytes(
             ConfigText.Json(
@@ -214,11 +213,11 @@ internal sealed class ConfigLayer
 /// <param name="Place">File and line, variable, or option.</param>
 internal sealed record ConfigValue(SpecNode Node, string Layer, string Place);
 
-/// <summary>Something that cannot be.</summary>
+/// <summary>An error in a configuration.</summary>
 /// <param name="Key">The key; empty for the whole layer.</param>
-/// <param name="Message">Where it stands, what it is, and what it should be.</param>
+/// <param name="Message">The location, the wrong value and what is expected.</param>
 internal sealed record ConfigProblem(string Key, string Message)
 {
-    /// <summary>It is logged, and sent where the topic is at fault.</summary>
+    /// <summary>The message with passwords hidden. It is logged, and also published if the error is in the config topic.</summary>
     public string Message { get; } = Passwords.Hide(Message);
 }

@@ -3,10 +3,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>Where an agent's local configuration is read from.</summary>
+/// <summary>The sources of an agent's local configuration.</summary>
 internal sealed record ConfigSources
 {
-    /// <summary>The file that is read where none is named and it is there.</summary>
+    /// <summary>The file that is read, if it exists, when no file is named.</summary>
     public const string DefaultFile = "/etc/flameedge/agent.json";
 
     /// <summary>The file; null for the default one.</summary>
@@ -18,10 +18,10 @@ internal sealed record ConfigSources
     /// <summary>Keys set on the command line.</summary>
     public IReadOnlyList<(string Key, string Text, string Place)> CommandLine { get; init; } = [];
 
-    /// <summary>Kinds of the program's own.</summary>
+    /// <summary>The kinds that the program adds.</summary>
     public KindCatalog Kinds { get; init; } = new();
 
-    /// <summary>Reads all layers. Whatever they hold, the answer is a configuration with its problems.</summary>
+    /// <summary>Reads all layers. Invalid content does not throw; it is listed in the configuration's problems.</summary>
     public AgentConfiguration Read()
     {
         var file = Path.GetFullPath(File ?? DefaultFile);

@@ -5,10 +5,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>A value of a configuration as text again.</summary>
+/// <summary>Converts a configuration value back to text.</summary>
 internal static class ConfigText
 {
-    /// <summary>As JSON.</summary>
     public static string Json(SpecNode node)
     {
         var buffer = new ArrayBufferWriter<byte>();
@@ -20,7 +19,7 @@ internal static class ConfigText
         return Encoding.UTF8.GetString(buffer.WrittenSpan);
     }
 
-    /// <summary>As people write it: a single value as it is, all else as JSON.</summary>
+    /// <summary>Writes a scalar as plain text, and a list or mapping as JSON.</summary>
     public static string Plain(SpecNode node) => node is SpecScalar scalar ? scalar.Text : Json(node);
 
     private static void Write(Utf8JsonWriter writer, SpecNode node)

@@ -2,12 +2,12 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>What a program that contains the agent decides itself.</summary>
+/// <summary>The agent settings that the hosting program controls.</summary>
 internal sealed record HostTerms
 {
     private static readonly string[] s_kept = ["logLevel"];
 
-    /// <summary>Datasets that the program's code brings, written as in a job file.</summary>
+    /// <summary>The datasets that the program's code provides, written as in a job file.</summary>
     public required SpecSequence Datasets { get; init; }
 
     /// <summary>Why a key cannot be set; null for one that can.</summary>

@@ -4,7 +4,10 @@ using Microsoft.Extensions.Configuration;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>A section of .NET's configuration as the tree that it was written as. .NET makes numbered keys of lists and <c>True</c> of <c>true</c>, and keys may have any case.</summary>
+/// <summary>
+/// Converts a section of .NET's configuration back to the tree that was written. .NET turns lists into numbered keys and <c>true</c> into
+/// <c>True</c>, and its keys ignore case.
+/// </summary>
 internal static class HostedNode
 {
     /// <param name="section">The section.</param>
@@ -47,7 +50,7 @@ internal static class HostedNode
     private static bool IsNumbered(IConfigurationSection item) =>
         int.TryParse(item.Key, NumberStyles.None, CultureInfo.InvariantCulture, out _);
 
-    // A known key's own spelling; any other name stays as it was written.
+    // Uses the standard spelling of a known key. Any other name stays as it was written.
     private static string PathOf(string above, string name)
     {
         var path = above.Length == 0 ? name : $"{above}.{name}";

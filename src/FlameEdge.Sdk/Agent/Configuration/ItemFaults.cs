@@ -3,13 +3,13 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>The mistakes under <c>telemetry</c> and <c>monitors</c>, each once and with its place.</summary>
+/// <summary>Lists the errors under <c>telemetry</c> and <c>monitors</c>, each once and with its location.</summary>
 internal static class ItemFaults
 {
-    /// <summary>A sentence for each, such as <c>agent.json:7:19: telemetry[0].format: it must be json, …</c>.</summary>
+    /// <summary>One message for each error, such as <c>agent.json:7:19: telemetry[0].format: it must be json, …</c>.</summary>
     public static IEnumerable<string> Of(AgentSettings settings, IReadOnlyDictionary<string, ConfigValue> values)
     {
-        // A monitor of a dataset that has a mistake is not wrong itself.
+        // An error in a dataset is not reported again for its monitor.
         var written = (values.GetValueOrDefault("telemetry")?.Node as SpecSequence)?.Items ?? [];
         string[] datasets = [.. written.Select(static item => ((item as SpecMapping)?["name"] as SpecScalar)?.Text).OfType<string>()];
         return settings
@@ -18,7 +18,7 @@ internal static class ItemFaults
             .Select(item => PlaceOf(item.Key, values) is { } place ? $"{place}: {item.Key}: {item.Why}" : $"{item.Key}: {item.Why}");
     }
 
-    // The place of the key, or of the nearest thing around it that is written.
+    // The location of the key, or of its nearest parent that exists in the text.
     private static string? PlaceOf(string key, IReadOnlyDictionary<string, ConfigValue> values)
     {
         var steps = key.Split(['.', '[', ']'], StringSplitOptions.RemoveEmptyEntries);

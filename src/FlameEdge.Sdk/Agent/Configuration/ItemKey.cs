@@ -9,7 +9,7 @@ namespace FlameEdge.Agent.Configuration;
 /// <param name="Inner">The path in the item; empty for the whole item.</param>
 internal sealed record ItemKey(string List, string Name, IReadOnlyList<string> Inner)
 {
-    // No item is nested deeper, and each step is a recursive call.
+    // No valid item is nested deeper. The limit bounds the recursion, which has one call per step.
     private const int MostSteps = 8;
 
     /// <summary>The lists whose items have names.</summary>

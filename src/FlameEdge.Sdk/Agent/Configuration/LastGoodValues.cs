@@ -4,14 +4,14 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>Puts the values that held before in the place of refused ones.</summary>
+/// <summary>Replaces rejected configuration values with their last accepted values.</summary>
 internal static class LastGoodValues
 {
     private const string Telemetry = "telemetry";
 
-    /// <summary>The layer with what <paramref name="last"/> has of the refused keys; the same layer where it has nothing of them.</summary>
+    /// <summary>Adds the values that <paramref name="last"/> has for the rejected keys. Returns the same layer if there are none.</summary>
     /// <param name="layer">The accepted values of the new text.</param>
-    /// <param name="refused">What was refused.</param>
+    /// <param name="refused">The rejected keys.</param>
     /// <param name="last">The accepted values of the text before.</param>
     public static ConfigLayer Fill(ConfigLayer layer, IEnumerable<RefusedKey> refused, ConfigLayer last)
     {
@@ -30,7 +30,8 @@ internal static class LastGoodValues
         return kept.Count == 0 ? layer : layer.With(kept);
     }
 
-    // A refused sensor is the one of its name in the list before, or of its place where the list no longer has that name. Null where nothing changes.
+    // Replaces each rejected sensor with the previous sensor of the same name. Otherwise uses the previous sensor at the same index, if the
+    // new list no longer has its name. Returns null if nothing changes.
     private static SpecSequence? Sensors(SpecSequence now, HashSet<string> refused, SpecSequence before)
     {
         var names = now.Items.Select(NameOf).ToHashSet(StringComparer.Ordinal);

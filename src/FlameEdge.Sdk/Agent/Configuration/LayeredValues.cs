@@ -5,10 +5,10 @@ namespace FlameEdge.Agent.Configuration;
 /// <summary>Merges layers. A later value replaces an earlier one, and an <see cref="ItemKey"/> changes the list below it.</summary>
 internal static class LayeredValues
 {
-    /// <summary>The values in force, by key. Changes of items are part of their lists.</summary>
+    /// <summary>Returns the effective values by key. Changes to items are merged into their lists.</summary>
     /// <param name="layers">The layers, the lowest first.</param>
-    /// <param name="kinds">Kinds of the program's own.</param>
-    /// <param name="problems">Takes the changes that are refused.</param>
+    /// <param name="kinds">The kinds that the program adds.</param>
+    /// <param name="problems">Receives the rejected changes.</param>
     public static Dictionary<string, ConfigValue> Of(IEnumerable<ConfigLayer> layers, KindCatalog kinds, List<ConfigProblem> problems)
     {
         var values = new Dictionary<string, ConfigValue>(StringComparer.Ordinal);
@@ -41,7 +41,7 @@ internal static class LayeredValues
         return values;
     }
 
-    // All changes of an item count, or none: some keys are only valid together, and a wrong one must not stop the item.
+    // Applies all changes of an item or none. Some keys are only valid together, and a wrong key must not disable the item.
     private static string? Apply(List<Change> changes, Dictionary<string, ConfigValue> values, KindCatalog kinds)
     {
         var (_, key, first) = changes[0];

@@ -3,13 +3,14 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>Reads the key <c>notify</c>. Its messages quote no value, because that may be an address in the wrong place.</summary>
+/// <summary>
+/// Reads the key <c>notify</c>. Its error messages never quote a value, because the value may be a secret webhook address.
+/// </summary>
 internal static class NotifyKey
 {
-    /// <summary>The key.</summary>
     public const string Name = "notify";
 
-    // The status of each must fit into the agent's birth.
+    // The status of every webhook must fit into the agent's birth message.
     private const int Most = 4;
     private const string UrlFile = "urlFile";
     private const string Format = "format";
@@ -76,7 +77,7 @@ internal static class NotifyKey
                 .FirstOrDefault();
     }
 
-    // A relative path starts at the file that has it, so that the two can be copied together.
+    // A relative path is relative to the configuration file, so that both files can be copied together.
     private static string WholePathOf(string path, SpecPosition position)
     {
         var folder = Path.IsPathFullyQualified(position.File) ? Path.GetDirectoryName(position.File) ?? string.Empty : string.Empty;

@@ -4,7 +4,10 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>Who may be what by the owner's policy file, which may change while the program runs. A file that cannot be read leaves the last rules in force.</summary>
+/// <summary>
+/// Provides the sender rules of the policy file, and reloads them when the file changes. If the file cannot be read, the last rules stay in
+/// force.
+/// </summary>
 internal sealed partial class PolicyWatch
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(5);
@@ -17,7 +20,7 @@ internal sealed partial class PolicyWatch
     private long _looked;
 
     /// <param name="path">The policy file; null for none.</param>
-    /// <param name="policy">What it says at the start.</param>
+    /// <param name="policy">The policy as it was read at the start.</param>
     /// <param name="time">The clock.</param>
     /// <param name="logger">Gets a line when the rules change or the file cannot be read.</param>
     public PolicyWatch(string? path, AgentPolicy policy, TimeProvider time, ILogger logger)

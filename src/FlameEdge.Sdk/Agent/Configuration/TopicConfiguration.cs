@@ -5,30 +5,33 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Configuration;
 
-/// <summary>The configuration with what the retained <c>config</c> topic may add to it, and a report of every key that it may not.</summary>
-/// <param name="Configuration">What holds now.</param>
-/// <param name="Report">What became of the topic's text.</param>
+/// <summary>The local configuration merged with the retained <c>config</c> message, and a report of the rejected keys.</summary>
+/// <param name="Configuration">The effective configuration.</param>
+/// <param name="Report">The outcome of applying the message.</param>
 internal sealed record TopicConfiguration(AgentConfiguration Configuration, ConfigReport Report)
 {
-    /// <summary>In a report: the text as a whole.</summary>
+    /// <summary>The key that a report uses for the whole text.</summary>
     public const string Whole = "*";
 
     private const int HashDigits = 16;
     private const string Datasets = "datasets";
     private const string Layer = "topic";
 
-    /// <summary>A text that brings the same about, with the last good values in the place of refused ones; empty for none.</summary>
+    /// <summary>A text that produces the same configuration, with the last good values in place of rejected ones; empty for none.</summary>
     public ReadOnlyMemory<byte> Text { get; private init; }
 
-    // What the topic has set, without anything that was refused.
+    // The values from the topic, without the rejected ones.
     private ConfigLayer Accepted { get; init; } = ConfigLayer.Empty(Layer);
 
-    /// <summary>Puts a text above the local configuration. A refused key keeps its last good value, and a text that is no JSON object changes nothing.</summary>
+    /// <summary>
+    /// Applies the topic's text on top of the local configuration. A rejected key keeps its last good value. A text that is not a JSON
+    /// object changes nothing.
+    /// </summary>
     /// <param name="local">The local configuration, without problems.</param>
-    /// <param name="started">What the process was started with, to see what needs a restart.</param>
-    /// <param name="policy">What the device's owner allows.</param>
+    /// <param name="started">The configuration at process start, used to find changes that need a restart.</param>
+    /// <param name="policy">The owner's policy.</param>
     /// <param name="json">The topic's text; empty for none.</param>
-    /// <param name="before">The <see cref="Text"/> that held until now; empty for none.</param>
+    /// <param name="before">The <see cref="Text"/> that was in force until now; empty for none.</param>
     public static TopicConfiguration Of(
         AgentConfiguration local,
         AgentConfiguration started,
@@ -103,7 +106,7 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
         return faults.Take(1).SelectMany(why => DatasetKeys(layer).Select(path => new RefusedKey(path, why)));
     }
 
-    // A link can be put in a file's place later, so the files are judged again whenever they are opened.
+    // A file may later be replaced by a link, so the files are checked again whenever they are opened.
     private static void Confine(ConfigLayer layer, AgentConfiguration whole, DataFolder folder)
     {
         var confined = DatasetsFromAfar(layer, whole).ToDictionary(dataset => dataset.Id, dataset => dataset.In(folder));
@@ -116,7 +119,7 @@ internal sealed record TopicConfiguration(AgentConfiguration Configuration, Conf
     private static IEnumerable<string> DatasetKeys(ConfigLayer layer) =>
         layer.Values.Keys.Where(path => (ItemKey.Of(path)?.List ?? path) == Datasets);
 
-    // Only items of the device's own list that the topic leaves alone may name files outside the data folder.
+    // Only local datasets that the topic does not change may name files outside the data folder.
     private static IEnumerable<DatasetSpec> DatasetsFromAfar(ConfigLayer layer, AgentConfiguration whole)
     {
         var changed = DatasetKeys(layer).Select(path => ItemKey.Of(path)?.Name).ToHashSet(StringComparer.Ordinal);

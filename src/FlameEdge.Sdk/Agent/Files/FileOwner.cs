@@ -5,7 +5,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Agent.Files;
 
-/// <summary>Who owns a file, which .NET neither tells nor changes on Unix.</summary>
+/// <summary>Reads and changes the owner of a file, which .NET cannot do on Unix.</summary>
 internal static partial class FileOwner
 {
     private const string Accounts = "/etc/passwd";
@@ -16,13 +16,13 @@ internal static partial class FileOwner
     private const int TypeBits = 0xF000; // S_IFMT
     private const int RegularFile = 0x8000; // S_IFREG
 
-    // struct statx is the same on every architecture: 256 bytes, with the user's number behind mask, block size, attributes and links.
+    // struct statx has 256 bytes on every architecture. The user ID follows the mask, block size, attributes and link count.
     private const int Size = 256;
     private const int UserAt = 20;
     private const int GroupAt = 24;
     private const int ModeAt = 28;
 
-    /// <summary>True where it is known that another user than this process's owns it.</summary>
+    /// <summary>True if the file is known to belong to another user than the one that runs this process.</summary>
     public static bool IsAnother(string path)
     {
         if (!OperatingSystem.IsLinux())
@@ -41,7 +41,10 @@ internal static partial class FileOwner
         }
     }
 
-    /// <summary>Owner and kind of what a path or its link leads to; null if it is missing or the system does not report them.</summary>
+    /// <summary>
+    /// The owner of a path and whether it is a regular file, following links. Null if the path is missing or the system does not report
+    /// them.
+    /// </summary>
     public static ((uint User, uint Group) Owner, bool IsFile)? Of(string path)
     {
         var buffer = new byte[Size];
@@ -60,10 +63,10 @@ internal static partial class FileOwner
         }
     }
 
-    /// <summary>True where this process runs as root.</summary>
+    /// <summary>True if this process runs as root.</summary>
     public static bool IsRoot => !OperatingSystem.IsWindows() && OwnUser() == 0;
 
-    /// <summary>The numbers of a local user and its group; null where there is none of this name.</summary>
+    /// <summary>The user and group IDs of a local user; null if there is no user of this name.</summary>
     public static (uint User, uint Group)? Find(string name) =>
         File.Exists(Accounts)
         && File.ReadLines(Accounts).Select(line => line.Split(':')).FirstOrDefault(fields => fields.Length > 3 && fields[0] == name)
@@ -73,7 +76,7 @@ internal static partial class FileOwner
             ? (user, group)
             : null;
 
-    /// <summary>Gives a file or folder to another user, which only root may.</summary>
+    /// <summary>Changes the owner of a file or folder. Only root may do this.</summary>
     /// <exception cref="StateException">The system refuses.</exception>
     public static void Give(string path, (uint User, uint Group) owner)
     {

@@ -2,7 +2,9 @@ using System.Runtime.InteropServices;
 
 namespace FlameEdge.Agent.Files;
 
-/// <summary>Keeps what a service writes to its owner: models and data of a fleet are nobody else's business on its machine.</summary>
+/// <summary>
+/// Restricts a service's files to their owner, so that other users of the computer cannot read a fleet's models and data.
+/// </summary>
 internal static partial class PrivateFiles
 {
     private const UnixFileMode Others =
@@ -13,10 +15,10 @@ internal static partial class PrivateFiles
         | UnixFileMode.OtherWrite
         | UnixFileMode.OtherExecute;
 
-    // To reach a folder below one must pass, not look around.
+    // Reaching a subfolder needs the execute permission, but not the read permission.
     private const UnixFileMode Passing = UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
-    // What agents and controllers write into their state folders, up to the first dot. A person may have named a folder that holds other things too.
+    // The names, up to the first dot, that agents and controllers write into a state folder. The folder may hold unrelated files too.
     private static readonly HashSet<string> s_own =
     [
         "certificates",
@@ -33,9 +35,14 @@ internal static partial class PrivateFiles
         "former",
     ];
 
-    /// <summary>From here on this process creates files that only their owner can read, whatever umask it was started with; and a state folder that is there already is tightened.</summary>
+    /// <summary>
+    /// Sets the umask so that only the owner can read new files of this process. Also restricts an existing state folder.
+    /// </summary>
     /// <param name="state">The service's state folder.</param>
-    /// <param name="data">A folder to which others may bring data, wherever it is. Its files stay as they are, and so does the folder where another user has a part in it.</param>
+    /// <param name="data">
+    /// A folder, in any location, where other users may put data. Its files keep their permissions. So does the folder, if it is shared
+    /// with another user.
+    /// </param>
     public static void Keep(string state, string? data = null)
     {
         if (OperatingSystem.IsWindows())
@@ -47,7 +54,7 @@ internal static partial class PrivateFiles
         KeepFolder(state, data);
     }
 
-    /// <summary>The same for a part of a program, whose other files are not ours: only the state folder is for its owner alone.</summary>
+    /// <summary>Restricts only the state folder and leaves the umask alone. For a service that runs inside another program.</summary>
     public static void KeepFolder(string state, string? data = null)
     {
         if (OperatingSystem.IsWindows())
@@ -78,7 +85,10 @@ internal static partial class PrivateFiles
         }
     }
 
-    /// <summary>Takes the rights of others away from a folder and all in it; true where another user owns a part of it, who must still get there.</summary>
+    /// <summary>
+    /// Removes other users' permissions from a folder and its content. Returns true if another user owns a part of it and still needs to
+    /// reach that part.
+    /// </summary>
     private static bool Tighten(DirectoryInfo folder, string? data)
     {
         if (folder.FullName == data)
@@ -132,7 +142,7 @@ internal static partial class PrivateFiles
         return isShared;
     }
 
-    /// <summary>What is in a folder, but for links: what they lead to belongs elsewhere.</summary>
+    /// <summary>The entries of a folder, except links, whose targets are not part of the folder.</summary>
     private static FileSystemInfo[] EntriesOf(DirectoryInfo folder)
     {
         try
@@ -162,7 +172,7 @@ internal static partial class PrivateFiles
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            // It is gone, or its file system keeps no rights: the service can work all the same.
+            // The entry is gone, or its file system has no permissions. The service can still work.
         }
     }
 

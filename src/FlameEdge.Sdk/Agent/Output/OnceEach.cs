@@ -2,14 +2,13 @@ using System.Collections.Concurrent;
 
 namespace FlameEdge.Agent.Output;
 
-/// <summary>Says each line once: what goes wrong every second need not be read every second. Thread-safe.</summary>
-/// <param name="tell">Takes the lines.</param>
+/// <summary>Reports each distinct line once, so that a recurring error does not flood the log. Thread-safe.</summary>
 internal sealed class OnceEach(Action<string> tell)
 {
     private const int MostRemembered = 1000;
     private readonly ConcurrentDictionary<string, bool> _told = new(StringComparer.Ordinal);
 
-    /// <summary>Says a line, unless it was said before.</summary>
+    /// <summary>Reports a line, unless it was reported before.</summary>
     public void Say(string line)
     {
         if (_told.Count >= MostRemembered)

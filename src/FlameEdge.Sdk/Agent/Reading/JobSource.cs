@@ -5,31 +5,35 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Reading;
 
-/// <summary>A job as it was read from disk: its plan, or the reasons why there is none.</summary>
-/// <param name="Plan">The job with all its workers; null where it was refused.</param>
+/// <summary>The result of reading a job: its plan, or the problems that prevent one.</summary>
+/// <param name="Plan">The job with all its workers; null if the job was rejected.</param>
 /// <param name="Found">Problems and notes, for standard error.</param>
-/// <param name="Text">The file's tree with overrides and parameters put in; null for a folder of Flame's.</param>
+/// <param name="Text">The file's tree with overrides and parameters applied; null for a folder in Flame's format.</param>
 public sealed record JobReading(JobPlan? Plan, SpecProblems Found, SpecNode? Text);
 
-/// <summary>Reads a job from whatever a path names: a JSON file, a folder that holds one, a folder of Flame's; YAML too, where there is a reader for it.</summary>
-/// <param name="yaml">Reads YAML (text, file, problems); null on a device, which reads JSON only.</param>
+/// <summary>
+/// Reads a job from a JSON file, a folder that holds one, or a folder in Flame's format. Also reads YAML if a YAML reader is given.
+/// </summary>
+/// <param name="yaml">Reads YAML (text, file, problems); null in the agent, which reads only JSON.</param>
 /// <param name="kinds">The program's own kinds.</param>
 public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yaml, KindCatalog kinds)
 {
     private readonly string[] _names = yaml is null ? ["job.json"] : ["job.yaml", "job.yml", "job.json"];
 
-    /// <summary>The same for a program without kinds of its own.</summary>
-    /// <param name="yaml">Reads YAML (text, file, problems); null on a device, which reads JSON only.</param>
+    /// <summary>Creates a reader for a program that adds no kinds of its own.</summary>
+    /// <param name="yaml">Reads YAML (text, file, problems); null in the agent, which reads only JSON.</param>
     public JobSource(Func<string, string, SpecProblems, SpecNode?>? yaml)
         : this(yaml, new()) { }
 
-    /// <summary>False on a device, which reads JSON only.</summary>
+    /// <summary>False in the agent, which reads only JSON.</summary>
     internal bool ReadsYaml => yaml is not null;
 
-    /// <summary>Reads, checks and expands. Whatever the input, the answer is a reading: nothing the author can write throws.</summary>
-    /// <param name="path">A job file, a folder that holds <c>job.yaml</c>, <c>job.yml</c> or <c>job.json</c>, or a folder of Flame's.</param>
+    /// <summary>Reads, checks and expands a job. Errors in the job never throw; the result lists them.</summary>
+    /// <param name="path">
+    /// A job file, a folder that holds <c>job.yaml</c>, <c>job.yml</c> or <c>job.json</c>, or a folder in Flame's format.
+    /// </param>
     /// <param name="sets">Overrides, each <c>name=value</c>.</param>
-    /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
+    /// <param name="programs">The available programs, if the job is to run; null if it is only expanded.</param>
     /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
     public JobReading Read(
         string path,
@@ -44,9 +48,9 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
         return new(job is null ? null : Expansion.Expand(job), found, job is null ? null : text);
     }
 
-    /// <summary>The same for a text without a folder.</summary>
+    /// <summary>Reads, checks and expands a job text that has no folder.</summary>
     /// <param name="text">The job file's text.</param>
-    /// <param name="name">Its name in messages. Its ending tells YAML from JSON.</param>
+    /// <param name="name">The text's name in messages. Its extension selects YAML or JSON.</param>
     internal JobReading ReadText(string text, string name)
     {
         var found = new SpecProblems();
@@ -89,7 +93,7 @@ public sealed class JobSource(Func<string, string, SpecProblems, SpecNode?>? yam
             return ReadFile(file, overrides, programs, rolesHere, found);
         }
 
-        // A device cannot read it, and the message then names the remedy.
+        // The agent cannot read YAML. Trying anyway produces the message that explains what to do.
         if (Path.Combine(path, "job.yaml") is var unread && File.Exists(unread))
         {
             return ReadFile(unread, overrides, programs, rolesHere, found);

@@ -21,10 +21,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>The datasets of an agent: files as they lie there, and telemetry collected while it runs.</summary>
+/// <summary>The datasets of an agent: local files, and telemetry that the agent collects while it runs.</summary>
 internal sealed class AgentDatasets : IAsyncDisposable
 {
-    // A worker whose sensors have just begun waits for its first rows; its job goes on with those who have some.
+    // How long a worker waits for the first rows of new sensors. Meanwhile, its job continues with the workers that have rows.
     private static readonly TimeSpan s_patience = TimeSpan.FromHours(1);
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(2);
     private const int MostNames = 20;
@@ -36,12 +36,12 @@ internal sealed class AgentDatasets : IAsyncDisposable
     private readonly Notifier? _notifier;
     private volatile string? _alert;
 
-    /// <param name="session">Brings the sensors' messages, and takes what monitors have to say.</param>
-    /// <param name="state">Where rows are kept.</param>
-    /// <param name="dataFolder">Where models lie.</param>
+    /// <param name="session">Receives the sensors' messages and publishes the monitors' messages.</param>
+    /// <param name="state">The store for rows.</param>
+    /// <param name="dataFolder">The folder with the model files.</param>
     /// <param name="time">The clock.</param>
-    /// <param name="tell">Takes a line, once each, for what is refused or lost.</param>
-    /// <param name="lastActive">When the agent's last run last wrote its state; null for never.</param>
+    /// <param name="tell">Logs each distinct line about rejected or lost data once.</param>
+    /// <param name="lastActive">When the agent's previous run last wrote its state; null for never.</param>
     /// <param name="sendsHistory">False if the owner's policy turns the command <c>history</c> off.</param>
     /// <param name="notifier">Reports alarms to webhooks.</param>
     public AgentDatasets(
@@ -87,13 +87,13 @@ internal sealed class AgentDatasets : IAsyncDisposable
         Datasets = new TelemetryDatasets(_collector, s_patience, new FileDatasets(_loader));
     }
 
-    /// <summary>The same datasets, to be described and loaded by a common description.</summary>
+    /// <summary>The datasets, behind the interface that describes and loads them by a common description.</summary>
     public IDescribedDatasets Datasets { get; }
 
     /// <summary>Models of jobs that monitors use.</summary>
     public JobModels Models { get; }
 
-    /// <summary>What is collected, as the agent's birth reports it.</summary>
+    /// <summary>The telemetry figures, as the agent's birth message reports them.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures> Figures => _reporter.Announced;
 
     /// <summary>The rows of each dataset in <see cref="Figures"/> that jobs can learn from.</summary>
@@ -102,13 +102,13 @@ internal sealed class AgentDatasets : IAsyncDisposable
             .Where(static dataset => dataset.Value.Windows is null)
             .ToDictionary(dataset => new DatasetId(dataset.Key), dataset => dataset.Value.Rows.Values.Sum());
 
-    /// <summary>The figures for the agent's metrics; null where none are due.</summary>
+    /// <summary>The figures for the agent's metrics; null if none are due.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? TakeDue() => _reporter.TakeDue();
 
     /// <summary>Names a dataset that drops devices, and the remedy; null if there is none.</summary>
     public string? Alert => _alert;
 
-    /// <summary>What the monitors watch; null without any.</summary>
+    /// <summary>The figures of the monitors; null if there are no monitors.</summary>
     public LiveFigures? Live => _monitors.Figures;
 
     /// <summary>Collects and watches by these settings from now on.</summary>
@@ -125,7 +125,9 @@ internal sealed class AgentDatasets : IAsyncDisposable
         _reporter.Announce(await CountAsync(cancellationToken));
     }
 
-    /// <summary>Watches and counts until cancelled, and reports where the agent's birth is to be posted anew.</summary>
+    /// <summary>
+    /// Runs the monitors and counts rows until cancelled. Calls <paramref name="changed"/> when the birth message must be published again.
+    /// </summary>
     public Task RunAsync(Action changed, CancellationToken cancellationToken) =>
         TaskGroup.RunAsync(cancellationToken, _monitors.RunAsync, token => CountAsync(changed, token));
 
@@ -182,7 +184,7 @@ internal sealed class AgentDatasets : IAsyncDisposable
             Waiting = status.Waiting,
         };
 
-    // A thousand classes would fill the message.
+    // Limits the number of names, because a thousand classes would fill the message.
     private static IReadOnlyDictionary<string, T> Most<T>(IReadOnlyDictionary<string, T> counts)
         where T : INumber<T>
     {

@@ -12,11 +12,11 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>Makes of a configuration what the agent's parts need.</summary>
-/// <param name="host">What the program is made of.</param>
-/// <param name="policy">What the device's owner allows.</param>
+/// <summary>Derives the agent's facts, limits and MQTT options from its configuration.</summary>
+/// <param name="host">The program's roles and engines.</param>
+/// <param name="policy">The owner's policy.</param>
 /// <param name="profile">The firmware profile; null for none.</param>
-/// <param name="hardware">The device as measured.</param>
+/// <param name="hardware">The measured hardware.</param>
 internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwareProfile? profile, HardwareFacts hardware)
 {
     private readonly Dictionary<string, string> _runtimes = host.Engines.ToDictionary(
@@ -25,7 +25,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
         StringComparer.Ordinal
     );
 
-    /// <summary>What a damaged database has lost; null for nothing.</summary>
+    /// <summary>A description of the state that was lost from a damaged database; null if none was lost.</summary>
     public string? LostState { get; init; }
 
     /// <summary>Gives the reason why the state cannot be written at present, or null.</summary>
@@ -34,12 +34,12 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
     /// <summary>Gives the status of the webhooks, or null without any.</summary>
     public Func<IReadOnlyList<WebhookReport>?> Webhooks { get; init; } = static () => null;
 
-    /// <summary>Its last log lines about sensors and monitors; null for none.</summary>
+    /// <summary>The agent's last log lines about sensors and monitors; null for none.</summary>
     public RecentLog? Log { get; init; }
 
-    /// <summary>What the agent is.</summary>
-    /// <param name="settings">What it keeps to.</param>
-    /// <param name="report">What became of the configuration from afar.</param>
+    /// <summary>Builds the facts that the agent reports about itself.</summary>
+    /// <param name="settings">The effective settings.</param>
+    /// <param name="report">The outcome of the remote configuration.</param>
     /// <param name="collected">Datasets made of telemetry, with their rows.</param>
     public AgentFacts FactsOf(AgentSettings settings, ConfigReport? report, IReadOnlyDictionary<DatasetId, int> collected) =>
         new()
@@ -73,7 +73,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
                 StateFault = StateFault(),
                 Notify = Webhooks(),
 
-                // A line can quote a sensor's value, which an owner without 'history' keeps on the device.
+                // A log line can quote a sensor's value. If the policy turns 'history' off, such values must stay on the gateway.
                 Log = LimitsOf(settings).IsMetered is true || policy.History == false ? null : Log?.Lines,
             },
             Datasets = settings.Datasets,
@@ -81,14 +81,14 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
             Config = report,
         };
 
-    /// <summary>The least of hardware, profile, configuration and policy.</summary>
+    /// <summary>The strictest limits of the hardware, the profile, the configuration and the policy.</summary>
     public AgentLimits LimitsOf(AgentSettings settings)
     {
         var device = new AgentLimits { MemoryBytes = hardware.MemoryBytes, Threads = hardware.Cores };
         return AgentLimits.Least(device, profile?.ToLimits() ?? new(), settings.Limits, policy.Most);
     }
 
-    /// <summary>How the broker is reached.</summary>
+    /// <summary>The options for the connection to the broker.</summary>
     public MqttOptions MqttOf(AgentSettings settings)
     {
         var broker = settings.Broker;

@@ -18,12 +18,14 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>The agent as a service: it finds its broker however long that takes, joins the fleet, and stays until it is told to stop.</summary>
-/// <param name="host">What the program is made of.</param>
+/// <summary>
+/// Runs the agent as a service. It waits for its broker without a time limit, joins the fleet, and runs until it is stopped.
+/// </summary>
+/// <param name="host">The program's roles and engines.</param>
 /// <param name="local">The local configuration, without faults.</param>
-/// <param name="loggers">Where logs go.</param>
-/// <param name="setLogLevel">Takes the configured level, which may change at any time; null where the host sets it.</param>
-/// <param name="notifier">Whoever watches the service, such as the service manager.</param>
+/// <param name="loggers">The logger factory.</param>
+/// <param name="setLogLevel">Receives the configured level, which may change at any time; null if the host sets the level.</param>
+/// <param name="notifier">Reports the service's health, for example to the service manager.</param>
 /// <param name="time">The clock.</param>
 internal sealed partial class AgentService(
     HostParts host,
@@ -34,7 +36,7 @@ internal sealed partial class AgentService(
     TimeProvider time
 ) : BackgroundService
 {
-    // Well below the service manager's patience.
+    // Well below the service manager's watchdog timeout.
     private static readonly TimeSpan s_betweenSigns = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_diskPause = TimeSpan.FromSeconds(30);
     private readonly ILogger _logger = loggers.CreateLogger<AgentService>();
@@ -43,13 +45,13 @@ internal sealed partial class AgentService(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
 
-    /// <summary>Replaces the local configuration while the agent runs. Only keys that the broker could set too take effect.</summary>
+    /// <summary>Replaces the local configuration while the agent runs. Only keys that can also be set remotely take effect.</summary>
     public void Change(AgentConfiguration configuration) => _locals.Writer.TryWrite(configuration);
 
     /// <inheritdoc/>
     protected override Task ExecuteAsync(CancellationToken stoppingToken) => RunAsync(stoppingToken);
 
-    /// <summary>Serves until it is told to stop.</summary>
+    /// <summary>Runs the agent until cancelled.</summary>
     public async Task RunAsync(CancellationToken stoppingToken)
     {
         var settings = local.Settings;
@@ -65,7 +67,7 @@ internal sealed partial class AgentService(
         var present = config.Present.Configuration.Settings;
         setLogLevel?.Invoke(present.LogLevel);
 
-        // Before the broker is looked for: stored messages do not need it.
+        // Starts before the broker is connected, because stored notifications do not need it.
         await using var webhooks = await Notifier.StartAsync(
             settings.Notify,
             state,
@@ -82,7 +84,8 @@ internal sealed partial class AgentService(
         };
         try
         {
-            // It serves from here on, though its broker may be away for days: a start that is waited for would be given up.
+            // Reports ready before connecting. The broker may be unreachable for days, and the service manager would abort such a long
+            // start.
             notifier.Ready();
             var mqtt = parts.MqttOf(present);
             mqtt.RequestFolder = Path.Combine(folder, "requests");
@@ -117,7 +120,7 @@ internal sealed partial class AgentService(
         }
         catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
         {
-            // Told to stop while it was looking for its broker.
+            // Stopped while waiting for the broker.
         }
     }
 
@@ -227,7 +230,7 @@ internal sealed partial class AgentService(
         Tell(agent, parts, present, datasets);
     }
 
-    // Rows that were collected before are read first, and a full disk may have room later.
+    // Applying reads the stored rows first. It retries, because a full disk may have space later.
     private async Task ApplyAsync(AgentDatasets datasets, AgentSettings settings, AgentLimits limits, CancellationToken cancellationToken)
     {
         var retry = Retry.While<StateException>(static _ => true, s_diskPause, time, ReportAsync);
@@ -256,7 +259,7 @@ internal sealed partial class AgentService(
         return datasets.Figures.Count == 0 ? facts : facts with { Birth = birth, Alert = datasets.Alert };
     }
 
-    // A broker that is not there, or refuses, may be there or let us in tomorrow: a device has nobody to start it again.
+    // Retries forever. An unreachable or refusing broker may recover, and an unattended gateway would not be restarted by hand.
     private async Task<MqttSession> ConnectAsync(MqttOptions options, AgentId agent, CancellationToken cancellationToken)
     {
         var said = string.Empty;
@@ -284,7 +287,7 @@ internal sealed partial class AgentService(
                     left -= s_betweenSigns
                 )
                 {
-                    notifier.Alive(); // This loop is the one that turns now.
+                    notifier.Alive(); // The main loop has not started yet, so this loop sends the heartbeat.
                     await Task.Delay(s_betweenSigns, time, cancellationToken);
                 }
             }

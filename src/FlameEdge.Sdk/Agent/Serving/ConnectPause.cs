@@ -5,12 +5,14 @@ internal sealed class ConnectPause
 {
     private static readonly TimeSpan s_shortest = TimeSpan.FromSeconds(5);
 
-    // Its rights may come at any moment, but mosquitto 2.0.11 can crash over clients that it has refused many times.
+    // The agent may get access at any moment, but mosquitto 2.0.11 can crash after it has refused a client many times.
     private static readonly TimeSpan s_longest = TimeSpan.FromMinutes(1);
 
     private TimeSpan _next = s_shortest;
 
-    /// <summary>The next pause. It doubles while the broker answers and refuses; a broker that is away is looked for at an even pace.</summary>
+    /// <summary>
+    /// The next pause. It doubles while the broker refuses the agent, and stays constant while the broker is unreachable.
+    /// </summary>
     public TimeSpan After(bool isRefused)
     {
         var pause = isRefused ? _next : s_shortest;

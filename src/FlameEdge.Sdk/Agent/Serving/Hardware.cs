@@ -4,14 +4,14 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>Measures the device. What cannot be read is left out, never guessed.</summary>
+/// <summary>Measures the agent's hardware. A value that cannot be read is left out, never guessed.</summary>
 internal static class Hardware
 {
     private const int LongestText = 100;
     private const string CgroupRoot = "/sys/fs/cgroup";
 
-    /// <summary>The device's figures.</summary>
-    /// <param name="stateFolder">Where state is kept; it exists.</param>
+    /// <summary>Measures the processor, memory and storage.</summary>
+    /// <param name="stateFolder">The state folder, which must exist.</param>
     public static HardwareFacts Measure(string stateFolder) =>
         new()
         {
@@ -29,7 +29,7 @@ internal static class Hardware
             ? kilobytes * 1024
             : GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
 
-    // The least of what this control group and those above it allow (cgroup 2).
+    // The lowest memory limit of this control group and its parents (cgroup v2).
     private static long ServiceLimit()
     {
         var least = long.MaxValue;

@@ -10,7 +10,7 @@ namespace FlameEdge.Agent.Serving;
 /// <summary>A folder for each submission of a job: <c>JOB.GENERATION/state</c> and <c>JOB.GENERATION/files</c>.</summary>
 internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
 {
-    // Files that a job names are looked for in the data folder, unless their path is a full one.
+    // Must be a full path, because a job's relative paths are resolved in the data folder.
     private readonly string _root = Path.GetFullPath(path);
 
     public IReadOnlyList<JobKey> List() =>
@@ -56,7 +56,7 @@ internal sealed class JobFolders(string path, ILogger logger) : IJobFolders
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            // What is left costs space; the next start sweeps it.
+            // The remaining files only cost space. The next start deletes them.
         }
     }
 

@@ -3,7 +3,9 @@ using FlameEdge.Hosting.Agents;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>Figures from <c>/proc</c> and <c>/sys</c>. Not thread-safe: one asks.</summary>
+/// <summary>
+/// Reads memory, processor and temperature figures from <c>/proc</c> and <c>/sys</c>. Not thread-safe; it has a single caller.
+/// </summary>
 internal sealed class LinuxVitals(TimeProvider time) : IDeviceVitals
 {
     private long _asked = time.GetTimestamp();
@@ -27,7 +29,7 @@ internal sealed class LinuxVitals(TimeProvider time) : IDeviceVitals
         return share;
     }
 
-    // The hottest zone: it is the one that throttles.
+    // Uses the hottest zone, because that one causes throttling.
     private static double? Temperature()
     {
         double? hottest = null;

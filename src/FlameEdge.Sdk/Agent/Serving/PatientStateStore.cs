@@ -6,11 +6,13 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>The memory of a program that nobody starts again. Where its disk is full, read-only or without rights, whoever reads or writes waits until it is not.</summary>
+/// <summary>
+/// A state store for an unattended program. If the disk is full, read-only or not accessible, each read or write retries until it succeeds.
+/// </summary>
 /// <param name="inner">The state. The caller disposes it.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">Gets a line when the waiting begins, and one when it ends.</param>
-/// <param name="isWaiting">Told before each further attempt, for a watchdog.</param>
+/// <param name="isWaiting">Called before each retry, for a watchdog.</param>
 internal sealed partial class PatientStateStore(IStateStore inner, TimeProvider time, ILogger logger, Action? isWaiting = null)
     : IStateStore
 {

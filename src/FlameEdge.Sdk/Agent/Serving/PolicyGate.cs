@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>Holds back, for good, jobs and programs the device's owner does not allow.</summary>
+/// <summary>Permanently blocks jobs and programs that the owner's policy does not allow.</summary>
 internal sealed class PolicyGate(AgentPolicy policy) : IWorkGate
 {
     public WorkHold? Judge(JobSpec job, WorkerPlan worker)

@@ -4,7 +4,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>Finds the firmware profile an agent keeps to.</summary>
+/// <summary>Finds and reads an agent's firmware profile.</summary>
 internal static class ProfileFile
 {
     private static readonly string[] s_folders =
@@ -14,7 +14,7 @@ internal static class ProfileFile
         "/etc/flameedge/firmware-profiles",
     ];
 
-    /// <summary>The profile; null where none is named.</summary>
+    /// <summary>Reads the profile. Returns null if no profile is named.</summary>
     /// <param name="name">A file, or the name of a class.</param>
     /// <exception cref="TopologyException">There is none of that name, or it is broken.</exception>
     public static FirmwareProfile? Read(string? name)
@@ -29,7 +29,7 @@ internal static class ProfileFile
             return FirmwareProfile.Read(name);
         }
 
-        // A class has a folder of its own; a publish for one class puts its profile right beside the program.
+        // Each class has its own folder. A build that is published for one class has its profile beside the program.
         var places = s_folders
             .Select(folder => Path.Combine(folder, name, "profile.json"))
             .Prepend(Path.Combine(AppContext.BaseDirectory, "profile.json"))

@@ -3,13 +3,12 @@ using FlameEdge.Hosting.Agents;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>The last log lines that an agent reports in its birth. Thread-safe.</summary>
-/// <param name="time">The clock.</param>
+/// <summary>The last log lines, which an agent reports in its birth message. Thread-safe.</summary>
 internal sealed class RecentLog(TimeProvider time)
 {
     private const int MostLines = 10;
 
-    // Each renewal costs a birth of up to 4 KiB.
+    // Each renewal costs a birth message of up to 4 KiB.
     private static readonly TimeSpan s_betweenRenewals = TimeSpan.FromSeconds(30);
     private readonly Lock _gate = new();
     private AgentLogLine[]? _newest;
@@ -21,14 +20,14 @@ internal sealed class RecentLog(TimeProvider time)
     /// <summary>Adds a line. It replaces an equal one, so a repeated fault does not push out the others.</summary>
     public void Add(string line)
     {
-        var text = NoticeSize.Short(line.ReplaceLineEndings(" "))!; // No null goes in.
+        var text = NoticeSize.Short(line.ReplaceLineEndings(" "))!; // not null: the argument is not null
         lock (_gate)
         {
             _newest = [.. (_newest ?? []).Where(known => known.Text != text).TakeLast(MostLines - 1), new(time.GetUtcNow(), text)];
         }
     }
 
-    /// <summary>Takes new lines into <see cref="Lines"/>, at most twice a minute. True if it has.</summary>
+    /// <summary>Copies new lines to <see cref="Lines"/>, at most twice a minute. Returns true if it did.</summary>
     public bool TryRenew()
     {
         lock (_gate)

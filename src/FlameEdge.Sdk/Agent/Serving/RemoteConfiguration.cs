@@ -11,10 +11,13 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>Keeps an agent to the configuration it was given: the local one, and the <c>config</c> topic's above it. The text that is in force is on disk, so that it holds over a restart without a broker.</summary>
+/// <summary>
+/// Maintains an agent's effective configuration: the local one, overridden by the <c>config</c> topic. The topic's text is stored on disk,
+/// so it still applies after a restart without a broker.
+/// </summary>
 internal sealed class RemoteConfiguration
 {
-    // Their names must fit into the agent's state.
+    // The names of removed items must fit into the agent's state message.
     private const int MostRemoved = 32;
 
     private readonly AsyncLock _changing = new();
@@ -27,8 +30,8 @@ internal sealed class RemoteConfiguration
     private AgentConfiguration _local;
 
     /// <param name="local">The local configuration.</param>
-    /// <param name="policy">What the device's owner allows.</param>
-    /// <param name="rules">Whose configuration counts.</param>
+    /// <param name="policy">The owner's policy.</param>
+    /// <param name="rules">The rules for which senders may configure the agent.</param>
     public RemoteConfiguration(AgentConfiguration local, AgentPolicy policy, PolicyWatch rules)
     {
         _local = local;
@@ -42,7 +45,7 @@ internal sealed class RemoteConfiguration
         Present = TopicConfiguration.Of(local, _started, policy, kept);
     }
 
-    /// <summary>What holds now.</summary>
+    /// <summary>The effective configuration.</summary>
     public TopicConfiguration Present { get; private set; }
 
     /// <summary>The text of the topic that is in force; empty for none.</summary>
@@ -52,10 +55,7 @@ internal sealed class RemoteConfiguration
         return File.Exists(path) ? File.ReadAllBytes(path) : ReadOnlyMemory<byte>.Empty;
     }
 
-    /// <summary>Takes what the topic says until cancelled.</summary>
-    /// <param name="bulletin">Where it is read.</param>
-    /// <param name="changed">Told of what holds from now on.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <summary>Applies the topic's messages until cancelled, and passes each new configuration to <paramref name="changed"/>.</summary>
     public async Task RunAsync(IBulletin bulletin, Func<TopicConfiguration, Task> changed, CancellationToken cancellationToken)
     {
         await foreach (
@@ -70,10 +70,10 @@ internal sealed class RemoteConfiguration
         }
     }
 
-    /// <summary>Puts each new local configuration below the topic's text, until cancelled.</summary>
+    /// <summary>Merges each new local configuration with the topic's text, until cancelled.</summary>
     /// <param name="locals">Configurations without faults.</param>
-    /// <param name="changed">Gets what holds from then on.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="changed">Receives each new effective configuration.</param>
+    /// <param name="cancellationToken">Stops the loop.</param>
     public async Task FollowAsync(
         ChannelReader<AgentConfiguration> locals,
         Func<TopicConfiguration, Task> changed,
@@ -95,7 +95,7 @@ internal sealed class RemoteConfiguration
         notice = KeptSignature()?.Recognize(notice) ?? notice;
         if (Fault(notice) is { } fault)
         {
-            // The last text stays in force, and the retained state says why.
+            // The last text stays in force, and the agent's retained state reports the reason.
             var others = Present.Report.Refused.Where(key => key.Key != TopicConfiguration.Whole);
             Present = Present with { Report = Present.Report with { Refused = [.. others, new(TopicConfiguration.Whole, fault)] } };
         }
@@ -110,7 +110,7 @@ internal sealed class RemoteConfiguration
         return Present;
     }
 
-    // The number on disk is that of the highest signed text, so that an old one that is sent again is recognised.
+    // The highest number of a signed text is stored on disk, so that a replayed older text is detected.
     private string? Fault(Bulletin notice)
     {
         if (notice.Json.Length > BulletinTopic.MaximumConfigBytes)
@@ -128,7 +128,7 @@ internal sealed class RemoteConfiguration
         return notice.Json.IsEmpty ? "the policy requires signed configuration; to return to the local one, sign {}"
             : senders.SignatureFault(notice.Signature, signer) is { } fault ? fault
             : !senders.MayOperate(signer) ? $"it is signed by '{signer}', which is not an operator in the policy"
-            : notice.Signature!.Number < KeptNumber() ? "it is older than the last one" // not null: its signature holds
+            : notice.Signature!.Number < KeptNumber() ? "it is older than the last one" // not null: the signature is valid
             : null;
     }
 
@@ -160,7 +160,7 @@ internal sealed class RemoteConfiguration
         }
     }
 
-    // With a full disk the text is in force all the same, and the broker sends it again at the next start.
+    // If the disk is full, the text still applies, and the broker sends it again at the next start.
     private void KeepOnDisk(NoticeSignature? signature)
     {
         try

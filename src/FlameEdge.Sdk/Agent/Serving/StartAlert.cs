@@ -6,15 +6,17 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>Posts why an agent cannot join its fleet: it cannot store the number of its run.</summary>
-/// <remarks>Without this, the state of its last run would stay at the broker. Like the will, it has the run 0.</remarks>
+/// <summary>Publishes an alert when an agent cannot join its fleet because it cannot store its incarnation.</summary>
+/// <remarks>
+/// Without the alert, the broker would keep the state of the previous run. Like the MQTT will, the alert has incarnation 0.
+/// </remarks>
 internal sealed class StartAlert(MqttSession session, TimeProvider time)
 {
     private static readonly TimeSpan s_postLimit = TimeSpan.FromSeconds(5);
     private bool _isPosted;
     private ConnectionLoss? _postedAfter;
 
-    /// <summary>Posts it once, and again after each lost connection.</summary>
+    /// <summary>Publishes the alert once, and again after each lost connection.</summary>
     public async Task PostAsync(string why, CancellationToken cancellationToken)
     {
         if (_isPosted && _postedAfter == session.LastLoss)

@@ -2,7 +2,7 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>Notices a state folder that came with a copied disk: what another device has learned and promised is not this one's.</summary>
+/// <summary>Detects a state folder that came from a copied disk. An agent must not use another agent's models and commitments.</summary>
 internal static class StateOwner
 {
     private const string OwnerFile = "agent.owner";
@@ -15,17 +15,19 @@ internal static class StateOwner
         "/sys/class/dmi/id/product_uuid",
     ];
 
-    // All that an agent stores. Its data folder stays: it came with the disk on purpose, or is empty.
+    // Everything that an agent stores. The data folder is not moved, because it is empty or was copied on purpose.
     private static readonly string[] s_stored = ["agent", "jobs", "results", "incoming", "config.json", "config.number", "config.signed"];
 
-    /// <summary>This machine, by the system's identity and the board's serial number; empty where it has neither.</summary>
+    /// <summary>Identifies this computer by its machine ID and the board's serial number. Empty if it has neither.</summary>
     public static string Machine() => string.Join('/', s_identities.Select(Read).Where(text => text.Length > 0));
 
-    /// <summary>Takes the folder for this device. Where both its name and its machine are others than those that stored it, that is set aside.</summary>
+    /// <summary>
+    /// Claims the folder for this agent. If both the agent's name and the computer have changed, moves the stored state aside.
+    /// </summary>
     /// <param name="state">The state folder.</param>
-    /// <param name="name">This agent.</param>
-    /// <param name="machine">This machine.</param>
-    /// <returns>What was done, for the log; null for nothing.</returns>
+    /// <param name="name">The name of this agent.</param>
+    /// <param name="machine">The identity of this computer.</param>
+    /// <returns>A log line if the state was moved, otherwise null.</returns>
     /// <exception cref="StateException">The folder cannot be changed.</exception>
     public static string? Claim(string state, string name, string machine)
     {
@@ -76,7 +78,7 @@ internal static class StateOwner
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            return string.Empty; // Only administrators may read some of them.
+            return string.Empty; // Only administrators may read some of these files.
         }
     }
 }

@@ -2,7 +2,9 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Agent.Serving;
 
-/// <summary>Decides when the figures of telemetry are worth a message: once a minute at most, since some lines cost money. Thread-safe.</summary>
+/// <summary>
+/// Decides when to publish the telemetry figures. It publishes at most once a minute, because some connections are metered. Thread-safe.
+/// </summary>
 internal sealed class TelemetryReporter(TimeProvider time)
 {
     private const int ChangedShare = 10;
@@ -16,7 +18,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
     private long? _sentAt;
     private bool _hasBegun;
 
-    /// <summary>The figures in the agent's birth.</summary>
+    /// <summary>The figures in the agent's birth message.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures> Announced
     {
         get
@@ -28,7 +30,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
         }
     }
 
-    /// <summary>Puts figures into the birth that is posted for another reason.</summary>
+    /// <summary>Sets the figures for a birth message that is published for another reason.</summary>
     public void Announce(IReadOnlyDictionary<string, TelemetryFigures> figures)
     {
         lock (_gate)
@@ -37,12 +39,15 @@ internal sealed class TelemetryReporter(TimeProvider time)
         }
     }
 
-    /// <summary>Takes the figures as they are now; true where the birth is to be posted for them: a tenth has changed, or something new is dropped.</summary>
+    /// <summary>
+    /// Records the current figures. Returns true if they need a new birth message, because a count changed by a tenth or a new field is
+    /// dropped.
+    /// </summary>
     public bool Update(IReadOnlyDictionary<string, TelemetryFigures> figures)
     {
         lock (_gate)
         {
-            // The first messages are reported at the next update: half a burst would be shown for a minute.
+            // Reports the first messages one update later. Otherwise half of a burst would be shown for a minute.
             _hasBegun =
                 _latest.Values.Any(static dataset => dataset.Messages > 0 || dataset.Fault is not null)
                 || _announced.Values.Any(static dataset => dataset.Blind is not null);
@@ -66,7 +71,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
         }
     }
 
-    /// <summary>The figures for the agent's metrics; null where none are due.</summary>
+    /// <summary>The figures for the agent's metrics; null if none are due.</summary>
     public IReadOnlyDictionary<string, TelemetryFigures>? TakeDue()
     {
         lock (_gate)
@@ -97,7 +102,7 @@ internal sealed class TelemetryReporter(TimeProvider time)
         || HasChanged(before.Rows.Values.Sum(), now.Rows.Values.Sum())
         || HasChanged(before.Dropped.Values.Sum(), now.Dropped.Values.Sum());
 
-    // Rows that come only from answers, or fill the reservoir, stand still while messages come.
+    // The row count stays constant while messages arrive if rows come only from answers, or if the reservoir is full.
     private static bool CountsMessages(TelemetryFigures before, TelemetryFigures now) =>
         now.Waiting is not null || (now.Windows ?? now.Rows.Count) == 0 || now.Messages - before.Messages >= ManyMessages;
 

@@ -31,7 +31,7 @@ internal sealed class WatchedStateStore(IStateStore inner, TimeProvider time) : 
 
     private bool IsOver => _hasWrittenSince && time.GetElapsedTime(_failedAt) >= s_remembered;
 
-    /// <summary>Notes a failure. The first reason stays, because each new one would cause a message.</summary>
+    /// <summary>Records a failure. Keeps the first reason, because each new reason would cause another message.</summary>
     public void Note(StateException error)
     {
         lock (_gate)

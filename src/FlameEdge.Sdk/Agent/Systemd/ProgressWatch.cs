@@ -2,11 +2,14 @@ using FlameEdge.Hosting;
 
 namespace FlameEdge.Agent.Systemd;
 
-/// <summary>Tells the service manager of life only where there is progress: the main loop has turned and, where connected, the broker has answered.</summary>
+/// <summary>
+/// Sends heartbeats to the service manager only while the agent makes progress. The main loop must run and, if connected, the broker must
+/// answer.
+/// </summary>
 /// <param name="notifier">The manager.</param>
-/// <param name="sinceTurn">Time since the main loop turned.</param>
-/// <param name="silence">Time since the broker's last word; null while not connected, which is no fault of ours.</param>
-/// <param name="status">One line for people.</param>
+/// <param name="sinceTurn">The time since the last iteration of the main loop.</param>
+/// <param name="silence">The time since the last packet from the broker. Null while disconnected, which does not count as a fault.</param>
+/// <param name="status">Returns a readable status line.</param>
 /// <param name="time">The clock.</param>
 internal sealed class ProgressWatch(
     IServiceSigns notifier,
@@ -18,10 +21,10 @@ internal sealed class ProgressWatch(
 {
     private static readonly TimeSpan s_unwatched = TimeSpan.FromSeconds(10);
 
-    // The heartbeat speaks every 10 s at most, and each of its words is waited for 5 s.
+    // The connection sends a heartbeat at least every 10 s and waits 5 s for each answer.
     private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(60);
 
-    /// <summary>Looks and tells until cancelled, twice in every bound of the manager.</summary>
+    /// <summary>Checks the progress and reports it until cancelled, three times in each watchdog timeout.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var said = string.Empty;
@@ -41,7 +44,7 @@ internal sealed class ProgressWatch(
         }
     }
 
-    /// <summary>Whether something has moved within the manager's bound.</summary>
+    /// <summary>True if the agent has made progress within the watchdog timeout.</summary>
     public bool HasProgress
     {
         get

@@ -6,7 +6,7 @@ using FlameEdge.Hosting;
 
 namespace FlameEdge.Agent.Systemd;
 
-/// <summary>Tells the service manager how it goes, by its notification socket; without one it says nothing.</summary>
+/// <summary>Reports the service's state to systemd through its notification socket. Does nothing if there is no socket.</summary>
 /// <seealso href="https://www.freedesktop.org/software/systemd/man/latest/sd_notify.html">sd_notify(3)</seealso>
 internal sealed class SystemdNotifier : IServiceSigns, IDisposable
 {
@@ -14,7 +14,7 @@ internal sealed class SystemdNotifier : IServiceSigns, IDisposable
     private readonly EndPoint? _manager;
 
     /// <param name="address">A path, or <c>@name</c> for an abstract socket; null or empty for no manager.</param>
-    /// <param name="watchdogMicroseconds">The manager's bound for a sign of life (<c>WATCHDOG_USEC</c>); null for none.</param>
+    /// <param name="watchdogMicroseconds">The manager's watchdog timeout (<c>WATCHDOG_USEC</c>); null for none.</param>
     public SystemdNotifier(string? address, string? watchdogMicroseconds)
     {
         if (string.IsNullOrEmpty(address) || address[0] is not ('/' or '@') || !Socket.OSSupportsUnixDomainSockets)
@@ -30,29 +30,29 @@ internal sealed class SystemdNotifier : IServiceSigns, IDisposable
                 : null;
     }
 
-    /// <summary>Without a sign of life for so long the manager ends this process; null where it does not watch.</summary>
+    /// <summary>The manager ends this process after this long without a heartbeat. Null if there is no watchdog.</summary>
     public TimeSpan? Watchdog { get; }
 
-    /// <summary>The notifier this process was started with.</summary>
+    /// <summary>Creates the notifier from this process's environment variables.</summary>
     public static SystemdNotifier OfEnvironment() =>
         new(Environment.GetEnvironmentVariable("NOTIFY_SOCKET"), Environment.GetEnvironmentVariable("WATCHDOG_USEC"));
 
-    /// <summary>It runs.</summary>
+    /// <inheritdoc/>
     public void Ready() => Send("READY=1");
 
-    /// <summary>It is about to end.</summary>
+    /// <inheritdoc/>
     public void Stopping() => Send("STOPPING=1");
 
-    /// <summary>It lives.</summary>
+    /// <inheritdoc/>
     public void Alive() => Send("WATCHDOG=1");
 
     /// <inheritdoc/>
     public void Connected(Func<bool> isConnected)
     {
-        // The status says it; a manager has no word for it.
+        // systemd has no notification for this. The status line reports it.
     }
 
-    /// <summary>One line that the manager shows.</summary>
+    /// <summary>Sets the status line that the manager shows.</summary>
     public void Status(string line) => Send($"STATUS={line.ReplaceLineEndings(" ")}");
 
     /// <inheritdoc/>
@@ -71,7 +71,7 @@ internal sealed class SystemdNotifier : IServiceSigns, IDisposable
         }
         catch (SocketException)
         {
-            // A manager that does not listen is no reason to stop.
+            // The service continues even if the manager does not listen.
         }
     }
 }

@@ -3,15 +3,19 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Cli.Reading;
 
-/// <summary>Reads a job as the tool does: YAML or JSON, a folder with <c>job.yaml</c>, or a folder of Flame's.</summary>
+/// <summary>
+/// Reads a job as the command-line tool does, from a YAML or JSON file, a folder with <c>job.yaml</c>, or a folder in Flame's format.
+/// </summary>
 public static class JobFile
 {
     private static readonly JobSource s_source = new(YamlSpecReader.Read);
 
-    /// <summary>Reads, checks and expands. Whatever the input, the answer is a reading: nothing the author can write throws.</summary>
-    /// <param name="path">A job file, a folder that holds <c>job.yaml</c>, <c>job.yml</c> or <c>job.json</c>, or a folder of Flame's.</param>
+    /// <summary>Reads, checks and expands a job. Errors in the job never throw; the result lists them.</summary>
+    /// <param name="path">
+    /// A job file, a folder that holds <c>job.yaml</c>, <c>job.yml</c> or <c>job.json</c>, or a folder in Flame's format.
+    /// </param>
     /// <param name="sets">Overrides, each <c>name=value</c>.</param>
-    /// <param name="programs">Programs on board, for a job that is to run; null for one that is only expanded.</param>
+    /// <param name="programs">The available programs, if the job is to run; null if it is only expanded.</param>
     /// <param name="rolesHere">The roles whose workers run here, and so need their programs here; null for all.</param>
     public static JobReading Read(
         string path,

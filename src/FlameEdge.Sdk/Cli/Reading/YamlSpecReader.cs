@@ -5,13 +5,18 @@ using YamlDotNet.Core.Events;
 
 namespace FlameEdge.Cli.Reading;
 
-/// <summary>Reads YAML into a <see cref="SpecNode"/>, event by event. What can grow without bound or mean several things is refused: anchors, aliases, tags, several documents.</summary>
+/// <summary>
+/// Reads YAML into a <see cref="SpecNode"/>, event by event. Rejects anchors, aliases, tags and multiple documents, because they are
+/// ambiguous or can grow without limit.
+/// </summary>
 public static class YamlSpecReader
 {
-    /// <summary>Largest text, in characters: a job with tens of thousands of devices, and no more than a second of parsing.</summary>
+    /// <summary>
+    /// The maximum length of a text, in characters. It fits a job with tens of thousands of devices and takes at most a second to parse.
+    /// </summary>
     public const int MaxLength = 32 << 20;
 
-    /// <summary>Reads a whole text; null where it was refused.</summary>
+    /// <summary>Reads a whole text. Returns null if the text is rejected.</summary>
     public static SpecNode? Read(string text, string file, SpecProblems problems)
     {
         if (text.Length > MaxLength)
@@ -46,7 +51,7 @@ public static class YamlSpecReader
                         or IndexOutOfRangeException
             )
         {
-            // The scanner lets a few broken texts (half escapes, odd directives) escape as other exceptions, without a position.
+            // For a few broken texts (incomplete escapes, odd directives), the scanner throws other exceptions that have no position.
             problems.Add(
                 new SpecPosition(file),
                 $"malformed YAML: {exception.Message.ReplaceLineEndings(" ").TrimEnd('.')}; correct the text"
@@ -56,7 +61,10 @@ public static class YamlSpecReader
         return null;
     }
 
-    /// <summary>The first line, from 1, that a tab indents, or in which a no-break space separates: the scanner names the place where the mapping began, or one behind. 0 for none.</summary>
+    /// <summary>
+    /// Finds the first line, counted from 1, with a tab in its indentation or a no-break space as a separator. Returns 0 if there is none.
+    /// The scanner itself reports the start of the mapping, or a later position.
+    /// </summary>
     private static int LineWithOddBlank(string text, YamlException exception)
     {
         var number = 0;
@@ -104,7 +112,7 @@ public static class YamlSpecReader
             parser.Consume<DocumentStart>();
             if (Node(0) is not { } root)
             {
-                return null; // The parser is in the middle of the document, which is no further fault.
+                return null; // The parser stopped inside the document, which is not a second error.
             }
 
             parser.Consume<DocumentEnd>();
@@ -116,7 +124,7 @@ public static class YamlSpecReader
             return root;
         }
 
-        /// <summary>The next node; null where reading on makes no sense.</summary>
+        /// <summary>Reads the next node. Returns null after an error that ends the parsing.</summary>
         private SpecNode? Node(int depth)
         {
             if (parser.TryConsume<AnchorAlias>(out var alias))
