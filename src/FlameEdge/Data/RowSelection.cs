@@ -14,7 +14,8 @@ internal static class RowSelection
         {
             throw SourceFile.Fault(
                 name,
-                $"rows first {rows.First}, count {rows.Count?.ToString() ?? "all":shown}, every {rows.Every} is not valid; first counts from 0, the others from 1"
+                $"rows first {rows.First}, count {rows.Count?.ToString() ?? "all":shown}, every {rows.Every} is not valid; "
+                    + $"first counts from 0, the others from 1"
             );
         }
 
