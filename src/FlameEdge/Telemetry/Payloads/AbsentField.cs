@@ -55,7 +55,7 @@ internal static class AbsentField
             .Take(MostShown)
             .TakeWhile(other => (length += other.Length) <= LongestList)
             .ToList();
-        return shown.Count == 0 ? "nothing that could be one" : string.Join(", ", shown);
+        return shown.Count == 0 ? "no usable field" : string.Join(", ", shown);
     }
 
     private static bool EndsWith(string path, string end) =>

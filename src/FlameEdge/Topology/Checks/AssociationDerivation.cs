@@ -151,7 +151,7 @@ internal static class AssociationDerivation
         {
             graph.Problems.Add(
                 role.Name.Node,
-                $"{role}: it has several kinds of worker; say under its datasets which group learns from which, as in datasets: {{ eu: [d-0], us: [d-1] }}"
+                $"{role}: it has several kinds of worker; list its datasets by group, as in datasets: {{ eu: [d-0], us: [d-1] }}"
             );
             return null;
         }

@@ -129,7 +129,7 @@ internal static class ChannelChecks
             {
                 graph.Problems.Add(
                     channel.Name.Node,
-                    $"{channel}: funcTags are missing for role '{end.Value}'; say what it does here, such as [fetch, upload]"
+                    $"{channel}: funcTags are missing for role '{end.Value}'; list its functions here, such as [fetch, upload]"
                 );
             }
         }

@@ -16,15 +16,15 @@ internal static class Compatibility
         [Traits.LastModel] = "workers that hold the model of the round before",
         [Traits.SameMembers] = "members that stay the same during a round",
         [Traits.PlainUpdates] = "updates that are changes of the model and nothing else",
-        [Traits.SilentClients] = "clients that tell nothing but their weighted change",
+        [Traits.SilentClients] = "clients that send only their weighted change",
         [Traits.PlainMean] = "a next model that is made of the plain mean",
         [Traits.SharedTensors] = "all tensors to be shared",
-        [Traits.KnownLosses] = "clients that tell their losses",
+        [Traits.KnownLosses] = "clients that report their losses",
         [Traits.SameRows] = "clients that train on the same rows in each round",
         [Traits.OneChooser] = "to be the only one that chooses who takes part",
         [Traits.AllValues] = "all values of an update",
         [Traits.UncodedUpdates] = "updates that go up without a codec",
-        [Traits.AllDrawn] = "a round that counts all who were drawn",
+        [Traits.AllDrawn] = "a round that counts every drawn client",
         [Traits.Classes] = "labels that are classes",
     };
 

@@ -31,7 +31,7 @@ internal static class LiveChecks
         var canoe = (SpecMapping)root["canoe"]!; // not null: it holds the key 'live'
         foreach (var key in s_stored.Where(key => canoe[key] is not null))
         {
-            graph.Problems.Add(canoe[key]!, $"canoe: {key} is for stored rows; remove it, or live"); // not null: checked above
+            graph.Problems.Add(canoe[key]!, $"canoe: {key} is for stored rows; remove it, or remove live: true"); // not null: checked above
         }
 
         if (job.Evaluation is { } evaluation)

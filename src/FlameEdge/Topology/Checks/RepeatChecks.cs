@@ -17,7 +17,7 @@ internal static class RepeatChecks
         {
             graph.Problems.Add(
                 at,
-                "fleet: repeat cannot stand beside privacy, because the budget would start anew with each run; remove one of them"
+                "fleet: repeat cannot be combined with privacy, because the budget would start anew with each run; remove one of them"
             );
         }
 

@@ -14,7 +14,7 @@ internal static class RunChecks
             if (!programs.Contains(program))
             {
                 var why = role.Program is null
-                    ? $"this program has no program that fits its function tags ({string.Join(", ", tags)}); name one with program:"
+                    ? $"no included program fits its function tags ({string.Join(", ", tags)}); name one with program:"
                     : $"this program does not include the program '{program}'; use";
                 graph.Problems.Add(
                     (role.Program ?? role.Name).Node,

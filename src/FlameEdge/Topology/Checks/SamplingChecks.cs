@@ -30,7 +30,7 @@ internal static class SamplingChecks
 
         if (TrainingReader.Above(graph.Job.Training, role.Settings).Steps is not null)
         {
-            yield return $"{kind} shortens training by leaving rows out, and {role} counts training.steps however few they are; use training.epochs";
+            yield return $"{kind} shortens training by leaving rows out, and {role} takes a fixed number of training.steps; use training.epochs";
         }
     }
 }

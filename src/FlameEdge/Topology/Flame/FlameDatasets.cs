@@ -58,7 +58,7 @@ internal static class FlameDatasets
         var metadata = new Fields(mapping, "dataset", s_keys, problems);
         if (metadata.Text("id") is { Length: > 0 } id && id != key.Text)
         {
-            problems.Add(metadata["id"]!, $"dataset '{key.Text}': its id says '{id}'; make both the same");
+            problems.Add(metadata["id"]!, $"dataset '{key.Text}': its id is '{id}'; make both the same");
         }
 
         // A safe id needs no record of its original name. A million such records would double the memory.
