@@ -92,7 +92,7 @@ internal static class RunOptionChecks
         if (Text(option) is { } text && engines.All(engine => engine.Name != text))
         {
             option.AddError(
-                $"--runtime {text} is not on board: this program has {string.Join(", ", engines.Select(engine => engine.Name))}"
+                $"--runtime {text} is not available: this program has {string.Join(", ", engines.Select(engine => engine.Name))}"
             );
         }
     }

@@ -162,7 +162,7 @@ internal static class RunVerb
         else if (results.HasEvents && !request.IsJson)
         {
             streams.Output.WriteLine(
-                $"{plan.Job.Title}: over; what the workers reported is in {Path.GetFullPath(Path.Combine(request.Out, RunResults.EventsFile))}"
+                $"{plan.Job.Title}: finished; the workers' events are in {Path.GetFullPath(Path.Combine(request.Out, RunResults.EventsFile))}"
             );
         }
 

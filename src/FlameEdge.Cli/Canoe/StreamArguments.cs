@@ -25,7 +25,7 @@ internal sealed class StreamArguments
     };
     private readonly Option<int> _seeds = new("--seeds")
     {
-        Description = "number of streams, each with a seed of its own; use ten or more for a comparison that counts",
+        Description = "number of streams, each with a seed of its own; use ten or more for a reliable comparison",
         HelpName = "N",
         DefaultValueFactory = _ => 10,
     };

@@ -27,7 +27,7 @@ internal sealed class CsvArguments(JobSource source, KindCatalog kinds) : IJobMa
 
     private readonly Option<int?> _window = new("--window")
     {
-        Description = "with --label: the rows are samples of a signal; learn from windows of so many rows",
+        Description = "with --label: the rows are samples of a signal; learn from windows of N rows",
         HelpName = "N",
     };
 

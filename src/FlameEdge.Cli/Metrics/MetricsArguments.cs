@@ -16,7 +16,7 @@ internal sealed class MetricsArguments
     };
     private readonly Option<int> _agents = new("--metrics-agents")
     {
-        Description = "most agents with metrics of their own; totals count all agents",
+        Description = "maximum number of agents with their own metrics; totals count all agents",
         HelpName = "N",
         DefaultValueFactory = static _ => 1000,
     };

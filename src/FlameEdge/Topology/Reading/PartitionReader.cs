@@ -37,7 +37,7 @@ internal sealed class PartitionReader(SpecMapping node, ulong jobSeed, SpecProbl
         var parts = _fields.Whole("parts", 1, MaxParts);
         if (parts is null && _fields["parts"] is null)
         {
-            problems.Add(node, "partition: parts is missing; say how many");
+            problems.Add(node, "partition: parts is missing; give the number of parts");
         }
 
         return Enumerable
