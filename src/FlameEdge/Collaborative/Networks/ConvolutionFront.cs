@@ -2,14 +2,19 @@ using System.Numerics.Tensors;
 
 namespace FlameEdge.Collaborative.Networks;
 
-/// <summary>The kept channels of a helper's convolutions, in plain C#: images in, features for a specialist out. They stay as they were sent.</summary>
-/// <remarks>Channels serve many classes and were learned on many rows; a target gains little by moving them, and needs no backward pass through them. Immutable.</remarks>
+/// <summary>
+/// Turns images into features for a specialist, with the kept channels of a helper's convolutions. Runs in plain C# and is never trained.
+/// </summary>
+/// <remarks>
+/// Immutable. The channels serve many classes and were learned on many rows. A target would gain little by training them, so it needs no
+/// backward pass.
+/// </remarks>
 public sealed class ConvolutionFront
 {
     private readonly float[] _parameters;
 
-    /// <summary>Convolutions one after the other, the image of each being what the one before gives.</summary>
-    /// <exception cref="ArgumentException">There is none, or their sizes do not follow each other.</exception>
+    /// <summary>Creates a chain of convolutions, in which each one takes the output of the previous one.</summary>
+    /// <exception cref="ArgumentException">There is no convolution, or the layers do not match the parameters.</exception>
     public ConvolutionFront(IReadOnlyList<UnitLayer> layers, float[] parameters)
     {
         if (layers.Count == 0 || layers.Any(layer => layer.Convolution is null) || layers[^1].End != parameters.Length)
@@ -55,7 +60,7 @@ public sealed class ConvolutionFront
         return features;
     }
 
-    // image: [channels, height, width]; gives [units, rows, columns] behind ReLU and pooling.
+    // Takes an image [channels, height, width] and returns [units, rows, columns] after ReLU and pooling.
     private float[] Slide(UnitLayer layer, Convolution shape, float[] image)
     {
         var outputs = new float[layer.Outputs * shape.PooledHigh * shape.PooledWide];

@@ -4,8 +4,12 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Networks;
 
-/// <summary>A multilayer perceptron with ReLU and stochastic gradient descent with momentum, in plain C#: the head of a small site, and every specialist.</summary>
-/// <remarks>Not thread-safe. The same seed, rows and steps give the same bits on the same machine. Buffers grow to the largest batch seen and stay.</remarks>
+/// <summary>
+/// A multilayer perceptron with ReLU and stochastic gradient descent with momentum, in plain C#. Small sites and all specialists use it.
+/// </summary>
+/// <remarks>
+/// Not thread-safe. The same seed, rows and steps give the same bits on the same machine. Buffers grow to the largest batch seen and stay.
+/// </remarks>
 public sealed class DenseNetwork : ISiteModel, IRemembered
 {
     private readonly UnitLayer[] _layers;
@@ -54,7 +58,7 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     /// <inheritdoc/>
     public float LearningRate { get; set; } = 0.02f;
 
-    /// <summary>Share of the last step that goes on.</summary>
+    /// <summary>The share of the previous step that is added to the next one.</summary>
     public float Momentum { get; init; } = 0.9f;
 
     /// <summary>L2 pull of all parameters to zero, as a part of the gradient.</summary>
@@ -94,7 +98,7 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
         _velocity.AsSpan().Clear();
     }
 
-    /// <summary>Copies parameters in; the momentum of the steps so far stays.</summary>
+    /// <summary>Replaces the parameters but keeps the momentum.</summary>
     public void Replace(ReadOnlySpan<float> parameters)
     {
         if (parameters.Length != _parameters.Length)
@@ -238,7 +242,7 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
         }
     }
 
-    // A unit that is silent hands nothing back: the slope of ReLU there is 0.
+    // An inactive unit passes no gradient back, because the slope of ReLU is 0 there.
     private ReadOnlySpan<float> Live(ReadOnlySpan<float> outputs, ReadOnlySpan<float> slopes)
     {
         if (_live.Length < slopes.Length)

@@ -1,7 +1,10 @@
 namespace FlameEdge.Collaborative.Networks;
 
-/// <summary>The network of a target that can only be run, not trained: features from below, a head in plain C# on top that learns. Specialists see raw samples beside it.</summary>
-/// <remarks>It helps nobody: there are no layers from samples on that could be cut. Owns the backbone. Not thread-safe.</remarks>
+/// <summary>
+/// A site's model for a network that can be run but not trained. A trainable head in plain C# learns from that network's features.
+/// Specialists see the raw samples.
+/// </summary>
+/// <remarks>Such a site cannot help others, because it has no layers to extract. Owns the backbone. Not thread-safe.</remarks>
 public sealed class HeadModel(IBackbone backbone, DenseNetwork head) : ISiteModel
 {
     /// <inheritdoc/>

@@ -1,10 +1,15 @@
 namespace FlameEdge.Collaborative.Networks;
 
-/// <summary>The frozen lower part of a large model, such as a public one that many sites hold: samples in, features out, never trained.</summary>
-/// <remarks>Where target and helper hold the same one, specialists stand on its features and packets carry none of its bytes (§4.6, our design).</remarks>
+/// <summary>
+/// The frozen lower layers of a large model, such as a public one that many sites have. It turns samples into features and is never
+/// trained.
+/// </summary>
+/// <remarks>
+/// If target and helper have the same backbone, specialists use its features, and packets carry none of its weights (§4.6, our design).
+/// </remarks>
 public interface IBackbone : IDisposable
 {
-    /// <summary>Hash of what it computes with: sites whose hashes are equal mean the same by their features.</summary>
+    /// <summary>The hash of the backbone's content. Sites with equal hashes calculate the same features.</summary>
     ulong ContentHash { get; }
 
     /// <summary>Values of one sample.</summary>

@@ -9,16 +9,16 @@ namespace FlameEdge.Collaborative.Networks;
 /// <param name="Factor">Edge of a square; 1 passes samples through. Rows and columns that fill no square are left out.</param>
 public readonly record struct InputAveraging(int Channels, int Height, int Width, int Factor)
 {
-    /// <summary>Values of a sample before.</summary>
+    /// <summary>The number of values in a sample before averaging.</summary>
     public int Inputs => Channels * Height * Width;
 
-    /// <summary>Values of a sample after.</summary>
+    /// <summary>The number of values in a sample after averaging.</summary>
     public int Outputs => Factor == 1 ? Inputs : Channels * (Height / Factor) * (Width / Factor);
 
     /// <summary>No averaging of <paramref name="features"/> values.</summary>
     public static InputAveraging None(int features) => new(1, 1, features, 1);
 
-    /// <summary>Averages samples [rows, inputs] into [rows, outputs]; the samples themselves where the factor is 1.</summary>
+    /// <summary>Averages samples [rows, inputs] into [rows, outputs]. Returns the samples themselves if the factor is 1.</summary>
     public ReadOnlyMemory<float> Apply(ReadOnlyMemory<float> samples)
     {
         if (Factor == 1)
@@ -31,7 +31,7 @@ public readonly record struct InputAveraging(int Channels, int Height, int Width
         return averaged;
     }
 
-    /// <summary>Sums over squares: what weights [rows, inputs] become when their inputs are averaged.</summary>
+    /// <summary>Sums values over the squares. This converts weights [rows, inputs] into weights for averaged inputs.</summary>
     public float[] Sums(ReadOnlySpan<float> values)
     {
         if (Factor == 1)

@@ -2,7 +2,7 @@ using System.Numerics.Tensors;
 
 namespace FlameEdge.Collaborative.Networks;
 
-/// <summary>Sums of exponentials that neither overflow nor need care at the call.</summary>
+/// <summary>Softmax and related functions, calculated without overflow.</summary>
 public static class Logits
 {
     /// <summary>ln Σ exp(z); −∞ for none.</summary>
@@ -38,7 +38,9 @@ public static class Logits
         }
     }
 
-    /// <summary>ln of the share of <paramref name="label"/>, held at ln 0.01 or above: one row of a noisy world decides nothing (§5.3).</summary>
+    /// <summary>
+    /// Returns the log-probability of <paramref name="label"/>, but at least ln 0.01, so that one noisy row cannot dominate (§5.3).
+    /// </summary>
     public static double LogLikelihood(ReadOnlySpan<float> logits, int label) =>
         Math.Max(Math.Log(0.01), logits[label] - LogSumExp(logits));
 

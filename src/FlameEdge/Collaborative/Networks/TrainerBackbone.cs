@@ -13,7 +13,7 @@ public sealed class TrainerBackbone : IBackbone
     private readonly int _classCount;
 
     /// <summary>The model of <paramref name="trainer"/>, with the parameters it has now, up to <paramref name="tap"/>.</summary>
-    /// <exception cref="ArgumentException">The trainer shows no such tap point.</exception>
+    /// <exception cref="ArgumentException">The trainer has no such tap point.</exception>
     public TrainerBackbone(ITrainer trainer, string tap, int sampleSize, int classCount)
     {
         var point = (trainer as IGradientSource)?.TapPoints.FirstOrDefault(point => point.Name == tap)
@@ -54,7 +54,7 @@ public sealed class TrainerBackbone : IBackbone
         _trainer.Dispose();
     }
 
-    // Engines name their tap points differently; kind and shape they have in common.
+    // Engines name their tap points differently, but kind and shape are the same.
     private static ulong Hash(ITrainer trainer, TapPoint point)
     {
         var parameters = new float[trainer.Layout.Length];

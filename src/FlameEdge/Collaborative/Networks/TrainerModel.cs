@@ -5,8 +5,10 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Networks;
 
-/// <summary>A model that an engine trains, ONNX Runtime's or torch's, as the own network of a site.</summary>
-/// <remarks>Whatever engine: it needs only passes that can be called apart (<see cref="IGradientSource"/>). Owns its trainer. Not thread-safe.</remarks>
+/// <summary>Uses a model that an engine trains, such as ONNX Runtime or torch, as a site's own network.</summary>
+/// <remarks>
+/// Works with any engine whose passes can be called separately (<see cref="IGradientSource"/>). Owns its trainer. Not thread-safe.
+/// </remarks>
 public sealed class TrainerModel : ISiteModel
 {
     private readonly ITrainer _trainer;
@@ -17,12 +19,14 @@ public sealed class TrainerModel : ISiteModel
     private bool _isStale = true;
 
     /// <summary>A site's network over a trainer that has been opened.</summary>
-    /// <param name="trainer">Owned. Its optimizer makes the steps: plain or momentum descent, the others do not heed <see cref="LearningRate"/>.</param>
-    /// <param name="layers">What can be cut out, from samples to logits; empty for a target that helps nobody.</param>
+    /// <param name="trainer">
+    /// The trainer, which this model owns. Use plain or momentum descent, because other optimizers ignore <see cref="LearningRate"/>.
+    /// </param>
+    /// <param name="layers">The layers that can be extracted, from samples to logits. Empty for a site that gives no help.</param>
     /// <param name="featureCount">Values of a sample.</param>
     /// <param name="classCount">Logits of a sample.</param>
-    /// <param name="trainerRate">The step length the trainer was opened with.</param>
-    /// <exception cref="ModelMismatchException">The trainer shows no passes, or the layers are not the tensors it learns.</exception>
+    /// <param name="trainerRate">The learning rate with which the trainer was opened.</param>
+    /// <exception cref="ModelMismatchException">The trainer has no separate passes, or the layers do not match its tensors.</exception>
     public TrainerModel(ITrainer trainer, IReadOnlyList<LayerPlace> layers, int featureCount, int classCount, float trainerRate)
     {
         if (trainer is not IGradientSource source)
@@ -80,8 +84,13 @@ public sealed class TrainerModel : ISiteModel
     /// <inheritdoc/>
     public ReadOnlySpan<float> ParameterGradients => _pass.ParameterGradients;
 
-    /// <summary>A declared model, of which every engine builds the same one: <c>softmax</c>, <c>mlp</c> or <c>lenet</c> with ReLU.</summary>
-    /// <exception cref="ModelMismatchException">The model has another activation: specialists are ReLU networks. Or tensors are frozen.</exception>
+    /// <summary>
+    /// Creates the site model for a declared model: <c>softmax</c>, <c>mlp</c> or <c>lenet</c> with ReLU. Every engine builds these in the
+    /// same way.
+    /// </summary>
+    /// <exception cref="ModelMismatchException">
+    /// The model has another activation: specialists are ReLU networks. Or tensors are frozen.
+    /// </exception>
     public static TrainerModel Of(ITrainer trainer, DeclaredModel model, float trainerRate)
     {
         if (model.Layers.OfType<ActivationLayer>().FirstOrDefault(layer => layer.Function != "relu") is { } other)
@@ -202,10 +211,10 @@ public sealed class TrainerModel : ISiteModel
         );
 }
 
-/// <summary>A layer of an engine's model by the engine's own names, for modules and files that no declaration describes.</summary>
+/// <summary>Identifies a layer by the engine's own tensor names, for modules and files that have no declaration.</summary>
 /// <param name="Weight">Tensor [units, inputs…].</param>
-/// <param name="Bias">Tensor [units], right behind it in the layout.</param>
-/// <param name="Tap">Tap point of what ReLU makes of it; null for the last layer.</param>
+/// <param name="Bias">Tensor [units], directly after the weights in the layout.</param>
+/// <param name="Tap">The tap point of the layer's ReLU output; null for the last layer.</param>
 public sealed record LayerPlace(string Weight, string Bias, string? Tap)
 {
     /// <summary>Geometry of a convolution; null for a dense layer.</summary>

@@ -1,16 +1,19 @@
 namespace FlameEdge.Collaborative.Networks;
 
-/// <summary>Where a layer stands among the parameters: weights [units, inputs], then biases [units]. A unit is a neuron, or a channel of a convolution.</summary>
-/// <param name="Inputs">Values that meet in one output: features, or input channels · window².</param>
+/// <summary>
+/// The position of a layer among the parameters: weights [units, inputs], then biases [units]. A unit is a neuron, or a channel of a
+/// convolution.
+/// </summary>
+/// <param name="Inputs">The inputs of one output: features, or input channels · window².</param>
 /// <param name="Outputs">The layer's units.</param>
 /// <param name="Offset">Index of the first weight.</param>
-/// <param name="Convolution">How the units slide over an image; null where they see the whole sample.</param>
+/// <param name="Convolution">The geometry of a convolution; null for a dense layer.</param>
 public readonly record struct UnitLayer(int Inputs, int Outputs, int Offset, Convolution? Convolution = null)
 {
     /// <summary>Index of the first bias.</summary>
     public int BiasOffset => Offset + (Inputs * Outputs);
 
-    /// <summary>Index behind the last bias.</summary>
+    /// <summary>The index after the last bias.</summary>
     public int End => BiasOffset + Outputs;
 
     /// <summary>All weights: [units, inputs].</summary>
@@ -23,24 +26,24 @@ public readonly record struct UnitLayer(int Inputs, int Outputs, int Offset, Con
     public ReadOnlySpan<float> Biases(ReadOnlySpan<float> parameters) => parameters.Slice(BiasOffset, Outputs);
 }
 
-/// <summary>The geometry of a convolution: square windows, stride 1, zeros around; perhaps the largest of every 2 × 2 behind its ReLU.</summary>
-/// <param name="Channels">Channels in.</param>
+/// <summary>The geometry of a convolution with square windows, stride 1 and zero padding. 2 × 2 max pooling may follow its ReLU.</summary>
+/// <param name="Channels">The number of input channels.</param>
 /// <param name="Height">Rows of the image that comes in.</param>
 /// <param name="Width">Its columns.</param>
 /// <param name="Window">Edge of the window.</param>
 /// <param name="Padding">Zeros added at every edge.</param>
-/// <param name="IsPooled">True where every 2 × 2 become one; an odd row or column at the end is left out.</param>
+/// <param name="IsPooled">True if 2 × 2 max pooling follows. An odd last row or column is left out.</param>
 public sealed record Convolution(int Channels, int Height, int Width, int Window, int Padding, bool IsPooled)
 {
-    /// <summary>Rows behind the window.</summary>
+    /// <summary>The number of rows after the convolution.</summary>
     public int High => Height + (2 * Padding) - Window + 1;
 
-    /// <summary>Columns behind the window.</summary>
+    /// <summary>The number of columns after the convolution.</summary>
     public int Wide => Width + (2 * Padding) - Window + 1;
 
-    /// <summary>Rows behind the pooling.</summary>
+    /// <summary>The number of rows after pooling.</summary>
     public int PooledHigh => IsPooled ? High / 2 : High;
 
-    /// <summary>Columns behind the pooling.</summary>
+    /// <summary>The number of columns after pooling.</summary>
     public int PooledWide => IsPooled ? Wide / 2 : Wide;
 }

@@ -2,22 +2,28 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
 
-/// <summary>What one packet says of one class: a specialist in int8, what its helper claims of it, and perhaps aligned deltas.</summary>
+/// <summary>The part of a packet for one class: a specialist in int8, its helper's measurements, and optionally aligned deltas.</summary>
 public sealed record ClassKnowledge
 {
     /// <summary>Hash of the label's name: indices differ between sites.</summary>
     public required ulong LabelId { get; init; }
 
-    /// <summary>Model hash of the site that first cut it, where the helper passes on what it once received; 0 for its own.</summary>
+    /// <summary>
+    /// The hash of the model that it was first extracted from, if the helper passes on received knowledge. 0 for the helper's own
+    /// knowledge.
+    /// </summary>
     public ulong Origin { get; init; }
 
-    /// <summary>What the helper measured on rows kept aside; used for ranking, never trusted.</summary>
+    /// <summary>The helper's measurements on held-out rows. They are used for ranking, but never trusted.</summary>
     public required KnowledgeClaims Claims { get; init; }
 
     /// <summary>Kept channels of convolutions, through which images go first; empty for a specialist on plain features.</summary>
     public IReadOnlyList<QuantizedConvolution> Channels { get; init; } = [];
 
-    /// <summary>All layers, where single weights were kept in place of whole units; <see cref="Units"/>, <see cref="Layers"/> and <see cref="Output"/> are empty then.</summary>
+    /// <summary>
+    /// All layers, if single weights were kept and not whole units. <see cref="Units"/>, <see cref="Layers"/> and <see cref="Output"/> are
+    /// then empty.
+    /// </summary>
     public IReadOnlyList<ScatteredLayer> Scattered { get; init; } = [];
 
     /// <summary>Which units of the helper's dense hidden layers were kept, ascending: [hidden layers][units].</summary>
@@ -26,19 +32,19 @@ public sealed record ClassKnowledge
     /// <summary>The kept layers, from samples on.</summary>
     public required IReadOnlyList<QuantizedLayer> Layers { get; init; }
 
-    /// <summary>The output vector over the last kept layer: scale and bytes.</summary>
+    /// <summary>The scale of the output weights.</summary>
     public required Half OutputScale { get; init; }
 
-    /// <summary>[units of the last kept layer]</summary>
+    /// <summary>The output weights in int8: [units of the last kept layer].</summary>
     public required sbyte[] Output { get; init; }
 
     /// <summary>Bias of the score, which is a log-odds.</summary>
     public required float OutputBias { get; init; }
 
-    /// <summary>The value within the region, where a region of a number is meant and not a class; null for a class.</summary>
+    /// <summary>The output for the value, if the specialist is for a region of a number; null for a class.</summary>
     public ValueOutput? Value { get; init; }
 
-    /// <summary>Deltas against a common ancestor, where the packet has them.</summary>
+    /// <summary>The deltas against a common ancestor, if the packet has them.</summary>
     public AlignedDelta? Aligned { get; init; }
 
     /// <summary>Quantizes a specialist [inputs, units…, 1], and the channels before it.</summary>
@@ -83,7 +89,7 @@ public sealed record ClassKnowledge
         };
     }
 
-    /// <summary>False for a network whose training has run away: a packet of it could not be read.</summary>
+    /// <summary>False for a network whose training has diverged. A packet made from it could not be read.</summary>
     internal static bool CanHold(ISiteModel network) =>
         System.Numerics.Tensors.TensorPrimitives.IsFiniteAll(network.Parameters)
         && Math.Abs(System.Numerics.Tensors.TensorPrimitives.MaxMagnitude(network.Parameters)) <= sbyte.MaxValue * (float)Half.MaxValue;
@@ -121,7 +127,7 @@ public sealed record ClassKnowledge
         return network;
     }
 
-    /// <summary>Quantizes what is not zero of a specialist [inputs, units…, 1], and the channels before it.</summary>
+    /// <summary>Quantizes the non-zero weights of a specialist [inputs, units…, 1], and the channels before it.</summary>
     public static ClassKnowledge OfScattered(
         ulong labelId,
         DenseNetwork specialist,
@@ -137,7 +143,7 @@ public sealed record ClassKnowledge
             Scattered = ScatteredLayer.Of(specialist),
         };
 
-    /// <summary>The channels, as they were quantized; null where there are none.</summary>
+    /// <summary>Restores the convolutions from their quantized values. Returns null if there are none.</summary>
     public ConvolutionFront? RestoreFront()
     {
         List<UnitLayer> layers = [];
@@ -187,7 +193,7 @@ public sealed record ClassKnowledge
 /// <param name="Kept">Indices, ascending.</param>
 public sealed record UnitChoice(int Width, IReadOnlyList<int> Kept);
 
-/// <summary>What a helper measured of a specialist on rows kept aside.</summary>
+/// <summary>A helper's measurements of a specialist on held-out rows.</summary>
 /// <param name="Auc">Area under the ROC curve, in [0, 1].</param>
 /// <param name="BalancedAccuracy">Mean of both recalls at log-odds 0, in [0, 1].</param>
 /// <param name="Positives">Rows of the class that the helper had, at most 65535.</param>

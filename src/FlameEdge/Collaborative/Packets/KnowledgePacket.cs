@@ -1,9 +1,9 @@
 namespace FlameEdge.Collaborative.Packets;
 
-/// <summary>What a helper sends: specialists for one or several classes, and whence they come.</summary>
+/// <summary>A helper's packet, with specialists for one or more classes and their origin.</summary>
 public sealed record KnowledgePacket
 {
-    /// <summary>How long knowledge lasts unless said otherwise, seconds.</summary>
+    /// <summary>The default lifetime of knowledge, in seconds.</summary>
     public const int Day = 24 * 3600;
 
     /// <summary>Short hash of the helper's parameters at the time of the cut.</summary>
@@ -12,7 +12,7 @@ public sealed record KnowledgePacket
     /// <summary>Short hash of the parameters that the helper's network started from.</summary>
     public required uint Lineage { get; init; }
 
-    /// <summary>Where the specialists begin: 0 at the raw sample, else the short hash of the frozen backbone they stand on.</summary>
+    /// <summary>Identifies the specialists' input: 0 for raw samples, otherwise the short hash of the frozen backbone.</summary>
     public ushort Cut { get; init; }
 
     /// <summary>Hash of features, their order, shape and normalisation; must equal the target's.</summary>
@@ -27,12 +27,12 @@ public sealed record KnowledgePacket
     /// <summary>When it was cut; milliseconds since 1970 by the helper's clock.</summary>
     public required long CreatedMilliseconds { get; init; }
 
-    /// <summary>Seconds after its making at which it expires.</summary>
+    /// <summary>The number of seconds after its creation at which the packet expires.</summary>
     public int LifetimeSeconds { get; init; } = Day;
 
     /// <summary>The classes, at least one, each once.</summary>
     public required IReadOnlyList<ClassKnowledge> Classes { get; init; }
 
-    /// <summary>When it may no longer be installed.</summary>
+    /// <summary>The time after which the packet must not be installed.</summary>
     public DateTimeOffset Expires => DateTimeOffset.FromUnixTimeMilliseconds(CreatedMilliseconds).AddSeconds(LifetimeSeconds);
 }

@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
 
-/// <summary>A helper's whole model in int8, for a target where everything has shifted.</summary>
+/// <summary>A helper's whole model in int8, for a target at which all classes have drifted.</summary>
 /// <param name="ModelHash">Short hash of the helper's parameters.</param>
 /// <param name="InputContract">Hash of features, their order, shape and normalisation.</param>
 /// <param name="LabelIds">Hashes of the labels' names, one per logit.</param>

@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
 
-// What stands in a packet for each class.
+// Reads the part of a packet for each class.
 public ref partial struct PacketReader
 {
     private ClassKnowledge Class(int inputs)
@@ -180,7 +180,7 @@ public ref partial struct PacketReader
         );
     }
 
-    // A mask has a bit for each place of the length, gaps have a byte or more for each place that is there: neither is longer than what is left.
+    // A mask has one bit for each position, and gaps have at least one byte for each value. So the remaining bytes limit both.
     private int[] Places(int length, int count, bool isMask)
     {
         var mask = isMask ? Take((length + 7) / 8) : [];

@@ -4,7 +4,10 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Packets;
 
-/// <summary>Reads what <see cref="PacketWriter"/> wrote, and trusts none of it: every count is compared with the bytes that are left before anything is allocated.</summary>
+/// <summary>
+/// Reads and validates the bytes of <see cref="PacketWriter"/>. Every count is checked against the remaining bytes before memory is
+/// allocated.
+/// </summary>
 public ref partial struct PacketReader
 {
     /// <summary>Rows and columns of the largest image that convolutions of a packet may take.</summary>
@@ -12,15 +15,18 @@ public ref partial struct PacketReader
 
     private const int MaxLayers = 8;
 
-    // What a packet may cost: a thousandth of a second for a row, not more.
+    // Limits the cost of a packet to about one millisecond per row.
     private const long MostWork = 4 << 20;
     private const int MostScattered = 1 << 20;
     private ReadOnlySpan<byte> _rest;
 
     private PacketReader(ReadOnlySpan<byte> rest) => _rest = rest;
 
-    /// <summary>Reads a packet of specialists, a whole model or a refresh, whichever it is. A signature is passed over: <see cref="PacketSignature.Detach"/> gives it.</summary>
-    /// <exception cref="PayloadException">The bytes are cut, altered, of another version, or say what cannot be.</exception>
+    /// <summary>
+    /// Reads a packet of specialists, a whole model or a refresh. It skips any signature; <see cref="PacketSignature.Detach"/> returns
+    /// that.
+    /// </summary>
+    /// <exception cref="PayloadException">The bytes are truncated, altered, of another version, or contain impossible values.</exception>
     public static (KnowledgePacket? Knowledge, ModelPacket? Model, RefreshPacket? Refresh) Read(ReadOnlySpan<byte> bytes)
     {
         if (bytes.Length < 8 || bytes[0] != PacketWriter.Magic)
@@ -55,7 +61,7 @@ public ref partial struct PacketReader
     /// <summary>The input contract that a packet of specialists claims, unchecked; null for other bytes.</summary>
     internal static ulong? InputContractOf(ReadOnlySpan<byte> bytes)
     {
-        // Behind the head, the model's hash, the lineage and the cut.
+        // The contract follows the head, the model's hash, the lineage and the cut.
         const int Place = 4 + sizeof(ulong) + sizeof(uint) + sizeof(ushort);
         return bytes.Length >= Place + sizeof(ulong) && bytes[2] == PacketWriter.SpecialistKind
             ? BinaryPrimitives.ReadUInt64LittleEndian(bytes[Place..])

@@ -4,18 +4,21 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Packets;
 
-/// <summary>A place in a packet for a signature over all of it. What signs and what checks is the program's: keys come with the deployment, not with the packet.</summary>
+/// <summary>
+/// Attaches a signature to a packet, or detaches it. The application signs and verifies, with keys from its deployment and not from the
+/// packet.
+/// </summary>
 public static class PacketSignature
 {
     internal const byte Signed = 1;
     private const int Checksum = 4;
     private const int Length = 2;
 
-    /// <summary>What a signature is made over: the packet as it is without one.</summary>
+    /// <summary>Returns the bytes to sign: an unsigned packet without its checksum.</summary>
     public static ReadOnlySpan<byte> Content(ReadOnlySpan<byte> packet) => packet[..^Checksum];
 
     /// <summary>The packet with a signature over its <see cref="Content"/>.</summary>
-    /// <exception cref="ArgumentException">It has one already, or it is no packet.</exception>
+    /// <exception cref="ArgumentException">The bytes are already signed, or are not a packet.</exception>
     public static byte[] Attach(ReadOnlySpan<byte> packet, ReadOnlySpan<byte> signature)
     {
         if (packet.Length < 8 || packet[3] != 0)
@@ -33,8 +36,8 @@ public static class PacketSignature
         return signed;
     }
 
-    /// <summary>Takes a packet and its signature apart; the signature is empty where it has none.</summary>
-    /// <exception cref="PayloadException">The bytes are no packet that <see cref="PacketReader"/> would read.</exception>
+    /// <summary>Separates a packet from its signature. The signature is empty if the packet is unsigned.</summary>
+    /// <exception cref="PayloadException">The bytes are not a packet that <see cref="PacketReader"/> can read.</exception>
     public static (byte[] Content, byte[] Signature) Detach(ReadOnlySpan<byte> packet)
     {
         PacketReader.Read(packet);
@@ -45,7 +48,7 @@ public static class PacketSignature
         return (content, end < body.Length ? body[end..^Length].ToArray() : []);
     }
 
-    /// <summary>Where the packet's own bytes end within <paramref name="body"/>, which has no checksum any more.</summary>
+    /// <summary>Returns the end of the packet's own bytes in <paramref name="body"/>, from which the checksum has been removed.</summary>
     /// <exception cref="PayloadException">The signature is longer than the packet.</exception>
     internal static int EndOf(ReadOnlySpan<byte> body)
     {

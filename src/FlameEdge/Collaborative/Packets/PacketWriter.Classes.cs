@@ -2,7 +2,7 @@ using System.Buffers;
 
 namespace FlameEdge.Collaborative.Packets;
 
-// What stands in a packet for each class.
+// Writes the part of a packet for each class.
 public static partial class PacketWriter
 {
     private static void Class(ArrayBufferWriter<byte> writer, ClassKnowledge knowledge)

@@ -86,7 +86,7 @@ public static partial class PacketWriter
         return Sealed(writer);
     }
 
-    /// <summary>Hash of a packet's bytes: what caches and provenance call it.</summary>
+    /// <summary>Returns the hash of a packet's bytes, which identifies it in caches and in records of origin.</summary>
     public static ulong ContentHash(ReadOnlySpan<byte> packet) => XxHash3.HashToUInt64(packet);
 
     private static void Head(ArrayBufferWriter<byte> writer, byte kind) => writer.Write<byte>([Magic, Version, kind, 0]);

@@ -13,7 +13,7 @@ public sealed record QuantizedLayer(int Inputs, Half[] Scales, sbyte[] Biases, s
     /// <summary>Number of units.</summary>
     public int Units => Scales.Length;
 
-    /// <summary>Quantizes weights [units, inputs] and biases [units], halves to even.</summary>
+    /// <summary>Quantizes weights [units, inputs] and biases [units]. Midpoints are rounded to even.</summary>
     public static QuantizedLayer Of(int inputs, ReadOnlySpan<float> weights, ReadOnlySpan<float> biases)
     {
         var scales = new Half[biases.Length];
@@ -45,18 +45,20 @@ public sealed record QuantizedLayer(int Inputs, Half[] Scales, sbyte[] Biases, s
         }
     }
 
-    /// <summary>The scale that puts <paramref name="largest"/> at 127; the next half above, so that nothing is cut off.</summary>
+    /// <summary>
+    /// Returns the scale that maps <paramref name="largest"/> to 127. It is rounded up to half precision, so that no value is clipped.
+    /// </summary>
     public static Half ScaleOf(float largest)
     {
         var scale = (Half)Math.Min(largest / 127, (float)Half.MaxValue);
         return (float)scale * 127 < largest ? Half.BitIncrement(scale) : scale;
     }
 
-    /// <summary>The nearest byte of a value, held within ±127.</summary>
+    /// <summary>Quantizes a value to the nearest step, within ±127.</summary>
     public static sbyte Quantize(float value, Half scale) =>
         scale == Half.Zero ? (sbyte)0 : (sbyte)Math.Clamp(MathF.Round(value / (float)scale), -127, 127);
 
-    /// <summary>The nearest bytes of values.</summary>
+    /// <summary>Quantizes each value to the nearest step.</summary>
     public static void QuantizeRow(ReadOnlySpan<float> values, Half scale, Span<sbyte> bytes)
     {
         for (var i = 0; i < values.Length; i++)

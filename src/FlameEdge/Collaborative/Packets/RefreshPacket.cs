@@ -1,10 +1,10 @@
 namespace FlameEdge.Collaborative.Packets;
 
-/// <summary>What has changed in specialists that a target already has from this helper (§4.8, our design).</summary>
+/// <summary>The changes to specialists that a target already has from this helper (§4.8, our design).</summary>
 /// <param name="ModelHash">Short hash of the helper's parameters now.</param>
 /// <param name="InputContract">Hash of features, their order, shape and normalisation.</param>
 /// <param name="CreatedMilliseconds">When it was made; milliseconds since 1970 by the helper's clock.</param>
-/// <param name="LifetimeSeconds">Seconds after its making at which it expires.</param>
+/// <param name="LifetimeSeconds">The number of seconds after its creation at which it expires.</param>
 /// <param name="Classes">The classes, at least one, each once.</param>
 public sealed record RefreshPacket(
     ulong ModelHash,
@@ -20,7 +20,9 @@ public sealed record RefreshPacket(
 
 /// <summary>The change of one class's specialist.</summary>
 /// <param name="LabelId">Hash of the label's name.</param>
-/// <param name="Base">Hash of the parameters that it changes: what the target holds, else the chain is broken and a whole packet is needed.</param>
+/// <param name="Base">
+/// The hash of the parameters that the change applies to. If the target has other parameters, it needs a whole packet.
+/// </param>
 /// <param name="Claims">What the helper measured of the specialist after the change.</param>
 /// <param name="Change">Added to the parameters, in the order of the specialist's network.</param>
 public sealed record ClassRefresh(ulong LabelId, ulong Base, KnowledgeClaims Claims, SparseValues Change);

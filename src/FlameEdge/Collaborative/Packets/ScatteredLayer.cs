@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
 
-/// <summary>A layer of a specialist of which single weights were kept, wherever they stand; the others are zero.</summary>
+/// <summary>A specialist's layer in which single weights were kept, at any position. All other weights are zero.</summary>
 /// <param name="Inputs">Values in.</param>
 /// <param name="Values">Weights [units, inputs] and then biases [units].</param>
 public sealed record ScatteredLayer(int Inputs, SparseValues Values)
@@ -10,7 +10,7 @@ public sealed record ScatteredLayer(int Inputs, SparseValues Values)
     /// <summary>Number of units.</summary>
     public int Units => Values.Length / (Inputs + 1);
 
-    /// <summary>Quantizes what is not zero of a network.</summary>
+    /// <summary>Quantizes the non-zero parameters of a network.</summary>
     public static IReadOnlyList<ScatteredLayer> Of(DenseNetwork network)
     {
         List<ScatteredLayer> layers = [];
@@ -28,7 +28,7 @@ public sealed record ScatteredLayer(int Inputs, SparseValues Values)
         return layers;
     }
 
-    /// <summary>The network of such layers.</summary>
+    /// <summary>Restores the network from its layers.</summary>
     public static DenseNetwork Restore(IReadOnlyList<ScatteredLayer> layers)
     {
         var network = new DenseNetwork([.. layers.Select(layer => layer.Inputs), layers[^1].Units]);

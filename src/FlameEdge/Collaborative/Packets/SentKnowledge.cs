@@ -4,20 +4,23 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Packets;
 
-/// <summary>What a target holds of a class since it was sent to it, so that later only what has changed most need be sent. What is left out is not lost: it stands in the next difference (error feedback).</summary>
+/// <summary>
+/// Tracks a specialist that was sent to a target, so that a refresh needs only the largest changes. Omitted changes remain in the next
+/// difference (error feedback).
+/// </summary>
 /// <seealso href="https://arxiv.org/abs/1712.01887">Lin et al. 2018, for error feedback with sparse gradients</seealso>
 public sealed class SentKnowledge
 {
     private readonly float[] _held;
 
-    /// <summary>After <paramref name="knowledge"/> was sent whole.</summary>
+    /// <summary>Starts tracking after <paramref name="knowledge"/> was sent whole.</summary>
     public SentKnowledge(ClassKnowledge knowledge)
     {
         Whole = knowledge;
         _held = knowledge.Restore().Parameters.ToArray();
     }
 
-    /// <summary>What was sent whole: its units and channels stand for all refreshes.</summary>
+    /// <summary>The knowledge that was sent whole. All refreshes keep its units and channels.</summary>
     public ClassKnowledge Whole { get; }
 
     /// <summary>The specialist's parameters as the target has them.</summary>
@@ -26,7 +29,7 @@ public sealed class SentKnowledge
     /// <summary>Hash of <see cref="Held"/>: what a request names as held.</summary>
     public ulong Hash => HashOf(_held);
 
-    /// <summary>What a target calls parameters that it holds.</summary>
+    /// <summary>Returns the hash by which a target identifies the parameters that it has.</summary>
     public static ulong HashOf(ReadOnlySpan<float> parameters) => PacketWriter.ContentHash(MemoryMarshal.AsBytes(parameters));
 
     /// <summary>The specialist as the target has it.</summary>
@@ -37,7 +40,10 @@ public sealed class SentKnowledge
         return network;
     }
 
-    /// <summary>The <paramref name="count"/> largest changes from what the target holds to <paramref name="now"/>, and takes them as sent.</summary>
+    /// <summary>
+    /// Returns the <paramref name="count"/> largest differences between the target's parameters and <paramref name="now"/>, and records
+    /// them as sent.
+    /// </summary>
     /// <exception cref="ArgumentException"><paramref name="now"/> has another number of parameters.</exception>
     public ClassRefresh Next(ReadOnlySpan<float> now, KnowledgeClaims claims, int count)
     {

@@ -2,9 +2,9 @@ using System.Numerics.Tensors;
 
 namespace FlameEdge.Collaborative.Packets;
 
-/// <summary>Some values of a vector in int8, the rest of it zero: value = scale · byte.</summary>
+/// <summary>A sparse vector in int8: value = scale · byte. All other values are zero.</summary>
 /// <param name="Length">Values of the whole vector.</param>
-/// <param name="Places">Which are there, ascending, below <paramref name="Length"/>.</param>
+/// <param name="Places">The indices of the stored values, ascending and below <paramref name="Length"/>.</param>
 /// <param name="Scale">Value of one step; finite, not negative.</param>
 /// <param name="Steps">One for each place.</param>
 public sealed record SparseValues(int Length, IReadOnlyList<int> Places, Half Scale, sbyte[] Steps)

@@ -2,8 +2,14 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Regression;
 
-/// <summary>The additive model of a site that predicts a number: its own network f, and for each region a specialist (score s, value v) that speaks where its score says so (our design).</summary>
-/// <remarks>ŷ = f + Σ g (v − f) / max(1, Σ g), g = σ(s): inside its region a specialist has the word, between regions they share it, outside the network is alone. Not thread-safe.</remarks>
+/// <summary>
+/// The additive model of a site that predicts a number. It combines the site's network f with a specialist for each region, which gives a
+/// score s and a value v (our design).
+/// </summary>
+/// <remarks>
+/// ŷ = f + Σ g (v − f) / max(1, Σ g), g = σ(s). A specialist decides inside its region, and specialists share the result between regions.
+/// Elsewhere the network decides alone. Not thread-safe.
+/// </remarks>
 public sealed class RegionEnsemble(ISiteModel model)
 {
     private readonly List<RegionStage> _stages = [];
@@ -11,10 +17,10 @@ public sealed class RegionEnsemble(ISiteModel model)
     /// <summary>The own network [features, …, 1].</summary>
     public ISiteModel Model => model;
 
-    /// <summary>The stages at work.</summary>
+    /// <summary>The active stages.</summary>
     public IReadOnlyList<RegionStage> Stages => _stages;
 
-    /// <summary>Step length of the specialists.</summary>
+    /// <summary>The learning rate of the specialists.</summary>
     public float SpecialistRate { get; init; } = 0.02f;
 
     /// <summary>Adds a stage.</summary>
@@ -23,7 +29,7 @@ public sealed class RegionEnsemble(ISiteModel model)
     /// <summary>Removes a stage.</summary>
     public void Remove(RegionStage stage) => _stages.Remove(stage);
 
-    /// <summary>True where a region has a stage at work.</summary>
+    /// <summary>True if a region has an active stage.</summary>
     public bool Serves(int region) => _stages.Exists(stage => stage.Region == region);
 
     /// <summary>Values predicted for samples [rows, features], by all stages or without one of them.</summary>
@@ -40,7 +46,10 @@ public sealed class RegionEnsemble(ISiteModel model)
         return values;
     }
 
-    /// <summary>One step of the network and all stages on half the mean squared error of ŷ; scores learn besides whether a row lies in their region.</summary>
+    /// <summary>
+    /// Makes one training step of the network and all stages on half the mean squared error of ŷ. The scores also learn whether a row is in
+    /// their region.
+    /// </summary>
     public void Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values, ValueRegions regions)
     {
         var rows = values.Length;

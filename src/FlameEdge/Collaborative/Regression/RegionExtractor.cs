@@ -6,13 +6,19 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Regression;
 
-/// <summary>Cuts what a network that predicts a number knows of one region of it: the units that matter there, with a score for the region beside the value (our design).</summary>
+/// <summary>
+/// Extracts a specialist for one region from a network that predicts a number. It keeps the significant units and adds a score for the
+/// region (our design).
+/// </summary>
 public sealed class RegionExtractor(ExtractionSettings settings)
 {
     private const int BatchRows = 32;
     private const float RepairRate = 0.02f;
 
-    /// <summary>What <paramref name="model"/> [features, units…, 1] knows of a region; null where rows are too few. Units by |E_R[a ∂f/∂a] − E_rest[a ∂f/∂a]|, f being the value itself.</summary>
+    /// <summary>
+    /// Extracts a region's specialist from <paramref name="model"/> [features, units…, 1]. Returns null if there are too few rows. Units
+    /// are ranked by |E_R[a ∂f/∂a] − E_rest[a ∂f/∂a]|, where f is the predicted value.
+    /// </summary>
     /// <param name="regionId">Hash of the region's name.</param>
     /// <param name="region">The region.</param>
     /// <param name="model">The network; its parameters stay.</param>
@@ -70,7 +76,7 @@ public sealed class RegionExtractor(ExtractionSettings settings)
         return UnitMeans.Products(model, rows.Count);
     }
 
-    // The value keeps the model's output weights; the score begins at zero, which says nothing, and is learned in the repair.
+    // The value keeps the model's output weights. The score starts at zero, which is neutral, and is learned in the repair.
     private static DenseNetwork Cut(ISiteModel model, UnitChoice[] kept)
     {
         var specialist = new DenseNetwork([model.FeatureCount, .. kept.Select(choice => choice.Kept.Count), 2]);

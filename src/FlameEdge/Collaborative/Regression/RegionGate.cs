@@ -3,13 +3,16 @@ using FlameEdge.Collaborative.Boosting;
 
 namespace FlameEdge.Collaborative.Regression;
 
-/// <summary>Looks at an arrived region's specialist before it may speak: by the error it makes on rows here, none of which it has seen (our design).</summary>
+/// <summary>Tests a received region specialist before use, by its error on local rows that it has not seen (our design).</summary>
 internal static class RegionGate
 {
     private const int FewRows = 4;
     private const double MostOutside = 0.5;
 
-    /// <summary>Null where it may be used: finite, silent on half of the other rows at least, nearer to the region's values than the site is, and no worse over all rows.</summary>
+    /// <summary>
+    /// Returns null if the specialist may be used. It must be finite and fire on at most half of the other rows. It must also reduce the
+    /// error in its region without raising the total error.
+    /// </summary>
     public static Refusal? Judge(RegionStage stage, RegionEnsemble ensemble, IReadOnlyList<float[]> inside, IReadOnlyList<float[]> outside)
     {
         if (!TensorPrimitives.IsFiniteAll(stage.Network.Parameters))

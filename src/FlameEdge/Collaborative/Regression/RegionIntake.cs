@@ -8,7 +8,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Regression;
 
-/// <summary>What becomes of packets in a site that predicts a number: they wait for rows that can test them, are hardened and put to work, and go where they do harm or are taken back.</summary>
+/// <summary>
+/// Manages the packets of a site that predicts a number. Specialists wait for test rows, are hardened and activated, and are removed if
+/// harmful or revoked.
+/// </summary>
 internal sealed class RegionIntake(
     SiteSetup setup,
     CanoeSettings settings,
@@ -26,14 +29,14 @@ internal sealed class RegionIntake(
     private readonly ulong[] _regionIds = [.. setup.Classes.Select(SiteSetup.LabelId)];
     private readonly List<Arrival> _waiting = [];
 
-    /// <summary>Models that are no longer believed.</summary>
+    /// <summary>The hashes of the revoked models.</summary>
     public HashSet<ulong> Revoked { get; } = [];
 
     /// <summary>Regions whose packets wait for rows that can test them.</summary>
     public IEnumerable<int> Waiting => _waiting.Select(arrival => Array.IndexOf(_regionIds, arrival.Knowledge.LabelId));
 
-    /// <summary>Takes a packet; it is looked at in the next batch. More than 64 regions at a time push out the oldest.</summary>
-    /// <exception cref="PayloadException">The bytes are no packet of regions.</exception>
+    /// <summary>Queues a packet for the next batch. If more than 64 regions wait, the oldest are dropped.</summary>
+    /// <exception cref="PayloadException">The bytes are not a packet of regions.</exception>
     public void Deliver(ReadOnlySpan<byte> bytes, string helper)
     {
         if (PacketReader.Read(bytes).Knowledge is not { } packet || packet.Classes.Any(knowledge => knowledge.Value is null))
@@ -50,11 +53,13 @@ internal sealed class RegionIntake(
         }
     }
 
-    /// <summary>Counts what each specialist saved or cost in a batch; those that cost too much of late are gone.</summary>
+    /// <summary>
+    /// Measures each specialist's effect on the error of a batch, and evicts those that have recently done too much harm.
+    /// </summary>
     /// <param name="samples">[rows, features].</param>
     /// <param name="values">[rows].</param>
-    /// <param name="predicted">[rows], by all of them.</param>
-    /// <param name="usualError">The site's, above 0.</param>
+    /// <param name="predicted">The predictions with all specialists, [rows].</param>
+    /// <param name="usualError">The site's usual error, above 0.</param>
     public List<Verdict> Review(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values, float[] predicted, double usualError)
     {
         List<Verdict> verdicts = [];
@@ -87,7 +92,7 @@ internal sealed class RegionIntake(
         return verdicts;
     }
 
-    /// <summary>Puts to work or refuses what can be judged by now.</summary>
+    /// <summary>Activates or refuses the waiting specialists that can be tested now.</summary>
     public List<Verdict> Install()
     {
         List<Verdict> verdicts = [];
@@ -104,7 +109,7 @@ internal sealed class RegionIntake(
         return verdicts;
     }
 
-    /// <summary>Removes what was cut from a model, and takes no more of it.</summary>
+    /// <summary>Removes the knowledge that was extracted from a model, and accepts no more of it.</summary>
     public void Revoke(ulong modelHash)
     {
         Revoked.Add(modelHash);
@@ -115,7 +120,7 @@ internal sealed class RegionIntake(
         }
     }
 
-    /// <summary>True where something that came from <paramref name="helper"/> was cut from a model.</summary>
+    /// <summary>True if knowledge received from <paramref name="helper"/> was extracted from this model.</summary>
     public bool Descends(ulong modelHash, string helper) =>
         _waiting
             .Select(arrival => arrival.Origin)
@@ -162,7 +167,7 @@ internal sealed class RegionIntake(
         return refusal;
     }
 
-    // The helper met other rows: a few steps on those here, held near what came (as §5.2).
+    // The helper had other rows. Train a few steps on local rows, staying close to the received parameters (as in §5.2).
     private void Harden(RegionStage stage, IReadOnlyList<float[]> inside, List<float[]> outside)
     {
         var anchor = stage.Network.Parameters.ToArray();
@@ -249,7 +254,7 @@ internal sealed class RegionIntake(
         var packet = PacketReader.Read(bytes).Knowledge;
         var knowledge = packet?.Classes.FirstOrDefault(knowledge => knowledge.LabelId == label);
         SnapshotReader.Require(knowledge?.Value is not null, "a packet lacks its region");
-        return ArrivalOf(packet!, knowledge!, bytes, helper); // Just looked at.
+        return ArrivalOf(packet!, knowledge!, bytes, helper); // Require has checked both for null.
     }
 
     private static Arrival ArrivalOf(KnowledgePacket packet, ClassKnowledge knowledge, byte[] bytes, string helper) =>

@@ -7,7 +7,10 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Regression;
 
-/// <summary>The helper in a site that predicts a number: keeps distinct rows of each region, says what it knows, and cuts it out when asked.</summary>
+/// <summary>
+/// The helping part of a site that predicts a number. It stores distinct rows of each region, reports its knowledge, and extracts it on
+/// request.
+/// </summary>
 internal sealed class RegionKnowledgeProvider : IRemembered
 {
     private readonly SiteSetup _setup;
@@ -30,7 +33,7 @@ internal sealed class RegionKnowledgeProvider : IRemembered
         Lineage = (uint)ModelHash;
     }
 
-    /// <summary>Where the network began.</summary>
+    /// <summary>A short hash of the network's initial parameters.</summary>
     public uint Lineage { get; }
 
     private ulong ModelHash => PacketWriter.ContentHash(MemoryMarshal.AsBytes(_model.Parameters));
@@ -38,7 +41,7 @@ internal sealed class RegionKnowledgeProvider : IRemembered
     /// <summary>Keeps a row [features…, value].</summary>
     public void Add(float[] row, int region) => _examples.Add(row, region);
 
-    /// <summary>The packet for a request; null where nothing of it is known well enough.</summary>
+    /// <summary>Returns the packet for a request, or null if no requested region is known well enough.</summary>
     public byte[]? Answer(KnowledgeRequest request)
     {
         var extractor = new RegionExtractor(
@@ -71,7 +74,7 @@ internal sealed class RegionKnowledgeProvider : IRemembered
             );
     }
 
-    /// <summary>What the site tells the directory: of each region how many rows, and how often its prediction lies in the right one.</summary>
+    /// <summary>Returns the site's record for the directory, with the row count and the recall of each region.</summary>
     public SiteRecord Record(long batches, Func<int, double> count, Func<int, double> recall) =>
         new()
         {

@@ -9,8 +9,14 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Regression;
 
-/// <summary>A site that predicts a number, with the same messages as one that predicts classes: what is new to it is a region of values (our design).</summary>
-/// <remarks>Drift by absolute error (Page–Hinkley over the error in units of the usual one). Not thread-safe; sends and waits for nothing itself.</remarks>
+/// <summary>
+/// A site that predicts a number. It uses the same messages as a site for classes, with regions of the value in place of classes (our
+/// design).
+/// </summary>
+/// <remarks>
+/// It detects drift with Page–Hinkley on the absolute error, in units of its usual error. Not thread-safe. It does no network input or
+/// output itself.
+/// </remarks>
 public sealed class RegionSite : ISite
 {
     private readonly SiteSetup _setup;
@@ -56,16 +62,19 @@ public sealed class RegionSite : ISite
     /// <summary>The site's name.</summary>
     public string Name => _setup.Name;
 
-    /// <summary>False while it asks nobody.</summary>
+    /// <summary>False while the site must not ask for help.</summary>
     public bool IsAsking { get; set; } = true;
 
     /// <summary>Batches learned.</summary>
     public long Batches { get; private set; }
 
-    /// <summary>Models that are no longer believed.</summary>
+    /// <summary>The hashes of the revoked models.</summary>
     public IReadOnlyCollection<ulong> Revoked => _intake.Revoked;
 
-    /// <summary>Predicts, judges, installs, asks and learns: one batch, samples [rows, features] with a value each.</summary>
+    /// <summary>
+    /// Learns one batch of samples [rows, features] with a value each. It also tests and installs received help, and decides what to ask
+    /// for.
+    /// </summary>
     public SiteStep Learn(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values)
     {
         Batches++;
@@ -85,7 +94,10 @@ public sealed class RegionSite : ISite
     /// <summary>Values of samples [rows, features].</summary>
     public float[] Predict(ReadOnlyMemory<float> samples) => Ensemble.Predict(_setup.Backbone?.Apply(samples) ?? samples);
 
-    /// <summary>How far samples [rows, features] lie in any region that specialists know, in [0, 1]: for a site that only watches for what others call abnormal.</summary>
+    /// <summary>
+    /// Returns the specialists' probability, in [0, 1], that each sample [rows, features] is in a region. Use it at a site that only
+    /// watches for values that other sites find abnormal.
+    /// </summary>
     public float[] RegionScores(ReadOnlyMemory<float> samples, int region)
     {
         samples = _setup.Backbone?.Apply(samples) ?? samples;
@@ -101,11 +113,13 @@ public sealed class RegionSite : ISite
         return scores;
     }
 
-    /// <summary>Takes a packet from <paramref name="helper"/>; it is looked at in the next batch. More than 64 regions at a time push out the oldest.</summary>
-    /// <exception cref="PayloadException">The bytes are no packet of regions.</exception>
+    /// <summary>
+    /// Queues a packet from <paramref name="helper"/> for the next batch. If more than 64 regions wait, the oldest are dropped.
+    /// </summary>
+    /// <exception cref="PayloadException">The bytes are not a packet of regions.</exception>
     public void Deliver(ReadOnlySpan<byte> packet, string helper) => _intake.Deliver(packet, helper);
 
-    /// <summary>Nobody can help with a region now: the site goes on alone.</summary>
+    /// <summary>Records that no site can help with a region now. This site continues to learn it alone.</summary>
     public void Decline(ulong labelId)
     {
         if (Array.IndexOf(_regionIds, labelId) is var region and >= 0)
@@ -114,7 +128,7 @@ public sealed class RegionSite : ISite
         }
     }
 
-    /// <summary>What <paramref name="helper"/> sent for a region is of no use: the next helper is asked at once.</summary>
+    /// <summary>Rejects the packet of <paramref name="helper"/> for a region. The next helper is asked at once.</summary>
     public void Pass(ulong labelId, string helper)
     {
         if (Array.IndexOf(_regionIds, labelId) is var region and >= 0)
@@ -123,16 +137,18 @@ public sealed class RegionSite : ISite
         }
     }
 
-    /// <summary>True where something that came from <paramref name="helper"/> was cut from a model.</summary>
+    /// <summary>True if knowledge received from <paramref name="helper"/> was extracted from this model.</summary>
     public bool Descends(ulong modelHash, string helper) => _intake.Descends(modelHash, helper);
 
-    /// <summary>Removes what was cut from a model, and takes no more of it.</summary>
+    /// <summary>Removes the knowledge that was extracted from a model, and accepts no more of it.</summary>
     public void Revoke(ulong modelHash) => _intake.Revoke(modelHash);
 
-    /// <summary>The packet for a request; null where nothing of it is known well enough.</summary>
+    /// <summary>Returns the packet for a request, or null if no requested region is known well enough.</summary>
     public byte[]? Help(KnowledgeRequest request) => _desk.Answer(request);
 
-    /// <summary>What this site tells the directory: of each region how many rows, and how often its prediction lies in the right one.</summary>
+    /// <summary>
+    /// Returns this site's record for the directory. For each region it has the row count, and how often predictions were in that region.
+    /// </summary>
     public SiteRecord Record() => _desk.Record(Batches, region => _replay.Seen(region), _watch.Recall);
 
     IEnumerable<(int Label, PacketOrigin Origin)> ITarget.Specialists => Ensemble.Stages.Select(stage => (stage.Region, stage.Origin));
@@ -227,7 +243,7 @@ public sealed class RegionSite : ISite
                 }),
         ];
 
-    // Rows of a region that help is on its way for are left out: the network does not tear itself up.
+    // Rows of a region for which help is expected are left out, so that they do not disturb the network.
     private void LearnStep(ReadOnlyMemory<float> samples, ReadOnlySpan<float> values, int[] labels)
     {
         var isAlone = _settings.Collaborates && IsAsking && _demand.IsHurried && Ensemble.Stages.Count == 0 && !_demand.IsHopeful;

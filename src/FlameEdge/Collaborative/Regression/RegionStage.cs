@@ -3,19 +3,19 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Regression;
 
-/// <summary>A region's specialist at work in a site: a score that says how far a row lies in the region, and the value it has there.</summary>
+/// <summary>An active specialist for a region. It gives a score for whether a row is in the region, and the row's value there.</summary>
 public sealed class RegionStage(int region, DenseNetwork network, PacketOrigin origin)
 {
     /// <summary>Numbers that its network gives for a row: score and value.</summary>
     public const int OutputCount = 2;
 
-    /// <summary>The region it knows.</summary>
+    /// <summary>The region that the specialist recognises.</summary>
     public int Region => region;
 
     /// <summary>The network [features, units…, 2]: score (log-odds) and value.</summary>
     public DenseNetwork Network => network;
 
-    /// <summary>Whence it came.</summary>
+    /// <summary>The helper and the model that the specialist came from.</summary>
     public PacketOrigin Origin => origin;
 
     /// <summary>Decayed gain: absolute error saved, in units of the site's usual error.</summary>

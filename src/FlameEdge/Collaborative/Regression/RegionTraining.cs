@@ -2,7 +2,10 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Regression;
 
-/// <summary>Rows with a value behind their features, and the loss of a region's specialist on them: logistic for its score, squared for its value, the latter in the region only.</summary>
+/// <summary>
+/// Trains a region's specialist on rows [features…, value]. The score has a logistic loss. The value has a squared loss, inside the region
+/// only.
+/// </summary>
 internal static class RegionTraining
 {
     /// <summary>One step on rows [features…, value]; weights above 0 for rows of the region, below 0 for others.</summary>
@@ -27,6 +30,6 @@ internal static class RegionTraining
         network.Descend(pull, anchor);
     }
 
-    /// <summary>Features of rows [features…, value], one behind the other.</summary>
+    /// <summary>Returns the features of rows [features…, value] as one array.</summary>
     public static float[] Features(IReadOnlyList<float[]> rows) => [.. rows.SelectMany(row => row.AsSpan(0, row.Length - 1).ToArray())];
 }

@@ -3,7 +3,9 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Regression;
 
-/// <summary>How well a site predicts of late: its usual error, whether a batch stands out against it, and how often predictions lie in the right region.</summary>
+/// <summary>
+/// Tracks a site's recent predictions: its usual error, rises of that error, and how often predictions are in the right region.
+/// </summary>
 internal sealed class RegionWatch(int regionCount) : IRemembered
 {
     private const double LeastError = 1e-6;
@@ -20,7 +22,7 @@ internal sealed class RegionWatch(int regionCount) : IRemembered
     /// <summary>Share of a region's last rows that were predicted to lie in it.</summary>
     public double Recall(int region) => _recall[region];
 
-    /// <summary>A batch; true where its error stands out.</summary>
+    /// <summary>Adds a batch. Returns true if the error has risen enough for an alarm.</summary>
     /// <param name="values">[rows].</param>
     /// <param name="predicted">[rows].</param>
     /// <param name="labels">Regions of the values.</param>

@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Streams;
 
-/// <summary>A dataset whose labels are bands of a measured value, taken as a stream of values: the bands are the regions.</summary>
+/// <summary>Provides a dataset whose labels are bands of a measured value as a stream of values. The bands are the regions.</summary>
 public sealed class ValueBatches : IBatchSource
 {
     private readonly DatasetBatches _rows;
@@ -13,7 +13,7 @@ public sealed class ValueBatches : IBatchSource
     private readonly Dataset? _test;
     private readonly float[] _testValues;
 
-    /// <summary>The stream of <paramref name="data"/> as <paramref name="job"/> wants it.</summary>
+    /// <summary>Creates the stream of <paramref name="data"/> with the settings of <paramref name="job"/>.</summary>
     /// <param name="data">The site's rows.</param>
     /// <param name="test">Rows it is scored on; null for none.</param>
     /// <param name="value">What the value is, and how it is scaled.</param>

@@ -1,14 +1,16 @@
 namespace FlameEdge.Collaborative.Regression;
 
-/// <summary>Regions of a value: what classes are where a site predicts a number. A region is asked for, cut out and judged as a class is (our design).</summary>
-/// <param name="Quantity">What the value is, in words that all sites use: <c>PM2.5 µg/m³</c>.</param>
-/// <param name="Edges">Where one region ends and the next begins, ascending; region 0 is below the first, the last at or above the last.</param>
+/// <summary>Divides a predicted value into regions. A region is requested, extracted and tested like a class (our design).</summary>
+/// <param name="Quantity">The name of the value, equal at all sites, such as <c>PM2.5 µg/m³</c>.</param>
+/// <param name="Edges">
+/// The boundaries between regions, ascending. Region 0 is below the first edge, and the last region starts at the last edge.
+/// </param>
 public sealed record ValueRegions(string Quantity, IReadOnlyList<float> Edges)
 {
     /// <summary>Number of regions.</summary>
     public int Count => Edges.Count + 1;
 
-    /// <summary>Names of the regions, in order: equal where quantity and edges are.</summary>
+    /// <summary>The names of the regions, in order. They are equal at sites with the same quantity and edges.</summary>
     public IReadOnlyList<string> Names =>
         [
             .. Enumerable

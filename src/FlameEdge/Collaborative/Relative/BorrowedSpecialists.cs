@@ -19,7 +19,7 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
     // Classes whose specialist waits for a device with usual windows.
     private readonly HashSet<int> _untested = [];
 
-    /// <summary>Whom the site asks, and when.</summary>
+    /// <summary>Decides which helpers the site asks, and when.</summary>
     public RelativeDemand Demand { get; } = new(classes.Count, time);
 
     /// <summary>Takes a packet. A specialist replaces the one before if it was cut from more rows and passes the test.</summary>
@@ -64,7 +64,7 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
         }
     }
 
-    /// <summary>People have called an alarm for a class usual. The second time removes its borrowed specialist.</summary>
+    /// <summary>Counts an alarm that people have marked as usual. The second one removes the class's borrowed specialist.</summary>
     public void CountFalseAlarm(int label)
     {
         if (classes[label].Borrowed is { } specialist && ++classes[label].FalseAlarms >= MostFalseAlarms)
@@ -88,7 +88,7 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
         where one.Item.Borrowed is not null
         select (one.Index, one.Item.Borrowed!); // not null: just asked
 
-    /// <summary>What was decided after the last call.</summary>
+    /// <summary>Returns the verdicts since the last call.</summary>
     public IReadOnlyList<Verdict> TakeVerdicts()
     {
         Verdict[] taken = [.. _verdicts];
@@ -126,7 +126,7 @@ internal sealed class BorrowedSpecialists(SiteSetup setup, IReadOnlyList<Relativ
 
     private bool CanTest => devices.Names.Any(device => devices.UsualOf(device) is not null);
 
-    // Without local rows there is nothing against it.
+    // A specialist passes if there are no local rows to test it.
     private bool Separates(int label, RelativeSpecialist specialist)
     {
         double[] answers =

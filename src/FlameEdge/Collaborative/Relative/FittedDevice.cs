@@ -3,7 +3,9 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;
 
-/// <summary>The specialists as they work on one device: its scale, and a limit for each that lies above its usual windows.</summary>
+/// <summary>
+/// The specialists fitted to one device. It has the device's scale, and for each specialist a limit above the scores of its usual windows.
+/// </summary>
 internal sealed class FittedDevice
 {
     private readonly string _device;
@@ -24,7 +26,7 @@ internal sealed class FittedDevice
     /// <summary>Makes its windows relative.</summary>
     public OwnScale Scale { get; }
 
-    /// <summary>Fits the specialists that the classes have now. Doubtful windows that one of them names are not usual.</summary>
+    /// <summary>Fits the current specialists. Doubtful windows on which a specialist fires do not count as usual.</summary>
     public static FittedDevice Of(string device, UsualChoice usual, IReadOnlyList<RelativeClass> classes)
     {
         var fitted = new FittedDevice(device, usual.Trusted, classes);
@@ -42,7 +44,7 @@ internal sealed class FittedDevice
         return fitted;
     }
 
-    /// <summary>The share of the usual windows older than an hour that the borrowed specialist of a class names.</summary>
+    /// <summary>The share of the usual windows older than an hour on which a class's borrowed specialist fires.</summary>
     public double NamedShare(int label) => _namedShares[label];
 
     /// <summary>

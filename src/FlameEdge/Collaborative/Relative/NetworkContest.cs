@@ -13,14 +13,15 @@ internal sealed class NetworkContest(int classCount) : IRemembered
     // About the last 256 rows of the class count, and as many of the others.
     private const double Kept = 1 - (1.0 / 256);
 
-    // For each class: the network's lead in right answers and the rows, both fading, and all rows; first of the class, then of others.
+    // Each class has three counts for its own rows, then three for other rows: the network's decayed lead in correct answers, the decayed
+    // row count, and the total row count.
     private const int Lead = 0;
     private const int Weight = 1;
     private const int Rows = 2;
     private const int Side = 3;
     private readonly double[] _counts = new double[classCount * 2 * Side];
 
-    /// <summary>Counts a row that was named before its label came.</summary>
+    /// <summary>Counts a row that was classified before its label arrived.</summary>
     /// <param name="label">The label.</param>
     /// <param name="byNetwork">The class that the network named.</param>
     /// <param name="bySpecialists">The class that the specialists named; −1 for none.</param>

@@ -32,7 +32,7 @@ internal sealed class OwnScale
         }
     }
 
-    /// <summary>The z of each value of a window; 0 where it is missing, or was in all usual windows.</summary>
+    /// <summary>Returns the z of each value of a window. It is 0 if the value is missing here, or in all usual windows.</summary>
     public float[] Apply(ReadOnlySpan<float> window)
     {
         var row = new float[_centres.Length];
@@ -45,7 +45,7 @@ internal sealed class OwnScale
         return row;
     }
 
-    /// <summary>The same for several windows.</summary>
+    /// <summary>Returns the z values of several windows.</summary>
     public float[][] Apply(IEnumerable<float[]> windows) => [.. windows.Select(window => Apply(window.AsSpan()))];
 
     private static (double Centre, double Spread) Measure(double[] column)

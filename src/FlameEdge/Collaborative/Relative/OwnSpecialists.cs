@@ -2,14 +2,14 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Relative;
 
-/// <summary>Cuts a site's own specialists, and again when what they were cut from has changed enough. Not thread-safe.</summary>
+/// <summary>Extracts a site's own specialists, and renews them when their rows have changed enough. Not thread-safe.</summary>
 /// <param name="setup">The site.</param>
 /// <param name="cut">Makes a specialist.</param>
 /// <param name="devices">Has the rows and the usual windows.</param>
 /// <param name="time">The clock.</param>
 internal sealed class OwnSpecialists(SiteSetup setup, RelativeCut cut, RelativeDevices devices, TimeProvider time)
 {
-    // A cut takes some milliseconds, and a label may come with each window. So rows must have changed by a part of them.
+    // An extraction takes some milliseconds, and every window may have a label. So this share of the rows must change first.
     private const double ChangedPart = 0.5;
     private static readonly TimeSpan s_lasts = TimeSpan.FromDays(1);
     private readonly Basis?[] _bases = new Basis?[setup.Classes.Count];

@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Relative;
 
-/// <summary>What a site has for one class: its own specialist, a borrowed one, and what people have said of their alarms.</summary>
+/// <summary>A site's own and borrowed specialists for one class, with people's corrections of their alarms.</summary>
 internal sealed class RelativeClass
 {
     private const int MostCorrected = 40;
@@ -14,16 +14,16 @@ internal sealed class RelativeClass
     /// <summary>A neighbour's specialist; null for none.</summary>
     public RelativeSpecialist? Borrowed { get; set; }
 
-    /// <summary>How often people have called an alarm of the borrowed one usual.</summary>
+    /// <summary>How often people have marked an alarm of the borrowed specialist as usual.</summary>
     public int FalseAlarms { get; set; }
 
     /// <summary>True if there is a specialist.</summary>
     public bool HasAny => Own is not null || Borrowed is not null;
 
-    /// <summary>Windows of a device that a specialist named, and that people say are not of this class.</summary>
+    /// <summary>A device's windows on which a specialist fired, and which people have marked as not of this class.</summary>
     public IReadOnlyList<float[]> CorrectedAt(string device) => _corrected.GetValueOrDefault(device) ?? [];
 
-    /// <summary>Takes such windows in the place of those before; none takes them back.</summary>
+    /// <summary>Replaces a device's corrected windows. An empty list removes them.</summary>
     public void Correct(string device, IReadOnlyList<float[]> windows)
     {
         _corrected.Remove(device);
@@ -33,7 +33,7 @@ internal sealed class RelativeClass
         }
     }
 
-    /// <summary>Writes what people have said. Specialists are not part of it.</summary>
+    /// <summary>Writes people's corrections, without the specialists.</summary>
     public void Write(SnapshotWriter writer)
     {
         writer.Whole(FalseAlarms);

@@ -23,7 +23,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
     // The rest of a packet for one class takes about 100 bytes.
     private const int MostWeightBytes = 900;
 
-    // Training runs away on rows with many huge values. If a specialist misses its own rows, lower rates are tried.
+    // Training diverges on rows with many huge values. If a specialist misses its own rows, lower rates are tried.
     private const double LeastGap = 0.5;
     private static readonly float[] s_rates = [0.02f, 0.002f, 0.0002f];
     private static readonly int[] s_defaultHidden = [64, 32];
@@ -61,7 +61,7 @@ internal sealed class RelativeCut(IReadOnlyList<int> hidden, ExtractionSettings 
     private static double GapOf(RelativeSpecialist specialist, VariedRows rows) =>
         rows.Fault.Average(row => specialist.Score(row) > 0 ? 1 : 0) - rows.Usual.Average(row => specialist.Score(row) > 0 ? 1 : 0);
 
-    // The units that were left out leave their mean in the biases above them.
+    // Adds the mean activation of the removed units to the biases of the next layer.
     private static void AddLostMeans(DenseNetwork whole, SpecialistCut cut, float[] rows)
     {
         var count = rows.Length / whole.FeatureCount;

@@ -2,7 +2,7 @@ using FlameEdge.Collaborative.Snapshots;
 
 namespace FlameEdge.Collaborative.Relative;
 
-/// <summary>Decides when a site asks for the relative specialist of a class, and whom it leaves out. Not thread-safe.</summary>
+/// <summary>Decides when a site asks for the relative specialist of a class, and which helpers it excludes. Not thread-safe.</summary>
 /// <remarks>
 /// A request stays open until a neighbour can help. So a class is asked for again only after an answer, or if the request changes.
 /// </remarks>
@@ -51,7 +51,7 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
     /// <summary>A helper's specialist was wrong here. The helper is left out for 30 days.</summary>
     public void Refuse(int label, string helper) => Set(label, helper, s_refused);
 
-    /// <summary>True for such a helper.</summary>
+    /// <summary>True if the helper is excluded because its specialist was wrong here.</summary>
     public bool IsRefused(int label, string helper) =>
         _pauses.TryGetValue((label, helper), out var pause) && pause.Length == s_refused && pause.Lasts(time.GetUtcNow());
 
@@ -73,7 +73,7 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
         }
     }
 
-    // Helpers come and go for years, each under a new name.
+    // Also removes old pauses, because helpers come and go for years, each under a new name.
     private void Set(int label, string helper, TimeSpan length)
     {
         var now = time.GetUtcNow();

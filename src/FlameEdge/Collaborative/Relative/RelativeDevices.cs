@@ -3,7 +3,7 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>
-/// The devices of a site with their usual windows. What follows from these is computed when it is needed. Not thread-safe.
+/// The devices of a site, with their usual windows. Scales and limits are calculated when they are needed. Not thread-safe.
 /// </summary>
 /// <param name="rows">The site's labelled rows.</param>
 /// <param name="classes">Its specialists.</param>
@@ -11,7 +11,7 @@ internal sealed class RelativeDevices(RelativeRows rows, IReadOnlyList<RelativeC
 {
     private readonly SortedDictionary<string, Device> _devices = new(StringComparer.Ordinal);
 
-    /// <summary>The devices as topics' levels.</summary>
+    /// <summary>The names of the devices, as topic levels.</summary>
     public IEnumerable<string> Names => _devices.Keys;
 
     /// <summary>Adds a device; true if it is new.</summary>
@@ -20,7 +20,7 @@ internal sealed class RelativeDevices(RelativeRows rows, IReadOnlyList<RelativeC
     /// <summary>Removes a device.</summary>
     public void Forget(string device) => _devices.Remove(device);
 
-    /// <summary>Takes a device's usual windows, the oldest first, in the place of those before.</summary>
+    /// <summary>Replaces a device's usual windows, which are ordered oldest first.</summary>
     public void SetUsual(string device, IReadOnlyList<UsualWindow> windows) => _devices[device] = new() { Windows = windows };
 
     /// <summary>Labelled rows have changed: every device chooses its usual windows again.</summary>

@@ -1,6 +1,6 @@
 namespace FlameEdge.Collaborative.Relative;
 
-/// <summary>What the relative specialists make of a window.</summary>
+/// <summary>The prediction of the relative specialists for a window.</summary>
 /// <param name="Row">The window relative to its device.</param>
 /// <param name="Decides">For each class, true if the specialists answer for it and the network does not.</param>
 internal sealed record RelativeNaming(float[] Row, bool[] Decides)
@@ -17,6 +17,6 @@ internal sealed record RelativeNaming(float[] Row, bool[] Decides)
     /// <summary>The neighbour from which <see cref="Label"/> is known, while no label here has confirmed it; else null.</summary>
     public string? Helper { get; init; }
 
-    /// <summary>A class whose borrowed specialist names the window but gives only hints on this device; null for none.</summary>
+    /// <summary>A class whose borrowed specialist fires on the window but gives only hints on this device; null for none.</summary>
     public (int Label, float Answer, string Helper)? Hint { get; init; }
 }

@@ -4,7 +4,8 @@ using FlameEdge.Collaborative.Packets;
 namespace FlameEdge.Collaborative.Relative;
 
 /// <summary>
-/// Relative specialists as packets. Their input contract is the job's and "relative", so no site mistakes them for others.
+/// Writes and reads packets of relative specialists. Their input contract includes "relative", so that no site mistakes them for other
+/// packets.
 /// </summary>
 /// <param name="setup">The site.</param>
 internal sealed class RelativePackets(SiteSetup setup)
@@ -37,7 +38,7 @@ internal sealed class RelativePackets(SiteSetup setup)
 
     /// <summary>Each class of a packet with its specialist, or with the reason why that cannot be used.</summary>
     /// <param name="packet">The bytes.</param>
-    /// <param name="helper">Who sent them.</param>
+    /// <param name="helper">The site that sent them.</param>
     /// <param name="content">The hash of the packet as it came.</param>
     /// <exception cref="Diagnostics.PayloadException">The bytes are no packet.</exception>
     public IReadOnlyList<(ulong LabelId, RelativeSpecialist? Specialist, Refusal? Refusal)> Read(

@@ -20,7 +20,7 @@ internal sealed class RelativeRows(int classCount, int width) : IRemembered
     private readonly IReadOnlyList<DeviceRow>[] _answered = [.. Enumerable.Repeat<IReadOnlyList<DeviceRow>>([], classCount)];
     private readonly ulong[] _answerKeys = new ulong[classCount];
 
-    /// <summary>The same for equal windows.</summary>
+    /// <summary>Returns a hash of a window's values.</summary>
     public static ulong KeyOf(float[] window) => XxHash3.HashToUInt64(MemoryMarshal.AsBytes(window.AsSpan()));
 
     /// <summary>The rows of a class: those of answers, then those of the dataset's <c>label</c>.</summary>
@@ -30,7 +30,7 @@ internal sealed class RelativeRows(int classCount, int width) : IRemembered
     public int Count(int label) => _answered[label].Count + _labelled[label].Count;
 
     /// <summary>
-    /// Adds a row that the dataset's <c>label</c> gave. Rows of the first class can stand for usual windows, so more stay.
+    /// Adds a row that the dataset's <c>label</c> gave. More rows of the first class are kept, because they can serve as usual windows.
     /// </summary>
     public void Add(int label, DeviceRow row)
     {
@@ -41,7 +41,7 @@ internal sealed class RelativeRows(int classCount, int width) : IRemembered
         }
     }
 
-    /// <summary>Takes the rows of all answers of a class in the place of those before; true if they are others.</summary>
+    /// <summary>Replaces the rows of all answers for a class. Returns true if they changed.</summary>
     public bool SetAnswers(int label, IReadOnlyList<DeviceRow> rows)
     {
         var key = rows.Aggregate(0UL, static (sum, row) => sum + KeyOf(row.Values));

@@ -17,7 +17,7 @@ internal sealed class RelativeSpecialist(ClassKnowledge knowledge, PacketOrigin 
     /// <summary>The network in int8, as it travels.</summary>
     public ClassKnowledge Knowledge => knowledge;
 
-    /// <summary>Where it comes from.</summary>
+    /// <summary>The helper and the model that the specialist came from.</summary>
     public PacketOrigin Origin => origin;
 
     /// <summary>The number of labelled rows that it was cut from.</summary>

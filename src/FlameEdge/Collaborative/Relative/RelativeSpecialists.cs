@@ -11,7 +11,7 @@ namespace FlameEdge.Collaborative.Relative;
 /// <remarks>Not thread-safe. Windows have the job's values in the job's order, as they were measured. Class 0 is the healthy one.</remarks>
 internal sealed class RelativeSpecialists : IRemembered
 {
-    // More of the usual windows than this means that the device has a mode that looks like the class.
+    // If a specialist fires on a larger share of the usual windows, the device has a mode that looks like the class.
     private const double MostNamedShare = 0.02;
     private readonly SiteSetup _setup;
     private readonly TimeProvider _time;
@@ -40,7 +40,7 @@ internal sealed class RelativeSpecialists : IRemembered
         Contest = new(_classes.Length);
     }
 
-    /// <summary>Their form on the wire.</summary>
+    /// <summary>Writes and reads their packets.</summary>
     public RelativePackets Packets { get; }
 
     /// <summary>Whether the site's network answers for a class in their place.</summary>
@@ -49,7 +49,7 @@ internal sealed class RelativeSpecialists : IRemembered
     /// <summary>True if something has changed after the last <see cref="Review"/>.</summary>
     public bool IsDue { get; private set; }
 
-    /// <summary>True if something has changed that only this state holds. The caller resets it when the state is stored.</summary>
+    /// <summary>True if there are changes that are stored nowhere else. The caller resets it after saving the state.</summary>
     public bool IsUnsaved { get; set; }
 
     /// <summary>True while the labels show no usual state. The site then neither uses specialists nor asks for them.</summary>
@@ -65,7 +65,9 @@ internal sealed class RelativeSpecialists : IRemembered
     /// <summary>Devices that have too few usual windows.</summary>
     public IEnumerable<string> Unready => _devices.Names.Where(device => _devices.UsualOf(device) is null);
 
-    /// <summary>Where a borrowed specialist gives only hints, and which share of the usual windows it names there.</summary>
+    /// <summary>
+    /// The classes and devices for which a borrowed specialist gives only hints, with the share of usual windows on which it fires.
+    /// </summary>
     public IEnumerable<(int Label, string Device, double Share)> HintsOnly =>
         from held in _borrowed.All
         where _rows.Count(held.Label) == 0
@@ -127,7 +129,7 @@ internal sealed class RelativeSpecialists : IRemembered
         }
     }
 
-    /// <summary>Takes the rows of all answers in the place of those before: a later answer may have replaced an earlier one.</summary>
+    /// <summary>Replaces the rows of all answers, because a later answer may have replaced an earlier one.</summary>
     public void SetAnswers(ILookup<int, DeviceRow> rows)
     {
         for (var label = 0; label < _classes.Length; label++)
@@ -141,10 +143,10 @@ internal sealed class RelativeSpecialists : IRemembered
         }
     }
 
-    /// <summary>Takes what people have answered about a time in which a device had an alarm for a class, or had none.</summary>
+    /// <summary>Applies people's answer about a period in which a device had an alarm for a class, or had none.</summary>
     /// <param name="device">The device.</param>
     /// <param name="label">The class.</param>
-    /// <param name="judgement">What they say of the class.</param>
+    /// <param name="judgement">People's judgement of the class.</param>
     /// <param name="windows">The windows of that time.</param>
     public void Judge(string device, int label, ClassJudgement judgement, IReadOnlyList<float[]> windows)
     {
@@ -172,7 +174,7 @@ internal sealed class RelativeSpecialists : IRemembered
         IsUnsaved = true;
     }
 
-    /// <summary>Names a window; null while the device has too few usual windows, or the site uses no specialist.</summary>
+    /// <summary>Classifies a window. Returns null while the device has too few usual windows, or the site uses no specialist.</summary>
     public RelativeNaming? Name(string? device, float[] window)
     {
         if (IsIdle || !Array.Exists(_classes, static one => one.HasAny) || _devices.Fitted(device) is not { } fitted)
@@ -198,7 +200,7 @@ internal sealed class RelativeSpecialists : IRemembered
         return naming;
     }
 
-    /// <summary>Cuts own specialists anew where that is due, tests the borrowed ones, and returns what was decided.</summary>
+    /// <summary>Renews the site's own specialists if that is due, tests the borrowed ones, and returns the verdicts.</summary>
     public IReadOnlyList<Verdict> Review()
     {
         IsDue = false;
@@ -228,7 +230,7 @@ internal sealed class RelativeSpecialists : IRemembered
         return demands;
     }
 
-    /// <summary>A helper has answered a request for a class, with whatever it had.</summary>
+    /// <summary>Records that a helper has answered a request for a class, with or without a specialist.</summary>
     public void NoteAnswer(int label, string helper) => _borrowed.Demand.Answered(label, helper);
 
     /// <summary>Takes a packet of relative specialists.</summary>

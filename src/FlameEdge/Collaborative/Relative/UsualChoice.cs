@@ -16,7 +16,7 @@ internal sealed record UsualChoice(IReadOnlyList<float[]> Trusted, IReadOnlyList
     private const double Hidden = 2;
     private const double Clear = 4;
 
-    /// <summary>Chooses; null if the device has too few usual windows.</summary>
+    /// <summary>Splits a device's windows. Returns null if it has too few usual windows.</summary>
     /// <param name="windows">What its monitor finds usual, the oldest first.</param>
     /// <param name="healthy">Its rows of the first class.</param>
     /// <param name="faults">Its rows of each other class.</param>
@@ -44,7 +44,7 @@ internal sealed record UsualChoice(IReadOnlyList<float[]> Trusted, IReadOnlyList
         return new(trusted, [.. all.Where(window => !taken.Contains(RelativeRows.KeyOf(window)))], old);
     }
 
-    // True if a labelled fault is plain against the first windows, and not against the old ones: then these are full of it.
+    // True if a labelled fault is clear against the first windows but not against the old ones. The old windows then contain that fault.
     private static bool Hide(IReadOnlyList<float[]> old, IReadOnlyList<float[]> first, IReadOnlyList<IReadOnlyList<float[]>> faults)
     {
         if (faults.Count == 0)

@@ -36,7 +36,7 @@ internal sealed record VariedRows(IReadOnlyList<float[]> Fault, IReadOnlyList<fl
         }
     }
 
-    /// <summary>Fills a batch [32, values] with rows that stand for other machines.</summary>
+    /// <summary>Fills a batch [32, values] with varied rows that simulate other machines.</summary>
     public void DrawVaried(Span<float> batch, PortableRandom random)
     {
         for (var row = 0; row < Batch; row++)

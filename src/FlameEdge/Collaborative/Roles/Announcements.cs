@@ -5,7 +5,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>What a site says of itself on the metadata channel: its record when it has changed, to whoever joins, and on demand; and that its stream is over.</summary>
+/// <summary>
+/// Sends a site's record on the metadata channel: after a change, to each new peer, and on request. It also announces the end of the site's
+/// stream.
+/// </summary>
 internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox, RecordPublisher publisher)
 {
     private readonly HashSet<(WorkerId Worker, long Incarnation)> _heard = [];
@@ -14,7 +17,7 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
     /// <summary>True once the site's stream is over.</summary>
     public bool IsDone { get; private set; }
 
-    /// <summary>Tells everybody, where there is something to tell.</summary>
+    /// <summary>Sends the record to all peers, if it is due.</summary>
     public void Announce()
     {
         _isHeldBack = publisher.IsPausing;
@@ -37,7 +40,7 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
         }
     }
 
-    /// <summary>Tells who has just come. A record says the same to everybody; a new run of a worker has heard none.</summary>
+    /// <summary>Sends the record to a peer that has joined, unless this run of the peer already has it.</summary>
     public void Greet(Peer peer)
     {
         if (!_heard.Add((peer.Worker, peer.Incarnation)))
@@ -52,14 +55,14 @@ internal sealed class Announcements(IChannel metadata, ISite site, Outbox outbox
         }
     }
 
-    /// <summary>Tells one worker what is known now, as of a batch.</summary>
+    /// <summary>Sends the current record to one worker, for the given batch.</summary>
     public void Tell(WorkerId to, long batch = -1) =>
         outbox.Send(metadata, to, MessageKind.Record, RecordMessage.Write(site.Record()), batch);
 
-    /// <summary>A worker has gone: should it come back, it has heard nothing.</summary>
+    /// <summary>Forgets a worker that has left, so that it gets the record again if it returns.</summary>
     public void Forget(WorkerId worker) => _heard.RemoveWhere(run => run.Worker == worker);
 
-    /// <summary>The stream is over.</summary>
+    /// <summary>Announces the end of the stream.</summary>
     public void Done()
     {
         IsDone = true;

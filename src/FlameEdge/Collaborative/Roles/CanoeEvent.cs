@@ -19,7 +19,7 @@ public sealed record CanoeEvent
     /// <summary>Number of the request.</summary>
     public uint? Request { get; init; }
 
-    /// <summary>The other worker: who was asked, who has sent, or whose part was judged.</summary>
+    /// <summary>The other worker: the one that was asked, that sent a packet, or whose part was judged.</summary>
     public string? Peer { get; init; }
 
     /// <summary>The agent of <see cref="Site"/>, in a live job.</summary>
@@ -34,7 +34,7 @@ public sealed record CanoeEvent
     /// <summary>What a live site knows of each class.</summary>
     public IReadOnlyList<SiteClass>? Known { get; init; }
 
-    /// <summary><c>true</c> if a whole model is meant.</summary>
+    /// <summary><c>true</c> if the event is about a whole model.</summary>
     public bool? WholeModel { get; init; }
 
     /// <summary><c>true</c> if it is about specialists that see values relative to each device's usual windows.</summary>
@@ -52,19 +52,19 @@ public sealed record CanoeEvent
     /// <summary>Hash of the model that the part was cut from: 16 hexadecimal digits. The job key <c>canoe.revoked</c> takes it.</summary>
     public string? Source { get; init; }
 
-    /// <summary><c>true</c> if the site uses the part, <c>false</c> if it does not or no longer does.</summary>
+    /// <summary><c>true</c> if the site uses the part, <c>false</c> if it has refused or removed it.</summary>
     public bool? Accepted { get; init; }
 
     /// <summary>
-    /// Why not. For <c>waiting</c>, what the site lacks.
-    /// For a <c>request</c>, <c>MoreRows</c> if it has a specialist and wants a better one.
+    /// The reason for a refusal. For <c>waiting</c>, what the site lacks. For a <c>request</c>, <c>MoreRows</c> if it has a specialist and
+    /// wants a better one.
     /// </summary>
     public string? Reason { get; init; }
 
     /// <summary>Number of messages of this worker that were refused so far.</summary>
     public long? Count { get; init; }
 
-    /// <summary>What the part has improved of late: log-likelihood in nats.</summary>
+    /// <summary>The part's recent gain in log-likelihood, in nats.</summary>
     public double? Gain { get; init; }
 
     /// <summary>Mean recall over the present classes, from 0 to 1.</summary>
@@ -76,7 +76,7 @@ public sealed record CanoeEvent
     /// <summary>The event as JSON.</summary>
     public byte[] ToJson() => JsonSerializer.SerializeToUtf8Bytes(this, CanoeJson.Default.CanoeEvent);
 
-    /// <summary>Reads an event; null where the bytes are none.</summary>
+    /// <summary>Reads an event. Returns null if the bytes are not an event.</summary>
     public static CanoeEvent? Read(ReadOnlySpan<byte> json)
     {
         try

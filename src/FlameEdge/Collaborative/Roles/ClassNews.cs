@@ -41,7 +41,7 @@ internal sealed class ClassNews(LiveClasses classes, SiteEvents story, Outbox ou
     }
 
     /// <summary>Takes the classes of a neighbour.</summary>
-    /// <exception cref="PayloadException">The message is none.</exception>
+    /// <exception cref="PayloadException">The message is not a list of classes.</exception>
     public void Hear(WorkerId sender, ReadOnlySpan<byte> head, long batch)
     {
         if (classes.Add(ClassesMessage.Read(head)) is { Count: > 0 } added)

@@ -9,7 +9,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>The directory of a Canoe job: hears what sites know, ranks helpers, keeps trust, and says when all streams are over. It never sees a row or a model. Steps: <c>open &gt;&gt; (serve)* &gt;&gt; leave</c>.</summary>
+/// <summary>
+/// The directory of a Canoe job. It collects the sites' records, ranks helpers, tracks trust, and ends the job when all streams are over.
+/// It never sees a row or a model. Steps: <c>open &gt;&gt; (serve)* &gt;&gt; leave</c>.
+/// </summary>
 public sealed class DirectoryRole(RoleContext context) : IRole
 {
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
@@ -120,7 +123,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
         _looked[arrived.Worker] = arrived.Message.Round;
         if (_travel is not null && arrived.Message.Round == 0)
         {
-            return; // Where a class travels, only those count who were asked.
+            return; // If a class moves from site to site, only requested records count.
         }
 
         foreach (var (request, helper) in _directory!.Publish(record))
@@ -150,7 +153,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
         Answer(request, round, helpers);
     }
 
-    // A stream with bad packets says who sends them, however little it is trusted by then.
+    // A stream with bad packets fixes the helper that sends them, however low its trust has become.
     private RankedHelper[] Offering(KnowledgeRequest request) =>
         [
             .. context
@@ -175,7 +178,7 @@ public sealed class DirectoryRole(RoleContext context) : IRole
         _story.Ranking(round - 1, request.Number, request.Target, helpers);
     }
 
-    // In step with the target: every other site comes to its batch and says what it knows then. A site that does not in time counts with its last record.
+    // In lockstep, every other site advances to the target's batch and sends its record. If a site is too slow, its last record is used.
     private async Task GatherAsync(WorkerId target, int round, TimeSpan wait, CancellationToken cancellationToken)
     {
         var start = context.Time.GetTimestamp();

@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>Who of the plan is here, who has said that its stream is over, and whether anybody is left to wait for.</summary>
+/// <summary>Tracks which planned workers are present, which have finished their streams, and whether any are left to wait for.</summary>
 internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeProvider time, TimeSpan patience)
 {
     private readonly HashSet<WorkerId> _here = [];
@@ -14,10 +14,10 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
     /// <summary>True while a worker is present.</summary>
     public bool IsHere(WorkerId worker) => _here.Contains(worker);
 
-    /// <summary>True while everybody of the plan is present.</summary>
+    /// <summary>True while all planned workers are present.</summary>
     public bool IsComplete => planned().All(_here.Contains);
 
-    /// <summary>True where everybody of the plan is done, or has been away for longer than patience goes.</summary>
+    /// <summary>True if every planned worker has finished, or has been absent for longer than the patience.</summary>
     public bool IsOver =>
         planned()
             .All(worker =>
@@ -31,7 +31,7 @@ internal sealed class ExpectedWorkers(Func<IEnumerable<WorkerId>> planned, TimeP
     /// <summary>A worker's stream is over.</summary>
     public void Done(WorkerId worker) => _done.Add(worker);
 
-    /// <summary>Somebody came or went.</summary>
+    /// <summary>Records an arrival or a departure.</summary>
     public void Note(ChannelEvent item)
     {
         if (item is PeerJoined)

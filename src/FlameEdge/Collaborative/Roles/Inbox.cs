@@ -5,7 +5,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>A worker's single reader of all its channels: events in the order in which they came, and waits with a bound.</summary>
+/// <summary>Merges the events of all channels of a worker in order of arrival. Reads have a timeout.</summary>
 internal sealed class Inbox : IAsyncDisposable
 {
     // A slow site must slow its channels, not fill memory.

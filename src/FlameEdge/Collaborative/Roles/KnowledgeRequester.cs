@@ -10,15 +10,18 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>A site as the one that is helped: asks whoever ranks, fetches from whom is named, hands over what comes, and tells what it was worth.</summary>
-/// <param name="context">The job's terms.</param>
-/// <param name="site">Who is helped.</param>
+/// <summary>
+/// Gets help for a site. It asks for a ranking, fetches packets from the chosen helpers, delivers them to the site and reports the
+/// verdicts.
+/// </summary>
+/// <param name="context">The job and the worker.</param>
+/// <param name="site">The site that needs help.</param>
 /// <param name="labelIds">Its classes or regions, in their order.</param>
-/// <param name="story">Told of each step.</param>
-/// <param name="outbox">Sends.</param>
-/// <param name="requests">To the directory; null where the site ranks by itself.</param>
-/// <param name="packets">To helpers.</param>
-/// <param name="own">The site's own ranking; null where a directory ranks.</param>
+/// <param name="story">Reports each step.</param>
+/// <param name="outbox">Sends the messages.</param>
+/// <param name="requests">The channel to the directory; null if the site ranks helpers itself.</param>
+/// <param name="packets">The channel to helpers.</param>
+/// <param name="own">The site's own ranking; null if a directory ranks.</param>
 internal sealed class KnowledgeRequester(
     RoleContext context,
     ISite site,
@@ -34,12 +37,14 @@ internal sealed class KnowledgeRequester(
     private const int QuietBatches = 20;
     private long _alarmed = long.MinValue / 2;
 
-    /// <summary>Requests under way; numbers begin with the run of the worker, so that an answer to its former life fits nothing.</summary>
+    /// <summary>
+    /// The pending requests. Their numbers include the worker's incarnation, so that an answer to an earlier run matches none.
+    /// </summary>
     public PendingRequests Errands { get; } = new(context.Time) { Last = (uint)(packets.Endpoint.Incarnation & 0xFFFF) << 16 };
 
     private bool IsFree => context.Job.Canoe.Lockstep is null;
 
-    /// <summary>Tells what came of a batch, and asks where the site wants to.</summary>
+    /// <summary>Reports the result of a batch, and sends its requests.</summary>
     public void Tell(SiteStep step, long batch)
     {
         if (step.Alarm && batch >= 0)
@@ -66,7 +71,7 @@ internal sealed class KnowledgeRequester(
         Ask(step.Requests, batch);
     }
 
-    /// <summary>Asks those whom a directory has named.</summary>
+    /// <summary>Sends the request to the helpers that a directory has named.</summary>
     public void Pull(uint number, IReadOnlyList<RankedHelper> helpers, long batch)
     {
         foreach (var part in Errands.Rank(number, helpers))
@@ -75,7 +80,7 @@ internal sealed class KnowledgeRequester(
         }
     }
 
-    /// <summary>A site that ranks by itself has heard a record, which may answer what nobody could.</summary>
+    /// <summary>Stores a record at a site that ranks helpers itself. The record may answer an open request.</summary>
     public void Publish(SiteRecord record, long batch)
     {
         foreach (var (request, helper) in own!.Publish(record)) // Only a site that ranks takes records.
@@ -85,8 +90,8 @@ internal sealed class KnowledgeRequester(
         }
     }
 
-    /// <summary>A helper has answered.</summary>
-    /// <exception cref="PayloadException">It is no answer, or one that nobody asked for.</exception>
+    /// <summary>Handles a helper's answer.</summary>
+    /// <exception cref="PayloadException">The message is invalid, or answers no request.</exception>
     public void Receive(WorkerId helper, Message message, long batch)
     {
         var reader = new WireReader(message.Head.Span, "packet's head");
@@ -120,7 +125,7 @@ internal sealed class KnowledgeRequester(
         }
     }
 
-    // Not while the same is under way.
+    // Outside lockstep, a request is skipped while an equal one is pending.
     private void Ask(IReadOnlyList<KnowledgeRequest> wanted, long batch)
     {
         foreach (var request in Single(wanted).Where(request => !IsFree || !Errands.IsUnderWay(request)))
@@ -142,7 +147,7 @@ internal sealed class KnowledgeRequester(
         story.Request(batch, request.Number, request);
         if (own is null)
         {
-            foreach (var peer in requests!.Peers) // There is a directory where the site does not rank by itself.
+            foreach (var peer in requests!.Peers) // A site that does not rank helpers itself has a directory.
             {
                 outbox.Send(requests, peer.Worker, MessageKind.Request, RequestMessage.Write(request), batch);
             }
@@ -172,7 +177,7 @@ internal sealed class KnowledgeRequester(
             return;
         }
 
-        // Asked twice because the first answer was slow: one will do.
+        // The request was repeated because the first answer was slow. One answer is enough.
         if (
             IsFree
             && !part.Request.WantsModel

@@ -10,14 +10,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>A site as the one that helps: cuts what it is asked for, for nobody more often than sixty times a minute.</summary>
-/// <param name="context">The job's terms.</param>
-/// <param name="site">Who helps.</param>
-/// <param name="story">Told of each answer.</param>
-/// <param name="outbox">Sends.</param>
-/// <param name="packets">To those who ask.</param>
+/// <summary>Answers other sites' requests for knowledge, at most sixty a minute for each site.</summary>
+/// <param name="context">The job and the worker.</param>
+/// <param name="site">The site that helps.</param>
+/// <param name="story">Reports each answer.</param>
+/// <param name="outbox">Sends the messages.</param>
+/// <param name="packets">The channel to the asking sites.</param>
 /// <param name="comeTo">Learns up to a batch, in lockstep.</param>
-/// <param name="offers">What it sends in place of its own answers; null for those.</param>
+/// <param name="offers">Stored packets that replace the site's own answers; null for none.</param>
 internal sealed class KnowledgeResponder(
     RoleContext context,
     ISite site,
@@ -31,12 +31,12 @@ internal sealed class KnowledgeResponder(
     private const int PullsPerMinute = 60;
     private readonly PullLimit _limit = new(context.Time, PullsPerMinute);
 
-    /// <summary>Answers a request; with an empty packet where the site knows too little, or is asked too often.</summary>
-    /// <param name="target">Who asks.</param>
-    /// <param name="request">For what.</param>
-    /// <param name="batch">The target's.</param>
-    /// <param name="here">This site's own, for its story.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <summary>Answers a request. The packet is empty if the site knows too little, or is asked too often.</summary>
+    /// <param name="target">The asking site.</param>
+    /// <param name="request">The requested classes or model.</param>
+    /// <param name="batch">The asking site's batch number.</param>
+    /// <param name="here">Returns this site's batch number, for its events.</param>
+    /// <param name="cancellationToken">Cancels the extraction.</param>
     public async Task HelpAsync(WorkerId target, KnowledgeRequest request, long batch, Func<long> here, CancellationToken cancellationToken)
     {
         byte[]? packet = null;

@@ -9,20 +9,20 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>A live site's models on their way to and from neighbours: asks for one where it needs it, and lends its own.</summary>
-/// <param name="context">The job's terms.</param>
-/// <param name="site">Who asks and lends.</param>
-/// <param name="setup">What its rows mean.</param>
-/// <param name="story">Told of each step.</param>
-/// <param name="outbox">Sends.</param>
-/// <param name="packets">To neighbours.</param>
+/// <summary>Borrows models from a live site's neighbours when it needs them, and lends its own.</summary>
+/// <param name="context">The job and the worker.</param>
+/// <param name="site">The site that borrows and lends.</param>
+/// <param name="setup">The format of its rows.</param>
+/// <param name="story">Reports each step.</param>
+/// <param name="outbox">Sends the messages.</param>
+/// <param name="packets">The channel to the neighbours.</param>
 internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetup setup, SiteEvents story, Outbox outbox, IChannel packets)
 {
     private const int MostModelBytes = 1 << 20;
     private const int MostADay = 100;
     private const int PerMinute = 10;
 
-    // Requests for packets count from 0, and readers of the events tell requests apart by their number.
+    // Requests for packets count from 0. Readers of the events identify a request by its number, so the ranges must differ.
     private const uint FirstNumber = 0x8000;
     private readonly PullLimit _limit = new(context.Time, PerMinute);
     private readonly ulong[] _labelIds = setup.LabelIds;
@@ -35,10 +35,10 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
 
     private DateOnly Day => DateOnly.FromDateTime(context.Time.GetUtcNow().UtcDateTime);
 
-    /// <summary>Asks a neighbour where the site wants to; one at a time.</summary>
+    /// <summary>Asks a neighbour if the site needs a model. Only one request is open at a time.</summary>
     public void Ask(long batch)
     {
-        // The number of neighbours is that of the moment: they come and go.
+        // List the neighbours each time, because they come and go.
         string[] helpers =
         [
             .. packets.Peers.Select(static peer => peer.Worker.Value).Except(context.Job.Canoe.Denied).Order(StringComparer.Ordinal),
@@ -63,8 +63,8 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
         }
     }
 
-    /// <summary>Answers a neighbour; with nothing where no model here is clearly closer, or where it asks too often.</summary>
-    /// <exception cref="PayloadException">It is no such request.</exception>
+    /// <summary>Answers a neighbour. The answer is empty if no local model is clearly closer, or if the neighbour asks too often.</summary>
+    /// <exception cref="PayloadException">The message is not a request for a model.</exception>
     public void Answer(WorkerId target, Message message, long batch)
     {
         var (number, wish) = WishMessage.Read(message.Head.Span, setup.RowSize);
@@ -74,8 +74,8 @@ internal sealed class LendingDuty(RoleContext context, SharedSite site, SiteSetu
         story.Lent(batch, number, target.Value, body?.Length ?? 0, body is null ? null : SiteEvents.Hex(PacketWriter.ContentHash(body)));
     }
 
-    /// <summary>A neighbour has answered.</summary>
-    /// <exception cref="PayloadException">Nothing was asked of it, or its model does not fit.</exception>
+    /// <summary>Handles a neighbour's answer.</summary>
+    /// <exception cref="PayloadException">The neighbour was not asked, or its model does not fit.</exception>
     public void Receive(WorkerId helper, Message message, long batch)
     {
         var (number, about) = WishMessage.Read(message.Head.Span, setup.RowSize);

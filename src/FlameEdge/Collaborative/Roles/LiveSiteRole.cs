@@ -9,8 +9,8 @@ using FlameEdge.Topology;
 namespace FlameEdge.Collaborative.Roles;
 
 /// <summary>
-/// A Canoe site on telemetry: names every window, learns those whose label comes, borrows what it lacks and lends what it has, until the job is stopped. Steps:
-/// <c>open &gt;&gt; (hear &gt;&gt; learn)* &gt;&gt; leave</c>.
+/// A Canoe site on telemetry. It classifies every window, learns the labelled ones, and exchanges knowledge until the job is stopped.
+/// Steps: <c>open &gt;&gt; (hear &gt;&gt; learn)* &gt;&gt; leave</c>.
 /// </summary>
 internal sealed class LiveSiteRole(RoleContext context) : IRole
 {
@@ -47,10 +47,10 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     {
         if (_rows is not null)
         {
-            await _followed!.FollowAsync(_dataset!, null, withPast: false, CancellationToken.None); // Both are there before it.
+            await _followed!.FollowAsync(_dataset!, null, withPast: false, CancellationToken.None); // Both fields are set before _rows.
         }
 
-        // One that did not open would write over what it could not read.
+        // A site that failed to open must not overwrite the state that it could not read.
         if (_rows is not null)
         {
             try
@@ -59,7 +59,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             }
             catch (StateException)
             {
-                // What is there since the last hour is lost.
+                // The progress since the last save, up to an hour, is lost.
             }
         }
 
@@ -108,7 +108,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         await _mail.JoinAsync(0, cancellationToken);
     }
 
-    // Takes what others send until rows are due.
+    // Receives messages until rows are due.
     private async Task HearAsync(CancellationToken cancellationToken)
     {
         var start = context.Time.GetTimestamp();
@@ -119,7 +119,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         if (_askedAt is not { } asked || context.Time.GetElapsedTime(asked) >= s_look)
         {
             _askedAt = context.Time.GetTimestamp();
-            await _followed!.TellAnswersAsync(_dataset!, cancellationToken); // Open since the first step, as all below.
+            await _followed!.TellAnswersAsync(_dataset!, cancellationToken); // The first step has set this field and those below.
         }
 
         if (_rows!.Fault != _fault && (_fault = _rows.Fault) is { } why)
@@ -145,7 +145,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             await _mail!.DeliverAsync(_site!.Batches, cancellationToken);
         }
 
-        // Stored rows come in many batches. Specialists are cut once, after the last of them.
+        // Stored rows come in many batches. Specialists are extracted once, after the last batch.
         if (_site!.IsReviewDue && (_past <= 0 || batch is null))
         {
             var verdicts = await context.Compute.RunAsync(1, _site.Review, cancellationToken);
@@ -153,10 +153,10 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             _reportedAt = null;
         }
 
-        // A packet on the common scale is looked at when a batch is learned, and the next label may be days away.
+        // A packet on the common scale is tested only when a batch is learned, and the next label may be days away.
         if ((batch ?? (_site.HasPacket ? s_nothing : null)) is { } due)
         {
-            // What it knew before it met the others is no reason to ask them.
+            // Stored rows from before the site joined must not trigger requests.
             _site.IsAsking = _past <= 0;
             _past -= due.Labels.Length;
             await ReportAsync(await context.Compute.RunAsync(1, () => _site.Learn(due), cancellationToken), cancellationToken);
@@ -169,7 +169,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
             _reports!.Report();
         }
 
-        // Nothing learned, nothing to lose: flash wears out.
+        // Save only after learning, because writes wear out flash memory.
         if (_site.Batches != _saved && context.Time.GetElapsedTime(_savedAt) >= s_save)
         {
             await KeepAsync(cancellationToken);
@@ -190,7 +190,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
         }
     }
 
-    // A decision is durable before any other worker hears of it.
+    // A decision is saved before it is reported to any other worker.
     private async Task ReportAsync(SiteStep step, CancellationToken cancellationToken)
     {
         var isUnsaved = false;
@@ -216,7 +216,7 @@ internal sealed class LiveSiteRole(RoleContext context) : IRole
     private string NameOf(string worker) =>
         (context.LatestPlan?.Invoke() ?? context.Plan).Find(new WorkerId(worker))?.Dataset?.Value ?? worker;
 
-    // Whose model counts most is news when it changes.
+    // Reports when the model with the largest weight changes.
     private void TellLender()
     {
         var present = _site!.From;

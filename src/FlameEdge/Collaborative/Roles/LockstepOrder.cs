@@ -5,7 +5,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>Keeps several targets in step: they learn each batch one after the other, and a site passes its turn on when everything it asked for has been answered.</summary>
+/// <summary>
+/// Keeps several targets in lockstep. They learn each batch one after the other. A site passes its turn on when all its requests are
+/// answered.
+/// </summary>
 internal sealed class LockstepOrder
 {
     private readonly Outbox _outbox;
@@ -23,7 +26,9 @@ internal sealed class LockstepOrder
         _turn = isFirst ? 0 : -1;
     }
 
-    /// <summary>A site's place in the order; null for one that learns only as others need it, and where there is one target.</summary>
+    /// <summary>
+    /// Returns a site's place in the order. Returns null if there is only one target, or if the site learns only when others need it.
+    /// </summary>
     public static LockstepOrder? Of(RoleContext context, IChannel packets, Outbox outbox)
     {
         if (
@@ -45,10 +50,10 @@ internal sealed class LockstepOrder
         );
     }
 
-    /// <summary>True from when on the site may learn a batch.</summary>
+    /// <summary>True once the site may learn this batch.</summary>
     public bool IsDue(long batch) => _turn >= batch;
 
-    /// <summary>Somebody has passed the turn on.</summary>
+    /// <summary>Takes the turn from the previous site.</summary>
     public void Take(Message message) => _turn = Math.Max(_turn, message.Round - 1);
 
     /// <summary>Passes the turn on; the last site begins the next batch with the first.</summary>

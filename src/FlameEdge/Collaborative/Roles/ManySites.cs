@@ -5,7 +5,7 @@ namespace FlameEdge.Collaborative.Roles;
 /// <summary>What a job with many sites does differently, so that its messages do not grow with the square of their number.</summary>
 internal static class ManySites
 {
-    /// <summary>Up to here, sites send each record at once and all watch each other.</summary>
+    /// <summary>With up to this many sites, each sends its records at once and all watch each other.</summary>
     public const int Few = 30;
 
     /// <summary>The least time between two records of one of many sites.</summary>

@@ -7,7 +7,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>What a site sends: each message with the batch it belongs to, handed to the courier for as long as the job has patience.</summary>
+/// <summary>Sends a site's messages, each with its batch number. A failed send is retried for as long as the job's patience.</summary>
 internal sealed class Outbox(RoleContext context) : IAsyncDisposable
 {
     private readonly RetryingSender _courier = new(context.Time, context.Logger);
@@ -33,9 +33,11 @@ internal sealed class Outbox(RoleContext context) : IAsyncDisposable
         _courier.Post(channel, to, message, context.Job.Rounds.Patience);
     }
 
-    /// <summary>Sends a message to all peers: once for their role, or to each in lockstep, where its order among others counts.</summary>
+    /// <summary>
+    /// Broadcasts a message to all peers. In lockstep it is sent to each peer, because the order of messages matters there.
+    /// </summary>
     /// <param name="channel">Their channel.</param>
-    /// <param name="kind">What it is about.</param>
+    /// <param name="kind">The type of the message.</param>
     /// <param name="head">The message.</param>
     /// <param name="isLast">True if all must have it before the site leaves. Otherwise the next one of its kind replaces it.</param>
     public void SendToAll(IChannel channel, MessageKind kind, ReadOnlyMemory<byte> head, bool isLast)
@@ -53,7 +55,7 @@ internal sealed class Outbox(RoleContext context) : IAsyncDisposable
         }
     }
 
-    /// <summary>Says again what a worker that has come back has forgotten.</summary>
+    /// <summary>Sends requests again to a worker that has returned and lost them.</summary>
     public void Repeat(IChannel channel, WorkerId to, MessageKind kind, IEnumerable<(KnowledgeRequest Request, long Batch)> forgotten)
     {
         foreach (var (request, batch) in forgotten)
@@ -62,7 +64,7 @@ internal sealed class Outbox(RoleContext context) : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until everything has been handed over or given up, at most so long.</summary>
+    /// <summary>Waits until all messages are delivered or given up, or until the timeout.</summary>
     public Task FinishAsync(TimeSpan bound) => _courier.FinishAsync(bound);
 
     public ValueTask DisposeAsync() => _courier.DisposeAsync();

@@ -3,7 +3,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>A target's requests that are under way: whom the directory named, who was asked for what, and what has come back. Only the worker that was asked can answer.</summary>
+/// <summary>
+/// Tracks a site's pending requests: the helpers that were chosen, what each was asked, and their answers. Only the worker that was asked
+/// can answer.
+/// </summary>
 internal sealed class PendingRequests(TimeProvider time)
 {
     private const int MostOpen = 16;
@@ -11,13 +14,15 @@ internal sealed class PendingRequests(TimeProvider time)
     private readonly List<Errand> _open = [];
     private uint _last;
 
-    /// <summary>The number before the first that is given.</summary>
+    /// <summary>The number before that of the first request.</summary>
     public uint Last
     {
         init => _last = value;
     }
 
-    /// <summary>True where the same was asked less than ten seconds ago and has not been answered: a site that learns fast must not besiege helpers that need a moment.</summary>
+    /// <summary>
+    /// True if the same request was sent less than ten seconds ago and is unanswered. This keeps a fast site from flooding slow helpers.
+    /// </summary>
     public bool IsUnderWay(KnowledgeRequest request) =>
         _open.Exists(errand =>
             !errand.IsComplete
@@ -28,7 +33,7 @@ internal sealed class PendingRequests(TimeProvider time)
             && (!request.IsRelative || errand.Request.Classes.SequenceEqual(request.Classes))
         );
 
-    /// <summary>Begins an errand; the request with its number. Of too many the oldest is forgotten.</summary>
+    /// <summary>Registers a request and returns it with its number. If too many are open, the oldest is dropped.</summary>
     public KnowledgeRequest Begin(KnowledgeRequest request, long batch)
     {
         if (request.IsRelative)
@@ -51,11 +56,13 @@ internal sealed class PendingRequests(TimeProvider time)
         return numbered;
     }
 
-    /// <summary>Requests, or what is left of them, that no directory has an answer for yet: one that has come back has forgotten them.</summary>
+    /// <summary>
+    /// The requests, or their remaining classes, that no directory has answered. A directory that returns needs them again.
+    /// </summary>
     public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Unanswered =>
         [.. _open.Where(errand => !errand.IsRanked || errand.IsStanding).Select(errand => (errand.Unhelped, errand.Batch))];
 
-    /// <summary>What <paramref name="helper"/> was asked for and has not answered: one that has come back has forgotten it.</summary>
+    /// <summary>Returns the requests that <paramref name="helper"/> has not answered. A helper that returns needs them again.</summary>
     public IReadOnlyList<(KnowledgeRequest Request, long Batch)> Owed(string helper) =>
         [
             .. _open.SelectMany(errand =>
@@ -63,7 +70,10 @@ internal sealed class PendingRequests(TimeProvider time)
             ),
         ];
 
-    /// <summary>The directory has named helpers: the parts that each is to be asked for, in order. Nothing where the request is unknown, or was answered before.</summary>
+    /// <summary>
+    /// Splits a request among the helpers that the directory has named, and returns the parts in order. Returns none if the request is
+    /// unknown or already answered.
+    /// </summary>
     public IReadOnlyList<Part> Rank(uint number, IReadOnlyList<RankedHelper> helpers)
     {
         if (_open.Find(errand => errand.Number == number) is not { } errand || (errand.IsRanked && !errand.IsStanding))
@@ -77,7 +87,7 @@ internal sealed class PendingRequests(TimeProvider time)
         return [.. parts.Where(part => part.Helper is not null)];
     }
 
-    /// <summary>A helper has answered; empty where it cannot help. False where it was not asked for this.</summary>
+    /// <summary>Records a helper's answer, which is empty if it cannot help. Returns false if this helper was not asked.</summary>
     public bool Answer(uint number, string helper, ReadOnlyMemory<byte> packet)
     {
         var part = _open.Find(errand => errand.Number == number)?.Parts.FirstOrDefault(part => part.Helper == helper && !part.IsAnswered);
@@ -104,10 +114,12 @@ internal sealed class PendingRequests(TimeProvider time)
         }
     }
 
-    /// <summary>True where an errand begun at <paramref name="batch"/> or before is not at its end.</summary>
+    /// <summary>True if a request from <paramref name="batch"/> or earlier is not complete.</summary>
     public bool IsWaiting(long batch) => _open.Exists(errand => errand.Batch <= batch && !errand.IsComplete);
 
-    /// <summary>Takes what has come back for errands begun at <paramref name="batch"/> or before, in the order in which they were begun. A late answer is one all the same.</summary>
+    /// <summary>
+    /// Takes the answers to requests from <paramref name="batch"/> or earlier, in the order of the requests. Late answers count too.
+    /// </summary>
     public IReadOnlyList<Part> Take(long batch)
     {
         List<Part> taken = [];
@@ -161,7 +173,7 @@ internal sealed class PendingRequests(TimeProvider time)
             }
         } = [];
 
-        /// <summary>What nobody has been named for.</summary>
+        /// <summary>The request with only the classes that have no helper yet.</summary>
         public KnowledgeRequest Unhelped =>
             IsRanked && !request.WantsModel
                 ? request with
@@ -170,12 +182,12 @@ internal sealed class PendingRequests(TimeProvider time)
                 }
                 : request;
 
-        /// <summary>True where nobody could help with something: the directory may name somebody later.</summary>
+        /// <summary>True if a class has no helper. The directory may name one later.</summary>
         public bool IsStanding => Parts.Exists(part => part.Helper is null);
 
         public bool IsComplete => IsRanked && Parts.TrueForAll(part => part.IsAnswered);
 
-        /// <summary>Waits no longer for a helper with these classes.</summary>
+        /// <summary>Stops waiting for a helper for these classes.</summary>
         public void Withdraw(IReadOnlyList<ClassDemand> classes)
         {
             if (Parts.Find(static part => part.Helper is null) is not { } standing)
@@ -196,14 +208,14 @@ internal sealed class PendingRequests(TimeProvider time)
     }
 }
 
-/// <summary>What one helper is asked for; no helper where nobody can help with it.</summary>
+/// <summary>The part of a request that goes to one helper. The helper is null if no site can help.</summary>
 internal sealed class Part(string? helper, KnowledgeRequest request)
 {
     public string? Helper => helper;
 
     public KnowledgeRequest Request => request;
 
-    /// <summary>The helper's packet; empty where it has none.</summary>
+    /// <summary>The helper's packet; empty if it has none.</summary>
     public ReadOnlyMemory<byte> Packet { get; set; }
 
     /// <summary>When the helper was asked, as a timestamp.</summary>

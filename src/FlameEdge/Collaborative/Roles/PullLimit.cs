@@ -2,13 +2,16 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>How often one site may be asked by another: cutting knowledge costs work, and nobody may have more of it than a site in need asks for.</summary>
+/// <summary>
+/// Limits how often each site may ask for knowledge, because extraction is expensive. The limit is enough for a site that really needs
+/// help.
+/// </summary>
 internal sealed class PullLimit(TimeProvider time, int mostPerMinute)
 {
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
     private readonly Dictionary<WorkerId, Queue<long>> _pulls = [];
 
-    /// <summary>True where the worker may be served now; it has used up one of its turns then.</summary>
+    /// <summary>True if the worker may be served now. The request then counts against its limit.</summary>
     public bool Take(WorkerId worker)
     {
         if (!_pulls.TryGetValue(worker, out var times))

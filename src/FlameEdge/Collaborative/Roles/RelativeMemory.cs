@@ -21,8 +21,8 @@ internal sealed class RelativeMemory(IStateStore state, WorkerId owner)
     private string? _blob;
     private ulong? _content;
 
-    /// <summary>Brings the specialists back. Without a stored state they are made from the stored answers.</summary>
-    /// <exception cref="StateException">What is stored is of a later form, or does not fit the job.</exception>
+    /// <summary>Restores the specialists. Without a stored state they are made from the stored answers.</summary>
+    /// <exception cref="StateException">The stored state has a later format, or does not fit the job.</exception>
     public async Task RecallAsync(SharedSite site, CancellationToken cancellationToken)
     {
         if (

@@ -7,7 +7,10 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>Sends beside the work, to each worker in order; what cannot be handed over is tried again until its time is over. A site that learns never waits for the network.</summary>
+/// <summary>
+/// Sends messages in the background, in order for each worker, so that learning never waits for the network. A failed send is retried until
+/// its timeout.
+/// </summary>
 internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) : IAsyncDisposable
 {
     private const int MostWaiting = 64;
@@ -17,7 +20,10 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
     private readonly TaskGroup _tasks = new(FailureLog.Of(logger, "Sending a Canoe message"));
     private readonly Dictionary<(IChannel Channel, WorkerId? To), (ChannelWriter<Outgoing> Writer, long LastUsed)> _queues = [];
 
-    /// <summary>Sends a message, for at most <paramref name="patience"/>. Of too many that wait for one worker the oldest are dropped: newer ones say more.</summary>
+    /// <summary>
+    /// Queues a message and tries to send it for at most <paramref name="patience"/>. If too many wait for one worker, the oldest are
+    /// dropped, because newer ones matter more.
+    /// </summary>
     public void Post(IChannel channel, WorkerId to, Message message, TimeSpan patience) =>
         Add(channel, to, new Outgoing(message, time.GetTimestamp(), patience));
 
@@ -25,7 +31,7 @@ internal sealed partial class RetryingSender(TimeProvider time, ILogger logger) 
     public void Broadcast(IChannel channel, Message message, int quorum, TimeSpan patience) =>
         Add(channel, to: null, new Outgoing(message, time.GetTimestamp(), patience, quorum));
 
-    /// <summary>Waits until every message is sent or given up, at most so long. Nothing is sent afterwards.</summary>
+    /// <summary>Waits until every message is sent or given up, or until the timeout. Nothing is sent afterwards.</summary>
     public async Task FinishAsync(TimeSpan bound)
     {
         foreach (var (writer, _) in _queues.Values)

@@ -5,15 +5,18 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>Takes back what was cut from a model, here and at those to whom something of it may have gone: who has it from here believes this word.</summary>
-/// <param name="site">Who believes or not.</param>
-/// <param name="story">Told of it.</param>
-/// <param name="outbox">Sends.</param>
-/// <param name="packets">To all other sites.</param>
-/// <param name="keep">Makes the site's memory durable: nobody hears of what a restart might forget.</param>
+/// <summary>
+/// Revokes a model's knowledge at this site, and notifies the sites that may have received it. A site accepts a revocation from the site
+/// that gave it the knowledge.
+/// </summary>
+/// <param name="site">The local site.</param>
+/// <param name="story">Reports each revocation.</param>
+/// <param name="outbox">Sends the messages.</param>
+/// <param name="packets">The channel to all other sites.</param>
+/// <param name="keep">Saves the site's state. It runs before other sites are notified, so that a restart cannot undo a revocation.</param>
 internal sealed class Revocations(ISite site, SiteEvents story, Outbox outbox, IChannel packets, Func<CancellationToken, Task> keep)
 {
-    /// <summary>Believes a model no longer, and tells all sites; nothing where it is known.</summary>
+    /// <summary>Revokes a model and notifies all sites. Does nothing if the model is already revoked.</summary>
     public async Task RevokeAsync(ulong source, string by, long batch, CancellationToken cancellationToken)
     {
         if (site.Revoked.Contains(source))
@@ -30,8 +33,11 @@ internal sealed class Revocations(ISite site, SiteEvents story, Outbox outbox, I
         }
     }
 
-    /// <summary>Whoever gave something may take it back; whoever passed it on passes this on too, so that every descendant hears of it from a giver of its own.</summary>
-    /// <exception cref="PayloadException">The message is none.</exception>
+    /// <summary>
+    /// Handles a revocation from a site that gave this one the knowledge. It is passed on, so that every receiver gets it from its own
+    /// helper.
+    /// </summary>
+    /// <exception cref="PayloadException">The message is not a revocation.</exception>
     public async Task HearAsync(WorkerId giver, ReadOnlyMemory<byte> head, long batch, CancellationToken cancellationToken)
     {
         var source = Source(head.Span);
@@ -41,7 +47,7 @@ internal sealed class Revocations(ISite site, SiteEvents story, Outbox outbox, I
         }
     }
 
-    /// <summary>Tells a site that has just come.</summary>
+    /// <summary>Sends all revocations to a site that has joined.</summary>
     public void Greet(WorkerId worker)
     {
         foreach (var source in site.Revoked)

@@ -6,7 +6,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>Tells what happens at a worker: JSON for the job's event topic and the worker's record, a line for the terminal.</summary>
+/// <summary>Reports a worker's events as JSON for the job's event topic and the worker's record, and as lines for the terminal.</summary>
 internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> classes)
 {
     // By then the help has shown what it is worth, and the site has not learned much by itself.
@@ -17,11 +17,11 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     private readonly string _self = context.Worker.Id.Value;
     private long? _publicScore;
 
-    /// <summary>A live site lacks something else than before.</summary>
+    /// <summary>Reports that a live site's needs have changed.</summary>
     public void Waiting(long batch, string agent, string needs) =>
         Tell(Event("waiting", batch) with { Reason = $"{agent} {needs}" }, needs);
 
-    /// <summary>A live site has other rows or specialists than before.</summary>
+    /// <summary>Reports that a live site's rows or specialists have changed.</summary>
     public void Known(long batch, IReadOnlyList<SiteClass> known) => Tell(Event("known", batch) with { Known = known }, null);
 
     /// <summary>A live site has received classes that people have added elsewhere.</summary>
@@ -44,7 +44,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         }
     }
 
-    /// <summary>Alarms in a row are one piece of news; the worker's own record has them all.</summary>
+    /// <summary>Reports drift. Consecutive alarms are published once, but the worker's own record has them all.</summary>
     public void Drift(long batch, bool isNews) => Tell(Event("drift", batch), isNews ? "its data changes" : null, isNews);
 
     public void Request(long batch, uint number, KnowledgeRequest request)
@@ -70,7 +70,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
     public void Wish(long batch, uint number, string helper) =>
         Tell(Event("request", batch) with { Request = number, Peer = helper, WholeModel = true }, null);
 
-    /// <summary>A live site has answered such a request; 0 bytes where it has no model that is closer.</summary>
+    /// <summary>Reports a live site's answer to a request for a model. 0 bytes means that it has no closer model.</summary>
     public void Lent(long batch, uint number, string target, int bytes, string? content) =>
         Tell(
             Event("sent", batch) with
@@ -175,7 +175,9 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             $"no longer uses what it got from {Hex(source)}, because {Agent(by)} has revoked it"
         );
 
-    /// <summary>Tells the first refused message of a peer, the tenth, the hundredth and so on: who floods us must not make us flood others.</summary>
+    /// <summary>
+    /// Reports a peer's first refused message, the tenth, the hundredth and so on. A flood of bad messages thus causes no flood of events.
+    /// </summary>
     public void Refused(long batch, string peer, string why)
     {
         var count = _refused[peer] = _refused.GetValueOrDefault(peer) + 1;
@@ -193,17 +195,19 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
         }
     }
 
-    /// <summary>Tells that a run is no longer in step, and so need not decide what a run in memory decides.</summary>
+    /// <summary>Reports that the run has left lockstep, so its decisions may differ from those of a run in memory.</summary>
     public void OutOfStep(long batch, string why) =>
         Tell(Event("outOfStep", batch) with { Reason = why }, $"is not at the same batch as the others: {why}");
 
     public void Restored(long batch, IEnumerable<ulong> served) =>
         Tell(Event("restored", batch) with { Classes = Names(served) }, $"continues at batch {batch}");
 
-    /// <summary>Only for the worker's own record: from here on its stream counts.</summary>
+    /// <summary>Marks the end of the warm-up, in the worker's own record only.</summary>
     public void Warm() => Tell(Event("warm", 0), null, isForAll: false);
 
-    /// <summary>A figure a batch is no news for a broker: it gets the one when the site asks for help, and the one when it has used help for a while.</summary>
+    /// <summary>
+    /// Records a score. To limit traffic, it goes to the broker only when the site asks for help, and after it has used help for a while.
+    /// </summary>
     public void Score(long batch, SiteScore score)
     {
         var isForAll = batch >= _publicScore;
@@ -228,7 +232,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
             Relative = isRelative ? true : null,
         };
 
-    // A live site says itself what it waits for.
+    // A live site reports its needs itself.
     private string? RankingLine(string target, IReadOnlyList<RankedHelper> helpers)
     {
         if (helpers.Count > 0)

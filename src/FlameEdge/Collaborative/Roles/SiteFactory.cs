@@ -8,7 +8,7 @@ using FlameEdge.Tasklets;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>What a site of a job is made of: its rows, its name and seed, its settings, its network.</summary>
+/// <summary>Creates the parts of a job's site: its rows, name, seed, settings and network.</summary>
 internal static class SiteFactory
 {
     /// <summary>The job's stored stream, or this worker's dataset.</summary>
@@ -36,7 +36,9 @@ internal static class SiteFactory
         return job.Canoe.Value is { } value ? new ValueBatches(rows, test, value, job) : new DatasetBatches(rows, test, job);
     }
 
-    /// <summary>Who the site is. A stored stream's seed is the job's, so that a run over a broker draws what a run in memory draws.</summary>
+    /// <summary>
+    /// Returns the site's setup. A stored stream provides the seed, so that a run over a broker draws the same numbers as a run in memory.
+    /// </summary>
     public static SiteSetup SetupOf(RoleContext context, IBatchSource source) =>
         new()
         {
@@ -47,17 +49,17 @@ internal static class SiteFactory
             Seed = (source as StoredBatches)?.Seed ?? Seeds.Derive(context.Job.Seed, context.Worker.Id.Value, 0),
         };
 
-    /// <summary>What it sends where a share of packets is bad; null for a site that is honest.</summary>
+    /// <summary>Returns the packets to send if a share of them is bad; null for an honest site.</summary>
     public static StoredOffers? OffersOf(RoleContext context, IBatchSource source) =>
         context.Job.Canoe.Offers is { } share ? (source as StoredBatches)?.Offers(share) : null;
 
-    /// <summary>How it learns: the job's terms, and a stored stream's own figures for replay.</summary>
+    /// <summary>Returns the job's settings, with a stored stream's own values for replay.</summary>
     public static CanoeSettings SettingsOf(RoleContext context, IBatchSource source) =>
         source is StoredBatches stored
             ? stored.Settings(CanoeTerms.SettingsOf(context.Job.Canoe))
             : CanoeTerms.SettingsOf(context.Job.Canoe);
 
-    /// <summary>The site, with a network of its own that it does not dispose: of classes, or of regions of a value.</summary>
+    /// <summary>Creates the site, for classes or for regions of a value. The site does not dispose its network.</summary>
     public static ISite SiteOf(RoleContext context, IBatchSource source, ISiteModel model) =>
         source is ValueBatches values
             ? new RegionSite(SetupOf(context, source), values.Regions, model, SettingsOf(context, source), context.Time)

@@ -8,20 +8,24 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>A site's durable memory: its rows, network, specialists and counts in one blob, named by a document that is committed after it.</summary>
-/// <remarks>What is remembered last is whole, whenever the process dies: the blob before it is removed only when the document no longer names it.</remarks>
+/// <summary>
+/// Stores a site's rows, network, specialists and counts in one blob. A document that names the blob is committed after it.
+/// </summary>
+/// <remarks>
+/// The last saved state is complete whenever the process dies. The previous blob is removed only after the document names the new one.
+/// </remarks>
 internal sealed class SiteMemory(IStateStore state, WorkerId owner)
 {
     /// <summary>The collection of the documents, one per site.</summary>
     public const string Collection = "sites";
 
-    // 1, or none said: no other form was ever released. What another program wrote differently must not be taken for damage.
+    // Only format 1, or no number, was ever released. The number keeps a later format from being mistaken for damage.
     private const int Format = 1;
 
     private string? _blob;
 
-    /// <summary>Brings a fresh site to where it was; false where nothing is remembered.</summary>
-    /// <exception cref="StateException">What is stored belongs to another job, is of a later form, or its file is gone.</exception>
+    /// <summary>Restores a new site from its stored state. Returns false if none is stored.</summary>
+    /// <exception cref="StateException">The state belongs to another job, has a later format, or its file is missing.</exception>
     public async Task<bool> RecallAsync(ISite site, HelperDirectory? directory, CancellationToken cancellationToken)
     {
         if (await state.ReadAsync(Collection, owner.Value, cancellationToken) is not { } json)
@@ -54,7 +58,7 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
         return true;
     }
 
-    /// <summary>Makes what the site is now durable.</summary>
+    /// <summary>Saves the site's current state durably.</summary>
     public async Task KeepAsync(ISite site, HelperDirectory? directory, CancellationToken cancellationToken)
     {
         var writer = new SnapshotWriter();
@@ -81,11 +85,11 @@ internal sealed class SiteMemory(IStateStore state, WorkerId owner)
     }
 }
 
-/// <summary>Where a site's memory is.</summary>
+/// <summary>The document that names a site's stored state.</summary>
 /// <param name="Blob">The file.</param>
 /// <param name="Batches">Batches learned when it was written.</param>
-/// <param name="Trust">Trust in helpers, where the site ranks by itself.</param>
-/// <param name="Format">Of the file; 0 where none is said.</param>
+/// <param name="Trust">The trust in helpers, if the site ranks them itself.</param>
+/// <param name="Format">The format of the file; 0 if the document has no number.</param>
 internal sealed record StoredSite(string Blob, long Batches, Dictionary<string, double[]>? Trust, int Format = 0);
 
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]

@@ -10,7 +10,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>A site's ends of its channels: takes what comes in its order and gives it to whoever it concerns. What cannot be read is told in one line and dropped.</summary>
+/// <summary>Receives a site's messages in order and dispatches them. An unreadable message is reported in one line and dropped.</summary>
 internal sealed class SiteMessages : IAsyncDisposable
 {
     private const int MostTaken = 64;
@@ -76,20 +76,20 @@ internal sealed class SiteMessages : IAsyncDisposable
         _classNews = site is SharedSite { Classes: var classes } ? new(classes, story, _outbox, _packets) : null;
     }
 
-    /// <summary>The site's own ranking; null where a directory ranks.</summary>
+    /// <summary>The site's own ranking; null if a directory ranks.</summary>
     public HelperDirectory? Own { get; }
 
     /// <summary>Batches before the first that counts.</summary>
     public required int WarmUp { get; init; }
 
-    /// <summary>True where the job is over: the directory has said so or is gone for good, or all sites are done.</summary>
+    /// <summary>True if the job is over: the directory has ended it or is gone for good, or all sites are done.</summary>
     public bool IsOver => _isEnded || (_announcements.IsDone && _attendance.IsOver);
 
     private long Batch => _site.Batches - WarmUp;
 
     private IEnumerable<IChannel> Channels => new[] { _metadata, _requests, _packets }.OfType<IChannel>();
 
-    /// <summary>Announces the site, so many batches strong.</summary>
+    /// <summary>Joins the channels and announces the site's number of batches.</summary>
     public async Task JoinAsync(long? samples, CancellationToken cancellationToken)
     {
         foreach (var channel in Channels.Reverse())
@@ -98,7 +98,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until everybody of the plan is there, as long as lockstep waits.</summary>
+    /// <summary>Waits until all planned workers are present, for at most the lockstep timeout.</summary>
     public Task MeetAllAsync(CancellationToken cancellationToken) =>
         AwaitAsync(
             () =>
@@ -111,7 +111,7 @@ internal sealed class SiteMessages : IAsyncDisposable
             cancellationToken
         );
 
-    /// <summary>Takes what has come, and what comes while time is left.</summary>
+    /// <summary>Handles the waiting events, and new ones while time is left.</summary>
     public async Task TakeUntilAsync(Func<TimeSpan> left, CancellationToken cancellationToken)
     {
         for (var taken = 0; taken < MostTaken || left() > TimeSpan.Zero; taken++)
@@ -127,7 +127,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         }
     }
 
-    /// <summary>Takes one event; false where none came in time.</summary>
+    /// <summary>Handles one event. Returns false if none arrived in time.</summary>
     public async Task<bool> TakeAsync(TimeSpan wait, CancellationToken cancellationToken)
     {
         _announcements.CatchUp();
@@ -156,7 +156,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         return true;
     }
 
-    /// <summary>Waits where several targets are kept in step until this one may learn a batch.</summary>
+    /// <summary>If several targets run in lockstep, waits for this site's turn to learn a batch.</summary>
     public Task AwaitTurnAsync(long batch, CancellationToken cancellationToken) =>
         _turns is null ? Task.CompletedTask : AwaitAsync(() => _turns.IsDue(batch), batch, "another site is first", cancellationToken);
 
@@ -170,7 +170,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         }
     }
 
-    /// <summary>Hands the site what has come back before a batch; in lockstep exactly what is due by then.</summary>
+    /// <summary>Delivers the received answers to the site before a batch. In lockstep, it delivers exactly those that are due.</summary>
     public async Task DeliverAsync(long batch, CancellationToken cancellationToken)
     {
         var due = batch - 1;
@@ -183,7 +183,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         _target.Deliver(due, batch);
     }
 
-    /// <summary>Tells what came of a batch, and asks where the site wants to.</summary>
+    /// <summary>Reports the result of a batch, and sends its requests.</summary>
     public void Tell(SiteStep step, long batch)
     {
         _target.Tell(step, batch);
@@ -193,7 +193,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         }
     }
 
-    /// <summary>The stream is over; the site goes on helping until all are.</summary>
+    /// <summary>Announces the end of the stream. The site continues to help until all sites are done.</summary>
     public void Done(long batch)
     {
         _story.Done(batch);
@@ -213,13 +213,13 @@ internal sealed class SiteMessages : IAsyncDisposable
     /// <summary>Bytes of models that neighbours have sent today.</summary>
     public long BytesToday => _lending?.BytesToday ?? 0;
 
-    /// <summary>Asks a neighbour for a model where a live site needs one.</summary>
+    /// <summary>Asks a neighbour for a model if a live site needs one.</summary>
     public void AskForModel() => _lending?.Ask(Batch);
 
     /// <summary>Sends the classes that people have added to the other live sites.</summary>
     public void SpreadClasses() => _classNews?.Spread();
 
-    /// <summary>Believes a model no longer, and tells those to whom something of it may have gone.</summary>
+    /// <summary>Revokes a model, and notifies the sites that may have received its knowledge.</summary>
     public Task RevokeAsync(ulong source, string by, CancellationToken cancellationToken) =>
         _revocations.RevokeAsync(source, by, Batch, cancellationToken);
 
@@ -248,11 +248,11 @@ internal sealed class SiteMessages : IAsyncDisposable
         await _inbox.DisposeAsync();
     }
 
-    // Goes on taking what comes, as long as lockstep waits.
+    // Handles events until the condition holds, for at most the lockstep timeout.
     private async Task AwaitAsync(Func<bool> isSo, long batch, string complaint, CancellationToken cancellationToken)
     {
         var start = _context.Time.GetTimestamp();
-        var wait = _context.Job.Canoe.Lockstep!.Wait; // Only in lockstep does anybody wait.
+        var wait = _context.Job.Canoe.Lockstep!.Wait; // This method is called only in lockstep.
         await TakeUntilAsync(() => isSo() ? TimeSpan.Zero : wait - _context.Time.GetElapsedTime(start), cancellationToken);
         if (!isSo())
         {
@@ -260,7 +260,7 @@ internal sealed class SiteMessages : IAsyncDisposable
         }
     }
 
-    // Somebody came or went. Who has come back has forgotten what it was asked.
+    // Handles an arrival or a departure. A worker that returns has lost its pending requests.
     private void Meet(IChannel from, ChannelEvent item)
     {
         if (item is PeerLeft && from == _metadata)

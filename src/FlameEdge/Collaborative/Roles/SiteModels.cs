@@ -12,7 +12,9 @@ internal static class SiteModels
 {
     private const double Momentum = 0.9;
 
-    /// <summary>A plain network in C# for softmax and mlp; an engine's where the job names a runtime, or the model is a lenet.</summary>
+    /// <summary>
+    /// Opens a plain C# network for softmax and mlp. Uses an engine if the job names a runtime, or if the model is a lenet.
+    /// </summary>
     /// <exception cref="TopologyException">The job names no model, or one that a site cannot have.</exception>
     public static ISiteModel Open(RoleContext context, IBatchSource source)
     {

@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>What texts for people call the sites of a job.</summary>
+/// <summary>Names a job's sites in texts for people.</summary>
 internal static class SiteNames
 {
     /// <summary>The agent of a live site, with the dataset if the agent has several sites. In other jobs, the worker.</summary>

@@ -4,14 +4,15 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>Reports what a live site knows and lacks: as events, and in its agent's retained state for those who look later.</summary>
-/// <param name="context">The job's terms.</param>
+/// <summary>Reports what a live site knows and lacks, as events and in its agent's retained state.</summary>
+/// <param name="context">The job and the worker.</param>
 /// <param name="site">The site.</param>
 /// <param name="rows">Its windows.</param>
 /// <param name="story">Posts the events.</param>
 internal sealed class SiteReports(RoleContext context, SharedSite site, LiveRows rows, SiteEvents story)
 {
-    // A dataset's label gives rows without end, and some lines cost money. So a small change waits, and in many rows it does not count.
+    // A dataset's label adds rows all the time, and some links are metered. So a small change is reported late, or not at all if there are
+    // many rows.
     private const int ChangedShare = 10;
     private const int ManyRows = 500;
     private static readonly TimeSpan s_smallChangeWaits = TimeSpan.FromMinutes(1);

@@ -9,11 +9,11 @@ using FlameEdge.Topology;
 namespace FlameEdge.Collaborative.Roles;
 
 /// <summary>
-/// A Canoe site as a worker of a job: learns its stream batch by batch, asks when its data changes, and helps others all the while. Steps:
-/// <c>open &gt;&gt; (meet &gt;&gt; learn &gt;&gt; keep &gt;&gt; tell)* &gt;&gt; serve &gt;&gt; leave</c>.
+/// A Canoe site as a worker of a job. It learns its stream batch by batch, asks for help when its data change, and helps other sites.
+/// Steps: <c>open &gt;&gt; (meet &gt;&gt; learn &gt;&gt; keep &gt;&gt; tell)* &gt;&gt; serve &gt;&gt; leave</c>.
 /// </summary>
 /// <param name="context">The worker's place, channels and data.</param>
-/// <param name="rows">Opens the rows it learns from; the job's dataset or stored stream where null.</param>
+/// <param name="rows">Opens the rows to learn from. If null, the site uses the job's dataset or stored stream.</param>
 public sealed class SiteRole(RoleContext context, Func<RoleContext, CancellationToken, Task<IBatchSource>>? rows = null) : IRole
 {
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
@@ -28,16 +28,16 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
     private long _kept;
     private long _started;
 
-    private long Index => _site!.Batches; // Open since the first step.
+    private long Index => _site!.Batches; // The first step has set _site.
 
     private long Batch => Index - _source!.WarmUp;
 
-    /// <summary>True in lockstep where the stream has no rows for this site: it learns only as far as others need it.</summary>
+    /// <summary>True in lockstep if the stream has no rows for this site. It then learns only as far as other sites need.</summary>
     private bool IsFollower => _terms.Lockstep is not null && _source is Stored.StoredBatches { HasStream: false };
 
     private bool IsStreamOver => _source!.Length is { } length && Index >= length;
 
-    /// <summary>True where a site has stored what it learned.</summary>
+    /// <summary>True if a site has stored what it learned.</summary>
     public static async Task<bool> HasProgressAsync(IStateStore state, CancellationToken cancellationToken) =>
         (await state.ListAsync(SiteMemory.Collection, cancellationToken)).Count > 0;
 
@@ -93,7 +93,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         }
     }
 
-    // Takes what has come until the next batch is due.
+    // Receives messages until the next batch is due.
     private async Task MeetAsync(CancellationToken cancellationToken)
     {
         if (Batch < 0)
@@ -104,9 +104,9 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         if (_started == 0)
         {
             _started = context.Time.GetTimestamp();
-            if (Batch == 0) // A restart in the middle begins nothing.
+            if (Batch == 0) // A restart in mid-stream does not report the end of the warm-up again.
             {
-                _events!.Warm(); // Open since the first step.
+                _events!.Warm(); // The first step has set _events.
             }
         }
 
@@ -125,7 +125,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         _step = await context.Compute.RunAsync(1, () => _site.Learn(batch), cancellationToken);
     }
 
-    // Before anybody hears of a decision it is durable: who was told that a specialist is in use can rely on it.
+    // A decision is saved before it is reported, so other workers can rely on a report that a specialist is in use.
     private async Task RememberAsync(CancellationToken cancellationToken)
     {
         if (
@@ -148,7 +148,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
 
     private async Task TellAsync(CancellationToken cancellationToken)
     {
-        _messages!.Tell(_step!, Batch - 1); // Learned just now.
+        _messages!.Tell(_step!, Batch - 1); // The learn step has set _step.
         if (_terms.ScoreEvery > 0 && Index % _terms.ScoreEvery == 0 && _source!.Test(Index - 1) is { } test)
         {
             _events!.Score(Batch - 1, _site!.Score(test));
@@ -160,7 +160,7 @@ public sealed class SiteRole(RoleContext context, Func<RoleContext, Cancellation
         }
     }
 
-    // A follower comes as far as the target is; everybody else is where it is.
+    // A follower advances to the target's batch. Other sites do not.
     private async Task ComeToAsync(long batch, CancellationToken cancellationToken)
     {
         while (IsFollower && Batch < batch && !IsStreamOver)

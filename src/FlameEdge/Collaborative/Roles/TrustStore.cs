@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Roles;
 
-/// <summary>A directory's durable memory: trust. Records need none, since sites send them again to a directory that has come back.</summary>
+/// <summary>Stores a directory's trust counts. Records are not stored, because sites send them again when the directory returns.</summary>
 internal sealed class TrustStore(IStateStore state, WorkerId owner)
 {
     private const string Collection = "trust";

@@ -2,7 +2,9 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>|E_c[a] − E_rest[a]|: how differently the unit answers to the class. Needs no gradient.</summary>
+/// <summary>
+/// Scores a unit by |E_c[a] − E_rest[a]|, the difference of its mean activation on the class and on the rest. Needs no gradient.
+/// </summary>
 public sealed class ActivationSignificance : ISignificance
 {
     /// <inheritdoc/>

@@ -4,7 +4,10 @@ using FlameEdge.Collaborative.Packets;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>The changes of hidden weights since a common ancestor that matter most for a class, and its output row (§4.7, our design). Of use only where target and helper began as the same network.</summary>
+/// <summary>
+/// Extracts a class's output row, and the most significant changes of hidden weights since a common ancestor (§4.7, our design). Target and
+/// helper must have begun as the same network.
+/// </summary>
 public static class AlignedExtractor
 {
     /// <summary>The <paramref name="count"/> largest |Δw · (E_c[∂m/∂w] − E_rest[∂m/∂w])| of the hidden layers.</summary>
@@ -26,7 +29,9 @@ public static class AlignedExtractor
         return new AlignedDelta(indices, scale, bytes, rowScale, row, last.Biases(model.Parameters)[sample.Label]);
     }
 
-    /// <summary>The parameters of <paramref name="model"/> with a class's deltas and row written in; null where they do not fit it.</summary>
+    /// <summary>
+    /// Returns the parameters of <paramref name="model"/> with a class's deltas and row applied, or null if they do not fit.
+    /// </summary>
     public static float[]? Apply(AlignedDelta aligned, ISiteModel model, ReadOnlySpan<float> ancestor, int label)
     {
         var last = model.Layers[^1];

@@ -1,30 +1,33 @@
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>How a helper cuts knowledge out of its network; defaults as recommended for common data.</summary>
+/// <summary>The settings with which a helper extracts knowledge from its network. The defaults suit common data.</summary>
 public sealed record ExtractionSettings
 {
-    /// <summary>What tells which units matter.</summary>
+    /// <summary>The criterion that ranks the units.</summary>
     public ISignificance Significance { get; init; } = new TaylorSignificance();
 
-    /// <summary>Units to keep per dense hidden layer; an eighth of those beyond the list.</summary>
+    /// <summary>The number of units to keep in each dense hidden layer. Layers beyond the list keep an eighth.</summary>
     public IReadOnlyList<int> Units { get; init; } = [8, 4];
 
-    /// <summary>Channels to keep per convolution; an eighth of those beyond the list.</summary>
+    /// <summary>The number of channels to keep in each convolution. Convolutions beyond the list keep an eighth.</summary>
     public IReadOnlyList<int> Channels { get; init; } = [3, 6];
 
-    /// <summary>Most bytes of one class's weights.</summary>
+    /// <summary>The size limit for the weights of one class, in bytes.</summary>
     public int BudgetBytes { get; init; } = 64 << 10;
 
-    /// <summary>Rows of the class used, at most; three times as many of the others. Only distinct rows are kept, repeats would train the specialist on few.</summary>
+    /// <summary>
+    /// The maximum number of rows of the class to use; other classes give three times as many. Only distinct rows are kept, because repeats
+    /// would train the specialist on few rows.
+    /// </summary>
     public int Examples { get; init; } = 240;
 
-    /// <summary>Passes over them when what was cut is repaired.</summary>
+    /// <summary>The number of passes over the examples that repair an extracted specialist.</summary>
     public int RepairEpochs { get; init; } = 40;
 
-    /// <summary>Single weights to keep in place of whole units, each with its place; 0 for units.</summary>
+    /// <summary>The number of single weights to keep, each with its index, in place of whole units. 0 keeps whole units.</summary>
     public int ScatteredWeights { get; init; }
 
-    /// <summary>Values that a refresh changes at most, of what a target already has.</summary>
+    /// <summary>The maximum number of values that a refresh changes in a target's specialist.</summary>
     public int RefreshedValues { get; init; } = 96;
 
     /// <summary>Hidden weights sent as deltas against a common ancestor; 0 for none.</summary>

@@ -2,9 +2,9 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>A helper's rows of a class and of others, a fifth of each kept aside for the test of what was cut.</summary>
+/// <summary>A helper's rows of a class and of other classes. A fifth of each is held out to test the specialist.</summary>
 /// <param name="Positives">Rows of the class.</param>
-/// <param name="Negatives">Rows of other classes, evenly over them where there are enough.</param>
+/// <param name="Negatives">Rows of other classes, spread evenly over them if there are enough.</param>
 /// <param name="HeldPositives">Rows of the class kept aside.</param>
 /// <param name="HeldNegatives">Other rows kept aside.</param>
 /// <param name="Rest">The other classes.</param>
@@ -45,7 +45,7 @@ internal sealed record HeldOutRows(
         return [.. order.Take(count).Select(row => rows[row])];
     }
 
-    // One row of each class in turn, so that the classes are as even as they can be, and so are both parts.
+    // Takes one row of each class in turn, so that the training and held-out parts are both as balanced as possible.
     private static List<float[]> Spread(List<List<float[]>> classes, int count)
     {
         List<float[]> spread = [];

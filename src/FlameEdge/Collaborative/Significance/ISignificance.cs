@@ -2,13 +2,15 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>Says how much each hidden unit of a network matters for one class.</summary>
+/// <summary>Scores how much each hidden unit of a network matters for one class.</summary>
 public interface ISignificance
 {
-    /// <summary>What settings call it: <c>taylor</c>, <c>fisher</c>, <c>activation</c>, <c>magnitude</c>, <c>random</c>.</summary>
+    /// <summary>
+    /// The criterion's name in settings: <c>taylor</c>, <c>fisher</c>, <c>activation</c>, <c>magnitude</c> or <c>random</c>.
+    /// </summary>
     string Name { get; }
 
-    /// <summary>Scores of the units of every hidden layer, larger for more: [hidden layers][units].</summary>
+    /// <summary>Returns the scores of all hidden units as [hidden layers][units]. A larger score means a more significant unit.</summary>
     float[][] Score(ISiteModel model, ClassSample sample);
 }
 

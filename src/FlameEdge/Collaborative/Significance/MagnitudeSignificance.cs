@@ -3,7 +3,7 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>The norm of the weights that lead into the unit: looks at neither class nor data, kept for comparison.</summary>
+/// <summary>Scores a unit by the norm of its input weights. It ignores class and data, and serves as a baseline.</summary>
 public sealed class MagnitudeSignificance : ISignificance
 {
     /// <inheritdoc/>

@@ -3,7 +3,7 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>Units by lot: what a criterion must beat.</summary>
+/// <summary>Scores units at random. It is the baseline that other criteria must beat.</summary>
 public sealed class RandomSignificance(ulong seed) : ISignificance
 {
     /// <inheritdoc/>

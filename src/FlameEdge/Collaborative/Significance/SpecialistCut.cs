@@ -4,7 +4,10 @@ using FlameEdge.Collaborative.Packets;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>What is left of a network when only some units speak for one class: a dense network with one output, on kept channels where the network begins with convolutions.</summary>
+/// <summary>
+/// The units kept of a network for one class, as a dense network with one output. If the network begins with convolutions, their kept
+/// channels come first.
+/// </summary>
 /// <param name="Network">[inputs, units…, 1]</param>
 /// <param name="Units">Which units of the dense hidden layers were kept.</param>
 /// <param name="Front">The kept channels; null without convolutions.</param>
@@ -16,7 +19,7 @@ internal sealed record SpecialistCut(
     IReadOnlyList<UnitChoice> Channels
 )
 {
-    /// <summary>A copy of a stage at work, to be passed on.</summary>
+    /// <summary>Copies an active stage, to pass it on to another site.</summary>
     public static SpecialistCut Of(Stage known)
     {
         var copy = new DenseNetwork([.. known.Network.Layers.Select(layer => layer.Inputs), 1]);
@@ -77,7 +80,7 @@ internal sealed record SpecialistCut(
     private static float[] Select(ReadOnlySpan<float> row, UnitChoice? below, InputAveraging averaging) =>
         below is null ? averaging.Sums(row) : Selected(row, below);
 
-    // What comes from a unit below is one weight, or a block of them: one for each position of a channel.
+    // Each unit of the previous layer has one weight, or for a channel, one weight for each position.
     private static float[] Selected(ReadOnlySpan<float> row, UnitChoice? below)
     {
         if (below is null)

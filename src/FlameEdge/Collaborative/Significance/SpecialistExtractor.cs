@@ -5,21 +5,28 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>Cuts what a network knows of one class out of it: a small one-against-rest network that stands alone (§4, our design).</summary>
-/// <remarks>Keeps the most significant whole units, repairs what is left on the helper's own rows, calibrates it to log-odds, quantizes it and tests what was quantized on rows kept aside.</remarks>
+/// <summary>Extracts a network's knowledge of one class as a small, independent one-against-rest network (§4, our design).</summary>
+/// <remarks>
+/// It keeps the most significant whole units and repairs them on the helper's rows. It then calibrates the result to log-odds, quantizes
+/// it, and tests it on held-out rows.
+/// </remarks>
 public sealed class SpecialistExtractor(ISignificance significance, ExtractionSettings settings)
 {
     private const int BatchRows = 32;
     private const float RepairRate = 0.02f;
     private static readonly PacketOrigin s_nowhere = new("", 0, 0, DateTimeOffset.MaxValue);
 
-    /// <summary>What <paramref name="model"/> knows of <paramref name="label"/>; null where <paramref name="examples"/> are too few to cut and test it, the model has no hidden layer to cut, or its images are larger than packets take (a common backbone is the way then).</summary>
+    /// <summary>
+    /// Extracts the specialist for <paramref name="label"/> from <paramref name="model"/>. Returns null if there are too few
+    /// <paramref name="examples"/>, or the model has no hidden layer. Also returns null if its images are too large for packets; use a
+    /// common backbone then.
+    /// </summary>
     /// <param name="labelId">Hash of the label's name.</param>
     /// <param name="label">The class among the model's.</param>
     /// <param name="model">The network; its parameters stay.</param>
-    /// <param name="known">A stage of the class at work in this site, whose knowledge is passed on in place of the network's; null for none.</param>
+    /// <param name="known">An active stage of the class, which is passed on in place of the network's knowledge; null for none.</param>
     /// <param name="examples">Rows of the class and of others.</param>
-    /// <param name="averaging">What is done to samples first.</param>
+    /// <param name="averaging">The averaging that is applied to samples first.</param>
     /// <param name="random">Draws rows.</param>
     public ClassKnowledge? Extract(
         ulong labelId,
@@ -57,11 +64,17 @@ public sealed class SpecialistExtractor(ISignificance significance, ExtractionSe
         return knowledge with { Origin = known?.Origin.ModelHash ?? 0, Claims = Test(knowledge, rows, averaging) };
     }
 
-    /// <summary>How samples are averaged for specialists of <paramref name="model"/> where a target wishes <paramref name="wished"/>: not at all before convolutions, whose windows were learned at full resolution.</summary>
+    /// <summary>
+    /// Returns the averaging for specialists of <paramref name="model"/> when a target requests <paramref name="wished"/>. Convolutions get
+    /// none, because their windows were learned at full resolution.
+    /// </summary>
     public static InputAveraging Averaging(ISiteModel model, InputAveraging wished) =>
         model.Layers is [{ Convolution: not null }, ..] ? wished with { Factor = 1 } : wished;
 
-    /// <summary>Units to keep of each hidden layer of <paramref name="model"/>: an eighth, or what the settings say, shrunk in proportion until the class fits the budget.</summary>
+    /// <summary>
+    /// Returns the number of units to keep in each hidden layer of <paramref name="model"/>. The counts come from the settings, or are an
+    /// eighth, and shrink in proportion to fit the budget.
+    /// </summary>
     public int[] UnitCounts(ISiteModel model, int inputs)
     {
         var convolutions = model.Layers.Count(layer => layer.Convolution is not null);

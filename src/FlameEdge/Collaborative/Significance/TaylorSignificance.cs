@@ -2,7 +2,10 @@ using FlameEdge.Collaborative.Networks;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>I(u) = |E_c[a ∂m/∂a] − E_rest[a ∂m/∂a]|: what the class's margin would lose without the unit, to first order, beyond what it loses on other classes (§4.2, our design).</summary>
+/// <summary>
+/// Scores a unit by I(u) = |E_c[a ∂m/∂a] − E_rest[a ∂m/∂a]| (§4.2, our design). This is the first-order loss of the class's margin without
+/// the unit, beyond the loss on other classes.
+/// </summary>
 /// <seealso href="https://arxiv.org/abs/1611.06440">Molchanov et al. 2017, for the first-order criterion in pruning</seealso>
 public sealed class TaylorSignificance : ISignificance
 {

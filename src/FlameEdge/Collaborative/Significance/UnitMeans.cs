@@ -3,7 +3,10 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>Means over rows of what the units of hidden layers show. A channel of a convolution is one unit: what it shows is summed over its positions (§4.2).</summary>
+/// <summary>
+/// Averages the activations and gradients of hidden units over rows. A channel of a convolution is one unit, summed over its positions
+/// (§4.2).
+/// </summary>
 internal static class UnitMeans
 {
     private delegate float Reading(ReadOnlySpan<float> activations, ReadOnlySpan<float> gradients);

@@ -3,8 +3,14 @@ using FlameEdge.Collaborative.Boosting;
 
 namespace FlameEdge.Collaborative.Significance;
 
-/// <summary>Single weights in place of whole units: |w · (E_c[∂s/∂w] − E_rest[∂s/∂w])| of a specialist that still has all units, s being its score (§4.2's weight-level form; our design).</summary>
-/// <remarks>At equal bytes whole units do better (§9.2), for a weight needs its place beside it; a budget below that of one unit per layer is the case for this.</remarks>
+/// <summary>
+/// Selects single weights in place of whole units, by |w · (E_c[∂s/∂w] − E_rest[∂s/∂w])|. Here s is the score of a specialist that still
+/// has all units (§4.2's weight-level form; our design).
+/// </summary>
+/// <remarks>
+/// At equal size, whole units do better (§9.2), because each single weight also needs its index. Use this if the budget is below one unit
+/// per layer.
+/// </remarks>
 internal static class WeightSelection
 {
     /// <summary>1 for the <paramref name="count"/> most significant parameters and the output's bias, 0 for the others.</summary>
@@ -29,7 +35,7 @@ internal static class WeightSelection
         return mask;
     }
 
-    /// <summary>Takes everything away that <paramref name="mask"/> does not keep.</summary>
+    /// <summary>Sets the parameters to zero that <paramref name="mask"/> does not keep.</summary>
     public static void Apply(Stage stage, float[] mask)
     {
         var parameters = stage.Network.Parameters.ToArray();

@@ -57,7 +57,7 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
         Take(8L * into.Length).CopyTo(MemoryMarshal.AsBytes(into));
     }
 
-    /// <exception cref="StateException">It does not hold.</exception>
+    /// <exception cref="StateException">The condition is false.</exception>
     public static void Require(bool holds, string what)
     {
         if (!holds)

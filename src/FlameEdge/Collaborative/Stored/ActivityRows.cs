@@ -27,7 +27,7 @@ internal static class ActivityRows
         double[][] rows = [.. Enumerable.Range(0, table.Count).Select(row => columns.Select(column => column[row]).ToArray())];
         var normalisation = Normalisation.Of(rows, train, bound: 4);
 
-        // The histogram's shares and the time between peaks know no gain.
+        // The gain does not affect the histogram's shares or the time between peaks.
         bool[] isLevel = [.. names.Select(name => s_levels.Any(level => name.EndsWith(level, StringComparison.Ordinal)))];
         return new StreamRows(
             [names.Length],

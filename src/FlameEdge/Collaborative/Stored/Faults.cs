@@ -6,7 +6,10 @@ namespace FlameEdge.Collaborative.Stored;
 /// <summary>Packets as bad helpers would send them.</summary>
 internal static class Faults
 {
-    /// <summary>The packet with a fault: <c>inverted</c> sign, <c>random</c> weights, <c>always</c> on, <c>false-name</c> of another class; null for an honest one.</summary>
+    /// <summary>
+    /// Returns the packet with a fault: <c>inverted</c> sign, <c>random</c> weights, <c>always</c> on, or <c>false-name</c> for another
+    /// class. A null fault leaves it unchanged.
+    /// </summary>
     public static byte[] Apply(string? fault, byte[] packet, Func<byte[]?> otherClass, ulong seed)
     {
         if (fault is null || PacketReader.Read(packet).Knowledge is not { } honest)

@@ -2,10 +2,13 @@ using FlameEdge.Data;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>(x − mean) / deviation of a pool of rows (population, missing ignored), missing 0, held within ± <paramref name="bound"/>.</summary>
+/// <summary>
+/// Scales values as (x − mean) / deviation, clipped to ± <paramref name="bound"/>. The population statistics of a pool of rows ignore
+/// missing values, which become 0.
+/// </summary>
 internal sealed class Normalisation(double[] means, double[] deviations, double bound)
 {
-    /// <summary>That of the rows numbered in <paramref name="pool"/>; a deviation of 0 counts as 1.</summary>
+    /// <summary>Measures the rows numbered in <paramref name="pool"/>. A deviation of 0 counts as 1.</summary>
     public static Normalisation Of(double[][] rows, int[] pool, double bound)
     {
         var width = rows[0].Length;
@@ -26,7 +29,7 @@ internal sealed class Normalisation(double[] means, double[] deviations, double 
     public float[][] Apply(double[][] rows) =>
         [.. rows.Select(row => row.Select((value, feature) => double.IsNaN(value) ? 0 : Scaled(value, feature)).ToArray())];
 
-    /// <summary>What a change of raw values, given feature and value, does to a normalised row.</summary>
+    /// <summary>Turns a change of raw values, given feature and value, into a change of a normalised row.</summary>
     public Action<Span<float>> Shift(Func<int, double, double> change) =>
         row =>
         {

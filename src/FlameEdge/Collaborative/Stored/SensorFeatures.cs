@@ -4,7 +4,7 @@ using FlameEdge.Parameters;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>28 numbers of a window of a machine's sensor: shape, trend, energies in bands, and how its envelope beats.</summary>
+/// <summary>Calculates 28 features of a sensor window: shape, trend, band energies and the modulation of its envelope.</summary>
 internal static class SensorFeatures
 {
     /// <summary>Numbers per window.</summary>
@@ -36,7 +36,7 @@ internal static class SensorFeatures
         }
 
         var count = window.Length;
-        var rms = Math.Max(Math.Sqrt(square / count), 1e-12); // A dead sensor divides by nothing.
+        var rms = Math.Max(Math.Sqrt(square / count), 1e-12); // The floor prevents a division by zero for a dead sensor.
         return
         [
             mean,

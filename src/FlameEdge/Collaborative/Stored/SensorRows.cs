@@ -6,8 +6,8 @@ namespace FlameEdge.Collaborative.Stored;
 internal static class SensorRows
 {
     /// <summary>
-    /// Deviation of the noise: the difficulty. Chosen by the isolated learner alone, so that it converges to 0.95 on W1 (0.970 at 0.15, 0.966 at 0.25,
-    /// 0.955 at 0.35, 0.913 at 0.5; seeds 2000 to 2004); a test holds it to 0.95 ± 0.02.
+    /// The standard deviation of the noise, which sets the difficulty. It was chosen so that the isolated learner converges to 0.95 on W1.
+    /// Seeds 2000 to 2004 gave 0.970 at 0.15, 0.966 at 0.25, 0.955 at 0.35 and 0.913 at 0.5. A test checks for 0.95 ± 0.02.
     /// </summary>
     public const double Noise = 0.37;
 

@@ -133,8 +133,8 @@ internal sealed class SensorWindow(double turnsPerSample, PortableRandom random)
 
 /// <summary>A machine and the sensor on it.</summary>
 /// <param name="TurnsPerSample">Speed.</param>
-/// <param name="Gain">Of the sensor.</param>
-/// <param name="Offset">Of the sensor.</param>
+/// <param name="Gain">The gain of the sensor.</param>
+/// <param name="Offset">The offset of the sensor.</param>
 internal sealed record SensorMachine(double TurnsPerSample, double Gain, double Offset)
 {
     /// <summary>Another machine of the same kind.</summary>

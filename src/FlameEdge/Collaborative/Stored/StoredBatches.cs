@@ -4,17 +4,20 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>A site of a stored stream: the warm-up of its own rows, then the workload's, or its own again where the workload has none for it.</summary>
+/// <summary>
+/// The batches of one site of a stored stream. The site's own rows are the warm-up. The workload's rows follow, or its own again if the
+/// workload has none for it.
+/// </summary>
 internal sealed class StoredBatches(StreamData data, StreamWorkload workload, int site) : IBatchSource
 {
     private readonly SiteStream? _stream = workload.Streams.FirstOrDefault(stream => stream.Site == site);
 
-    /// <summary>True where the workload has rows of its own for this site.</summary>
+    /// <summary>True if the workload has rows for this site.</summary>
     public bool HasStream => _stream is not null;
 
     public string Dataset => data.Base.Dataset;
 
-    /// <summary>Where this site's random draws start, as in a run in memory.</summary>
+    /// <summary>The site's random seed, the same as in a run in memory.</summary>
     public ulong Seed => (ulong)((data.Base.Seed * 100) + site);
 
     public IReadOnlyList<string> Classes => data.Base.ClassNames;
@@ -41,11 +44,11 @@ internal sealed class StoredBatches(StreamData data, StreamWorkload workload, in
             ReplayedRows = data.Base.ReplayedPerStep,
         };
 
-    /// <summary>A network as all sites of the stream begin with.</summary>
+    /// <summary>Creates the initial network, which is the same for all sites of the stream.</summary>
     public DenseNetwork Model() =>
         DenseNetwork.Drawn((ulong)data.Base.Seed, [.. data.Base.Model.Layers], weightDecay: data.Base.WeightDecay);
 
-    /// <summary>What the right helper sends where a share of its packets is bad; null for any other site.</summary>
+    /// <summary>Returns the right helper's packets for a share of bad ones. Returns null for any other site.</summary>
     /// <exception cref="DatasetException">The workload has no such share.</exception>
     public StoredOffers? Offers(string share)
     {

@@ -2,10 +2,13 @@ using FlameEdge.Collaborative.Directory;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>What a workload with bad helpers (W7) has its right helper send: packet after packet of a class as a table says, good, spoilt or none.</summary>
-/// <param name="faults">The table: null for an honest packet; behind its end there is none.</param>
-/// <param name="seed">Of the stream.</param>
-/// <param name="other">A class that the helper knows and nobody asks for: sent under a false name.</param>
+/// <summary>
+/// The packets that the right helper sends in a workload with bad packets (W7). A table decides whether each packet of a class is good,
+/// faulty or missing.
+/// </summary>
+/// <param name="faults">The fault of each packet; null for an honest one. After the last entry, no packet is sent.</param>
+/// <param name="seed">The seed of the stream.</param>
+/// <param name="other">A class that the helper knows and no site asks for. It is sent under a false name.</param>
 internal sealed class StoredOffers(IReadOnlyList<string?> faults, int seed, ulong other)
 {
     /// <summary>The site that sends them, by its number in the stream.</summary>
@@ -13,7 +16,9 @@ internal sealed class StoredOffers(IReadOnlyList<string?> faults, int seed, ulon
 
     private readonly Dictionary<ulong, int> _taken = [];
 
-    /// <summary>The next packet for a request of one class, by what the helper answers itself; null where it has none.</summary>
+    /// <summary>
+    /// Returns the next packet for a request of one class, made from the helper's real answer. Returns null if there is none.
+    /// </summary>
     public byte[]? Next(KnowledgeRequest request, Func<KnowledgeRequest, byte[]?> answer)
     {
         var label = request.Classes[0].LabelId;

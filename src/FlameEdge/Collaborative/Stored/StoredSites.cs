@@ -38,7 +38,7 @@ internal static class StoredSites
         }
         catch (DatasetException error)
         {
-            // The names of these files are what the stream holds.
+            // These file names are content of the stream, so the message for other machines leaves them out.
             throw new DatasetException(error.Message, error)
             {
                 ForOthers = $"{stream}: a file that this stream names cannot be read; the log of the device says which and why",

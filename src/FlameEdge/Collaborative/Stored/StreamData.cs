@@ -11,7 +11,7 @@ internal sealed class StreamData(StreamBase files, StreamRows rows)
     /// <summary>The rows.</summary>
     public StreamRows Rows => rows;
 
-    /// <summary>The rows that a site goes through over and over: those of batch <paramref name="index"/>.</summary>
+    /// <summary>Returns batch <paramref name="index"/> of a site's own rows, which repeat endlessly.</summary>
     public IReadOnlyList<int> Cycle(int site, int index)
     {
         var sequence = files.Sites[site].Sequence;
@@ -35,7 +35,7 @@ internal sealed class StreamData(StreamBase files, StreamRows rows)
         return [.. present];
     }
 
-    /// <summary>A site's test rows, site 0's where it has none of its own.</summary>
+    /// <summary>Returns a site's test rows, or those of site 0 if it has none.</summary>
     public (float[] Features, int[] Labels) Test(int site)
     {
         if (!_tests.TryGetValue(site, out var test))

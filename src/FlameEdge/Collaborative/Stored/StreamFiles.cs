@@ -78,10 +78,10 @@ internal static class StreamFiles
     /// <exception cref="DatasetException">The file is missing, broken, no base, or refused.</exception>
     public static StreamBase Base(DataFolder folder, string path) => Read(folder, path, StreamJson.Default.StreamBase);
 
-    /// <summary>Writes what a file of a workload says.</summary>
+    /// <summary>Writes a workload file.</summary>
     public static void Write(string path, StreamWorkload workload) => Write(path, workload, StreamJson.Default.StreamWorkload);
 
-    /// <summary>Writes what a file of a base says.</summary>
+    /// <summary>Writes a base file.</summary>
     public static void Write(string path, StreamBase shared) => Write(path, shared, StreamJson.Default.StreamBase);
 
     private static void Write<T>(string path, T value, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type)

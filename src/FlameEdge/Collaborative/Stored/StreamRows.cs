@@ -3,7 +3,7 @@ using FlameEdge.Files;
 
 namespace FlameEdge.Collaborative.Stored;
 
-/// <summary>The rows that streams point to, numbered through their files and normalised as the streams' description says.</summary>
+/// <summary>The rows that streams refer to, numbered across their files and normalised according to the streams' description.</summary>
 /// <remarks>Immutable; safe to share between runs.</remarks>
 internal sealed class StreamRows(IReadOnlyList<int> shape, float[][] rows, int[] labels)
 {
@@ -12,16 +12,18 @@ internal sealed class StreamRows(IReadOnlyList<int> shape, float[][] rows, int[]
     /// <summary>Dimensions of one row.</summary>
     public IReadOnlyList<int> SampleShape => shape;
 
-    /// <summary>Number of rows. Numbers from here on are the same rows as they look after a concept shift: row + <see cref="Count"/>.</summary>
+    /// <summary>The number of rows. The index row + <see cref="Count"/> is the same row after a concept shift.</summary>
     public int Count => rows.Length;
 
-    /// <summary>Whose a row is: a user, a station, a machine, a file.</summary>
+    /// <summary>Returns the owner of a row: a user, station, machine or file.</summary>
     public required Func<int, int> Owner { get; init; }
 
-    /// <summary>When a row was measured, in months since year 0; null where it was at no time, or a field is empty and the row is never used.</summary>
+    /// <summary>
+    /// Returns the month of a row, counted from year 0. Null if the row has no time, or has an empty field and is never used.
+    /// </summary>
     public Func<int, int?> Month { get; init; } = _ => null;
 
-    /// <summary>The quantity that classes are bands of, where they are: a row's own value.</summary>
+    /// <summary>Returns a row's measured value, if the classes are bands of a value.</summary>
     public Func<int, float>? Value { get; init; }
 
     /// <summary>What a concept shift does to the features of a row: same label, other appearance.</summary>
@@ -50,18 +52,18 @@ internal sealed class StreamRows(IReadOnlyList<int> shape, float[][] rows, int[]
     /// <summary>The classes of <paramref name="wanted"/>.</summary>
     public int[] Labels(IReadOnlyList<int> wanted) => [.. wanted.Select(Label)];
 
-    /// <summary>Loads what streams of this machine's own user point to.</summary>
+    /// <summary>Loads the rows for streams that the local user has named. The files may be in any folder.</summary>
     /// <exception cref="DatasetException">The dataset is unknown, or a file missing or broken.</exception>
     public static StreamRows Load(string data, string dataset, IReadOnlyList<string> files, IReadOnlyList<string> classes, int seed) =>
         Load(DataFolder.Everywhere, data, dataset, files, classes, seed);
 
-    /// <summary>Loads what the streams of a dataset point to, below the folder <paramref name="data"/>.</summary>
+    /// <summary>Loads the rows of a dataset from the folder <paramref name="data"/>.</summary>
     /// <param name="folder">Opens the files. Their names may come from outside.</param>
-    /// <param name="data">Where their names start.</param>
+    /// <param name="data">The folder to which the file names are relative.</param>
     /// <param name="dataset">Its name.</param>
     /// <param name="files">Files in the order in which their rows are numbered.</param>
     /// <param name="classes">Names of the classes, in order.</param>
-    /// <param name="seed">Of generated data; of no matter for files.</param>
+    /// <param name="seed">The seed for generated data. Files ignore it.</param>
     /// <exception cref="DatasetException">The dataset is unknown, or a file missing or broken.</exception>
     public static StreamRows Load(
         DataFolder folder,

@@ -4,14 +4,16 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Collaborative.Streams;
 
-/// <summary>A dataset taken as a stream: its rows in their order, batch after batch, and from the start again where more are wanted than there are.</summary>
+/// <summary>
+/// Provides a dataset as a stream of batches, in the order of its rows. It starts again from the first row if more batches are needed.
+/// </summary>
 public sealed class DatasetBatches : IBatchSource
 {
     private readonly Dataset _data;
     private readonly Dataset? _test;
     private readonly int _size;
 
-    /// <summary>The stream of <paramref name="data"/> as <paramref name="job"/> wants it.</summary>
+    /// <summary>Creates the stream of <paramref name="data"/> with the settings of <paramref name="job"/>.</summary>
     /// <param name="data">The site's rows.</param>
     /// <param name="test">Rows it is scored on; null for none.</param>
     /// <param name="job">Batch size, warm-up, length and names of the classes.</param>

@@ -5,7 +5,9 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Collaborative;
 
-/// <summary>A bounded sample of what a site has seen, so many rows of each class: every row of a class had the same chance to stay.</summary>
+/// <summary>
+/// A reservoir sample of a site's rows, with a fixed capacity for each class. Every row of a class has the same chance to be kept.
+/// </summary>
 /// <remarks>Not thread-safe. Memory: up to capacity · classes · features floats.</remarks>
 /// <seealso href="https://doi.org/10.1145/3147.3165">Vitter 1985, algorithm R</seealso>
 public sealed class ExampleStore : IRemembered
@@ -16,7 +18,10 @@ public sealed class ExampleStore : IRemembered
     private readonly int _capacity;
     private readonly PortableRandom _random;
 
-    /// <summary>A store of <paramref name="capacity"/> rows per class; a <paramref name="distinct"/> one passes over rows that it holds already.</summary>
+    /// <summary>
+    /// Creates a store of <paramref name="capacity"/> rows per class. If <paramref name="distinct"/> is true, it skips rows that it already
+    /// has.
+    /// </summary>
     public ExampleStore(int classCount, int capacity, PortableRandom random, bool distinct = false)
     {
         _rows = [.. Enumerable.Range(0, classCount).Select(_ => new List<float[]>())];
@@ -26,7 +31,7 @@ public sealed class ExampleStore : IRemembered
         _random = random;
     }
 
-    /// <summary>A class's rows are drawn from about its last so many; by default from all that ever came.</summary>
+    /// <summary>A class's sample is drawn from about this many of its latest rows. By default it is drawn from all rows.</summary>
     internal int Among { get; init; } = int.MaxValue;
 
     /// <summary>Number of classes.</summary>
@@ -64,7 +69,10 @@ public sealed class ExampleStore : IRemembered
         }
     }
 
-    /// <summary>Draws <paramref name="count"/> rows into <paramref name="rows"/> [count, features]: the class uniform over those there, then the row.</summary>
+    /// <summary>
+    /// Draws <paramref name="count"/> rows into <paramref name="rows"/> [count, features]. Each draw picks a stored class uniformly, then
+    /// one of its rows.
+    /// </summary>
     /// <returns>Rows drawn: 0 from an empty store.</returns>
     public int Draw(int count, PortableRandom random, Span<float> rows, Span<int> labels)
     {

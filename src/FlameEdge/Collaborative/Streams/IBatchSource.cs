@@ -11,26 +11,28 @@ public interface IBatchSource
     /// <summary>Dimensions of one row.</summary>
     IReadOnlyList<int> SampleShape { get; }
 
-    /// <summary>Batches that are learned before the site asks anybody, as quickly as they can be.</summary>
+    /// <summary>The number of batches that the site learns, as fast as possible, before it asks for help.</summary>
     int WarmUp { get; }
 
-    /// <summary>Batches of all, the warm-up among them; null where there is no end.</summary>
+    /// <summary>The total number of batches, including the warm-up; null for an endless stream.</summary>
     long? Length { get; }
 
-    /// <summary>True where the site may ask for help from this batch on.</summary>
+    /// <summary>True if the site may ask for help from this batch on.</summary>
     bool MayAsk(long index);
 
     /// <summary>The batch at <paramref name="index"/>, counted from 0 with the warm-up.</summary>
     Batch At(long index);
 
-    /// <summary>Rows that tell how good the site is after the batch at <paramref name="index"/>, and the classes that count; null where there are none.</summary>
+    /// <summary>
+    /// Returns the rows and classes on which the site is scored after the batch at <paramref name="index"/>, or null if there are none.
+    /// </summary>
     TestRows? Test(long index);
 }
 
 /// <summary>Rows with their labels.</summary>
 /// <param name="Samples">[rows, features].</param>
 /// <param name="Labels">[rows]: classes, or regions of the values.</param>
-/// <param name="Values">[rows]; empty where labels are classes.</param>
+/// <param name="Values">[rows]; empty if the labels are classes.</param>
 public readonly record struct Batch(ReadOnlyMemory<float> Samples, ReadOnlyMemory<int> Labels, ReadOnlyMemory<float> Values = default);
 
 /// <summary>Rows that a site is scored on.</summary>
@@ -39,10 +41,13 @@ public readonly record struct Batch(ReadOnlyMemory<float> Samples, ReadOnlyMemor
 /// <param name="Present">Classes that count.</param>
 public sealed record TestRows(ReadOnlyMemory<float> Samples, IReadOnlyList<int> Labels, IReadOnlyList<int> Present)
 {
-    /// <summary>[rows]; empty where labels are classes.</summary>
+    /// <summary>The true values, [rows]. Empty if the labels are classes.</summary>
     public IReadOnlyList<float> Values { get; init; } = [];
 
-    /// <summary>Mean over the regions that count of the mean absolute error, by <paramref name="predicted"/> [rows]; regions without a row are left out.</summary>
+    /// <summary>
+    /// Returns the mean absolute error of <paramref name="predicted"/> [rows], averaged over the scored regions. Regions without a row are
+    /// left out.
+    /// </summary>
     public double Error(float[] predicted) =>
         Enumerable
             .Range(0, Labels.Count)
@@ -50,7 +55,9 @@ public sealed record TestRows(ReadOnlyMemory<float> Samples, IReadOnlyList<int> 
             .Where(rows => Present.Contains(rows.Key))
             .Average(rows => rows.Average(row => Math.Abs((double)predicted[row] - Values[row])));
 
-    /// <summary>Mean recall over the classes that count, by <paramref name="logits"/> [rows, classes]; classes without a row are left out.</summary>
+    /// <summary>
+    /// Returns the mean recall of <paramref name="logits"/> [rows, classes] over the scored classes. Classes without a row are left out.
+    /// </summary>
     public double Accuracy(float[] logits, int classes)
     {
         var seen = new int[classes];

@@ -5,29 +5,35 @@ using FlameEdge.Files;
 
 namespace FlameEdge.Control.Content;
 
-/// <summary>Content as its difference from other content: stretches that both have, and what stands between them.</summary>
-/// <remarks>A byte that says whether the rest is deflated. Then per stretch: its start and length in the known content and the number of bytes that follow it, 4 bytes each (little-endian), then those bytes.</remarks>
+/// <summary>Encodes content as its difference from known content: the common stretches, and the bytes between them.</summary>
+/// <remarks>
+/// The first byte marks whether the rest is deflated. Each stretch then has three little-endian numbers of 4 bytes: its start and length in
+/// the known content, and a count of new bytes. The new bytes follow.
+/// </remarks>
 internal static class ContentDifference
 {
     private const byte Plain = 0;
     private const byte Deflated = 1;
 
-    // Records shrink to a quarter. A model hardly does, and it would take seconds on a small device.
+    // Records shrink to a quarter. A model hardly shrinks, and deflating it would take seconds on a small gateway.
     private const int DeflatedAtMost = 1 << 20;
     private const int RoomBytes = 16 << 10;
     private const int HeadBytes = 3 * sizeof(int);
 
-    /// <summary>Below this part of the content it is not worth another copy of what may be a large model.</summary>
+    /// <summary>A difference must save 1/8 of the content. A smaller saving is not worth another copy of a possibly large model.</summary>
     public const int LeastSaving = 8;
 
-    /// <summary>The difference; null where it saves less than an eighth.</summary>
-    /// <param name="known">What the reader has.</param>
-    /// <param name="content">What it wants.</param>
-    /// <param name="marks">Where common stretches begin, in the order in which they stand.</param>
+    /// <summary>Returns the difference, or null if it saves less than an eighth.</summary>
+    /// <param name="known">The content that the receiver has.</param>
+    /// <param name="content">The content that the receiver wants.</param>
+    /// <param name="marks">The byte sequences with which common stretches begin, in their order in the content.</param>
     public static byte[]? Make(ReadOnlySpan<byte> known, ReadOnlySpan<byte> content, params IReadOnlyList<byte[]> marks) =>
         Make(known, content, default, marks);
 
-    /// <summary>The same where a stretch that both have was left out of both; null also where it begins after bytes that differ.</summary>
+    /// <summary>
+    /// Returns the difference of two contents from which a shared stretch was left out. Also returns null if that stretch begins after
+    /// bytes that differ.
+    /// </summary>
     public static byte[]? Make(ReadOnlySpan<byte> known, ReadOnlySpan<byte> content, SharedStretch shared, IReadOnlyList<byte[]> marks)
     {
         var stretches = new List<(int From, int To, int Length)> { (0, 0, known.CommonPrefixLength(content)) };
@@ -65,7 +71,10 @@ internal static class ContentDifference
         return Pack(difference);
     }
 
-    /// <summary>The content again, most of it where it lies in <paramref name="known"/>; null where the difference is malformed. What a wrong one makes is recognised by its hash.</summary>
+    /// <summary>
+    /// Rebuilds the content, without copying the parts in <paramref name="known"/>. Returns null if the difference is malformed. The caller
+    /// detects wrong content by its hash.
+    /// </summary>
     public static ReadOnlySequence<byte>? Apply(ReadOnlySequence<byte> known, ReadOnlyMemory<byte> packed)
     {
         if (Unpack(packed) is not { } difference)
@@ -82,7 +91,7 @@ internal static class ContentDifference
             var between = BinaryPrimitives.ReadInt32LittleEndian(difference.Span[(2 * sizeof(int))..]);
             difference = difference[HeadBytes..];
 
-            // Stretches only rise, so the content is never longer than both together.
+            // Stretches must ascend, so the content is never longer than the known content and the difference together.
             if (from < least || length < 0 || length > known.Length - from || between < 0 || between > difference.Length)
             {
                 return null;

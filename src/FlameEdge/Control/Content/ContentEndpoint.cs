@@ -3,10 +3,13 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Content;
 
-/// <summary>The ends of a job's <c>spec</c> channel: the controller's, which meets one worker per agent, and an agent's, which meets the controller. An operator who submits files takes an agent's end.</summary>
+/// <summary>
+/// Creates the endpoints of a job's <c>spec</c> channel. The controller's end meets one worker per agent, and an agent's end meets the
+/// controller. An operator who submits files uses an agent's end.
+/// </summary>
 public static class ContentEndpoint
 {
-    /// <summary>The channel's name; reserved, so that no job has one of its own of that name.</summary>
+    /// <summary>The channel's name. It is reserved, so a job cannot use it for a channel of its own.</summary>
     public static readonly ChannelName Channel = new("spec");
 
     private static readonly RoleName s_controllers = new("controller");

@@ -11,7 +11,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Control.Content;
 
-/// <summary>Content by its hash between the two ends of a <c>spec</c> channel: either side serves what it has and fetches what it lacks; small notes go both ways. Thread-safe.</summary>
+/// <summary>
+/// Exchanges content by its hash over a <c>spec</c> channel. Each side serves what it has and fetches what it lacks, and both can send
+/// small notes. Thread-safe.
+/// </summary>
 public sealed class ContentExchange : IAsyncDisposable
 {
     private const MessageKind Ask = (MessageKind)16;
@@ -22,7 +25,7 @@ public sealed class ContentExchange : IAsyncDisposable
     private const int HashLength = 64;
     private static readonly TimeSpan s_meetingBound = TimeSpan.FromSeconds(5);
 
-    // Answers under way at once: each may be a whole model.
+    // Limits concurrent answers, because each may be a whole model.
     private readonly SemaphoreSlim _answering = new(4);
     private readonly ConcurrentDictionary<(WorkerId From, string Hash), TaskCompletionSource<(MessageKind Kind, byte[] Body)>> _asked =
         new();
@@ -35,11 +38,11 @@ public sealed class ContentExchange : IAsyncDisposable
     private readonly Signal _arrivals = new();
     private volatile Exception? _failure;
 
-    /// <param name="channel">One end, opened and not joined; disposed with this.</param>
-    /// <param name="time">The clock of bounds.</param>
-    /// <param name="find">Content this side serves, by SHA-256 in lower-case hex; null for what it lacks.</param>
-    /// <param name="told">Hears notes of peers; must be quick.</param>
-    /// <param name="joined">Hears of peers that are there (again); must be quick.</param>
+    /// <param name="channel">An opened end that has not joined. It is disposed with this object.</param>
+    /// <param name="time">The clock for timeouts.</param>
+    /// <param name="find">Looks up content by its SHA-256 in lower-case hex. Returns null for unknown content.</param>
+    /// <param name="told">Receives the notes of peers. It must return quickly.</param>
+    /// <param name="joined">Called when a peer joins or returns. It must return quickly.</param>
     public ContentExchange(
         IChannel channel,
         TimeProvider time,
@@ -57,7 +60,9 @@ public sealed class ContentExchange : IAsyncDisposable
         _tasks.AddOnPool(PumpAsync);
     }
 
-    /// <summary>Makes the difference of content, by its name, from other content that the reader has, by its name; null where the whole is sent.</summary>
+    /// <summary>
+    /// Takes the hashes of the wanted and the known content, and returns their difference. A null result sends the whole content.
+    /// </summary>
     internal Func<string, string, byte[]?>? Differences { get; init; }
 
     /// <summary>The peers present.</summary>
@@ -69,15 +74,20 @@ public sealed class ContentExchange : IAsyncDisposable
     /// <summary>The name of <paramref name="content"/>: SHA-256 in lower-case hex.</summary>
     public static string HashOf(ReadOnlySpan<byte> content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
-    /// <summary>Takes its place on the channel.</summary>
+    /// <summary>Joins the channel.</summary>
     public Task JoinAsync(CancellationToken cancellationToken) => _channel.JoinAsync(new PeerCard(0), cancellationToken);
 
-    /// <summary>Content of a peer, checked against its name. Waits for a peer that is not there yet.</summary>
-    /// <exception cref="ChannelException">The peer did not come, does not have it, or did not answer within <paramref name="bound"/>.</exception>
+    /// <summary>Fetches content from a peer and checks its hash. Waits for a peer that has not joined yet.</summary>
+    /// <exception cref="ChannelException">
+    /// The peer did not come, does not have it, or did not answer within <paramref name="bound"/>.
+    /// </exception>
     public async Task<byte[]> FetchAsync(WorkerId from, string hash, TimeSpan bound, CancellationToken cancellationToken) =>
         (await RequestAsync(from, hash, null, bound, cancellationToken)).Body;
 
-    /// <summary>The same, and where the peer still has what is known here, only the difference travels. Then most of the content lies where <paramref name="known"/> does.</summary>
+    /// <summary>
+    /// Fetches content, as a difference if the peer still has the known content. Most of the result then shares memory with
+    /// <paramref name="known"/>.
+    /// </summary>
     internal async Task<ReadOnlySequence<byte>> FetchAsync(
         WorkerId from,
         string hash,
@@ -86,7 +96,7 @@ public sealed class ContentExchange : IAsyncDisposable
         CancellationToken cancellationToken
     ) => (await RequestAsync(from, hash, known, bound, cancellationToken)).Content;
 
-    /// <summary>Tells a peer something small: JSON by convention, up to 16 KiB.</summary>
+    /// <summary>Sends a small note to a peer: JSON by convention, up to 16 KiB.</summary>
     public Task TellAsync(WorkerId to, ReadOnlyMemory<byte> note, CancellationToken cancellationToken) =>
         _channel.SendAsync(to, new Message { Kind = Note, Head = note }, cancellationToken);
 
@@ -102,7 +112,7 @@ public sealed class ContentExchange : IAsyncDisposable
         }
     }
 
-    // What came, and the content that it makes.
+    // Returns the received body, and the content that it encodes.
     private async Task<(byte[] Body, ReadOnlySequence<byte> Content)> RequestAsync(
         WorkerId from,
         string hash,
@@ -151,12 +161,12 @@ public sealed class ContentExchange : IAsyncDisposable
                             return (body, content);
                         }
 
-                        known = null; // What both had was not the same after all: the whole is fetched.
+                        known = null; // The known content differed after all, so fetch the whole.
                     }
                 }
                 catch (ChannelException exception) when (exception.Fault is ChannelFault.PeerLeft or ChannelFault.TimedOut)
                 {
-                    // It comes back, or the bound ends it.
+                    // Try again until the peer returns or the timeout expires.
                 }
                 finally
                 {
@@ -306,7 +316,7 @@ public sealed class ContentExchange : IAsyncDisposable
         }
         catch (Exception exception) when (exception is ChannelException or OperationCanceledException or StateException)
         {
-            // Who still wants it asks again.
+            // A peer that still wants the content asks again.
         }
     }
 }

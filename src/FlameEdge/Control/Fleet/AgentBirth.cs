@@ -1,12 +1,14 @@
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>What an agent is and what it has. The agent posts it at each start and at each change.</summary>
+/// <summary>
+/// The description of an agent: its version, hardware, limits and data. The agent posts it at each start and at each change.
+/// </summary>
 public sealed record AgentBirth
 {
     /// <summary>Name of the agent.</summary>
     public required string Agent { get; init; }
 
-    /// <summary>Number of this run of the agent. Each start counts one more.</summary>
+    /// <summary>Number of this run of the agent. It grows by one with each start.</summary>
     public required long Incarnation { get; init; }
 
     /// <summary>Random name of this run.</summary>
@@ -18,7 +20,7 @@ public sealed record AgentBirth
     /// <summary>Name of its firmware profile.</summary>
     public string? Profile { get; init; }
 
-    /// <summary>True if it connects as a cluster needs it. Missing otherwise.</summary>
+    /// <summary>True if the agent connects with the settings for a cluster. Missing otherwise.</summary>
     public bool? IsCluster { get; init; }
 
     /// <summary>The hardware, as the agent measured it.</summary>
@@ -51,14 +53,14 @@ public sealed record AgentBirth
         init => field = value ?? [];
     } = [];
 
-    /// <summary>Datasets on the device, as many as fit.</summary>
+    /// <summary>Datasets on the agent, as many as fit in the message.</summary>
     public IReadOnlyList<DatasetOnBoard> Datasets
     {
         get;
         init => field = value ?? [];
     } = [];
 
-    /// <summary>Number of datasets on the device.</summary>
+    /// <summary>Number of datasets on the agent.</summary>
     public int DatasetCount { get; init; }
 
     /// <summary>Telemetry datasets that have classes but no labelled row yet. Only live jobs can use them.</summary>
@@ -83,7 +85,7 @@ public sealed record AgentBirth
     /// <summary>Why the agent cannot write its state, such as a full disk. Missing while it can.</summary>
     public string? StateFault { get; init; }
 
-    /// <summary>How each of its webhooks is doing. Missing without the key <c>notify</c>.</summary>
+    /// <summary>The status of each of its webhooks. Missing without the key <c>notify</c>.</summary>
     public IReadOnlyList<WebhookReport>? Notify { get; init; }
 
     /// <summary>Its last ten log lines about sensors and monitors, as many as fit. Missing if metered, or without <c>history</c>.</summary>
@@ -96,7 +98,7 @@ public sealed record AgentBirth
             : Datasets;
 }
 
-/// <summary>A device, as its agent measured it.</summary>
+/// <summary>The hardware of a gateway, as its agent measured it.</summary>
 public sealed record HardwareFacts
 {
     /// <summary>Kind of processor: <c>x64</c> or <c>arm64</c>.</summary>
@@ -105,7 +107,7 @@ public sealed record HardwareFacts
     /// <summary>Processor cores that the agent may use.</summary>
     public required int Cores { get; init; }
 
-    /// <summary>Memory, or what a limit of the service or container leaves of it, in bytes.</summary>
+    /// <summary>Memory in bytes, or the limit of the service or container if that is lower.</summary>
     public required long MemoryBytes { get; init; }
 
     /// <summary>Free disk space in the state folder, in bytes.</summary>
@@ -118,8 +120,8 @@ public sealed record HardwareFacts
     public string? System { get; init; }
 }
 
-/// <summary>A dataset on a device.</summary>
-/// <param name="Name">Name of the dataset on the device.</param>
+/// <summary>A dataset on an agent.</summary>
+/// <param name="Name">Name of the dataset on the agent.</param>
 /// <param name="Rows">Number of its rows.</param>
 /// <param name="Labels">Labels such as <c>region: north</c>.</param>
 public sealed record DatasetOnBoard(string Name, long? Rows = null, IReadOnlyDictionary<string, string>? Labels = null);

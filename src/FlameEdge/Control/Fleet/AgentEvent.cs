@@ -6,7 +6,7 @@ public sealed record AgentEvent
     /// <summary><c>log</c> for a line of the log, <c>dropped</c> for lines that were left out, <c>refused</c> for work or a request that the agent refused.</summary>
     public required string Event { get; init; }
 
-    /// <summary>The worker that it is about.</summary>
+    /// <summary>The worker that the event is about.</summary>
     public string? Worker { get; init; }
 
     /// <summary><c>information</c>, <c>warning</c>, <c>error</c> or <c>critical</c>.</summary>

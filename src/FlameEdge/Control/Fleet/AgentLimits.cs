@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>What an agent may use. A limit that is missing does not exist.</summary>
+/// <summary>The resources that an agent may use. A missing value means no limit.</summary>
 public sealed record AgentLimits
 {
     /// <summary>Memory for the agent with all its workers, in bytes.</summary>
@@ -12,13 +12,13 @@ public sealed record AgentLimits
     /// <summary>Processor threads for training.</summary>
     public int? Threads { get; init; }
 
-    /// <summary>Most rows in a training step.</summary>
+    /// <summary>Maximum number of rows in a training step.</summary>
     public int? LargestBatch { get; init; }
 
     /// <summary>Largest MQTT packet, in bytes.</summary>
     public int? LargestPacketBytes { get; init; }
 
-    /// <summary>Most bytes of a transfer that are on their way at the same time.</summary>
+    /// <summary>Maximum number of bytes of a transfer that are in transit at the same time.</summary>
     public int? WindowBytes { get; init; }
 
     /// <summary>Bytes a day that the agent sends and receives.</summary>
@@ -30,20 +30,22 @@ public sealed record AgentLimits
     /// <summary>Power supply: <c>mains</c>, <c>battery</c> or <c>solar</c>.</summary>
     public string? Power { get; init; }
 
-    /// <summary>Charge below which training waits while the device runs on its battery, in percent.</summary>
+    /// <summary>Charge below which training waits while the gateway runs on its battery, in percent.</summary>
     public int? LeastBatteryPercent { get; init; }
 
-    /// <summary>Times of day at which training is allowed, by the device's clock, such as <c>22:00-06:00</c>. By default always.</summary>
+    /// <summary>Times of day at which training is allowed, by the gateway's clock, such as <c>22:00-06:00</c>. By default always.</summary>
     public IReadOnlyList<string>? TrainingWindows { get; init; }
 
     /// <summary>Temperature of the processor above which training waits, in degrees Celsius.</summary>
     public int? TemperatureLimitCelsius { get; init; }
 
-    /// <summary>Most workers at the same time.</summary>
+    /// <summary>Maximum number of workers at the same time.</summary>
     public int? Workers { get; init; }
 
-    /// <summary>What keeps to all of <paramref name="limits"/>: of every figure the strictest, of the training windows those times that all allow.</summary>
-    /// <exception cref="Diagnostics.TopologyException">A training window is none.</exception>
+    /// <summary>
+    /// Combines <paramref name="limits"/>. The result has the strictest value of each limit, and the training times that all of them allow.
+    /// </summary>
+    /// <exception cref="Diagnostics.TopologyException">A training window is invalid.</exception>
     public static AgentLimits Least(params ReadOnlySpan<AgentLimits> limits)
     {
         var least = new AgentLimits();
@@ -80,7 +82,7 @@ public sealed record AgentLimits
         where T : struct, IComparable<T> =>
         one is { } first && other is { } second ? (first.CompareTo(second) <= 0 ? first : second) : one ?? other;
 
-    // A device said to be on solar by one and on mains by another is planned for as the one that may run dry.
+    // If two sources differ, such as solar and mains, assume the supply that is more likely to run out.
     private static string? Weaker(string? one, string? other)
     {
         string[] order = ["solar", "battery", "mains"];

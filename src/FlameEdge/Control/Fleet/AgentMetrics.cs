@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>Figures of an agent. It posts them every 10 s, or more often if a job has a short <c>fleet.lease</c>.</summary>
+/// <summary>The metrics of an agent. It posts them every 10 s, or more often if a job has a short <c>fleet.lease</c>.</summary>
 public sealed record AgentMetrics
 {
     /// <summary>Name of the agent.</summary>
@@ -15,7 +15,7 @@ public sealed record AgentMetrics
     /// <summary>Memory of the process, in bytes.</summary>
     public long? MemoryBytes { get; init; }
 
-    /// <summary>Share of all processor cores that the process used since the last figures, from 0 to 1.</summary>
+    /// <summary>Share of all processor cores that the process used since the last metrics, from 0 to 1.</summary>
     public double? Processor { get; init; }
 
     /// <summary>Temperature of the processor, in degrees Celsius.</summary>

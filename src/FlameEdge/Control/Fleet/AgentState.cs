@@ -16,7 +16,7 @@ public sealed record AgentState
     /// <summary>Its condition.</summary>
     public required AgentCondition State { get; init; }
 
-    /// <summary>Why, for people.</summary>
+    /// <summary>The reason for the condition, as text for people.</summary>
     public string? Reason { get; init; }
 
     /// <summary>Epoch of the controller whose work it does; 0 for none.</summary>
@@ -25,7 +25,7 @@ public sealed record AgentState
     /// <summary>Revision of the <c>task</c> that it last acted on; 0 for none.</summary>
     public long Revision { get; init; }
 
-    /// <summary>Its workers, as many as fit.</summary>
+    /// <summary>Its workers, as many as fit in the message.</summary>
     public IReadOnlyList<WorkReport> Work
     {
         get;
@@ -49,11 +49,11 @@ public sealed record AgentState
 [JsonConverter(typeof(JsonStringEnumConverter<AgentCondition>))]
 public enum AgentCondition
 {
-    /// <summary>It starts.</summary>
+    /// <summary>The agent is starting.</summary>
     [JsonStringEnumMemberName("init")]
     Init,
 
-    /// <summary>It waits for work.</summary>
+    /// <summary>The agent waits for work.</summary>
     [JsonStringEnumMemberName("ready")]
     Ready,
 
@@ -65,7 +65,7 @@ public enum AgentCondition
     [JsonStringEnumMemberName("sleeping")]
     Sleeping,
 
-    /// <summary>It was stopped. With a reason, it has ended with an error.</summary>
+    /// <summary>The agent was stopped. If there is a reason, it ended with an error.</summary>
     [JsonStringEnumMemberName("disconnected")]
     Disconnected,
 
@@ -93,10 +93,10 @@ public sealed record WorkReport
     /// <summary>Number of this placement of the worker.</summary>
     public required int Attempt { get; init; }
 
-    /// <summary>What it does.</summary>
+    /// <summary>The phase of the worker.</summary>
     public required WorkPhase Phase { get; init; }
 
-    /// <summary>Why, for people.</summary>
+    /// <summary>The reason for the phase, as text for people.</summary>
     public string? Reason { get; init; }
 
     /// <summary>The last round that it completed.</summary>
@@ -110,15 +110,15 @@ public sealed record WorkReport
 [JsonConverter(typeof(JsonStringEnumConverter<WorkPhase>))]
 public enum WorkPhase
 {
-    /// <summary>The agent prepares it: it fetches the job and checks the limits.</summary>
+    /// <summary>The agent fetches the job and checks the limits.</summary>
     [JsonStringEnumMemberName("starting")]
     Starting,
 
-    /// <summary>It works.</summary>
+    /// <summary>The worker is running.</summary>
     [JsonStringEnumMemberName("running")]
     Running,
 
-    /// <summary>It waits, for data, a training window, a temperature or a budget, and continues by itself.</summary>
+    /// <summary>The worker waits for data, a training window, a lower temperature or a budget. It continues by itself.</summary>
     [JsonStringEnumMemberName("waiting")]
     Waiting,
 
@@ -130,11 +130,11 @@ public enum WorkPhase
     [JsonStringEnumMemberName("done")]
     Done,
 
-    /// <summary>It ended with an error. The controller may start it again.</summary>
+    /// <summary>The worker ended with an error. The controller may start it again.</summary>
     [JsonStringEnumMemberName("failed")]
     Failed,
 
-    /// <summary>It cannot run here. The reason names the limit and the figure.</summary>
+    /// <summary>The worker cannot run on this agent. The reason names the limit and the figure.</summary>
     [JsonStringEnumMemberName("refused")]
     Refused,
 }

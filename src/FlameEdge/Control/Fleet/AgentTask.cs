@@ -43,7 +43,7 @@ public sealed record TaskJob
     /// <summary>What the workers should do.</summary>
     public required DesiredWork Desired { get; init; }
 
-    /// <summary>Time in which the agent stops its <see cref="Leased"/> workers if the broker is silent.</summary>
+    /// <summary>Seconds within which the agent stops its <see cref="Leased"/> workers if it receives nothing from the broker.</summary>
     public required double LeaseSeconds { get; init; }
 
     /// <summary>The workers, each with the number of its placement.</summary>

@@ -21,6 +21,6 @@ public sealed record ControllerBirth
     /// <summary>Program and version.</summary>
     public string? Version { get; init; }
 
-    /// <summary>How its webhook is doing. Missing without <c>--notify-file</c>.</summary>
+    /// <summary>The status of its webhook. Missing without <c>--notify-file</c>.</summary>
     public IReadOnlyList<WebhookReport>? Notify { get; init; }
 }

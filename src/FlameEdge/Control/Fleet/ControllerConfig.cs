@@ -1,6 +1,6 @@
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>What operators want of the controller's fleet.</summary>
+/// <summary>The operators' settings for a controller's fleet.</summary>
 public sealed record ControllerConfig
 {
     /// <summary>Agents that get no new work.</summary>
@@ -10,9 +10,9 @@ public sealed record ControllerConfig
         init => field = value ?? [];
     } = [];
 
-    /// <summary>Devices that were retired (<c>true</c>) or taken back (<c>false</c>). Names that are missing stay as they are.</summary>
+    /// <summary>Agents that were retired (<c>true</c>) or taken back (<c>false</c>). Agents that are not listed stay as they are.</summary>
     public IReadOnlyDictionary<string, bool>? Forgotten { get; init; }
 
-    /// <summary>Replacements, by the name of the former device. Names that are missing stay as they are.</summary>
+    /// <summary>Replacements, by the name of the former agent. Agents that are not listed stay as they are.</summary>
     public IReadOnlyDictionary<string, string>? Replaced { get; init; }
 }

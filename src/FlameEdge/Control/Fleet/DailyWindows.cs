@@ -3,15 +3,18 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>Times of day such as <c>22:00-06:00</c>: from the first minute to before the last, over midnight where the end is earlier. A window that ends where it starts never opens.</summary>
+/// <summary>
+/// Times of day such as <c>22:00-06:00</c>. A window includes its start and excludes its end, and crosses midnight if the end is earlier. A
+/// window that ends at its start never opens.
+/// </summary>
 public sealed class DailyWindows
 {
     private const int DayMinutes = 24 * 60;
     private const string Never = "00:00-00:00";
     private readonly bool[] _isOpen = new bool[DayMinutes];
 
-    /// <summary>The times that any of <paramref name="windows"/> holds; null or none of them is always.</summary>
-    /// <exception cref="TopologyException">One of them is no window.</exception>
+    /// <summary>Creates the union of <paramref name="windows"/>. Null or an empty list means always.</summary>
+    /// <exception cref="TopologyException">A window is invalid.</exception>
     public DailyWindows(IReadOnlyList<string>? windows)
     {
         if (windows is null or { Count: 0 })
@@ -35,10 +38,10 @@ public sealed class DailyWindows
         }
     }
 
-    /// <summary>True where a text is a window: <c>HH:MM-HH:MM</c>, the end at most 24:00.</summary>
+    /// <summary>True if a text is a valid window: <c>HH:MM-HH:MM</c>, ending at 24:00 at the latest.</summary>
     public static bool IsOne(string text) => Parse(text) is not null;
 
-    /// <summary>The times that both lists hold, as a list; null where neither bounds anything.</summary>
+    /// <summary>Returns the times that both lists allow, or null if neither has a restriction.</summary>
     public static IReadOnlyList<string>? Common(IReadOnlyList<string>? one, IReadOnlyList<string>? other)
     {
         if (one is null or { Count: 0 } || other is null or { Count: 0 })
@@ -61,7 +64,7 @@ public sealed class DailyWindows
     /// <summary>Whether the window is open at a time of day.</summary>
     public bool Holds(TimeOnly time) => _isOpen[(time.Hour * 60) + time.Minute];
 
-    /// <summary>When it opens next, from a time at which it is closed; null for never.</summary>
+    /// <summary>Returns the next opening after a time at which the window is closed, or null if it never opens.</summary>
     public TimeOnly? NextOpening(TimeOnly from)
     {
         var start = (from.Hour * 60) + from.Minute;

@@ -1,6 +1,9 @@
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>Names that a controller knows. It answers the question <c>listing</c> with as many of these messages as it needs, because some brokers do not send retained messages to wildcard subscriptions.</summary>
+/// <summary>
+/// Names that a controller knows, because some brokers do not send retained messages to wildcard subscriptions. The controller answers the
+/// question <c>listing</c> with as many of these messages as it needs.
+/// </summary>
 public sealed record FleetListing
 {
     private const int NamesPerPage = 64;
@@ -17,11 +20,11 @@ public sealed record FleetListing
     /// <summary>Agents that get no new work.</summary>
     public IReadOnlyList<string>? Drained { get; init; }
 
-    /// <summary>All names, page by page; one empty page where there are none.</summary>
+    /// <summary>Splits all names into pages. Returns one empty page if there are no names.</summary>
     public static IEnumerable<FleetListing> Pages(IEnumerable<string> agents, IEnumerable<string> jobs) =>
         Pages(agents, jobs, static _ => false);
 
-    /// <summary>The same with the agents that are lost.</summary>
+    /// <summary>Splits all names into pages, and marks the lost agents.</summary>
     /// <param name="agents">All agents.</param>
     /// <param name="jobs">All jobs.</param>
     /// <param name="isLost">Whether an agent counts as lost.</param>

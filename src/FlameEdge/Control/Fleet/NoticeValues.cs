@@ -3,17 +3,19 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>Whether what a notice holds can be: its types allow <c>null</c> in lists and maps, and numbers that no sum can hold.</summary>
+/// <summary>
+/// Validates the values of a notice. Its types alone would allow <c>null</c> in lists and maps, and numbers that overflow a sum.
+/// </summary>
 internal static class NoticeValues
 {
     /// <summary>The largest count, epoch or incarnation: the highest whole number that every reader of JSON keeps exactly.</summary>
     public const long Largest = (1L << 53) - 1;
 
-    // Of workers and the like, in all parts of a fleet together.
+    // The limit for counts of workers and the like, over the whole fleet.
     private const int LargestCount = 1_000_000;
 
-    /// <summary>True where nothing in it is null that must not be, below 0 or too large.</summary>
-    /// <param name="value">What was read.</param>
+    /// <summary>True if the value has no forbidden null, and no number that is negative or too large.</summary>
+    /// <param name="value">The deserialized notice, or a part of it.</param>
     /// <param name="type">Its type.</param>
     public static bool CanBe(object value, JsonTypeInfo type) =>
         type.Kind switch
@@ -38,7 +40,7 @@ internal static class NoticeValues
             },
         };
 
-    // A disk or a memory without a limit reports the largest number there is.
+    // A disk or memory without a limit reports the largest possible number.
     private static bool CanBe(object held, JsonPropertyInfo property, JsonTypeInfo type) =>
         held is long bytes && property.Name.EndsWith("Bytes", StringComparison.Ordinal)
             ? bytes >= 0

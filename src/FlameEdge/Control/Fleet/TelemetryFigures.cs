@@ -24,6 +24,6 @@ public sealed record TelemetryFigures
     /// <summary>The share of its recent messages that were lost, from 0 to 100. Older agents do not report it.</summary>
     public int? DroppedPercent { get; init; }
 
-    /// <summary>How far it is on the way to its first window or row. Missing if it does not wait for time or samples.</summary>
+    /// <summary>The progress towards the dataset's first window or row. Missing if it does not wait for time or samples.</summary>
     public string? Waiting { get; init; }
 }

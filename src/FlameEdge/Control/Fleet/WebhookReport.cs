@@ -1,12 +1,12 @@
 namespace FlameEdge.Control.Fleet;
 
-/// <summary>How a webhook for notifications is doing.</summary>
+/// <summary>The status of a webhook for notifications.</summary>
 public sealed record WebhookReport
 {
     /// <summary><c>false</c> if the address cannot be read or the last attempt has failed.</summary>
     public required bool IsWell { get; init; }
 
-    /// <summary>The same in words. Of the address it has only the host.</summary>
+    /// <summary>The status as text. It shows only the host of the address.</summary>
     public required string Text { get; init; }
 
     /// <summary>Time of the last attempt. Missing before the first, and while the address cannot be read.</summary>

@@ -2,8 +2,11 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Refuses to train with larger batches than the device may. A full batch has no size before its data is loaded and is left to the memory limit.</summary>
-/// <param name="largest">Samples of a step.</param>
+/// <summary>
+/// Refuses workers whose batches are larger than the agent's limit. The size of a full batch is unknown until its data are loaded, so only
+/// the memory limit applies to it.
+/// </summary>
+/// <param name="largest">The maximum number of samples in a training step.</param>
 public sealed class BatchGate(int largest) : IWorkGate
 {
     /// <inheritdoc/>

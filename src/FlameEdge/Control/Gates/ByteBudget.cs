@@ -4,8 +4,10 @@ using FlameEdge.State;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Counts a day's bytes over the broker, durably. The day is the device's own.</summary>
-/// <remarks>Thread-safe. The count is saved when told; a kill forgets what came since. A clock set back does not forgive what was spent: the count goes on.</remarks>
+/// <summary>Counts and stores the bytes exchanged with the broker each day, in the gateway's local time.</summary>
+/// <remarks>
+/// Thread-safe. The count is saved only on request, so a kill loses the bytes since then. Setting the clock back does not reset the count.
+/// </remarks>
 public sealed class ByteBudget
 {
     private const string Collection = "budget";
@@ -42,11 +44,11 @@ public sealed class ByteBudget
         }
     }
 
-    /// <summary>Goes on where the state says that the day stands.</summary>
-    /// <param name="state">Where the count is kept.</param>
+    /// <summary>Opens the budget and continues from the stored count.</summary>
+    /// <param name="state">The store for the count.</param>
     /// <param name="time">The clock; days are of its local zone.</param>
-    /// <param name="counter">Bytes since the process started, both ways; never falls.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="counter">Returns the bytes sent and received since the process started. It never decreases.</param>
+    /// <param name="cancellationToken">Cancels the read.</param>
     public static async Task<ByteBudget> OpenAsync(
         IStateStore state,
         TimeProvider time,
@@ -58,7 +60,7 @@ public sealed class ByteBudget
         return new(state, time, counter, day, spent);
     }
 
-    /// <summary>Saves the count where it has changed; to be called every minute or so, and at the end.</summary>
+    /// <summary>Saves the count if it has changed. Call it about once a minute, and at shutdown.</summary>
     public async Task SaveAsync(CancellationToken cancellationToken)
     {
         (string Day, long Spent) now;

@@ -2,11 +2,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Keeps to the day's bytes: nothing runs once they are spent, and on a metered link nothing starts that needs more than is left of them.</summary>
+/// <summary>
+/// Enforces the daily byte limit. No worker runs once it is used up. On a metered link, a worker starts only if enough bytes are left for
+/// it.
+/// </summary>
 /// <param name="dailyBytes">Bytes a day, both ways.</param>
-/// <param name="isMetered">True where bytes cost money.</param>
-/// <param name="budget">Counts them.</param>
-/// <param name="sources">Knows what runs.</param>
+/// <param name="isMetered">True if traffic costs money.</param>
+/// <param name="budget">Counts the day's bytes.</param>
+/// <param name="sources">Lists the running workers.</param>
 public sealed class ByteBudgetGate(long dailyBytes, bool isMetered, ByteBudget budget, GateSources sources) : IWorkGate
 {
     /// <inheritdoc/>

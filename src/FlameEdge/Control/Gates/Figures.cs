@@ -2,17 +2,22 @@ using System.Globalization;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Figures as reasons show them, and as the kernel's files hold them.</summary>
+/// <summary>Formats figures for the gates' reasons, and reads them from the kernel's files.</summary>
 internal static class Figures
 {
     /// <summary>Bytes for people, in decimal megabytes.</summary>
     public static string Megabytes(long bytes) => string.Create(CultureInfo.InvariantCulture, $"{bytes / 1e6:0.#} MB");
 
-    /// <summary>The number a one-line file of the kernel holds; null where the file is absent, unreadable or holds none (such as <c>max</c>).</summary>
+    /// <summary>
+    /// Reads the number in a one-line kernel file. Returns null if the file is missing, unreadable or has no number (such as <c>max</c>).
+    /// </summary>
     public static long? Read(string path) =>
         long.TryParse(Line(path), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var value) ? value : null;
 
-    /// <summary>The first line of a small file; null where it cannot be read. Drivers answer with errors of many kinds while a device comes and goes.</summary>
+    /// <summary>
+    /// Returns the first line of a small file, or null if it cannot be read. Drivers return many kinds of errors while hardware is added or
+    /// removed.
+    /// </summary>
     public static string? Line(string path)
     {
         try
@@ -26,7 +31,7 @@ internal static class Figures
         }
     }
 
-    /// <summary>The folders below one of the kernel's, by name; none where it is absent.</summary>
+    /// <summary>Returns the subfolders of a kernel folder, sorted by name. Returns none if the folder is missing.</summary>
     public static IReadOnlyList<string> Folders(string path)
     {
         try

@@ -2,13 +2,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Where the gates look: the system's folders, the state's folder, and what runs already. Tests put folders of their own here.</summary>
+/// <summary>
+/// The inputs of the gates: system folders, the state folder and the running workers. Tests can use folders of their own.
+/// </summary>
 public sealed record GateSources
 {
     /// <summary>The folder state and data are kept in.</summary>
     public required string StateFolder { get; init; }
 
-    /// <summary>The workers that run now, in the order in which they began; asked at every judgement.</summary>
+    /// <summary>Returns the running workers, in the order in which they started. It is called at every check.</summary>
     public Func<IReadOnlyCollection<(JobId Job, WorkerId Worker)>> Running { get; init; } = static () => [];
 
     /// <summary>The kernel's device tree: temperatures, batteries, control groups.</summary>

@@ -2,14 +2,17 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Something on a device that may hold work back: a limit, a window, a temperature, a budget. Asked before a worker starts and every few seconds while it runs.</summary>
+/// <summary>
+/// A check on an agent that may hold work back, such as a limit, training window, temperature or budget. It runs before a worker starts,
+/// and every few seconds while the worker runs.
+/// </summary>
 public interface IWorkGate
 {
-    /// <summary>Null where the worker may run now.</summary>
+    /// <summary>Returns the reason why the worker may not run now, or null if it may.</summary>
     WorkHold? Judge(JobSpec job, WorkerPlan worker);
 }
 
 /// <summary>Why a worker may not run.</summary>
-/// <param name="Reason">For people, with the limit and the figure.</param>
-/// <param name="IsForGood">True where waiting does not help; false where it will pass by itself.</param>
+/// <param name="Reason">A text for people, with the limit and the figure.</param>
+/// <param name="IsForGood">True if waiting does not help; false if the hold is temporary.</param>
 public sealed record WorkHold(string Reason, bool IsForGood);

@@ -5,12 +5,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Holds workers back whose memory does not fit beside what this process has resident. The limit is the agent's or, where lower, the control group's (a service's MemoryMax, a container's).</summary>
+/// <summary>
+/// Holds back workers whose memory does not fit beside the process's resident memory. The limit is the lower of the agent's and the control
+/// group's (a service's MemoryMax, or a container's limit).
+/// </summary>
 /// <param name="limitBytes">Memory of the process with all its workers.</param>
-/// <param name="sources">Where to look.</param>
+/// <param name="sources">The system folders and the running workers.</param>
 public sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
 {
-    /// <summary>How its reasons begin.</summary>
+    /// <summary>The prefix of this gate's reasons.</summary>
     internal const string ReasonStart = "memory: ";
 
     /// <inheritdoc/>
@@ -23,7 +26,7 @@ public sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
             return new($"{ReasonStart}needs {Figures.Megabytes(needs)}, at most {Figures.Megabytes(limit)} here", IsForGood: true);
         }
 
-        // What runs is resident already. Of several the one that came last gives way: the others may fit without it.
+        // Running workers are already resident. Only the one that started last is held back, because the others may fit without it.
         var resident = ResidentBytes();
         var running = sources.Running();
         var isRunning = running.Contains((job.Name, worker.Id));

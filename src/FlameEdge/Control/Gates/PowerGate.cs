@@ -2,9 +2,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Saves the battery: on battery and below a charge, work waits. A device whose mains supply is online, or that shows no battery, works on.</summary>
-/// <param name="leastPercent">The charge from which on work runs.</param>
-/// <param name="sources">Where to look: <c>class/power_supply/*</c>.</param>
+/// <summary>
+/// Holds work back while the gateway runs on a battery with a low charge. Work continues if mains power is online, or if there is no
+/// battery.
+/// </summary>
+/// <param name="leastPercent">The minimum charge at which work runs.</param>
+/// <param name="sources">The system folder that contains <c>class/power_supply/*</c>.</param>
 public sealed class PowerGate(int leastPercent, GateSources sources) : IWorkGate
 {
     /// <inheritdoc/>
@@ -16,7 +19,7 @@ public sealed class PowerGate(int leastPercent, GateSources sources) : IWorkGate
             return null;
         }
 
-        // Of several batteries the fullest carries the device.
+        // With several batteries, the fullest one counts.
         return
             supplies.Where(IsBattery).Max(supply => Figures.Read(Path.Combine(supply, "capacity"))) is { } charge && charge < leastPercent
             ? new($"battery: {charge} %, continues from {leastPercent} %", IsForGood: false)
@@ -25,7 +28,7 @@ public sealed class PowerGate(int leastPercent, GateSources sources) : IWorkGate
 
     private static bool IsMainsOnline(string supply) => !IsBattery(supply) && Figures.Read(Path.Combine(supply, "online")) == 1;
 
-    // A mouse or a pen has a battery too, which says that it is the device's.
+    // A mouse or a pen has a battery too. Its scope is "Device".
     private static bool IsBattery(string supply) =>
         Figures.Line(Path.Combine(supply, "type")) == "Battery" && Figures.Line(Path.Combine(supply, "scope")) != "Device";
 }

@@ -2,9 +2,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Holds workers back whose state does not fit: into the agent's limit beside what its folder holds already, or onto the disk.</summary>
+/// <summary>
+/// Holds back workers whose state would exceed the agent's storage limit or the free disk space. The files already in the state folder
+/// count towards the limit.
+/// </summary>
 /// <param name="limitBytes">Space for state and data.</param>
-/// <param name="sources">Where to look.</param>
+/// <param name="sources">The state folder and the running workers.</param>
 /// <param name="time">The clock: the folder is measured at most every half minute.</param>
 public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvider time) : IWorkGate
 {
@@ -21,7 +24,7 @@ public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvid
             return new($"storage: needs {Figures.Megabytes(needs)}, at most {Figures.Megabytes(limitBytes)} here", IsForGood: true);
         }
 
-        // What a running worker needs may be part of what is used; only those that come are added.
+        // A running worker's needs may already be part of the used space, so only those of a new worker are added.
         var more = sources.Running().Contains((job.Name, worker.Id)) ? 0 : needs;
         var used = UsedBytes();
         if (used + more > limitBytes)
@@ -71,7 +74,7 @@ public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvid
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // What was counted so far is the best there is.
+            // Use the bytes counted so far.
         }
 
         return bytes;

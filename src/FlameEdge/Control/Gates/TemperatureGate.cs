@@ -3,9 +3,11 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Lets the device cool down: work waits from the limit on until the hottest zone is five degrees below it. Without a sensor nothing is held.</summary>
+/// <summary>
+/// Holds work back once the hottest zone reaches the limit, until it is five degrees below. Without a sensor, no work is held back.
+/// </summary>
 /// <param name="limitCelsius">Degrees Celsius.</param>
-/// <param name="sources">Where to look: <c>class/thermal/thermal_zone*/temp</c>, in thousandths of a degree.</param>
+/// <param name="sources">The system folder that contains <c>class/thermal/thermal_zone*/temp</c>, in thousandths of a degree.</param>
 public sealed class TemperatureGate(int limitCelsius, GateSources sources) : IWorkGate
 {
     private const double HysteresisCelsius = 5;

@@ -2,8 +2,11 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Refuses a worker whose engine wants more threads than learning may use here; <see cref="Models.ComputeGate"/> keeps those that fit below it together.</summary>
-/// <param name="threads">Threads of learning; at least 1.</param>
+/// <summary>
+/// Refuses a worker whose engine needs more threads than the agent allows for learning. <see cref="Models.ComputeGate"/> keeps the total of
+/// the accepted workers within that limit.
+/// </summary>
+/// <param name="threads">The number of threads for learning; at least 1.</param>
 public sealed class ThreadGate(int threads) : IWorkGate
 {
     /// <inheritdoc/>

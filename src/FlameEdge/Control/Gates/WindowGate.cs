@@ -4,10 +4,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Lets workers run at certain times of day, by the device's own clock and time zone.</summary>
+/// <summary>Lets workers run only at certain times of day, by the gateway's clock and time zone.</summary>
 /// <param name="windows">Such as <c>22:00-06:00</c>; at least one.</param>
 /// <param name="time">The clock; its local zone counts.</param>
-/// <exception cref="Diagnostics.TopologyException">A window is none.</exception>
+/// <exception cref="Diagnostics.TopologyException">A window is invalid.</exception>
 public sealed class WindowGate(IReadOnlyList<string> windows, TimeProvider time) : IWorkGate
 {
     private readonly DailyWindows _open = new(windows);

@@ -5,12 +5,15 @@ namespace FlameEdge.Control.Gates;
 /// <summary>The gates that keep an agent to its limits.</summary>
 public static class WorkGates
 {
-    /// <summary>One gate per limit that is set, those that hold for good first: a worker that never fits is refused rather than put to sleep.</summary>
-    /// <param name="limits">What to keep to.</param>
-    /// <param name="budget">The day's bytes; shared by all that is made of it, so that new limits go on with the same count.</param>
-    /// <param name="sources">Where the gates look.</param>
+    /// <summary>
+    /// Creates one gate for each limit that is set. Permanent limits come first, so that a worker that can never fit is refused and does
+    /// not wait.
+    /// </summary>
+    /// <param name="limits">The agent's limits.</param>
+    /// <param name="budget">The day's byte count. Pass the same object with new limits, so that the count continues.</param>
+    /// <param name="sources">The inputs of the gates.</param>
     /// <param name="time">The clock; windows and days are of its local zone.</param>
-    /// <exception cref="Diagnostics.TopologyException">A training window is none.</exception>
+    /// <exception cref="Diagnostics.TopologyException">A training window is invalid.</exception>
     public static IReadOnlyList<IWorkGate> Of(AgentLimits limits, ByteBudget budget, GateSources sources, TimeProvider time)
     {
         IWorkGate?[] gates =

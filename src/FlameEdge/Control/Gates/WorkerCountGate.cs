@@ -2,9 +2,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Control.Gates;
 
-/// <summary>Lets so many workers run at once; the others wait their turn.</summary>
+/// <summary>Limits the number of workers that run at once. The others wait.</summary>
 /// <param name="limit">Workers at once; at least 1.</param>
-/// <param name="sources">Knows what runs.</param>
+/// <param name="sources">Lists the running workers.</param>
 public sealed class WorkerCountGate(int limit, GateSources sources) : IWorkGate
 {
     /// <inheritdoc/>
