@@ -1,7 +1,7 @@
 namespace FlameEdge.Models;
 
 /// <summary>Decides which rows make the next batch. The same seed gives the same batches with every engine.</summary>
-/// <remarks>Not thread-safe; allocates nothing after its making.</remarks>
+/// <remarks>Not thread-safe. Allocates nothing after construction.</remarks>
 public sealed class BatchOrder
 {
     private readonly int[] _order;
@@ -23,13 +23,13 @@ public sealed class BatchOrder
     /// <summary>Rows of the shorter batch that ends an epoch; 0 where all are full.</summary>
     public int Rest => Size == 0 ? 0 : _order.Length % Size;
 
-    /// <summary>True where one batch holds all rows, which then keep their order.</summary>
+    /// <summary>True if one batch holds all rows, which then keep their order.</summary>
     public bool IsWhole { get; }
 
     /// <summary>Batches of one epoch.</summary>
     public int BatchesPerEpoch => Size == 0 ? 0 : (_order.Length + Size - 1) / Size;
 
-    /// <summary>Begins anew; the order depends on <paramref name="seed"/> alone.</summary>
+    /// <summary>Begins again; the order depends on <paramref name="seed"/> alone.</summary>
     public void Start(ulong seed)
     {
         _generator = new PortableRandom(seed);

@@ -4,7 +4,10 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Models;
 
-/// <summary>Writes the counts of <see cref="NumberBins"/> as pairs of place and count, leaving out zeros: a device's few rows fill a small part of the table, and each round sends it.</summary>
+/// <summary>
+/// Writes the counts of <see cref="NumberBins"/> as pairs of place and count, leaving out zeros: a device's few rows fill a small part of
+/// the table, and each round sends it.
+/// </summary>
 internal sealed class BinCountsJson : JsonConverter<ConfusionMatrix>
 {
     private const int Places = NumberBins.Count * NumberBins.Count;

@@ -2,7 +2,7 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Models;
 
-/// <summary>Counts what a model took the rows of each class for. Not thread-safe.</summary>
+/// <summary>Counts a model's predicted classes for the rows of each actual class. Not thread-safe.</summary>
 /// <param name="classCount">Classes of the model.</param>
 public sealed class ClassCounter(int classCount)
 {

@@ -16,13 +16,13 @@ public sealed class ComputeGate(int? limit = null) : IDisposable
     /// <summary>Runs <paramref name="work"/> when there are threads for it.</summary>
     /// <param name="threads">What its engine uses; more than the limit counts as all of it.</param>
     /// <param name="work">The computation.</param>
-    /// <param name="cancellationToken">Gives up waiting.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     public async Task<T> RunAsync<T>(int threads, Func<T> work, CancellationToken cancellationToken)
     {
         var taken = 0;
         try
         {
-            // One at a time: two that each hold half of what they need would wait for each other.
+            // Callers reserve threads one at a time. Two callers that each held half of their threads would deadlock.
             using (await _entry.EnterAsync(cancellationToken))
             {
                 for (; taken < Math.Clamp(threads, 1, _limit); taken++)

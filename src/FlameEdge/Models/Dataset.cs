@@ -36,7 +36,7 @@ public sealed class Dataset
         Labels = labels;
     }
 
-    /// <summary>What messages call it.</summary>
+    /// <summary>The dataset's name in messages.</summary>
     public string Name { get; }
 
     /// <summary>Number of rows.</summary>
@@ -48,16 +48,16 @@ public sealed class Dataset
     /// <summary>Values per row.</summary>
     public int FeatureCount { get; }
 
-    /// <summary>Number of classes; labels are below it. Where a model learns measured values, their number: so it is always the number of the model's outputs.</summary>
+    /// <summary>The number of model outputs: the number of classes, or of measured values. Labels are below it.</summary>
     public int ClassCount { get; }
 
     /// <summary>[rows, featureCount], row-major.</summary>
     public ReadOnlyMemory<float> Features { get; }
 
-    /// <summary>[rows], the class of each; zeros where a model learns measured values.</summary>
+    /// <summary>[rows], the class of each; zeros if a model learns measured values.</summary>
     public ReadOnlyMemory<int> Labels { get; }
 
-    /// <summary>The values that a model learns to give, or that the labels are bands of; null where labels are classes.</summary>
+    /// <summary>The values that a model learns to give, or that the labels are bands of; null if labels are classes.</summary>
     /// <exception cref="ArgumentException">There are not as many values as rows need.</exception>
     public MeasuredLabels? Measured
     {
@@ -77,14 +77,14 @@ public sealed class Dataset
                     );
     }
 
-    /// <summary>True where a model learns measured values from the rows, not classes.</summary>
+    /// <summary>True if a model learns measured values from the rows, not classes.</summary>
     public bool HasNumbers => Measured is { Labels.Count: > 0 };
 
-    /// <summary>[rows, labels], what a model should give for each row, in deviations of the label; empty where labels are classes.</summary>
+    /// <summary>[rows, labels], what a model should give for each row, in deviations of the label; empty if labels are classes.</summary>
     public ReadOnlyMemory<float> Targets => _targets ??= TargetsOf(Measured);
 
-    /// <summary>Demands that the rows are what a model was opened for: so many features, and no class that it does not know.</summary>
-    /// <exception cref="DatasetException">They are not.</exception>
+    /// <summary>Checks that the rows fit a model: the same number of features, and no class that the model lacks.</summary>
+    /// <exception cref="DatasetException">The rows do not fit.</exception>
     public void RequireFit(int featureCount, int classCount)
     {
         if (FeatureCount != featureCount || ClassCount > classCount)
@@ -95,8 +95,10 @@ public sealed class Dataset
         }
     }
 
-    /// <summary>The same of a model that learns classes or measured values, whichever its training says: rows of the other kind would be learned as zeros.</summary>
-    /// <exception cref="DatasetException">They are not.</exception>
+    /// <summary>
+    /// Checks that the rows fit a model, including their kind of label. Rows of the other kind would be learned as zeros.
+    /// </summary>
+    /// <exception cref="DatasetException">The rows do not fit.</exception>
     public void RequireFit(int featureCount, int outputCount, bool predictsNumbers)
     {
         if (HasNumbers != predictsNumbers || (HasNumbers && ClassCount != outputCount))

@@ -36,6 +36,6 @@ public static class FrozenTensors
             : throw new ModelMismatchException("model: everything is frozen; leave something to learn");
     }
 
-    // Tensors of one layer share what stands before the last dot: fc1.weight, fc1.bias.
+    // The tensors of one layer share the name before the last dot: fc1.weight, fc1.bias.
     private static string LayerOf(string name) => name.LastIndexOf('.') is > 0 and var dot ? name[..dot] : name;
 }

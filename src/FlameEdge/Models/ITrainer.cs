@@ -10,10 +10,13 @@ public interface ITrainer : IDisposable
     /// <summary>The model's tensors in the flat buffer.</summary>
     ParameterLayout Layout { get; }
 
-    /// <summary>What people should know about how this model is trained, in one line; null where nothing is special.</summary>
+    /// <summary>A one-line notice about how this model is trained; null if nothing is special.</summary>
     string? Notice => null;
 
-    /// <summary>Sets parameters to the model's own start: those stored in its file, else drawn from <paramref name="seed"/> (a softmax regression starts at zero).</summary>
+    /// <summary>
+    /// Sets parameters to the model's own start: those stored in its file, else drawn from <paramref name="seed"/> (a softmax regression
+    /// starts at zero).
+    /// </summary>
     void Initialize(ulong seed);
 
     /// <summary>Copies parameters in; optimizer state starts at zero. Length: <see cref="ParameterLayout.Length"/>.</summary>
@@ -22,7 +25,10 @@ public interface ITrainer : IDisposable
     /// <summary>Copies parameters out. Length: <see cref="ParameterLayout.Length"/>.</summary>
     void Save(Span<float> parameters);
 
-    /// <summary>Trains on <paramref name="data"/> as the job's training section says. The same seed, parameters and data give the same bits on the same machine.</summary>
+    /// <summary>
+    /// Trains on <paramref name="data"/> with the job's training settings. The same seed, parameters and data give the same bits on the
+    /// same machine.
+    /// </summary>
     TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken);
 
     /// <summary>Scores the model: accuracy by argmax (lowest index on ties), mean loss as <see cref="Scoring"/> counts it.</summary>
@@ -48,17 +54,27 @@ public interface IEngine
     /// <summary>Version of the runtime itself, such as <c>1.31.1</c>; loads it.</summary>
     string Version { get; }
 
-    /// <summary>Version of what is on board, as its package says; unlike <see cref="Version"/> it loads nothing.</summary>
+    /// <summary>The version of the installed package. Unlike <see cref="Version"/>, it does not load the runtime.</summary>
     string PackageVersion => Version;
 
-    /// <summary>What people should know about how the runtime computes on this machine, in one line; null where nothing is special. Complete once a model was opened.</summary>
+    /// <summary>
+    /// A one-line notice about how the runtime computes on this machine; null if nothing is special. Complete once a model has been opened.
+    /// </summary>
     string? Notice => null;
 
-    /// <summary>True where its trainers learn measured values too: they then compare each output with <see cref="Dataset.Targets"/>, and score with <see cref="ScoreCounter"/>.</summary>
+    /// <summary>
+    /// True if the engine's trainers can learn measured values. They then compare each output with <see cref="Dataset.Targets"/>, and score
+    /// with <see cref="ScoreCounter"/>.
+    /// </summary>
     bool PredictsNumbers => false;
 
-    /// <summary>Opens a model for samples of <paramref name="sampleShape"/> and <paramref name="classCount"/> classes, with the optimizer of <paramref name="training"/>. Where that predicts numbers, there is one output for each of them in place of the classes.</summary>
-    /// <exception cref="Diagnostics.ModelMismatchException">The model cannot be built, trained or fed with such samples; the message lists why.</exception>
+    /// <summary>
+    /// Opens a model for samples of <paramref name="sampleShape"/> and <paramref name="classCount"/> classes, with the optimizer of
+    /// <paramref name="training"/>. Where that predicts numbers, there is one output for each of them in place of the classes.
+    /// </summary>
+    /// <exception cref="Diagnostics.ModelMismatchException">
+    /// The model cannot be built, trained or fed with such samples; the message lists why.
+    /// </exception>
     ITrainer Open(ModelSpec model, IReadOnlyList<int> sampleShape, int classCount, TrainingSpec training);
 }
 
@@ -74,12 +90,12 @@ public sealed record TrainingResult(int Samples, int Steps, double Loss);
 /// <param name="Loss">Mean loss of a row, nats for the cross-entropies.</param>
 public sealed record EvaluationResult(int Samples, double Accuracy, double Loss)
 {
-    /// <summary>What the rows of each class were taken for; null without rows, and from engines that do not count it.</summary>
+    /// <summary>The confusion matrix; null without rows, or if the engine does not count it.</summary>
     public ConfusionMatrix? Matrix { get; init; }
 
-    /// <summary>The errors in each measured value; null for classes, empty where the model gives values that are not finite.</summary>
+    /// <summary>The errors in each measured value; null for classes, empty if the model gives values that are not finite.</summary>
     public IReadOnlyList<NumberScore>? Numbers { get; init; }
 
-    /// <summary>What those errors were made of, which can be added to other devices'.</summary>
+    /// <summary>The sums behind these errors, which can be added to those of other workers.</summary>
     internal IReadOnlyList<NumberSums>? Sums { get; init; }
 }

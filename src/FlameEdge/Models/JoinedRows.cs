@@ -3,7 +3,7 @@ namespace FlameEdge.Models;
 /// <summary>Makes one dataset of several that have the same features and labels.</summary>
 internal static class JoinedRows
 {
-    /// <summary>Their rows, one after the other; null where there are none.</summary>
+    /// <summary>Their rows, one after the other; null if there are none.</summary>
     public static Dataset? Of(IReadOnlyList<Dataset> datasets)
     {
         datasets = [.. datasets.Where(data => data.Count > 0)];
@@ -34,7 +34,7 @@ internal static class JoinedRows
         };
     }
 
-    // Bands are of one device's file; nobody asks for their values here.
+    // Bands belong to one dataset's file, and their values are not needed here.
     private static MeasuredLabels? MeasuredOf(IReadOnlyList<Dataset> datasets) =>
         datasets[0] is not { HasNumbers: true, Measured: { } first }
             ? null

@@ -2,16 +2,24 @@ namespace FlameEdge.Models;
 
 /// <summary>The measured values of rows: those that a model learns to give, or those behind labels that are bands of a number.</summary>
 /// <param name="Values">[rows, labels], as measured; one label where <paramref name="Limits"/> make bands of it.</param>
-/// <param name="Limits">Inclusive upper limits of all bands but the last, ascending: row i has label b where Limits[b − 1] &lt; Values[i] ≤ Limits[b]. Empty where the values themselves are learned.</param>
+/// <param name="Limits">
+/// Inclusive upper limits of all bands but the last, ascending: row i has label b where Limits[b − 1] &lt; Values[i] ≤ Limits[b]. Empty if
+/// the values themselves are learned.
+/// </param>
 public sealed record MeasuredLabels(ReadOnlyMemory<double> Values, IReadOnlyList<double> Limits)
 {
-    /// <summary>The values that a model learns to give; empty where labels are classes.</summary>
+    /// <summary>The values that a model learns to give; empty if labels are classes.</summary>
     public IReadOnlyList<NumberLabel> Labels { get; init; } = [];
 
-    /// <summary>[rows, labels], the newest value that was known when a row was measured, NaN where there was none; empty where labels are known only afterwards.</summary>
+    /// <summary>
+    /// [rows, labels], the newest value that was known when a row was measured, NaN if there was none; empty if labels are known only
+    /// afterwards.
+    /// </summary>
     public ReadOnlyMemory<double> Last { get; init; }
 
-    /// <summary>[rows], how many of the first rows had their label when this row, and each one after it, was measured; empty where all before it had.</summary>
+    /// <summary>
+    /// [rows], how many of the first rows had their label when this row, and each one after it, was measured; empty if all before it had.
+    /// </summary>
     internal ReadOnlyMemory<int> LabelledBefore { get; init; }
 
     /// <summary>Values of one row.</summary>

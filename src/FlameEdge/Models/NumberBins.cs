@@ -3,7 +3,10 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Models;
 
-/// <summary>The steps in which measured and predicted values are counted for a picture: a quarter of a deviation each, from four below the mean to four above, and one beyond either end.</summary>
+/// <summary>
+/// The bins in which measured and predicted values are counted for a chart. Each is a quarter of a deviation wide, from four deviations
+/// below the mean to four above. One more bin lies beyond each end.
+/// </summary>
 internal static class NumberBins
 {
     private const int PerDeviation = 4;
@@ -29,7 +32,7 @@ internal static class NumberBins
                 ),
         ]);
 
-    // So many digits tell two limits apart, and no more.
+    // Keeps just enough digits to distinguish two limits.
     private static double Rounded(double limit, double step)
     {
         var unit = Math.Pow(10, Math.Floor(Math.Log10(step)) - 1);

@@ -11,8 +11,8 @@ public sealed class NumberCounter(MeasuredLabels measured)
     private bool _isFinite = true;
 
     /// <summary>Counts one row.</summary>
-    /// <param name="predicted">What the model says, one value a label, each in its own unit.</param>
-    /// <param name="row">Which of the rows; it has all values.</param>
+    /// <param name="predicted">The model's prediction for each label, in the label's unit.</param>
+    /// <param name="row">The index of the row. None of its values may be missing.</param>
     public void Add(ReadOnlySpan<double> predicted, int row)
     {
         for (var at = 0; at < _labels.Length && _isFinite; at++)
@@ -32,10 +32,10 @@ public sealed class NumberCounter(MeasuredLabels measured)
         }
     }
 
-    /// <summary>The errors in each label so far; none where the model gave a value that is not finite.</summary>
+    /// <summary>The errors in each label so far; none if the model gave a value that is not finite.</summary>
     public IReadOnlyList<NumberScore> ToScores() => [.. ToSums().Zip(measured.Labels, static (sums, label) => sums.ToScore(label))];
 
-    /// <summary>What they are made of.</summary>
+    /// <summary>The sums behind the errors.</summary>
     internal IReadOnlyList<NumberSums> ToSums() => _isFinite ? [.. _labels.Select(label => label.ToSums(!measured.Last.IsEmpty))] : [];
 
     private sealed class Sums
@@ -52,7 +52,7 @@ public sealed class NumberCounter(MeasuredLabels measured)
             _fromMean.Add(Math.Abs(value - label.Mean));
             if (last is { } known)
             {
-                // Whoever knows no last value says the mean.
+                // Without a last value, the mean serves as the simple prediction.
                 _fromLast.Add(Math.Abs(value - (double.IsNaN(known) ? label.Mean : known)));
             }
 

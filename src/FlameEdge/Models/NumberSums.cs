@@ -4,10 +4,10 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Models;
 
-/// <summary>What the errors of one measured value add up to, exactly: the sums of several devices give the same score in any order.</summary>
+/// <summary>The exact sums of the errors in one measured value. The sums of several workers give the same score in any order.</summary>
 /// <param name="Errors">Of |predicted − measured|.</param>
 /// <param name="FromMean">Of |measured − mean of the learned rows|.</param>
-/// <param name="FromLast">Of |measured − newest known value|; null where none is ever known.</param>
+/// <param name="FromLast">Of |measured − newest known value|; null if none is ever known.</param>
 /// <param name="Measured">Of the measured values.</param>
 /// <param name="Matrix">Measured against predicted, in bins.</param>
 internal sealed record NumberSums(
@@ -29,7 +29,7 @@ internal sealed record NumberSums(
             Matrix.Plus(other.Matrix)
         );
 
-    /// <summary>True where each sum is of so many rows.</summary>
+    /// <summary>True if each sum is of so many rows.</summary>
     public bool AreOf(long rows) =>
         Errors.Count == rows
         && FromMean.Count == rows

@@ -3,8 +3,13 @@ using System.Runtime.CompilerServices;
 
 namespace FlameEdge.Models;
 
-/// <summary>Sine, logarithm and exponential from IEEE additions, multiplications and divisions alone, hence equal on every platform.</summary>
-/// <remarks>Those of the C library differ in the last bit between systems. Errors here are a few units in the last place, more than features of a sensor need.</remarks>
+/// <summary>
+/// Sine, logarithm and exponential from IEEE additions, multiplications and divisions alone, hence equal on every platform.
+/// </summary>
+/// <remarks>
+/// Those of the C library differ in the last bit between systems. Errors here are a few units in the last place, more than features of a
+/// sensor need.
+/// </remarks>
 internal static class PortableMath
 {
     private const double Ln2 = 0.693147180559945309417232121458;

@@ -24,7 +24,7 @@ public sealed class PortableRandom
         (_s0, _s1, _s2, _s3) = (SplitMix(ref state), SplitMix(ref state), SplitMix(ref state), SplitMix(ref state));
     }
 
-    /// <summary>Where the stream stands, four numbers: to go on with the same draws after a restart.</summary>
+    /// <summary>The generator's state. Restore it to continue with the same numbers after a restart.</summary>
     public (ulong First, ulong Second, ulong Third, ulong Fourth) State
     {
         get => (_s0, _s1, _s2, _s3);
@@ -81,7 +81,9 @@ public sealed class PortableRandom
         }
     }
 
-    /// <summary>Natural logarithm of a Gamma(shape, 1) number; the logarithm, because for small shapes the number itself underflows.</summary>
+    /// <summary>
+    /// Natural logarithm of a Gamma(shape, 1) number; the logarithm, because for small shapes the number itself underflows.
+    /// </summary>
     /// <seealso href="https://doi.org/10.1145/358407.358414">Marsaglia and Tsang 2000</seealso>
     public double LogGamma(double shape)
     {

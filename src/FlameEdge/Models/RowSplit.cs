@@ -3,10 +3,13 @@ namespace FlameEdge.Models;
 /// <summary>Splits a dataset by rows that are drawn with a seed.</summary>
 public static class RowSplit
 {
-    /// <summary>Two datasets of the rows' own order: those kept, at least one, and a share of them all, rounded down.</summary>
+    /// <summary>Splits a dataset into kept and held-out rows, both in their original order. At least one row is kept.</summary>
     /// <param name="data">At least one row.</param>
-    /// <param name="share">Of the second, in [0, 1).</param>
-    /// <param name="seed">Which rows. Of measured values the last ones are held out, whatever the seed: a row from their midst has neighbours among those kept, and a model would be judged by what it knows.</param>
+    /// <param name="share">The share to hold out, in [0, 1). The number of rows is rounded down.</param>
+    /// <param name="seed">
+    /// Chooses the rows. With measured values, the last rows are always held out, because rows in the middle resemble their kept
+    /// neighbours.
+    /// </param>
     public static (Dataset Kept, Dataset HeldOut) Of(Dataset data, double share, ulong seed)
     {
         int[] order = [.. Enumerable.Range(0, data.Count)];

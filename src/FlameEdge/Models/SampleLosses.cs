@@ -10,8 +10,9 @@ public sealed class SampleLosses : IDisposable
     private readonly TrainingSpec _training;
     private readonly IGradientPass? _pass;
 
-    /// <param name="trainer">One that gives no outputs of single rows is asked row by row.</param>
-    /// <param name="training">Says which loss.</param>
+    /// <summary>Prepares to measure the losses of a trainer's model.</summary>
+    /// <param name="trainer">The trainer. If it cannot return the outputs of single rows, it is evaluated row by row.</param>
+    /// <param name="training">Names the loss.</param>
     public SampleLosses(ITrainer trainer, TrainingSpec training)
     {
         _trainer = trainer;
@@ -21,7 +22,7 @@ public sealed class SampleLosses : IDisposable
 
     /// <summary>The loss of every row, in their order.</summary>
     /// <param name="data">Of the samples and classes the trainer was opened for.</param>
-    /// <param name="cancellationToken">Stops it.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public float[] Measure(Dataset data, CancellationToken cancellationToken)
     {
         var losses = new float[data.Count];

@@ -20,7 +20,9 @@ public static class Scoring
         return best;
     }
 
-    /// <summary>The loss of one row under the job's <see cref="TrainingSpec.Loss"/>; those against a one-hot target are means over the classes.</summary>
+    /// <summary>
+    /// The loss of one row under the job's <see cref="TrainingSpec.Loss"/>; those against a one-hot target are means over the classes.
+    /// </summary>
     public static double Loss(TrainingSpec training, ReadOnlySpan<float> logits, int label) =>
         training.Loss switch
         {

@@ -82,7 +82,7 @@ internal sealed class DeviceAlarm(MonitorTerms terms, string shown, SilenceWatch
         return alarm.Kind is "class" or "unusual";
     }
 
-    /// <summary>The class of the last alarm, if an answer is about that time and is the first to contradict it; else null.</summary>
+    /// <summary>The class of the last alarm, if an answer is about that time and is the first to contradict it; otherwise null.</summary>
     public string? Contradict(GivenAnswer answer)
     {
         var isOther = answer.IsUsual == true || (answer.Class is not null && answer.Class != Period?.Class);

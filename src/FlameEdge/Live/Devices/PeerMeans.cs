@@ -11,7 +11,7 @@ internal sealed class PeerMeans(IReadOnlyList<string> values)
     // A device counts as a peer for so many of its steps after a window.
     private const double FreshSteps = 1.5;
 
-    // The means are sorted anew when this part of the devices has sent. So a window costs about the same in a fleet of any size.
+    // The means are sorted again when this part of the devices has sent. So a window costs about the same in a fleet of any size.
     private const int PartsOfFleet = 8;
     private readonly ValueChoice _means = ValueChoice.Means(values);
     private readonly Dictionary<string, Peer> _peers = new(StringComparer.Ordinal);

@@ -60,7 +60,7 @@ internal sealed class PeoplesRequests(
     /// <summary>Learns from an answer that is kept.</summary>
     /// <param name="answer">The answer.</param>
     /// <param name="windows">What the device showed at that time.</param>
-    /// <param name="isFitDue">Whether what is usual must be learned anew.</param>
+    /// <param name="isFitDue">Whether what is usual must be learned again.</param>
     /// <param name="rows">How many rows were kept for the answer.</param>
     /// <param name="beforeRows">How many were kept for the time before it; null if the answer names no class for that time.</param>
     public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue, int rows = 0, int? beforeRows = null)

@@ -3,7 +3,9 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Asks people about the windows that a model is least sure of, soon after they happened: few a day, and no two alike. Not thread-safe.</summary>
+/// <summary>
+/// Asks people about the windows that a model is least sure of, soon after they happened: few a day, and no two alike. Not thread-safe.
+/// </summary>
 /// <param name="terms">How many questions a day may have.</param>
 /// <param name="devices">The devices.</param>
 internal sealed class Questioner(MonitorTerms terms, WatchedDevices devices)

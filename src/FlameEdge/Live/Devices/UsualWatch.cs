@@ -5,7 +5,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>Whether a device behaves as it usually does: its detector, with people's answers and what outlasts a restart.</summary>
+/// <summary>Detects unusual behaviour of one device. It combines the detector with people's answers and the stored state.</summary>
 internal sealed class UsualWatch
 {
     private readonly MonitorTerms _terms;
@@ -19,11 +19,11 @@ internal sealed class UsualWatch
     private bool _isConfirmed;
     private bool _isChanged;
 
-    // False from a start until a window, silence or an answer: so long the device counts as it did before the start.
+    // False after a start until the first window, silence or answer. Until then, the device keeps its state from before the start.
     private bool _hasNews;
     private double? _restoredOfLimit;
 
-    // Until a model is open they are those of an earlier run.
+    // The names of the differences from a model's predictions. Until a model is open, these are the names of an earlier run.
     private string[] _differences;
 
     /// <param name="terms">What the device is watched for.</param>
@@ -90,7 +90,7 @@ internal sealed class UsualWatch
 
     /// <summary>Judges these values too from now on, which follow those of a window.</summary>
     /// <param name="names">What they are called.</param>
-    /// <param name="age">How long the device has been watched. If a value is new, <c>range</c> learns its limit anew from then on.</param>
+    /// <param name="age">How long the device has been watched. If a value is new, <c>range</c> learns its limit again from then on.</param>
     public void Compare(IReadOnlyList<string> names, TimeSpan age)
     {
         if (!names.SequenceEqual(_differences))
@@ -132,7 +132,7 @@ internal sealed class UsualWatch
         Review();
     }
 
-    /// <summary>Looks at the clock of <see cref="DeviceClock.Seen"/>.</summary>
+    /// <summary>Advances the checks to a time of <see cref="DeviceClock.Seen"/>.</summary>
     public void Tick(TimeSpan now)
     {
         if (_alarms.IsSuspended && _isJudged)
@@ -168,7 +168,7 @@ internal sealed class UsualWatch
     /// <inheritdoc cref="UsualBehaviour.UntilSettling"/>
     public TimeSpan? UntilSettling(TimeSpan age) => _usual.UntilSettling(age);
 
-    /// <summary>People, or the time that was set, call some windows usual.</summary>
+    /// <summary>Accepts windows as usual, because of an answer or of <c>acceptAfter</c>.</summary>
     /// <param name="answer">Has their time.</param>
     /// <param name="windows">The windows.</param>
     /// <param name="wasAlarm">Whether there was an alarm in that time.</param>
@@ -225,7 +225,7 @@ internal sealed class UsualWatch
     /// <summary>What is usual for each value, and what would raise an alarm of <c>range</c> now.</summary>
     public IReadOnlyList<LiveReason> Limits() => new AlarmReasons(Names, Ranges(), null).Limits();
 
-    /// <summary>What must be known after a restart.</summary>
+    /// <summary>The state to restore after a restart.</summary>
     public (UsualMemory Learned, UnusualMemory Last) Save(TimeSpan now)
     {
         var checks = _alarms.Save(now);

@@ -6,7 +6,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Devices;
 
-/// <summary>One device of a monitor: what it shows, and whether it needs attention. Times are those of a clock that is never set.</summary>
+/// <summary>One device of a monitor, with its state and its alarm. Times come from a monotonic clock.</summary>
 internal sealed class WatchedDevice
 {
     private const double MostShown = 999;
@@ -35,11 +35,8 @@ internal sealed class WatchedDevice
     private bool _isFitForAnswer;
     private (bool IsSilent, ulong BlindFields, LiveAlarm? Alarm, bool IsPaused, string? Corrected) _ticked;
 
-    /// <param name="name">Its own name; empty for the only one of a dataset.</param>
-    /// <param name="level">The same as a topic's level.</param>
-    /// <param name="terms">What it is watched for.</param>
-    /// <param name="now">Now.</param>
-    /// <param name="utc">The same as a date.</param>
+    /// <param name="name">The device's name; empty for the only device of a dataset.</param>
+    /// <param name="level">The device's topic level.</param>
     /// <param name="memory">What an earlier run knew of it; null for a new device.</param>
     public WatchedDevice(string name, string level, MonitorTerms terms, TimeSpan now, DateTimeOffset utc, DeviceMemory? memory = null)
     {
@@ -79,10 +76,10 @@ internal sealed class WatchedDevice
     /// <summary>The device's own name.</summary>
     public string Name { get; }
 
-    /// <summary>The same as a topic's level.</summary>
+    /// <summary>The device's topic level.</summary>
     public string Level { get; }
 
-    /// <summary>Why it needs attention; null where it does not.</summary>
+    /// <summary>The device's alarm; null for none.</summary>
     public LiveAlarm? Alarm => _alarm.Present;
 
     /// <inheritdoc cref="DeviceAlarm.Text"/>
@@ -107,7 +104,7 @@ internal sealed class WatchedDevice
         : Alarm is not null ? "alarm"
         : "normal";
 
-    /// <summary>What people are asked about it; null for nothing.</summary>
+    /// <summary>The open question; null for none.</summary>
     public OpenQuestion? Question => _targets.Question;
 
     /// <summary>Its windows since the agent's start that had no alarm.</summary>
@@ -186,7 +183,10 @@ internal sealed class WatchedDevice
         }
     }
 
-    /// <summary>Compares its windows with what this model expects from now on, and soon learns what differences are usual. Null while there is no model: what is usual stays.</summary>
+    /// <summary>
+    /// Compares later windows with this model's predictions, and schedules a fit of the usual differences. Null keeps the usual behaviour
+    /// unchanged.
+    /// </summary>
     public void Use(NumbersInUse? model, TimeSpan now)
     {
         if (_numbers.Use(model) && model is not null)
@@ -199,12 +199,10 @@ internal sealed class WatchedDevice
         }
     }
 
-    /// <summary>A window of it is complete.</summary>
+    /// <summary>Evaluates a complete window.</summary>
     /// <param name="features">Its values.</param>
-    /// <param name="named">What a model makes of it; null without one.</param>
+    /// <param name="named">The model's prediction; null without a model.</param>
     /// <param name="sureAbove">The confidence above which its class counts.</param>
-    /// <param name="now">Now.</param>
-    /// <param name="utc">The same as a date.</param>
     /// <returns>The window as it is remembered; null during a pause.</returns>
     public HistoryRow? Take(float[] features, NamedClass? named, double sureAbove, TimeSpan now, DateTimeOffset utc)
     {
@@ -249,10 +247,10 @@ internal sealed class WatchedDevice
     /// <summary>The window to store for the last minute; null if none is due. At a stop, the open minute is due too.</summary>
     public HistoryRow? TakeRow(DateTimeOffset utc, bool isEnding) => _minute.TakeDue(isEnding ? DateTimeOffset.MaxValue : utc);
 
-    /// <summary>Whether what is usual should be learned anew.</summary>
+    /// <summary>Whether what is usual should be learned again.</summary>
     public bool IsFitDue(TimeSpan now) => _fits.IsDue(now, _usual.IsInDoubt);
 
-    /// <summary>Looks back at what it has shown; the same windows with what <see cref="Use"/> compares.</summary>
+    /// <summary>Reads the device's history, and returns its windows with the differences that <see cref="Use"/> compares.</summary>
     public IReadOnlyList<HistoryRow> Recall(IReadOnlyList<HistoryRow> rows, TimeSpan now, DateTimeOffset utc) =>
         _numbers.Recall(rows, now, utc);
 
@@ -271,13 +269,13 @@ internal sealed class WatchedDevice
     public TimeSpan CauseLasted(TimeSpan now) =>
         Alarm?.Kind == "class" ? _classes.Lasted(_clock.Seen(now)) : _usual.Lasted(_clock.Seen(now));
 
-    /// <summary>True where it has an alarm for what it does, which people can judge.</summary>
+    /// <summary>True if the device has an alarm for a class or for unusual behaviour. People can judge such alarms.</summary>
     public bool HasBehaviourAlarm => _alarm.IsForBehaviour;
 
-    /// <summary>True where unusual behaviour that nobody has judged has lasted so long that it becomes usual by itself.</summary>
+    /// <summary>True if unusual behaviour has lasted so long without an answer that it is accepted as usual.</summary>
     public bool IsAcceptDue(TimeSpan now) => Alarm?.Kind == "unusual" && !_alarm.IsJudged && CauseLasted(now) >= _terms.AcceptAfter;
 
-    /// <summary>Whether it has no question that people may still answer. After a day nobody remembers.</summary>
+    /// <summary>True if the device has no open question, or only one that is a day old and so too old to answer.</summary>
     public bool CanBeAsked(DateTimeOffset utc) => Question is null || (utc - Question.Text.Time).Duration() >= s_day;
 
     /// <summary>Asks people about it.</summary>
@@ -292,10 +290,9 @@ internal sealed class WatchedDevice
     /// <inheritdoc cref="DeviceAlarm.Contradict"/>
     public string? Contradict(GivenAnswer answer) => _alarm.Contradict(answer);
 
-    /// <summary>People, or the time that was set, have judged what it showed.</summary>
-    /// <param name="answer">What they say.</param>
-    /// <param name="windows">What it showed.</param>
-    /// <param name="isFitDue">Whether what is usual must be learned anew.</param>
+    /// <summary>Applies an answer from a person, or from <c>acceptAfter</c>.</summary>
+    /// <param name="windows">The device's windows in the answer's period.</param>
+    /// <param name="isFitDue">Whether what is usual must be learned again.</param>
     public void Judge(GivenAnswer answer, IReadOnlyList<float[]> windows, bool isFitDue)
     {
         var isPresent = _alarm.Judge(answer);
@@ -325,7 +322,7 @@ internal sealed class WatchedDevice
         _clock.Excuse(from, now);
     }
 
-    /// <summary>A time that has already counted was no silence.</summary>
+    /// <summary>Subtracts a period that has already counted as silence.</summary>
     public void ExcuseSilence(TimeSpan from, TimeSpan to) => _silence.Excuse(from, to);
 
     /// <summary>Holds alarms and learning until then.</summary>
@@ -341,7 +338,9 @@ internal sealed class WatchedDevice
     /// <summary>Raises an alarm for a moment, to show that alarms arrive.</summary>
     public void Test(TimeSpan now) => _alarm.Test(now);
 
-    /// <summary>Looks at the clock; true if it is to be stored. Another class is no reason: that may change every second.</summary>
+    /// <summary>
+    /// Advances the timers. Returns true if the device must be stored. A new class alone is no reason, because it can change every second.
+    /// </summary>
     public bool Tick(TimeSpan now, DateTimeOffset utc)
     {
         if (_pausedUntil <= now)
@@ -386,7 +385,7 @@ internal sealed class WatchedDevice
         return isOther || _silence.IsSaveDue(now) || _pending.IsSaveDue(seen) || _usual.IsSaveDue || Question != _savedQuestion;
     }
 
-    /// <summary>What it shows, but for the time.</summary>
+    /// <summary>The device's state message, without its time.</summary>
     public LiveState State(TimeSpan now, DateTimeOffset utc) =>
         new()
         {
@@ -406,7 +405,7 @@ internal sealed class WatchedDevice
             Paused = _pausedUntil is { } until ? utc + (until - now) : null,
         };
 
-    /// <summary>What must be known after a restart. From this call on it counts as stored.</summary>
+    /// <summary>Returns the state to restore after a restart, which then counts as stored.</summary>
     public DeviceMemory Save(TimeSpan now, DateTimeOffset utc, bool isLast)
     {
         var seen = _clock.Seen(now);

@@ -7,8 +7,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Live.Devices;
 
 /// <summary>The devices of a dataset, and which of them have changed since they were written. Not thread-safe.</summary>
-/// <param name="terms">What is watched.</param>
-/// <param name="posts">Announces new devices, and takes down what stands of forgotten ones.</param>
+/// <param name="posts">Announces new devices, and deletes the retained messages of forgotten ones.</param>
 /// <param name="recent">Their last windows.</param>
 internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, RecentWindows recent)
 {
@@ -18,7 +17,6 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
     private readonly HashSet<string> _forgotten = new(StringComparer.Ordinal);
     private readonly PeerMeans? _peers = terms.Detector.HasPeers ? new(terms.Values) : null;
 
-    /// <summary>All of them.</summary>
     public IReadOnlyCollection<WatchedDevice> All => _byName.Values;
 
     /// <summary>True if a further device gets no place.</summary>
@@ -40,12 +38,12 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         : At(level) is { } device ? [device]
         : [];
 
-    /// <summary>Says that there is no such device.</summary>
+    /// <summary>The error message for an unknown device.</summary>
     public string Unknown(string level) =>
         $"'{terms.Dataset}' has no device '{level}'"
         + (NearestName.Of(level, _byName.Values.Select(static device => device.Level)) is { } near ? $"; did you mean '{near}'?" : string.Empty);
 
-    /// <summary>Goes on with those of an earlier run.</summary>
+    /// <summary>Restores the devices of an earlier run.</summary>
     public void Restore(IEnumerable<DeviceMemory> memories, TimeSpan now, DateTimeOffset utc)
     {
         // A released agent took two Unicode forms of one name for two devices. The one that has sent last goes on.
@@ -75,7 +73,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         }
     }
 
-    /// <summary>The device of this name, new or known; null where there are too many.</summary>
+    /// <summary>Gets or adds the device of this name; null if the dataset is full.</summary>
     public WatchedDevice? Meet(string name, TimeSpan now, DateTimeOffset utc)
     {
         var device = Named(name);
@@ -90,7 +88,7 @@ internal sealed class WatchedDevices(MonitorTerms terms, DevicePosts posts, Rece
         return device;
     }
 
-    /// <summary>Removes a device, with what stands of it.</summary>
+    /// <summary>Removes a device and its retained messages.</summary>
     public void Forget(WatchedDevice device)
     {
         _byName.Remove(device.Name);

@@ -12,7 +12,7 @@ namespace FlameEdge.Live.History;
 /// <summary>Writes a device's history as messages that every broker accepts.</summary>
 internal static class HistoryParts
 {
-    /// <summary>Rows of an answer; of more, these are spread over the time.</summary>
+    /// <summary>The maximum number of rows in a reply. If there are more, this many are chosen evenly over time.</summary>
     public const int MostRows = 500;
 
     private const int MostBytes = 4096;
@@ -25,7 +25,10 @@ internal static class HistoryParts
     /// <param name="values">The names of a row's values. The first message has them, and what is usual.</param>
     /// <param name="usual">What is usual for the values; none while that is not known.</param>
     /// <param name="rows">The oldest first.</param>
-    /// <param name="states">What the device showed, the oldest first. Messages of their own have it after the rows; clients that do not know it find no rows there.</param>
+    /// <param name="states">
+    /// What the device showed, the oldest first. Messages of their own have it after the rows; clients that do not know it find no rows
+    /// there.
+    /// </param>
     /// <param name="classes">The classes that answers can name. The last message has them, as many as fit.</param>
     /// <param name="labels">The times that people have given a class. Messages of their own have them after the states.</param>
     public static IReadOnlyList<byte[]> Of(

@@ -5,7 +5,7 @@ namespace FlameEdge.Live.History;
 /// <summary>The last seven days of a dataset's devices, a window of each minute.</summary>
 internal interface IWindowHistory
 {
-    /// <summary>Adds rows, each with its device as a topic's level.</summary>
+    /// <summary>Adds rows, each with its device as a topic level.</summary>
     Task AddAsync(IReadOnlyList<(string Level, HistoryRow Row)> rows, CancellationToken cancellationToken);
 
     /// <summary>The rows of a device from one time to another, the oldest first.</summary>

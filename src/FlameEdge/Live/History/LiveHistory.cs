@@ -10,10 +10,8 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.History;
 
-/// <summary>The last seven days of a dataset's devices on disk, a window of each minute; less where 64 MB are full. Not thread-safe.</summary>
+/// <summary>Stores one window per minute of the last seven days for each device of a dataset, within 64 MB. Not thread-safe.</summary>
 /// <remarks>Each further 256 devices have 64 MB more.</remarks>
-/// <param name="state">Where it is kept.</param>
-/// <param name="dataset">Whose devices.</param>
 /// <param name="values">The names of a window's values: rows of other values are left out.</param>
 internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyList<string> values) : IWindowHistory
 {
@@ -29,7 +27,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
     // After a start each device may have hundreds of old parts. Those of thousands of devices do not fit one commit.
     private const int MostDeletedAtOnce = 8192;
 
-    // Of a row on disk beside its values.
+    // The bytes of a stored row besides its values.
     private const int RowHead = 5;
     private readonly string _form = Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes(string.Join('\n', values))));
     private readonly Dictionary<string, (long Number, List<HistoryRow> Rows)> _open = new(StringComparer.Ordinal);
@@ -86,7 +84,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
         return found;
     }
 
-    /// <summary>Lets a device's rows of a time count as unusual, or no longer; true where that has changed some.</summary>
+    /// <summary>Lets a device's rows of a time count as unusual, or no longer; true if that has changed some.</summary>
     public async Task<bool> MarkAsync(
         string level,
         DateTimeOffset from,
@@ -136,7 +134,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
 
     private static DateTimeOffset StartOf(long number) => DateTimeOffset.FromUnixTimeSeconds(number * 60 * MinutesOfPart);
 
-    // A part takes the place of the one seven days before it: so none is left over from a time after which the device or the agent stood still.
+    // A part replaces the one from seven days earlier, so no parts are left over after a device or the agent has stopped.
     private string KeyOf(string level, long number) => $"{dataset}.{level}.{number % Parts}";
 
     private long PartsKept() => PartsKept(_open.Count, values.Count);
@@ -234,7 +232,7 @@ internal sealed class LiveHistory(IStateStore state, string dataset, IReadOnlyLi
 /// <param name="Rows">Of each row: milliseconds since the part's start, a mark, and little-endian floats.</param>
 internal sealed record HistoryPart(string Form, long Number, byte[] Rows);
 
-/// <summary>JSON of the history, generated ahead of time.</summary>
+/// <summary>JSON of the history, source-generated.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(HistoryPart))]
 internal sealed partial class HistoryJson : JsonSerializerContext;

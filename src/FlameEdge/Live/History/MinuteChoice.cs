@@ -39,7 +39,7 @@ internal sealed class MinuteChoice(string device)
         }
     }
 
-    /// <summary>The window of a minute that is over; null where there is none.</summary>
+    /// <summary>The window of a minute that is over; null if there is none.</summary>
     public HistoryRow? TakeDue(DateTimeOffset now)
     {
         if (_chosen is not { } row || MinuteOf(now) == _minute)

@@ -16,9 +16,9 @@ internal sealed class RecentWindows(int valueCount)
     private Queue<Entry> _entries = [];
 
     /// <summary>Adds a device's newest window.</summary>
-    /// <param name="level">The device as a topic's level.</param>
+    /// <param name="level">The device as a topic level.</param>
     /// <param name="row">The window.</param>
-    /// <param name="now">The time on a clock that is never set.</param>
+    /// <param name="now">The time on a monotonic clock.</param>
     public void Add(string level, HistoryRow row, TimeSpan now)
     {
         lock (_gate)

@@ -5,12 +5,10 @@ using FlameEdge.State;
 
 namespace FlameEdge.Live.History;
 
-/// <summary>What a dataset's devices showed in the last seven days, on disk: each change of class, alarm, silence or pause. Not thread-safe.</summary>
-/// <param name="state">Where it is kept.</param>
-/// <param name="dataset">Whose devices.</param>
+/// <summary>Stores each change of class, alarm, silence or pause of a dataset's devices for seven days. Not thread-safe.</summary>
 internal sealed class StateHistory(IStateStore state, string dataset)
 {
-    /// <summary>What a device takes on disk at most, about.</summary>
+    /// <summary>The approximate maximum size of one device's states on disk.</summary>
     public const int MostBytes = 32 * 1024;
 
     private const string Collection = "live_states";
@@ -20,7 +18,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
     // Today and the seven days before it.
     private const int Days = 8;
 
-    // Of classes that take turns, one a minute is kept; the more there are on a day, the fewer.
+    // If classes alternate, at most one per minute is kept. The interval grows with the number of states on that day.
     private static readonly TimeSpan s_shortest = TimeSpan.FromMinutes(1);
     private readonly Dictionary<string, StatesOfDay> _open = new(StringComparer.Ordinal);
 
@@ -92,7 +90,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
         );
     }
 
-    // Null where nothing has changed.
+    // Null if nothing has changed.
     private static List<LiveEarlierState>? With(List<LiveEarlierState> states, LiveEarlierState shown)
     {
         if (states.Count == 0)
@@ -143,7 +141,7 @@ internal sealed class StateHistory(IStateStore state, string dataset)
 /// <param name="States">What it showed, the oldest first.</param>
 internal sealed record StatesOfDay(long Number, List<LiveEarlierState> States);
 
-/// <summary>JSON of earlier states, generated ahead of time.</summary>
+/// <summary>JSON of earlier states, source-generated.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

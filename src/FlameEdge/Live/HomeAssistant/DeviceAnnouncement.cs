@@ -6,9 +6,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Live.HomeAssistant;
 
-/// <summary>What Home Assistant needs to show a device: one message for all its entities.</summary>
+/// <summary>Builds the discovery message that describes all entities of a device to Home Assistant.</summary>
 /// <param name="board">Names the topics.</param>
-/// <param name="agent">Who watches the device.</param>
+/// <param name="agent">The agent that watches the device.</param>
 /// <param name="terms">What it is watched for.</param>
 /// <seealso href="https://www.home-assistant.io/integrations/mqtt/#device-discovery-payload">Device discovery</seealso>
 internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, MonitorTerms terms)
@@ -28,7 +28,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
     public Action<string> Warn { get; init; } = static _ => { };
 
     /// <summary>The message. If it is too long, measured values are left out from the end, then the lists of classes.</summary>
-    /// <param name="level">The device as a topic's level.</param>
+    /// <param name="level">The device as a topic level.</param>
     /// <param name="name">Its own name; <c>all</c> for all devices together, whose values are no device's.</param>
     /// <param name="outputs">What a model gives. People answer with the classes of the dataset, if it names any.</param>
     public byte[] Of(string level, string name, ModelOutputs outputs)
@@ -131,7 +131,7 @@ internal sealed class DeviceAnnouncement(ILiveBoard board, AgentId agent, Monito
         };
         if (outputs.Numbers.Count > 0)
         {
-            // A sensor for the class, announced before the model was there, goes by this.
+            // This removes a class sensor that was announced before the model was open.
             components["class"] = new JsonObject { ["p"] = "sensor" };
             NumberSensors.Add(components, id, outputs);
         }

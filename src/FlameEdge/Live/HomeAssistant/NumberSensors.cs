@@ -46,7 +46,7 @@ internal static class NumberSensors
                     sensor["dev_cla"] = deviceClass;
                 }
 
-                // Escaped, a name cannot end the text that it stands in. Home Assistant shows None as unknown.
+                // Escaping keeps a name from ending the quoted text around it. Home Assistant shows None as unknown.
                 sensor["val_tpl"] =
                     $$$"""{{ value_json.get('numbers', {}).get('{{{JsonEncodedText.Encode(label.Column)}}}', {}).get('{{{key}}}', 'None') }}""";
                 components[entity] = sensor;

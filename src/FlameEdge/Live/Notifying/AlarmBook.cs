@@ -2,11 +2,11 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>Follows the alarms of all sources and decides on the messages. Not thread-safe.</summary>
+/// <summary>Tracks the alarms of all sources and decides which notifications to send. Not thread-safe.</summary>
 /// <param name="log">Gets a line for each alarm that waits or is left out.</param>
 internal sealed class AlarmBook(NotifyLog log)
 {
-    // Devices come back one by one after the alarm of all. And an agent that has started needs a moment to find what it cannot see.
+    // After the alarm of all devices, the devices return one by one. After a start, the agent also needs time to detect missing data.
     private static readonly TimeSpan s_settling = TimeSpan.FromMinutes(1);
     private readonly Dictionary<string, AlarmRecord> _records = new(StringComparer.Ordinal);
     private readonly HashSet<string> _restored = new(StringComparer.Ordinal);
@@ -19,7 +19,7 @@ internal sealed class AlarmBook(NotifyLog log)
 
     public AlarmRecord? Find(string key) => _records.GetValueOrDefault(key);
 
-    /// <summary>Goes on with a record of an earlier run.</summary>
+    /// <summary>Restores a record of an earlier run.</summary>
     public void Restore(AlarmRecord record)
     {
         _records[record.Source.Key] = record;

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>The alarm of a source beside what people have heard of it. The difference is the next message. Not thread-safe.</summary>
+/// <summary>A source's present alarm and its last reported alarm. Their difference determines the next message. Not thread-safe.</summary>
 internal sealed class AlarmRecord
 {
     /// <summary>The least time between two messages about a new alarm.</summary>
@@ -34,7 +34,7 @@ internal sealed class AlarmRecord
     /// <summary>No message is made before this time, because the alarm is likely to change by then.</summary>
     public DateTimeOffset? SettlesAt { get; set; }
 
-    /// <summary>True if people have not heard of the present alarm, or of its renewal.</summary>
+    /// <summary>True if the present alarm, or its renewal, has not been reported.</summary>
     [JsonIgnore]
     public bool HasNews => Present is not null && !IsResumed && (!IsSame(Present, Reported) || Present.Renewed != Reported?.Renewed);
 
@@ -52,7 +52,7 @@ internal sealed class AlarmRecord
             return IsResumed || (Present is null && Reported is not null) ? Until(SettlesAt, now) : null;
         }
 
-        // The name of a fault is what people wait for, so it does not wait behind a message that had none.
+        // People need the name of a fault at once, so a class alarm is not delayed by an earlier message without a class.
         var limit = Present?.Kind == "class" && !WasClass ? TimeSpan.Zero : Until(ReportedAt + Apart, now);
         return TimeSpan.FromTicks(Math.Max(limit.Ticks, Until(SettlesAt, now).Ticks));
     }
@@ -84,7 +84,7 @@ internal sealed class AlarmRecord
         return message;
     }
 
-    /// <summary>True if it has no effect on later messages.</summary>
+    /// <summary>True if the record no longer affects later messages.</summary>
     public bool IsSpent(DateTimeOffset now) =>
         Present is null && Reported is null && Skipped == 0 && Until(ReportedAt + Apart, now) == TimeSpan.Zero;
 

@@ -3,10 +3,10 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>What has an alarm: a device of a dataset, or an agent as a whole.</summary>
+/// <summary>The source of an alarm: a device of a dataset, or an agent as a whole.</summary>
 /// <param name="Agent">The agent.</param>
 /// <param name="Dataset">The dataset; null for the agent as a whole.</param>
-/// <param name="Level">The device as a topic's level.</param>
+/// <param name="Level">The device as a topic level.</param>
 internal sealed record AlarmSource(string Agent, string? Dataset = null, string? Level = null)
 {
     /// <summary>The device's own name.</summary>

@@ -5,7 +5,7 @@ using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>A message in words: a line with the alarm, and a line with the agent and what else people should know.</summary>
+/// <summary>Formats a notification as two lines: the alarm, then the agent and further notes.</summary>
 internal static class NotificationText
 {
     // Slack takes 3000 characters in a block, and '&' becomes five. ntfy takes 4096 bytes.
@@ -49,7 +49,7 @@ internal static class NotificationText
         );
     }
 
-    /// <summary>A text as one short line, without control characters and without halves of letters.</summary>
+    /// <summary>Reduces a text to one short line, without control characters or broken surrogate pairs.</summary>
     public static string Plain(string text)
     {
         var letters = text.EnumerateRunes().Select(static letter => Rune.IsControl(letter) ? " " : letter.ToString());

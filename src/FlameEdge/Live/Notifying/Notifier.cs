@@ -32,7 +32,7 @@ internal sealed class Notifier : IAsyncDisposable
         }
     }
 
-    /// <summary>Goes on with what is stored, and sends until it is disposed. Without webhooks it does nothing.</summary>
+    /// <summary>Restores the stored messages and sends until disposed. Without webhooks, the notifier does nothing.</summary>
     public static async Task<Notifier> StartAsync(
         IReadOnlyList<WebhookSettings> webhooks,
         IStateStore state,

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>JSON of what is stored, generated ahead of time.</summary>
+/// <summary>JSON of what is stored, source-generated.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -8,8 +8,8 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>Stores the book and the queues together, so that a kill neither loses a message nor makes it twice. Thread-safe.</summary>
-/// <remarks>A disk that fails is logged and stops no message.</remarks>
+/// <summary>Stores the alarm records and the queues together, so that a kill neither loses nor repeats a message. Thread-safe.</summary>
+/// <remarks>A disk failure is logged and does not stop messages.</remarks>
 internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, IReadOnlyList<WebhookQueue> queues, NotifyLog log)
 {
     private const string Alarms = "notify_alarms";
@@ -78,7 +78,7 @@ internal sealed class NotifyStore(IStateStore state, Lock gate, AlarmBook book, 
     private static StateChange ChangeOf((string Collection, string Key) place, byte[]? json) =>
         json is null ? new(place.Collection, place.Key, null) : new(place.Collection, place.Key, json);
 
-    // By the file and not by the address: messages that wait go to the address that is corrected in it.
+    // The key is the file, not the address, so that waiting messages go to the new address when the file is corrected.
     private static string KeyOf(WebhookQueue queue) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(queue.Settings.UrlFile)))[..KeyDigits];
 

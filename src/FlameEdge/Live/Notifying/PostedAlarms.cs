@@ -4,7 +4,7 @@ using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>Reads the changes of alarms from what a monitor posts, so that people hear the same as the broker.</summary>
+/// <summary>Derives alarm changes from a monitor's messages, so that webhooks and the broker receive the same alarms.</summary>
 internal static class PostedAlarms
 {
     /// <summary>The end of an alarm whose device or monitor is gone.</summary>

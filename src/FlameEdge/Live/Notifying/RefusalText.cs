@@ -2,7 +2,7 @@ using System.Text;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>Makes a short reason of a server's response. Servers often quote the address, so each word of that is hidden.</summary>
+/// <summary>Extracts a short reason from a server's response. Servers often quote the secret address, so its words are hidden.</summary>
 internal static class RefusalText
 {
     private const int MostBytes = 1024;

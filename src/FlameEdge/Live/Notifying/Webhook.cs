@@ -6,7 +6,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>Sends one message at a time with a POST. It reads the address anew for each attempt.</summary>
+/// <summary>Sends one message at a time with a POST. It reads the address again for each attempt.</summary>
 /// <param name="settings">The file with the address, and the format.</param>
 /// <param name="time">The clock.</param>
 internal sealed class Webhook(WebhookSettings settings, TimeProvider time)

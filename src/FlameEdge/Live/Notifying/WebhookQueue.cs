@@ -8,13 +8,13 @@ namespace FlameEdge.Live.Notifying;
 /// <param name="time">The clock.</param>
 internal sealed class WebhookQueue(WebhookSettings settings, NotifyLog log, TimeProvider time)
 {
-    /// <summary>More messages push out the oldest.</summary>
+    /// <summary>The capacity of the queue. When it is full, the oldest message is dropped.</summary>
     public const int Most = 100;
 
     /// <summary>Older messages are dropped.</summary>
     public static readonly TimeSpan KeptFor = TimeSpan.FromDays(1);
 
-    // The end is on a clock that is never set: a device may get its date after its first alarm.
+    // The expiry uses a monotonic clock, because a gateway may get its date only after its first alarm.
     private readonly List<(Notification Message, TimeSpan End)> _waiting = [];
     private readonly long _start = time.GetTimestamp();
     private string? _logged;
@@ -34,7 +34,7 @@ internal sealed class WebhookQueue(WebhookSettings settings, NotifyLog log, Time
 
     private TimeSpan Now => time.GetElapsedTime(_start);
 
-    /// <summary>Goes on with what an earlier run has stored.</summary>
+    /// <summary>Restores the queue of an earlier run.</summary>
     public void Restore(StoredQueue stored)
     {
         Last = stored.Last;

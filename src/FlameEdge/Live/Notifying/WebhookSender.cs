@@ -4,7 +4,7 @@ using Polly.Retry;
 
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>Sends the messages of one webhook in their order, and repeats attempts that fail for a passing reason.</summary>
+/// <summary>Sends the messages of one webhook in order, and retries after transient failures.</summary>
 /// <param name="queue">The messages.</param>
 /// <param name="gate">Guards the queue.</param>
 /// <param name="store">Stores it.</param>

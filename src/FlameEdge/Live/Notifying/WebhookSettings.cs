@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Notifying;
 
-/// <summary>Where notifications go.</summary>
+/// <summary>The settings of one webhook.</summary>
 /// <param name="UrlFile">File whose first line is the address.</param>
 /// <param name="Format">One of <see cref="WebhookBody.Formats"/>; by default the address decides.</param>
 internal sealed record WebhookSettings(string UrlFile, string? Format = null)

@@ -3,16 +3,16 @@ using FlameEdge.Models;
 
 namespace FlameEdge.Live.Numbers;
 
-/// <summary>A model that gives measured values for windows, such as a power in kW. It names no classes. Not thread-safe.</summary>
+/// <summary>A model that predicts measured values for windows, such as a power in kW. It predicts no classes. Not thread-safe.</summary>
 public interface INumberModel : IWindowClassifier
 {
-    /// <summary>The measured values that it gives, with their units.</summary>
+    /// <summary>The measured values that the model predicts, with their units.</summary>
     IReadOnlyList<NumberLabel> Labels { get; }
 
-    /// <summary>How much later than the window its values will be measured; null for at once.</summary>
+    /// <summary>How far ahead of the window the model predicts; null for the window's own time.</summary>
     TimeSpan? Ahead { get; }
 
-    /// <summary>For each of <see cref="Labels"/> the place in a window where it is measured; -1 where windows do not have it.</summary>
+    /// <summary>The index of each of <see cref="Labels"/> in a window; -1 if windows do not contain the label.</summary>
     IReadOnlyList<int> Places { get; }
 
     /// <summary>Values of earlier windows that it needs.</summary>
@@ -20,7 +20,9 @@ public interface INumberModel : IWindowClassifier
 
     /// <summary>Predicts the measured values of windows.</summary>
     /// <param name="windows">The values of each window, then its <see cref="Older"/> values.</param>
-    /// <returns>[windows, <see cref="Labels"/>], each in its own unit; NaN if a feature is missing and the model has no replacement for it.</returns>
+    /// <returns>
+    /// [windows, <see cref="Labels"/>], each in its own unit; NaN if a feature is missing and the model has no replacement for it.
+    /// </returns>
     float[] Predict(IReadOnlyList<float[]> windows);
 
     /// <inheritdoc/>

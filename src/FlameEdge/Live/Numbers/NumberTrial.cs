@@ -4,12 +4,14 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Numbers;
 
-/// <summary>Says whether a new model of measured values may take the place of the one in use: its mean absolute error must not be larger.</summary>
+/// <summary>
+/// Decides whether a new model of measured values may replace the one in use. Its mean absolute error must not be larger.
+/// </summary>
 /// <param name="current">The one in use.</param>
 /// <param name="tried">The new one.</param>
 internal sealed class NumberTrial(INumberModel current, INumberModel tried)
 {
-    // By label of the model in use: where the new one has it.
+    // For each label of the model in use, its index in the new model.
     private readonly int[] _places = ColumnPlaces.Of(
         [.. current.Labels.Select(static label => label.Column)],
         [.. tried.Labels.Select(static label => label.Column)]
@@ -50,7 +52,7 @@ internal sealed class NumberTrial(INumberModel current, INumberModel tried)
         }
     }
 
-    /// <summary>Why it may not; null where it may.</summary>
+    /// <summary>The reason why the new model is rejected; null if it is accepted.</summary>
     public string? Fault()
     {
         if (_places.IndexOf(-1) is >= 0 and var gone)

@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Numbers;
 
-/// <summary>What was known of one device a while ago. It remembers at most 1024 moments, spread over the time that it reaches back.</summary>
+/// <summary>Keeps earlier values of one device: at most 1024 moments, spread over the period that it covers.</summary>
 /// <param name="reach">How far back; zero to remember nothing.</param>
 internal sealed class PastValues(TimeSpan reach)
 {
@@ -27,11 +27,11 @@ internal sealed class PastValues(TimeSpan reach)
         _known.RemoveRange(0, _known.FindIndex(one => one.At >= oldest));
     }
 
-    /// <summary>Adds what somebody else remembers of the time before.</summary>
+    /// <summary>Adds the values that another instance has from an earlier time.</summary>
     public void Complete(PastValues earlier) =>
         _known.InsertRange(0, earlier._known.TakeWhile(one => _known.Count == 0 || one.At < _known[0].At).ToList());
 
-    /// <summary>The values that are nearest to a moment; null where none is near.</summary>
+    /// <summary>The values that are nearest to a moment; null if none is near.</summary>
     /// <param name="at">Now.</param>
     /// <param name="age">How long before.</param>
     public float[]? Before(TimeSpan at, TimeSpan age)

@@ -53,7 +53,7 @@ internal sealed class WindowComparison(INumberModel model)
 
     private static TimeSpan OldestOf(INumberModel model) => model.Older.Select(static older => older.Age).DefaultIfEmpty().Max();
 
-    // Null where an older value is missing: the mean in its place would make a difference that the device has not.
+    // Returns null if an older value is missing. Using the mean instead would create a false difference.
     private float[]? InputsOf(TimeSpan at, float[] window)
     {
         float[] older = [.. model.Older.Select((value, index) => _values.Before(at, value.Age)?[index] ?? float.NaN)];

@@ -26,7 +26,7 @@ internal sealed class KeptKnowledge(Replay replay, IStateStore agent)
     /// <param name="recorded">The device in the recording; see <see cref="IsLearnedAsync"/>.</param>
     /// <param name="name">Its name at the agent; empty for the only device of a dataset.</param>
     /// <param name="now">The present time.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>True if the agent knew the device before.</returns>
     /// <exception cref="StateException">The state cannot be read or written.</exception>
     public async Task<bool> StoreAsync(string recorded, string name, DateTimeOffset now, CancellationToken cancellationToken)

@@ -27,7 +27,7 @@ internal sealed class PlayedDevice(int place, string name, Action<PlayedWindow> 
     /// <summary>True if its last window had a score. The monitor forgets a device after a long gap.</summary>
     public bool StillHasLimit { get; private set; }
 
-    /// <summary>Takes what the device shows after a turn. One that the monitor does not know shows nothing.</summary>
+    /// <summary>Records the device's state after a turn. The state is empty if the monitor does not know the device.</summary>
     public void Look(DeviceGlance glance, DateTimeOffset now)
     {
         for (; NewWindows > 0; NewWindows--)

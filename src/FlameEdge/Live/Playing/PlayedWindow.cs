@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Playing;
 
-/// <summary>What the monitor made of one window of a recording.</summary>
+/// <summary>The monitor's result for one window of a recording.</summary>
 /// <param name="Device">The place of its device among those of the recording.</param>
 /// <param name="Time">The time of its last row.</param>
 /// <param name="Score">The value of <c>unusual</c> in the device's state; null while the monitor has no limit.</param>

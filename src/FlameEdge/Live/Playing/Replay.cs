@@ -67,7 +67,7 @@ internal sealed class Replay
 
     /// <summary>Plays all rows, once.</summary>
     /// <param name="rows">In the order of their times.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>The alarms, in the order of their posts.</returns>
     public async Task<IReadOnlyList<PlayedAlarm>> PlayAsync(IEnumerable<RecordedRow> rows, CancellationToken cancellationToken)
     {

@@ -9,7 +9,7 @@ internal sealed class TurnTimes
 
     private readonly SortedSet<long> _asked = [];
 
-    /// <summary>The first time at which a device is due by itself. Each turn sets it anew.</summary>
+    /// <summary>The first time at which a device is due by itself. Each turn sets it again.</summary>
     public DateTimeOffset Due { get; set; } = DateTimeOffset.MaxValue;
 
     /// <summary>A later time, or the last of all times if there is no such date.</summary>

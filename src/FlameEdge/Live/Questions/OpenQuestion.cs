@@ -2,8 +2,8 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Live.Questions;
 
-/// <summary>A question that nobody has answered, with the window that it is about.</summary>
+/// <summary>An unanswered question with its window.</summary>
 /// <param name="Text">What people read.</param>
-/// <param name="Window">The window's values; NaN where one is missing.</param>
+/// <param name="Window">The window's values; NaN if one is missing.</param>
 [JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
 internal sealed record OpenQuestion(LiveQuestion Text, float[] Window);

@@ -4,7 +4,7 @@ using FlameEdge.State;
 
 namespace FlameEdge.Live.Questions;
 
-/// <summary>What a dataset's monitor must not forget of its questions: else it would ask too often, or the same again.</summary>
+/// <summary>The stored state of a monitor's questions. It keeps the monitor from asking too often or repeating a question.</summary>
 [JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
 internal sealed record QuestionMemory
 {
@@ -21,7 +21,7 @@ internal sealed record QuestionMemory
     public float[][] Windows { get; init; } = [];
 }
 
-/// <summary>The same on disk.</summary>
+/// <summary>Stores the question state of a dataset.</summary>
 internal sealed class QuestionStore(IStateStore state, string dataset)
 {
     private const string Collection = "live_questions";
@@ -51,7 +51,7 @@ internal sealed class QuestionStore(IStateStore state, string dataset)
         );
 }
 
-/// <summary>JSON of what is kept of questions, generated ahead of time.</summary>
+/// <summary>JSON of what is kept of questions, source-generated.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

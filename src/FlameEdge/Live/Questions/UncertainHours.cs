@@ -1,18 +1,20 @@
 namespace FlameEdge.Live.Questions;
 
-/// <summary>Which windows are worth a question: those as uncertain as the few most uncertain ones of the last day, an hour's counted as one.</summary>
+/// <summary>
+/// Finds the confidence below which a window is worth a question, from the lowest confidence of each hour of the last day.
+/// </summary>
 /// <param name="perDay">How many questions a day may have.</param>
 internal sealed class UncertainHours(int perDay)
 {
     private const int Hours = 24;
 
-    // Some of them come too soon after another question, or look like it.
+    // Allows extra candidates, because some come too soon after another question or resemble it.
     private const int Spare = 2;
 
-    // Without experience. Of two classes the likelier one always has 0.5.
+    // The threshold before the first hour. With two classes, the likelier one always has at least 0.5.
     private const double Unsure = 0.7;
 
-    // Above this nobody learns much from an answer.
+    // Above this confidence, an answer teaches the model little.
     private const double Plain = 0.95;
     private readonly Queue<double> _lowest = new();
     private long _hour;

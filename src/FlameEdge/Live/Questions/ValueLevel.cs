@@ -34,7 +34,7 @@ internal sealed class ValueLevel(TimeSpan lasting)
 
     /// <summary>Takes the value of a window. Returns the change if this window confirms one.</summary>
     /// <param name="value">The value; one that is missing changes nothing.</param>
-    /// <param name="now">A clock that is never set.</param>
+    /// <param name="now">A monotonic clock.</param>
     /// <param name="utc">The date.</param>
     public ValueChange? Take(float value, TimeSpan now, DateTimeOffset utc)
     {
@@ -63,7 +63,7 @@ internal sealed class ValueLevel(TimeSpan lasting)
         return _away.Windows >= FewestWindows && now - _away.Since >= lasting ? Move() : null;
     }
 
-    // The level is learned anew, so that a machine can first start and then fail. A plug that switches again is no news.
+    // The level is learned again, so that a machine can first start and then fail. A plug that returns to a known level is no change.
     private ValueChange? Move()
     {
         var margin = Margin * ((double)_known.High - _known.Low);

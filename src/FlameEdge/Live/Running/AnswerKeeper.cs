@@ -7,12 +7,10 @@ using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>Keeps people's answers with the rows that they are about, and only then lets the monitor know.</summary>
-/// <param name="monitor">Who is answered.</param>
+/// <summary>Stores people's answers with their rows, and only then passes them to the monitor.</summary>
 /// <param name="history">What the devices showed.</param>
 /// <param name="rows">Where labelled rows are kept.</param>
 /// <param name="usual">Passes answers on to a live site.</param>
-/// <param name="host">Where it runs.</param>
 internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory history, PeoplesRows rows, UsualFeed usual, MonitorHost host)
 {
     // A week of all devices takes long to read, and alarms must not wait for it.
@@ -21,7 +19,7 @@ internal sealed class AnswerKeeper(DatasetMonitor monitor, IWindowHistory histor
     // Older windows are no longer "before" an answered time.
     private static readonly TimeSpan s_longestBreak = TimeSpan.FromHours(6);
 
-    /// <summary>Keeps what has come since the last turn; what takes too long is left for the next one.</summary>
+    /// <summary>Stores the answers that arrived since the last turn. If that takes too long, the rest waits for the next turn.</summary>
     public async Task KeepAsync(CancellationToken cancellationToken)
     {
         var began = host.Time.GetTimestamp();

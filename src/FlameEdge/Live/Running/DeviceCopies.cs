@@ -2,14 +2,14 @@ using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>What the file of a device beside the database holds, and when it is written again.</summary>
-/// <remarks>A file costs more of a flash memory than a row, so it may be a day older than the row.</remarks>
+/// <summary>Decides what a device's backup file beside the database contains, and when it is rewritten.</summary>
+/// <remarks>A file wears flash memory more than a database row, so it may be up to a day older than the row.</remarks>
 internal static class DeviceCopies
 {
-    // The end of a pause is calculated anew for each memory.
+    // The end of a pause is calculated again for each memory.
     private static readonly TimeSpan s_samePause = TimeSpan.FromMinutes(1);
 
-    /// <summary>A memory without what is wrong some hours later. A silence that has raised an alarm goes on.</summary>
+    /// <summary>The state without the parts that are out of date within hours. A silence that has raised an alarm is kept.</summary>
     public static DeviceMemory Of(DeviceMemory memory) =>
         (memory.Alarm?.Kind == "silent" ? memory : memory.WithoutPresent()) with
         {

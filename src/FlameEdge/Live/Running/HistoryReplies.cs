@@ -6,12 +6,10 @@ using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>Answers those who ask for a device's history, a few messages at each turn: alarms do not wait for them.</summary>
-/// <param name="monitor">Who is asked.</param>
+/// <summary>Replies to requests for a device's history. It sends a few messages per turn, so that alarms are not delayed.</summary>
 /// <param name="history">The windows that are known.</param>
 /// <param name="shown">What the devices showed.</param>
 /// <param name="labelled">The rows that people have given a class.</param>
-/// <param name="host">Where it runs.</param>
 internal sealed class HistoryReplies(
     DatasetMonitor monitor,
     IWindowHistory history,

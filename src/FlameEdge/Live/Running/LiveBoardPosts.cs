@@ -4,13 +4,13 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>Posts of monitors.</summary>
+/// <summary>Publishes the messages of monitors.</summary>
 internal static class LiveBoardPosts
 {
     private const int IdDigits = 8;
     private const int LongestCommand = 100;
 
-    /// <summary>Posts a payload, or takes down what stands there; a refusal is told and does no other harm.</summary>
+    /// <summary>Publishes a payload, or deletes the retained message for null. A failure is only logged.</summary>
     public static async Task TryPostAsync(this MonitorHost host, LiveTopic topic, byte[]? payload, CancellationToken cancellationToken)
     {
         try
@@ -30,7 +30,7 @@ internal static class LiveBoardPosts
     /// <param name="topic">Where the request was sent.</param>
     /// <param name="why">What is wrong, and what to do.</param>
     /// <param name="command">The text of a command; null for an answer.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public static async Task RefuseAsync(
         this MonitorHost host,
         LiveTopic topic,

@@ -2,7 +2,7 @@ using FlameEdge.Live.Devices;
 
 namespace FlameEdge.Hosting.Monitoring;
 
-/// <summary>What an agent's monitors watch.</summary>
+/// <summary>The numbers of devices, alarms and windows of an agent's monitors.</summary>
 /// <param name="Devices">Number of devices by condition: <c>normal</c>, <c>alarm</c>, <c>silent</c> or <c>paused</c>.</param>
 /// <param name="Alarms">Number of devices with an alarm, by its kind.</param>
 /// <param name="Windows">Windows since the monitors began, by dataset.</param>

@@ -13,7 +13,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Monitoring;
 
-/// <summary>The monitors of an agent: they see its sensors' data as it arrives, and tell people what it shows.</summary>
+/// <summary>The monitors of an agent. They evaluate sensor data as it arrives, and publish states and alarms.</summary>
 public sealed class LiveMonitors : IAsyncDisposable
 {
     // After a longer stall of this loop, missing messages do not count as silence.
@@ -37,7 +37,7 @@ public sealed class LiveMonitors : IAsyncDisposable
     private bool _isBegun;
 
     /// <summary>Creates monitors that watch nothing yet.</summary>
-    /// <param name="collector">What they watch.</param>
+    /// <param name="collector">The collector of the watched datasets.</param>
     /// <param name="host">The agent that they run in.</param>
     public LiveMonitors(TelemetryCollector collector, MonitorHost host)
     {
@@ -49,14 +49,14 @@ public sealed class LiveMonitors : IAsyncDisposable
         _requests = new(host, () => _monitors.Select(static run => run.Monitor), _turned.Task);
     }
 
-    /// <summary>What they watch at present, for the agent's metrics; null without monitors. Safe to ask on any thread.</summary>
+    /// <summary>The current numbers for the agent's metrics; null without monitors. Thread-safe.</summary>
     public LiveFigures? Figures => LiveFigures.Of([.. _monitors.Select(static run => run.Monitor)]);
 
-    /// <summary>Watches by these settings from now on. What ended monitors have posted is taken down; what they knew stays on disk.</summary>
+    /// <summary>Applies new settings. The retained messages of removed monitors are deleted, but their state stays on disk.</summary>
     /// <param name="settings">The monitors, each of one of the datasets.</param>
-    /// <param name="datasets">What is collected, as the collector knows it already.</param>
+    /// <param name="datasets">The collected datasets. The collector must already have these settings.</param>
     /// <param name="isMetered">Whether messages cost money.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <exception cref="StateException">The state cannot be read or written.</exception>
     public async Task ApplyAsync(
         IReadOnlyList<MonitorSettings> settings,
@@ -81,7 +81,7 @@ public sealed class LiveMonitors : IAsyncDisposable
             var added = wanted.Where(terms => kept.TrueForAll(monitor => !terms.IsSame(monitor.Monitor.Terms))).ToList();
             if (_isBegun && added.Count == 0 && kept.Count == _monitors.Length)
             {
-                // The datasets may have been opened anew.
+                // The datasets may have been opened again.
                 await _collector.ObserveAsync(Of, cancellationToken);
                 return;
             }
@@ -132,10 +132,10 @@ public sealed class LiveMonitors : IAsyncDisposable
         _hurry.Send();
     }
 
-    /// <summary>Tells what the monitors find, and does what people want, until cancelled.</summary>
+    /// <summary>Publishes the monitors' results and handles people's answers and commands, until cancelled.</summary>
     public Task RunAsync(CancellationToken cancellationToken) => TaskGroup.RunAsync(cancellationToken, TurnAsync, ListenAsync, LookAsync);
 
-    /// <summary>Writes what the monitors know. What they have posted stays: the agent comes back.</summary>
+    /// <summary>Stores the monitors' state. Their retained messages stay, because the agent is expected to start again.</summary>
     public async ValueTask DisposeAsync()
     {
         using var held = await _gate.EnterAsync(CancellationToken.None);
@@ -199,7 +199,7 @@ public sealed class LiveMonitors : IAsyncDisposable
 
     private async Task TurnAsync(CancellationToken cancellationToken)
     {
-        // Who sees a device's first state may answer at once.
+        // A client may answer as soon as it receives a device's first state.
         await _requests.Listening.WaitAsync(cancellationToken);
         var turnedAt = _host.Time.GetTimestamp();
         var hurried = Task.CompletedTask;
@@ -269,7 +269,7 @@ public sealed class LiveMonitors : IAsyncDisposable
         }
     }
 
-    // Only where there are monitors: other agents need no rights for it.
+    // Subscribes only if there are monitors, so that other agents need no rights for these topics.
     private async Task ListenAsync(CancellationToken cancellationToken)
     {
         await _needed.Task.WaitAsync(cancellationToken);

@@ -7,25 +7,25 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Live;
 
-/// <summary>What monitors need of the agent they run in.</summary>
+/// <summary>The services that monitors need from their agent.</summary>
 public sealed record MonitorHost
 {
-    /// <summary>Who watches.</summary>
+    /// <summary>The agent that runs the monitors.</summary>
     public required AgentId Agent { get; init; }
 
-    /// <summary>Where it tells what it sees.</summary>
+    /// <summary>The board on which the monitors publish.</summary>
     public required ILiveBoard Board { get; init; }
 
-    /// <summary>What a restart must not lose.</summary>
+    /// <summary>The store for state that must survive a restart.</summary>
     public required IStateStore State { get; init; }
 
     /// <summary>The only folder that models are read from.</summary>
     public required string DataFolder { get; init; }
 
-    /// <summary>Models of jobs; null where no fleet brings any.</summary>
+    /// <summary>The models that jobs have learned; null if no fleet provides any.</summary>
     public JobModels? Models { get; init; }
 
-    /// <summary>Who learns from a dataset while it comes; null for nobody.</summary>
+    /// <summary>Returns the live learner of a dataset, or null if it has none.</summary>
     internal Func<string, IWindowLearner?> LearnerOf { get; init; } = static _ => null;
 
     /// <summary>Reads what the broker retains of the agent's live data, with these prefixes for announcements.</summary>
@@ -56,10 +56,10 @@ public sealed record MonitorHost
     /// <summary>Asks the broker for a sign of life on that connection, without waiting.</summary>
     internal Action Ping { get; init; } = static () => { };
 
-    /// <summary>Tells people that what they wrote on a topic has no effect, and why.</summary>
+    /// <summary>Reports that a message on a topic was rejected. Takes the topic and the reason.</summary>
     public required Func<string, string, CancellationToken, Task> Refuse { get; init; }
 
-    /// <summary>Receives a line for each thing that cannot be done.</summary>
+    /// <summary>Receives a log line for each problem.</summary>
     public required Action<string> Tell { get; init; }
 
     /// <summary>The clock.</summary>

@@ -11,10 +11,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>The model that a monitor uses: opened where there is a new one, and told under <c>model</c>.</summary>
+/// <summary>Opens each new model of a monitor, and publishes its description under <c>model</c>.</summary>
 internal sealed class MonitorModel
 {
-    // Windows that tell mean and deviation well enough.
+    // This many windows estimate the mean and deviation well enough.
     private const int LeastForScale = 60;
     private const int MostWindows = 20_000;
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(10);
@@ -28,11 +28,10 @@ internal sealed class MonitorModel
     private LiveModel _told;
     private byte[] _posted = [];
 
-    /// <summary>Makes one.</summary>
-    /// <param name="monitor">Who uses it.</param>
+    /// <param name="monitor">The monitor that uses the model.</param>
     /// <param name="history">Windows to take a scale from, and to judge new models on.</param>
-    /// <param name="labelled">Windows whose class people have told.</param>
-    /// <param name="host">Where it runs.</param>
+    /// <param name="labelled">Windows that people have labelled.</param>
+    /// <param name="host">The agent.</param>
     public MonitorModel(DatasetMonitor monitor, IWindowHistory history, PeoplesRows labelled, MonitorHost host)
     {
         _monitor = monitor;
@@ -66,7 +65,9 @@ internal sealed class MonitorModel
     /// <summary>Where the model in use is named.</summary>
     public LiveTopic Topic => new(_host.Agent, _monitor.Terms.Dataset, string.Empty, LiveKind.Model);
 
-    /// <summary>Looks for a new model at times: people copy a new file over the old one while the agent runs, and jobs leave new ones.</summary>
+    /// <summary>
+    /// Checks periodically for a new model. People can overwrite the file while the agent runs, and jobs produce new models.
+    /// </summary>
     public async Task LookAsync(CancellationToken cancellationToken)
     {
         var terms = _monitor.Terms;
@@ -80,7 +81,7 @@ internal sealed class MonitorModel
         _addedClasses = addedCount;
         if (_watch is null)
         {
-            // One of other settings may stand there.
+            // The broker may still retain a model message from earlier settings.
             await _host.TryPostAsync(Topic, null, cancellationToken);
             return;
         }
@@ -193,7 +194,7 @@ internal sealed class MonitorModel
         return trial.Fault();
     }
 
-    // Of all devices, as many as tell enough.
+    // Reads the windows of one device after another, until there are enough.
     private async Task<IReadOnlyList<float[]>> WindowsAsync(CancellationToken cancellationToken)
     {
         var now = _host.Time.GetUtcNow();

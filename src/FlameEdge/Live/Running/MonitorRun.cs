@@ -9,7 +9,7 @@ using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>A monitor at work: what it finds is kept on disk, then told. Turns are taken one after the other.</summary>
+/// <summary>Runs a monitor: stores the result of each turn, then publishes it. Turns never overlap.</summary>
 internal sealed class MonitorRun
 {
     // Each is a file of its own, and the next alarms must not wait for hundreds.
@@ -18,7 +18,7 @@ internal sealed class MonitorRun
     // A new device learns every 5 minutes, and a turn comes each second.
     private const int DevicesOfLesson = 128;
 
-    // States that are on their way together. One after the other, a distant broker would take longer than their minute.
+    // The number of states published concurrently. One at a time, a distant broker would take longer than their interval of a minute.
     private const int StatesAtOnce = 32;
 
     private readonly DatasetMonitor _monitor;
@@ -38,9 +38,8 @@ internal sealed class MonitorRun
     private bool _hasBegunToAsk;
     private bool _hasTurned;
 
-    /// <summary>Makes one.</summary>
-    /// <param name="monitor">What watches.</param>
-    /// <param name="host">Where it runs.</param>
+    /// <param name="monitor">The monitor to run.</param>
+    /// <param name="host">The agent.</param>
     /// <param name="played">The history of a replay; null for that in the agent's state.</param>
     public MonitorRun(DatasetMonitor monitor, MonitorHost host, IWindowHistory? played = null)
     {
@@ -57,13 +56,12 @@ internal sealed class MonitorRun
         _questions = new(host.State, monitor.Terms.Dataset);
     }
 
-    /// <summary>What watches.</summary>
     public DatasetMonitor Monitor => _monitor;
 
     /// <summary>Where the model in use is named.</summary>
     public LiveTopic ModelTopic => _model.Topic;
 
-    /// <summary>Keeps and tells what is due, and lets a device learn.</summary>
+    /// <summary>Stores and publishes what is due, and lets a device learn.</summary>
     public async Task TurnAsync(CancellationToken cancellationToken)
     {
         await _model.LookAsync(cancellationToken);
@@ -92,7 +90,7 @@ internal sealed class MonitorRun
         await LearnAsync(cancellationToken);
     }
 
-    /// <summary>Keeps what is known; what was posted of devices stays.</summary>
+    /// <summary>Stores the monitor's state. The devices' retained messages stay.</summary>
     /// <exception cref="StateException">The state cannot be written.</exception>
     public async Task EndAsync(CancellationToken cancellationToken)
     {
@@ -156,7 +154,8 @@ internal sealed class MonitorRun
         }
     }
 
-    // Every start posts the states of known devices anew, so they need not wait for the disk. Where a device has other messages, those come first.
+    // Every start posts the states of known devices again, so they need not wait for the disk. Where a device has other messages, those
+    // come first.
     private Func<LivePost, bool> IsFree(IReadOnlyList<LivePost> posts)
     {
         var withOthers = posts

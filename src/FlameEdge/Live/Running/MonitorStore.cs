@@ -5,8 +5,8 @@ using FlameEdge.State;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>What an agent remembers of the devices it watches, on disk. Not thread-safe.</summary>
-/// <remarks>Each device also has a copy, which is a file beside the database. It takes the place of a memory that is lost.</remarks>
+/// <summary>Stores the state of an agent's watched devices. Not thread-safe.</summary>
+/// <remarks>Each device also has a copy in a file beside the database, which replaces a lost state.</remarks>
 internal sealed class MonitorStore(IStateStore state)
 {
     /// <summary>Where the state keeps the copies.</summary>
@@ -73,7 +73,7 @@ internal sealed class MonitorStore(IStateStore state)
 
     /// <summary>Writes copies that are outdated.</summary>
     /// <param name="most">Further ones wait for the next call.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task CopyAsync(int most, CancellationToken cancellationToken)
     {
         var changes = new List<StateChange>();
@@ -101,7 +101,7 @@ internal sealed class MonitorStore(IStateStore state)
 
     private static DeviceMemory? Read(byte[] json) => Read(json, DeviceJson.Default.DeviceMemory);
 
-    // What is damaged is learned anew.
+    // What is damaged is learned again.
     private static T? Read<T>(byte[] json, JsonTypeInfo<T> type)
         where T : class
     {

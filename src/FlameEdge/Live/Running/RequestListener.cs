@@ -59,7 +59,7 @@ internal sealed class RequestListener(MonitorHost host, Func<IEnumerable<Dataset
     {
         if (message.Topic.Kind == LiveKind.HomeAssistant)
         {
-            // It has started: some brokers give its subscription nothing that is retained.
+            // Home Assistant has started. Some brokers send no retained messages to its subscription.
             foreach (var monitor in message.Payload.Span.SequenceEqual("online"u8) ? monitors() : [])
             {
                 monitor.AnnounceAgain();

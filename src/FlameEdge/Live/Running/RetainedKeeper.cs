@@ -7,7 +7,7 @@ using FlameEdge.Live.HomeAssistant;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>Keeps the list of an agent's devices, and takes down its retained messages that no monitor knows. Not thread-safe.</summary>
+/// <summary>Keeps the list of an agent's devices, and deletes its retained messages that no monitor knows. Not thread-safe.</summary>
 /// <remarks>The list is also a file beside the database, because not every broker lets an agent read its own messages.</remarks>
 /// <param name="host">The agent, with the board that <paramref name="board"/> wraps.</param>
 /// <param name="board">What the monitors post on.</param>
@@ -66,7 +66,7 @@ internal sealed class RetainedKeeper(MonitorHost host, TrackedBoard board)
 
     /// <summary>Call it when every monitor has posted all its devices.</summary>
     /// <param name="isUrgent">True if no turn follows soon.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task TidyAsync(bool isUrgent, CancellationToken cancellationToken)
     {
         var isDue = board.HasNews && (isUrgent || _listedAt is not { } last || host.Time.GetElapsedTime(last) >= s_soonest);

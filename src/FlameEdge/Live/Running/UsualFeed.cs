@@ -4,7 +4,7 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Running;
 
-/// <summary>Gives a live site each device's usual windows, and what people say about its alarms. Not thread-safe.</summary>
+/// <summary>Passes each device's usual windows, and people's answers about its alarms, to a live site. Not thread-safe.</summary>
 /// <param name="monitor">Has the devices and their last windows.</param>
 /// <param name="history">Has their last seven days.</param>
 /// <param name="host">Where it runs.</param>
@@ -17,7 +17,7 @@ internal sealed class UsualFeed(DatasetMonitor monitor, IWindowHistory history, 
     private IWindowLearner? _learner;
 
     /// <summary>
-    /// Chooses the usual windows of one device anew: at first, when their number has doubled, after an answer, and each hour.
+    /// Chooses the usual windows of one device again: at first, when their number has doubled, after an answer, and each hour.
     /// </summary>
     public async Task TurnAsync(CancellationToken cancellationToken)
     {

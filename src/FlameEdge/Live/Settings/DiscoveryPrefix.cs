@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Settings;
 
-/// <summary>How the topics begin on which Home Assistant looks for devices.</summary>
+/// <summary>Checks the prefix of the topics on which Home Assistant discovers devices.</summary>
 internal static class DiscoveryPrefix
 {
     // With the four levels that follow, a topic stays within the 256 bytes that hosted brokers allow.

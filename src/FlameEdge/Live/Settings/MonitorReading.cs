@@ -6,12 +6,12 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Live.Settings;
 
-/// <summary>The section <c>monitors</c> as it was read: what can be watched, and what cannot and why.</summary>
-/// <param name="Monitors">The sound ones.</param>
-/// <param name="Refused">The others, each with the key that is wrong.</param>
+/// <summary>The result of reading the section <c>monitors</c>.</summary>
+/// <param name="Monitors">The valid monitors.</param>
+/// <param name="Refused">The rejected monitors, each with its invalid key.</param>
 public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IReadOnlyList<MonitorRefusal> Refused)
 {
-    /// <summary>Items of a list; more are refused.</summary>
+    /// <summary>The maximum number of monitors. Further ones are rejected.</summary>
     public const int MaximumCount = 32;
 
     private const int MostQuestions = 24;
@@ -19,7 +19,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
     private const double MostFalseAlarms = 5;
     private static readonly string[] s_timeKeys = [".silentAfter", ".alarm.raiseAfter", ".alarm.clearAfter", ".alarm.acceptAfter"];
 
-    /// <summary>Reads the list. Whatever the text, the answer is a reading: one wrong item takes nothing from the others.</summary>
+    /// <summary>Reads the list. Errors are returned in the result, and an invalid item does not affect the others.</summary>
     public static MonitorReading Read(ReadOnlySpan<byte> json)
     {
         var monitors = new List<MonitorSettings>();
@@ -45,7 +45,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
         return new(monitors, refused);
     }
 
-    /// <summary>The same, without monitors of datasets that are not collected.</summary>
+    /// <summary>Returns a copy that rejects the monitors of datasets that are not collected.</summary>
     public MonitorReading For(IReadOnlyCollection<string> datasets)
     {
         var strangers = Monitors.Where(monitor => !datasets.Contains(monitor.Dataset)).ToList();
@@ -223,7 +223,7 @@ public sealed record MonitorReading(IReadOnlyList<MonitorSettings> Monitors, IRe
     }
 }
 
-/// <summary>A key that cannot be.</summary>
+/// <summary>An invalid key in a monitor's settings.</summary>
 /// <param name="Key">Its path, such as <c>monitors[0].silentAfter</c>.</param>
 /// <param name="Why">What is wrong and what would be right.</param>
 public sealed record MonitorRefusal(string Key, string Why);

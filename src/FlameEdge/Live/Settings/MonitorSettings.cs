@@ -3,16 +3,19 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Live.Settings;
 
-/// <summary>What an agent watches of a telemetry dataset: an item of the list <c>monitors</c>.</summary>
+/// <summary>The settings for watching one telemetry dataset: an item of the list <c>monitors</c>.</summary>
 public sealed class MonitorSettings
 {
-    /// <summary>What to write for a time that never comes.</summary>
+    /// <summary>The value that turns off a setting that takes a time.</summary>
     public const string Never = "never";
 
     /// <summary>A dataset of the list <c>telemetry</c>.</summary>
     public string Dataset { get; set; } = string.Empty;
 
-    /// <summary>What names the classes, or predicts measured values: a job such as <c>machines</c>, one version of its model such as <c>machines@3fa1c0de</c>, or an ONNX file in the data folder.</summary>
+    /// <summary>
+    /// The model that predicts classes or measured values. Name a job such as <c>machines</c>, one version of its model such as
+    /// <c>machines@3fa1c0de</c>, or an ONNX file in the data folder.
+    /// </summary>
     public string? Model { get; set; }
 
     /// <summary>
@@ -24,7 +27,7 @@ public sealed class MonitorSettings
     /// <summary>What raises an alarm, and when.</summary>
     public AlarmSettings Alarm { get; set; } = new();
 
-    /// <summary>True if the dataset's devices are like machines in one place. Each is then also compared with the others.</summary>
+    /// <summary>True if the dataset's devices are similar machines in one place. Each is then also compared with the others.</summary>
     public bool Peers { get; set; }
 
     /// <summary>Questions to people about windows that the model is not sure of: 0 to 24 a day for the whole dataset.</summary>
@@ -91,7 +94,7 @@ public sealed class AlarmSettings
     internal bool HasClearAfter { get; private set; }
 }
 
-/// <summary>JSON of the settings, generated ahead of time.</summary>
+/// <summary>JSON of the settings, source-generated.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -4,13 +4,16 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Declared;
 
-/// <summary>A model that a job declares by kind: its layers, its tensors and its start. Every engine builds the same one, so that their trainers meet in one job.</summary>
+/// <summary>
+/// A model that a job declares by kind, with its layers, tensors and initial values. Every engine builds the same model, so one job can mix
+/// engines.
+/// </summary>
 public sealed class DeclaredModel
 {
     /// <summary>Most parameters of one model: they are in one buffer.</summary>
     internal const int MostValues = int.MaxValue;
 
-    // Counts end here, so that sums of their bytes fit a long.
+    // Counts are capped at this value, so that sums of their bytes fit a long.
     private const long MostCounted = 1L << 44;
 
     // Frozen layers are the same on every device without ever being sent.
@@ -44,7 +47,7 @@ public sealed class DeclaredModel
     /// <summary>The tensors that are learned.</summary>
     public ParameterLayout Layout { get; }
 
-    /// <summary>True where <paramref name="spec"/> is declared by kind rather than read from a file or a program.</summary>
+    /// <summary>True if <paramref name="spec"/> is declared by kind rather than read from a file or a program.</summary>
     public static bool IsDeclared(ModelSpec spec) => spec.Kind is "softmax" or "mlp" or "lenet";
 
     /// <summary>The model that <paramref name="spec"/> declares for such samples and so many classes.</summary>
@@ -72,7 +75,10 @@ public sealed class DeclaredModel
         }
     }
 
-    /// <summary>Writes the first values of what is learned: zeros for a softmax regression, where the loss is convex; else weights normal with variance 2 / fan-in, biases zero.</summary>
+    /// <summary>
+    /// Writes the first values of what is learned: zeros for a softmax regression, where the loss is convex; else weights normal with
+    /// variance 2 / fan-in, biases zero.
+    /// </summary>
     /// <seealso href="https://arxiv.org/abs/1502.01852">He et al. 2015, equation 10</seealso>
     public void Initialize(ulong seed, Span<float> parameters) => Draw(seed, Layout, parameters);
 

@@ -10,7 +10,10 @@ public abstract record Layer(IReadOnlyList<int> Shape);
 /// <param name="Outputs">Features out.</param>
 public sealed record LinearLayer(string Name, int Inputs, int Outputs) : Layer([Outputs]);
 
-/// <summary>A convolution over [channels, height, width] with square windows and stride 1, with <c>{Name}.weight</c> [channels, inputs, window, window] and <c>{Name}.bias</c> [channels].</summary>
+/// <summary>
+/// A convolution over [channels, height, width] with square windows and stride 1, with <c>{Name}.weight</c> [channels, inputs, window,
+/// window] and <c>{Name}.bias</c> [channels].
+/// </summary>
 /// <param name="Name">What its tensors' names begin with.</param>
 /// <param name="Inputs">Channels in.</param>
 /// <param name="Window">Height and width of the window.</param>

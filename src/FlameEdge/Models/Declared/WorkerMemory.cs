@@ -4,11 +4,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Declared;
 
-/// <summary>The memory that a worker needs at least, known from the job's text before anything is loaded: a lower bound, so that nothing is refused that could run.</summary>
+/// <summary>
+/// Estimates a worker's memory from the job file, before anything is loaded. It is a lower bound, so no job that could run is rejected.
+/// </summary>
 internal static class WorkerMemory
 {
     // Copies of the model's values that a worker holds as long as it runs, whichever engine trains.
-    // A trainer: parameters, gradients, the model it received, its update. An aggregator: the model, the one that is scored, and a sum of twice the width.
+    // A trainer: parameters, gradients, the model it received, its update. An aggregator: the model, the one that is scored, and a sum of
+    // twice the width.
     private const int TrainerCopies = 4;
     private const int AggregatorCopies = 4;
     private const int SumCopies = 2;
@@ -17,7 +20,7 @@ internal static class WorkerMemory
     // Each job's text is read once, and asked about for every agent and every second.
     private static readonly ConditionalWeakTable<ModelSpec, ModelSize> s_sizes = [];
 
-    /// <summary>Bytes that a role's worker needs at least; 0 where the job's text does not tell.</summary>
+    /// <summary>The minimum number of bytes that a role's worker needs; 0 if the job file does not determine it.</summary>
     public static long LeastOf(JobSpec job, RoleSpec role) =>
         job.Model is { } model ? BytesOf(s_sizes.GetValue(model, SizeOf), role, job.TrainingOf(role.Name)) : 0;
 
@@ -77,7 +80,7 @@ internal static class WorkerMemory
 
         try
         {
-            // What only the data tells is taken as small as the model allows.
+            // Sizes that depend on the data are assumed to be as small as the model allows.
             var input = model.Input ?? (model.Kind == "lenet" ? [1, 12, 12] : [1]);
             var classes = model.Classes ?? 1;
             if (DeclaredModel.CountOf(model, input, classes) is > DeclaredModel.MostValues and var count)
@@ -90,7 +93,7 @@ internal static class WorkerMemory
         }
         catch (ModelMismatchException)
         {
-            return new(0, 0); // Whoever opens the model says what is wrong with it.
+            return new(0, 0); // The error is reported when the model is opened.
         }
     }
 

@@ -2,7 +2,9 @@ using FlameEdge.Live.Playing.Scoring;
 
 namespace FlameEdge.Live.Playing.Reading;
 
-/// <summary>Finds known faults in a recording's labels: each stretch of a device's rows with one label that is not a sound one.</summary>
+/// <summary>
+/// Finds known faults in a recording's labels. A fault is a run of a device's rows with the same label, unless that label means healthy.
+/// </summary>
 internal static class LabelledFaults
 {
     private static readonly HashSet<string> s_soundWords = new(StringComparer.OrdinalIgnoreCase)

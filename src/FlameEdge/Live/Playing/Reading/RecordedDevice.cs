@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Playing.Reading;
 
-/// <summary>What the rows of one device have in common.</summary>
+/// <summary>Statistics of one device's rows in a recording.</summary>
 /// <param name="name">Its name.</param>
 /// <param name="fields">Values of a row.</param>
 internal sealed class RecordedDevice(string name, int fields)

@@ -16,7 +16,7 @@ internal sealed class RecordedTimes
     private const double FirstSecond = -2_208_988_800,
         LastSecond = 7_258_118_400;
 
-    // A clock that was never set counts from 1970. Among times after 1980, those of that year are no times.
+    // A clock without a date counts from 1970. If most times are after 1980, times in 1970 count as missing.
     private const double UnsetSeconds = 365.0 * TimeSpan.SecondsPerDay,
         SetSeconds = 10 * UnsetSeconds;
 
@@ -66,7 +66,7 @@ internal sealed class RecordedTimes
     /// <summary>True for numbers that are no dates. They count as seconds since 1970.</summary>
     public bool AreSeconds { get; }
 
-    /// <summary>How a date was read that all rows allow to read in two ways; null if there is no doubt.</summary>
+    /// <summary>How an ambiguous date was interpreted; null if the rows allow only one interpretation.</summary>
     public string? Guess { get; }
 
     /// <summary>The times of some rows; null for a row without one.</summary>

@@ -6,7 +6,7 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Live.Playing.Reading;
 
-/// <summary>One file of a recording: what its columns mean, found by a look at rows from all over it.</summary>
+/// <summary>One file of a recording. The meaning of its columns is inferred from a sample of rows from the whole file.</summary>
 internal sealed class RecordingFile
 {
     // The cells in memory at a time.
@@ -70,7 +70,7 @@ internal sealed class RecordingFile
     /// <summary>The column that names devices; null for none.</summary>
     public string? Device { get; }
 
-    /// <summary>A column that may name devices, if none was given; else null.</summary>
+    /// <summary>A column that may name devices, if none was given; otherwise null.</summary>
     public string? DeviceGuess { get; }
 
     /// <summary>True if that column also has a name such as <c>device</c>.</summary>
@@ -99,7 +99,7 @@ internal sealed class RecordingFile
         CsvTable.ReadParts(Path, new([.. Fields, .. Times.Columns], texts, [], FindNumbers: false), _options.Csv, _form, _rowsOfPart, take);
     }
 
-    // A prime: devices that take turns in the file are all in the sample.
+    // The step is a prime, so that the sample includes all devices even if their rows alternate.
     private static int StepOf(long rows, int most) =>
         rows <= most
             ? 1

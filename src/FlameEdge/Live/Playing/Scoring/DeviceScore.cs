@@ -73,7 +73,7 @@ internal sealed class DeviceScore
     /// <summary>Each fault, after the last window.</summary>
     public IEnumerable<ScoredFault> Faults()
     {
-        // Posts move in a circle. The one behind a gap lies in a fault for as many moves as both have windows.
+        // Chance shifts all alarms cyclically. The alarm after a gap is the first in a fault for min(gap, windows of the fault) shifts.
         long[] gaps = [.. _posts.Select((post, at) => (at + 1 < _posts.Count ? _posts[at + 1] : _posts[0] + _windows) - post)];
         return _faults.Select(tally => new ScoredFault(
             tally.Fault,
