@@ -5,7 +5,8 @@ using System.Runtime.InteropServices;
 namespace FlameEdge.Parameters;
 
 /// <summary>
-/// The arithmetic of <see cref="ExactSum"/>: values to whole steps and back. Each value is computed on its own, so vectors and plain loops give the same bits.
+/// The arithmetic of <see cref="ExactSum"/>: values to whole steps and back. Each value is computed on its own, so vectors and plain loops
+/// give the same bits.
 /// </summary>
 internal static class FixedPoint
 {
@@ -93,7 +94,9 @@ internal static class FixedPoint
         }
     }
 
-    /// <summary>Adds products below 2^51 and returns the largest magnitude of the values; with larger products what it adds means nothing.</summary>
+    /// <summary>
+    /// Adds products below 2^51 and returns the largest magnitude of the values; with larger products what it adds means nothing.
+    /// </summary>
     internal static float AddSmall(ReadOnlySpan<float> values, double factor, Span<long> sums)
     {
         ref var source = ref MemoryMarshal.GetReference(values);

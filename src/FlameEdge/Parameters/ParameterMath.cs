@@ -110,7 +110,7 @@ public static class ParameterMath
         return sum;
     }
 
-    /// <summary>The largest magnitude; NaN where any value is NaN, 0 for no values.</summary>
+    /// <summary>The largest magnitude; NaN if any value is NaN, 0 for no values.</summary>
     public static float LargestMagnitude(ReadOnlySpan<float> values)
     {
         // Without their sign bits floats order as whole numbers do, NaN above infinity.
@@ -128,7 +128,7 @@ public static class ParameterMath
         return LargestOf(Vector.Max(first, second), values[i..]);
     }
 
-    /// <summary>target += change, in one pass that also returns the largest magnitude of the sums; NaN where any is NaN.</summary>
+    /// <summary>target += change, in one pass that also returns the largest magnitude of the sums; NaN if any is NaN.</summary>
     internal static float AddAndMeasure(ReadOnlySpan<float> change, Span<float> target)
     {
         ref var source = ref MemoryMarshal.GetReference(change);
@@ -151,7 +151,9 @@ public static class ParameterMath
         return LargestOf(lanes, target[i..]);
     }
 
-    /// <summary>The largest magnitude among the bits without sign in <paramref name="lanes"/> and the values of <paramref name="rest"/>.</summary>
+    /// <summary>
+    /// The largest magnitude among the bits without sign in <paramref name="lanes"/> and the values of <paramref name="rest"/>.
+    /// </summary>
     internal static float LargestOf(Vector<int> lanes, ReadOnlySpan<float> rest)
     {
         var largest = 0;

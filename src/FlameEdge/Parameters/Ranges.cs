@@ -1,6 +1,9 @@
 namespace FlameEdge.Parameters;
 
-/// <summary>Cuts work over a long buffer into ranges for several threads. Results do not depend on how many there are: every value is computed on its own.</summary>
+/// <summary>
+/// Cuts work over a long buffer into ranges for several threads. Results do not depend on how many there are: every value is computed on
+/// its own.
+/// </summary>
 internal static class Ranges
 {
     /// <summary>

@@ -10,10 +10,10 @@ internal sealed class TileAddition(ExactSum sum, IValueTiles tiles, double facto
     private readonly int[] _added = new int[Ranges.CountOf(tiles.Length, Math.Max(1, Ranges.Length / tiles.TileLength) * tiles.TileLength)];
     private volatile bool _isRefused;
 
-    /// <summary>Why a tile could not be read; null where it was, or was only out of range.</summary>
+    /// <summary>Why a tile could not be read; null if it was, or was only out of range.</summary>
     public PayloadException? Fault { get; private set; }
 
-    /// <summary>Adds every tile that is within range; false where one is not.</summary>
+    /// <summary>Adds every tile that is within range; false if one is not.</summary>
     public bool Run()
     {
         Ranges.Run(tiles.Length, AddRange, _rangeLength);

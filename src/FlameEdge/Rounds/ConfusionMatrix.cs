@@ -17,7 +17,7 @@ public sealed class ConfusionMatrix : IEquatable<ConfusionMatrix>
     // A trillion rows: no data has as many, and the sums of millions of devices stay far from the end of a long.
     private const long LargestCount = 1L << 40;
 
-    // [actual, predicted], row-major; empty where only the sums are known.
+    // [actual, predicted], row-major; empty if only the sums are known.
     private readonly long[] _counts;
 
     private ConfusionMatrix(IReadOnlyList<ClassScore> classes, long[] counts)

@@ -35,7 +35,9 @@ public sealed record JobResult
     /// <summary>SHA-256 of the final model.</summary>
     public required string Model { get; init; }
 
-    /// <summary>What the run learned from: <c>description</c> has its classes and features, <c>datasets</c> the rows of each dataset.</summary>
+    /// <summary>
+    /// What the run learned from: <c>description</c> has its classes and features, <c>datasets</c> the rows of each dataset.
+    /// </summary>
     public JsonElement? Data { get; init; }
 
     /// <summary>All features by what boosted trees gained from them, the largest share first. Missing for other models.</summary>
@@ -68,7 +70,7 @@ public sealed record JobResult
         && Rounds.Select(round => round.Round).Distinct().Count() == Rounds.Count;
 }
 
-/// <summary>JSON of results, generated ahead of time.</summary>
+/// <summary>JSON of results, source-generated.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -9,7 +9,7 @@ public interface IBlobStore
     /// <exception cref="Diagnostics.StateException">The folder cannot be written.</exception>
     ValueTask<string> PutAsync(ReadOnlySequence<byte> content, CancellationToken cancellationToken);
 
-    /// <summary>The content, or null where it is missing or does not match its name any more.</summary>
+    /// <summary>The content, or null if it is missing or does not match its name any more.</summary>
     ValueTask<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken);
 
     /// <summary>

@@ -2,7 +2,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.State;
 
-/// <summary>Stored state of a worker: small JSON documents and large blobs. Completed calls survive <c>kill -9</c> and power cuts.</summary>
+/// <summary>
+/// Stored state of a worker: small JSON documents and large blobs. Completed calls survive <c>kill -9</c> and power cuts.
+/// </summary>
 /// <remarks>Thread-safe; one process at a time owns the folder.</remarks>
 public interface IStateStore : IAsyncDisposable
 {

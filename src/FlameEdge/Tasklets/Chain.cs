@@ -1,6 +1,8 @@
 namespace FlameEdge.Tasklets;
 
-/// <summary>Steps that run one after the other. Its methods return a new chain with a step added, replaced or removed, also within loops.</summary>
+/// <summary>
+/// Steps that run one after the other. Its methods return a new chain with a step added, replaced or removed, also within loops.
+/// </summary>
 public sealed record Chain(IReadOnlyList<Step> Steps) : Step(string.Join(" >> ", Steps.Select(step => step.Name)))
 {
     /// <inheritdoc/>

@@ -3,7 +3,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Tasklets;
 
-/// <summary>Receives what happens in a job, for a terminal, a broker or a test. Its methods must return at once and must not throw.</summary>
+/// <summary>
+/// Receives what happens in a job, for a terminal, a broker or a test. Its methods must return at once and must not throw.
+/// </summary>
 public interface IJobObserver
 {
     /// <summary>Receives a line from a worker that should be shown to people.</summary>

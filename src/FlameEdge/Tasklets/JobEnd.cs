@@ -11,7 +11,7 @@ namespace FlameEdge.Tasklets;
 /// <param name="Reason">Why it failed or ended early, followed by <see cref="Doubts"/>; null if there is neither.</param>
 /// <param name="Rounds">Every round, those before a resume included.</param>
 /// <param name="Model">The last model.</param>
-/// <param name="Exporter">Writes the last model for other programs, during the call only; null where the engine cannot.</param>
+/// <param name="Exporter">Writes the last model for other programs, during the call only; null if the engine cannot.</param>
 public sealed record JobEnd(
     string Run,
     string State,
@@ -21,7 +21,9 @@ public sealed record JobEnd(
     IModelExporter? Exporter
 )
 {
-    /// <summary>Classes, features and preprocessing of the rows that the model was learned from; null where the workers agreed on none.</summary>
+    /// <summary>
+    /// Classes, features and preprocessing of the rows that the model was learned from; null if the workers agreed on none.
+    /// </summary>
     public DataDescription? Description { get; init; }
 
     /// <summary>The description with a summary of each reported dataset; null if the workers agreed on no description.</summary>

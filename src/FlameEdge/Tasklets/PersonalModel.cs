@@ -7,7 +7,7 @@ namespace FlameEdge.Tasklets;
 /// <summary>A client's own model at the end of a job.</summary>
 /// <param name="Kind">How it was made.</param>
 /// <param name="Model">Its parameters.</param>
-/// <param name="Shared">The last shared model's score on the client's held-out rows; null where it has none.</param>
+/// <param name="Shared">The last shared model's score on the client's held-out rows; null if it has none.</param>
 /// <param name="Own">Its own score on them.</param>
 /// <param name="Exporter">
 /// Exports the model for other programs, only during the call of the observer; null if the engine cannot export.
@@ -20,7 +20,7 @@ public sealed record PersonalModel(
     IModelExporter? Exporter
 )
 {
-    /// <summary>Classes, features and preprocessing of the rows that it was learned from; null where the workers agreed on none.</summary>
+    /// <summary>Classes, features and preprocessing of the rows that it was learned from; null if the workers agreed on none.</summary>
     public DataDescription? Description { get; init; }
 
     /// <summary>The last round that the client learned in; 0 where it has not since it was started.</summary>

@@ -42,7 +42,7 @@ public sealed record RoleContext
     internal Func<DatasetSpec, CancellationToken, Task<Dataset>> LoadRowsAsync { get; init; } =
         static (dataset, _) => throw new DatasetException($"dataset '{dataset.Id}' cannot be loaded here");
 
-    /// <summary>Datasets that can be learned from while they are collected; null where this process collects none.</summary>
+    /// <summary>Datasets that can be learned from while they are collected; null if this process collects none.</summary>
     internal IFollowedDatasets? Followed { get; init; }
 
     /// <summary>The models that the trainers of a simulation share; null in a run that stores its updates.</summary>
@@ -51,10 +51,10 @@ public sealed record RoleContext
     /// <summary>Where an aggregator stores its round's updates. A robust rule reads them from there, also in a simulation.</summary>
     internal IStateStore UpdateState => Simulation is not null && Job.Robust is null ? NoState.Instance : State;
 
-    /// <summary>True where this process runs all workers of the job, and so has the data of all.</summary>
+    /// <summary>True if this process runs all workers of the job, and so has the data of all.</summary>
     internal bool HasAllData { get; init; }
 
-    /// <summary>Classes, features and preprocessing that all workers of the job agreed on; null where there was nothing to agree on.</summary>
+    /// <summary>Classes, features and preprocessing that all workers of the job agreed on; null if there was nothing to agree on.</summary>
     public DataDescription? Description { get; init; }
 
     /// <summary>Reads what the datasets of the job hold, as far as this process knows.</summary>
@@ -117,7 +117,7 @@ public sealed record RoleContext
             );
     }
 
-    /// <summary>The same, or null where no channel carries the tag for this role.</summary>
+    /// <summary>The same, or null if no channel carries the tag for this role.</summary>
     internal IChannel? FindChannel(string tag) => Job.Graph.Channels.Any(channel => channel.Has(Worker.Role, tag)) ? ChannelOf(tag) : null;
 
     /// <summary>How updates are written on <paramref name="channel"/>.</summary>

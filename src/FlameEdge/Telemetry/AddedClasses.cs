@@ -115,7 +115,7 @@ internal sealed class AddedClasses
     }
 }
 
-/// <summary>JSON of added classes, generated ahead of time.</summary>
+/// <summary>JSON of added classes, source-generated.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(string[]))]
 internal sealed partial class AddedClassesJson : JsonSerializerContext;

@@ -22,7 +22,7 @@ internal sealed class ClassNames(IReadOnlyList<string> classes)
             : null;
     }
 
-    /// <summary>True where the text is the class's name but for spaces and quotes.</summary>
+    /// <summary>True if the text is the class's name but for spaces and quotes.</summary>
     public bool IsExact(string text, int index) => _names[index] == Bare(text);
 
     /// <summary>" (did you mean 'x'?)", or nothing.</summary>

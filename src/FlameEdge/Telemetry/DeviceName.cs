@@ -11,7 +11,10 @@ internal static class DeviceName
     private const int HashDigits = 4;
     private const int LongHashDigits = 10;
 
-    /// <summary>The name itself where it is safe; else the nearest safe one and four digits of a hash, so that <c>Press 1</c> and <c>press-1</c> stay two devices. The only device of a dataset is <c>all</c>.</summary>
+    /// <summary>
+    /// The name itself where it is safe; else the nearest safe one and four digits of a hash, so that <c>Press 1</c> and <c>press-1</c>
+    /// stay two devices. The only device of a dataset is <c>all</c>.
+    /// </summary>
     public static string LevelOf(string device)
     {
         if (device.Length == 0)

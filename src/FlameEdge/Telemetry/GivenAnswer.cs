@@ -1,7 +1,7 @@
 namespace FlameEdge.Telemetry;
 
 /// <summary>A person's answer about a device's behaviour in a period.</summary>
-/// <param name="Level">The device as a topic's level.</param>
+/// <param name="Level">The device as a topic level.</param>
 /// <param name="From">Since when.</param>
 /// <param name="To">Until when.</param>
 /// <param name="Windows">Windows of that time that the history may lack.</param>
@@ -22,7 +22,7 @@ internal sealed record GivenAnswer(string Level, DateTimeOffset From, DateTimeOf
     /// <summary>The class of an equally long time before it; null for none.</summary>
     public string? Before { get; init; }
 
-    /// <summary>Where the time before it ends, if its cause began earlier than <see cref="From"/>; else null.</summary>
+    /// <summary>Where the time before it ends, if its cause began earlier than <see cref="From"/>; otherwise null.</summary>
     public DateTimeOffset? CauseFrom { get; init; }
 
     /// <summary>True if it replaces only earlier answers of its own class.</summary>

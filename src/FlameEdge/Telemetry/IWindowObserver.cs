@@ -33,13 +33,13 @@ internal interface IWindowObserver
     string LevelOf(string device) => DeviceName.LevelOf(device);
 
     /// <summary>A window is complete.</summary>
-    /// <param name="device">The topic's level that names it; empty where all messages are of one device.</param>
+    /// <param name="device">The topic's level that names it; empty if all messages are of one device.</param>
     /// <param name="features">Its features, for the observer to keep.</param>
     void Take(string device, float[] features);
 
     /// <summary>The same for a dataset whose labels are measured values.</summary>
     /// <param name="device">The device.</param>
     /// <param name="features">The window's features.</param>
-    /// <param name="values">What was measured in it: [labels], NaN where a value is missing.</param>
+    /// <param name="values">What was measured in it: [labels], NaN if a value is missing.</param>
     void Take(string device, float[] features, double[] values) => Take(device, features);
 }

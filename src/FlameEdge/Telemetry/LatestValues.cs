@@ -2,7 +2,7 @@ namespace FlameEdge.Telemetry;
 
 /// <summary>The last value of each field of one device, for fields that a message lacks or that have topics of their own.</summary>
 /// <remarks>
-/// Values on topics of their own make a sample when all have come anew, or when one comes again before the others: those have not changed.
+/// Values on topics of their own make a sample when all have come again, or when one comes again before the others: those have not changed.
 /// </remarks>
 /// <param name="isOwn">Which fields have a topic of their own: [fields].</param>
 internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
@@ -13,7 +13,9 @@ internal sealed class LatestValues(IReadOnlyList<bool> isOwn)
     /// <summary>Takes a value.</summary>
     /// <param name="field">The field.</param>
     /// <param name="value">NaN for a missing one.</param>
-    /// <param name="isReading">False for an old value that the broker repeats: it is known from then on, but nothing has been measured.</param>
+    /// <param name="isReading">
+    /// False for an old value that the broker repeats: it is known from then on, but nothing has been measured.
+    /// </param>
     /// <returns>The sample that it completes: [fields][1]; null for none.</returns>
     public double[][]? Take(int field, double value, bool isReading)
     {

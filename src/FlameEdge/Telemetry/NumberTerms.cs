@@ -42,7 +42,7 @@ internal sealed record NumberTerms(IReadOnlyList<LabelSpec> Labels, TimeSpan? Ah
                 Hold = TimeOf(settings.Hold),
             };
 
-    /// <summary>A time such as <c>15m</c>; null where it is none.</summary>
+    /// <summary>A time such as <c>15m</c>; null if it is none.</summary>
     public static TimeSpan? TimeOf(string? text) =>
         text is not null && Durations.TryParse(text.Replace(" ", "", StringComparison.Ordinal), out var time) ? time : null;
 }

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Numbers and times as devices write them. NaN stands for a missing value, null for what is neither a number nor missing.</summary>
+/// <summary>Parses numbers and times as devices write them. NaN means a missing value, and null means an invalid one.</summary>
 internal static class ReadingValue
 {
     /// <summary>What a warning advises for a value that is no number.</summary>

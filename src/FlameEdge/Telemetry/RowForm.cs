@@ -4,22 +4,22 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>What the numbers of a row stand for.</summary>
+/// <summary>The meaning of a row's values.</summary>
 /// <param name="Values">Their names.</param>
-/// <param name="Sampling">How windows are cut: the same value of another window is another thing.</param>
+/// <param name="Sampling">How windows are cut. Values of differently cut windows are not comparable.</param>
 internal sealed record RowForm(string[] Values, string Sampling)
 {
     /// <summary>The form of rows that these settings make.</summary>
     public static RowForm Of(TelemetrySettings settings) =>
         new([.. WindowFeatures.NamesOf(settings)], FormattableString.Invariant($"{settings.RateHz}|{WindowBuffer.LengthText(settings)}"));
 
-    /// <summary>What two forms have alike where their windows are cut alike.</summary>
+    /// <summary>A text that is equal for forms whose windows are cut in the same way.</summary>
     public static string SamplingOf(double? rateHz, int samples) => FormattableString.Invariant($"{rateHz}|{samples}");
 
-    /// <summary>The same for the same form only.</summary>
+    /// <summary>A hash that identifies the form.</summary>
     public string Key() => Convert.ToHexStringLower(XxHash3.Hash(Encoding.UTF8.GetBytes($"{string.Join('\n', Values)}\n{Sampling}")));
 
-    /// <summary>Reads a row of another form, value by value; null where none of them is known there. What it lacks is missing.</summary>
+    /// <summary>Reads a row of another form, value by value; null if none of them is known there. What it lacks is missing.</summary>
     public float[]? Read(ReadOnlySpan<float> row, RowForm other)
     {
         var read = new float[Values.Length];

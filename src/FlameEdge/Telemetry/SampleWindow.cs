@@ -3,7 +3,7 @@ using FlameEdge.Data;
 namespace FlameEdge.Telemetry;
 
 /// <summary>The samples of a complete window.</summary>
-/// <param name="Fields">[fields][samples], NaN where a value is missing.</param>
+/// <param name="Fields">[fields][samples], NaN if a value is missing.</param>
 /// <param name="EndSeconds">When it ended, on the clock of its device's readings.</param>
 internal sealed record SampleWindow(double[][] Fields, double EndSeconds)
 {

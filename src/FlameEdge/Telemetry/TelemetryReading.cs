@@ -5,15 +5,15 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Models.Telemetry;
 
-/// <summary>The section <c>telemetry</c> as it was read: what can be collected, and what cannot and why.</summary>
-/// <param name="Sources">The sound ones.</param>
-/// <param name="Refused">The others, each with the key that is wrong.</param>
+/// <summary>The result of reading the section <c>telemetry</c>.</summary>
+/// <param name="Sources">The valid datasets.</param>
+/// <param name="Refused">The rejected datasets, each with its invalid key.</param>
 public sealed record TelemetryReading(IReadOnlyList<TelemetrySettings> Sources, IReadOnlyList<TelemetryRefusal> Refused)
 {
-    /// <summary>Items of a list; more are refused.</summary>
+    /// <summary>The maximum number of datasets. Further ones are rejected.</summary>
     public const int MaximumCount = 32;
 
-    /// <summary>Reads the list. Whatever the text, the answer is a reading: one wrong item takes nothing from the others.</summary>
+    /// <summary>Reads the list. Errors are returned in the result, and an invalid item does not affect the others.</summary>
     public static TelemetryReading Read(ReadOnlySpan<byte> json)
     {
         var sources = new List<TelemetrySettings>();
@@ -74,12 +74,12 @@ public sealed record TelemetryReading(IReadOnlyList<TelemetrySettings> Sources, 
     }
 }
 
-/// <summary>A key that cannot be.</summary>
+/// <summary>An invalid key in a dataset's settings.</summary>
 /// <param name="Key">Its path, such as <c>telemetry[0].window.samples</c>.</param>
 /// <param name="Why">What is wrong and what would be right.</param>
 public sealed record TelemetryRefusal(string Key, string Why);
 
-/// <summary>JSON of the settings, generated ahead of time.</summary>
+/// <summary>JSON of the settings, source-generated.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

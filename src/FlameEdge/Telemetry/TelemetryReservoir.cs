@@ -3,7 +3,10 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>A fair sample of a stream of rows, of bounded size: each row seen so far is in it with the same chance. The same stream and seed keep the same rows.</summary>
+/// <summary>
+/// A fair sample of a stream of rows, of bounded size: each row seen so far is in it with the same chance. The same stream and seed keep
+/// the same rows.
+/// </summary>
 /// <remarks>Not thread-safe. Balanced, each class has an equal part of the places and is sampled by itself.</remarks>
 /// <seealso href="https://doi.org/10.1145/3147.3165">Vitter 1985: random sampling with a reservoir, algorithm R</seealso>
 internal sealed class TelemetryReservoir
@@ -37,7 +40,7 @@ internal sealed class TelemetryReservoir
     /// <summary>The same by class.</summary>
     public IReadOnlyList<int> Counts => _counts;
 
-    /// <summary>Offers a row; the place it took, with its number, or null where it is not kept.</summary>
+    /// <summary>Offers a row; the place it took, with its number, or null if it is not kept.</summary>
     public (int Place, TelemetryRow Row)? Offer(TelemetryRow row)
     {
         var part = _settings.Balanced ? row.Label : 0;
@@ -57,7 +60,7 @@ internal sealed class TelemetryReservoir
         return (start + (int)place, row);
     }
 
-    /// <summary>Goes on where an earlier run stopped.</summary>
+    /// <summary>Restores the state of an earlier run.</summary>
     public void Restore(IReadOnlyList<long> counts, IEnumerable<(int Place, TelemetryRow Row)> kept)
     {
         for (var part = 0; part < _seen.Length && part < counts.Count; part++)
@@ -71,7 +74,10 @@ internal sealed class TelemetryReservoir
         }
     }
 
-    /// <summary>Gives rows places where classes have come or gone: the parts of a balanced reservoir have moved, and where one has shrunk, chance decides which rows stay.</summary>
+    /// <summary>
+    /// Gives rows places where classes have come or gone: the parts of a balanced reservoir have moved, and where one has shrunk, chance
+    /// decides which rows stay.
+    /// </summary>
     public IEnumerable<(int Place, TelemetryRow Row)> Places(IEnumerable<(int Place, TelemetryRow Row)> kept) =>
         !_settings.Balanced
             ? kept
@@ -112,13 +118,15 @@ internal sealed class TelemetryReservoir
 /// <param name="Label">The class's index; 0 where the label is a measured value.</param>
 internal sealed record TelemetryRow(float[] Features, int Label)
 {
-    /// <summary>How many rows its reservoir was offered before, of its class where it is balanced; 0 for rows that version 6f28c15 stored.</summary>
+    /// <summary>
+    /// How many rows its reservoir was offered before, of its class where it is balanced; 0 for rows that version 6f28c15 stored.
+    /// </summary>
     public long Number { get; init; }
 
-    /// <summary>Measured values that are its labels: [labels]; null where the label is a class.</summary>
+    /// <summary>Measured values that are its labels: [labels]; null if the label is a class.</summary>
     public double[]? Values { get; init; }
 
-    /// <summary>The newest measured values that were known with it; null where labels are known only afterwards.</summary>
+    /// <summary>The newest measured values that were known with it; null if labels are known only afterwards.</summary>
     public double[]? Last { get; init; }
 
     /// <summary>How many of the rows before it got their label after it was measured.</summary>

@@ -15,7 +15,10 @@ public sealed class TelemetrySettings
     /// <summary>Name of the dataset in jobs: 1 to 36 of <c>a-z</c>, <c>0-9</c> and dashes.</summary>
     public string Name { get; set; } = string.Empty;
 
-    /// <summary>Topics whose messages have the fields. <c>+</c> stands for one level, <c>#</c> for the rest; FlameEdge's own topics are refused. Not needed if every field has a topic of its own.</summary>
+    /// <summary>
+    /// Topics whose messages contain the fields. <c>+</c> matches one level, <c>#</c> the rest; FlameEdge's own topics are refused. Not
+    /// needed if every field has a topic of its own.
+    /// </summary>
     public string Filter { get; set; } = string.Empty;
 
     /// <summary>Form of the messages: <c>json</c>, <c>csv</c> with one sample a line, <c>influx</c> for Influx line protocol,
@@ -26,13 +29,19 @@ public sealed class TelemetrySettings
     /// or Sparkplug metrics. Each field gives features of its own.</summary>
     public List<string> Fields { get; set; } = [];
 
-    /// <summary>Topics of fields that come in messages of their own, such as <c>{ "temperature": "home/+/temperature" }</c>. A row has the latest value of each.</summary>
+    /// <summary>
+    /// Topics of fields that come in messages of their own, such as <c>{ "temperature": "home/+/temperature" }</c>. A row has the latest
+    /// value of each.
+    /// </summary>
     public Dictionary<string, string> Topics { get; set; } = [];
 
     /// <summary>All columns of a CSV line, in their order.</summary>
     public List<string> Columns { get; set; } = [];
 
-    /// <summary>Field with the time of a message's first sample: a number, or ISO 8601, which is UTC if it names no offset. With it, the agent notices gaps.</summary>
+    /// <summary>
+    /// Field with the time of a message's first sample: a number, or ISO 8601, which is UTC if it names no offset. With it, the agent
+    /// notices gaps.
+    /// </summary>
     public string? TimeField { get; set; }
 
     /// <summary>Unit of a time that is a number, in seconds. Until it is set, the size of a time since 1970 gives its unit.</summary>
@@ -81,17 +90,23 @@ public sealed class TelemetrySettings
     /// </summary>
     public List<string> Features { get; set; } = ["mean", "std", "rms", "peakToPeak", "kurtosis"];
 
-    /// <summary>Rising limits in Hz, such as <c>[10, 50, 200]</c>. Each pair of neighbours gives one more feature of each field: log10 of the power between them.</summary>
+    /// <summary>
+    /// Rising limits in Hz, such as <c>[10, 50, 200]</c>. Each pair of neighbours gives one more feature of each field: log10 of the power
+    /// between them.
+    /// </summary>
     public List<double> Bands { get; set; } = [];
 
     /// <summary>Names of the classes, in the model's order. Without a label one is enough, such as <c>["ok"]</c>: answers can add more.
     /// Without classes, the label's fields are measured values; without a label too, the dataset is only watched.</summary>
     public List<string> Classes { get; set; } = [];
 
-    /// <summary>Where the class of a row comes from, or the measured values to learn. Without it, jobs learn only from rows that people have labelled.</summary>
+    /// <summary>
+    /// Where the class of a row comes from, or the measured values to learn. Without it, jobs learn only from rows that people have
+    /// labelled.
+    /// </summary>
     public TelemetryLabel Label { get; set; } = new();
 
-    /// <summary>Learn the value that the label has so much later, such as <c>15m</c>: at most 4096 windows later. Only for measured values.</summary>
+    /// <summary>Predict the label's value this far ahead, such as <c>15m</c>: at most 4096 windows. Only for measured values.</summary>
     public string? Ahead { get; set; }
 
     /// <summary>Ages of values of the label that are features too, such as <c>["15m", "1h"]</c>. Only for measured values.</summary>
@@ -123,16 +138,16 @@ public sealed class TelemetrySettings
     /// <summary>How many topics or names are remembered. A device may have several, and others send on the same filter.</summary>
     internal int MostNames => Math.Max(DeviceLimit.Default, NamesOfDevice * Places);
 
-    /// <summary>True where messages name their device; false where all are of one.</summary>
+    /// <summary>True if messages name their device; false if all are of one.</summary>
     internal bool HasDevices => DeviceLevels.Count > 0 || DeviceFields.Count > 0 || Format == "sparkplug";
 
-    /// <summary>True where readings bring their own time.</summary>
+    /// <summary>True if readings bring their own time.</summary>
     internal bool HasTimes => TimeField is not null || Format is "influx" or "sparkplug";
 
-    /// <summary>True where the labels are measured values, not classes.</summary>
+    /// <summary>True if the labels are measured values, not classes.</summary>
     internal bool LearnsNumbers => Classes.Count == 0 && (Label.Field is not null || Label.Fields.Count > 0);
 
-    /// <summary>The field with the name of a class; null where there is none.</summary>
+    /// <summary>The field with the name of a class; null if there is none.</summary>
     internal string? ClassField => LearnsNumbers ? null : Label.Field;
 
     /// <summary>Fields whose numbers are read: those of the features first, then what only labels and rules need.</summary>
@@ -169,7 +184,7 @@ public sealed class TelemetryWindow
     /// <summary>Number of samples: 1 to 65536.</summary>
     public int? Samples { get; set; }
 
-    /// <summary>The same as a time. Without <c>rateHz</c>, a window has any number of samples, weighted by time.</summary>
+    /// <summary>Length of a window in seconds. Without <c>rateHz</c>, a window has any number of samples, weighted by time.</summary>
     public double? Seconds { get; set; }
 
     /// <summary>From the start of one window to the start of the next, in the same unit. By default windows do not overlap.</summary>
@@ -180,13 +195,18 @@ public sealed class TelemetryWindow
     public Dictionary<string, JsonElement>? Unknown { get; set; }
 }
 
-/// <summary>Where the class of a row comes from: write <c>topic</c>, <c>field</c> or <c>rules</c>. Without <c>classes</c>, the measured value to learn: write <c>field</c> or <c>fields</c>.</summary>
+/// <summary>
+/// Where the class of a row comes from: write <c>topic</c>, <c>field</c> or <c>rules</c>. Without <c>classes</c>, the measured value to
+/// learn: write <c>field</c> or <c>fields</c>.
+/// </summary>
 public sealed class TelemetryLabel
 {
     /// <summary>Topics whose messages are class names. A name holds until the next one comes.</summary>
     public string? Topic { get; set; }
 
-    /// <summary>Field of the sensors' own messages with the class name. Without <c>classes</c>, the field whose mean over the window is learned.</summary>
+    /// <summary>
+    /// Field of the sensors' own messages with the class name. Without <c>classes</c>, the field whose mean over the window is learned.
+    /// </summary>
     public string? Field { get; set; }
 
     /// <summary>Several fields with measured values, at most 8, in place of <see cref="Field"/>.</summary>
@@ -198,10 +218,10 @@ public sealed class TelemetryLabel
     /// <summary>Units of <see cref="Fields"/>, in their order.</summary>
     public List<string> Units { get; set; } = [];
 
-    /// <summary>The value that models call 0. By default, jobs use the mean of all devices' rows.</summary>
+    /// <summary>The value that corresponds to a model output of 0. By default, jobs use the mean of all devices' rows.</summary>
     public double? Mean { get; set; }
 
-    /// <summary>How much one step of the model is. Needed with <see cref="Mean"/>.</summary>
+    /// <summary>The change of the value that corresponds to a change of 1 in the model's output. Needed with <see cref="Mean"/>.</summary>
     public double? Deviation { get; set; }
 
     /// <summary>Rules by the mean of a field. The first one that holds gives the class.</summary>
@@ -210,7 +230,7 @@ public sealed class TelemetryLabel
     /// <summary>Class of rows that have none. Without it, the agent drops such rows.</summary>
     public string? Otherwise { get; set; }
 
-    /// <summary>True where something gives labels.</summary>
+    /// <summary>True if something gives labels.</summary>
     internal bool IsGiven => Topic is not null || Field is not null || Fields.Count > 0 || Rules.Count > 0;
 
     /// <summary>Unknown keys; they are refused.</summary>
@@ -250,7 +270,7 @@ public sealed class TelemetryReservoirSettings
     /// <summary>A job waits until there are so many rows.</summary>
     public int Least { get; set; } = 1;
 
-    /// <summary>Seed of the choice.</summary>
+    /// <summary>Seed for choosing the rows that stay.</summary>
     public ulong Seed { get; set; }
 
     /// <summary>Unknown keys; they are refused.</summary>

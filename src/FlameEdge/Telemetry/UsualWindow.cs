@@ -1,7 +1,7 @@
 namespace FlameEdge.Telemetry;
 
-/// <summary>A window that shows a device as it usually is: no alarm and no answer says otherwise.</summary>
-/// <param name="Values">Its features; NaN where a value is missing.</param>
+/// <summary>A window of a device's usual behaviour: neither an alarm nor an answer marks it as unusual.</summary>
+/// <param name="Values">Its features; NaN if a value is missing.</param>
 /// <param name="IsOld">True if it is older than an hour. A younger one may be the beginning of a fault.</param>
 internal readonly record struct UsualWindow(float[] Values, bool IsOld)
 {

@@ -3,7 +3,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>Gives each window of a dataset its measured label: the window's own value, or that of a later one, for which it waits in memory. Not thread-safe.</summary>
+/// <summary>
+/// Gives each window of a dataset its measured label: the window's own value, or that of a later one, for which it waits in memory. Not
+/// thread-safe.
+/// </summary>
 internal sealed class WaitingWindows
 {
     /// <summary>Windows of one device that are remembered.</summary>
@@ -40,7 +43,7 @@ internal sealed class WaitingWindows
     /// <summary>True if most windows find no value at the times of <c>ahead</c> or <c>lags</c>, and <c>hold</c> is not set.</summary>
     public bool NeedsHold => _terms.Hold is null && _unmatched + _labelled >= EnoughToAdvise && _unmatched > _labelled;
 
-    /// <summary>How much time the dataset has seen, while that is too little for the first row; else null.</summary>
+    /// <summary>How much time the dataset has seen, while that is too little for the first row; otherwise null.</summary>
     public string? Progress
     {
         get
@@ -52,7 +55,7 @@ internal sealed class WaitingWindows
                 : _terms.Ahead is null ? "'lags' needs"
                 : "'ahead' and 'lags' need";
 
-            // Many windows without any time between them come from a clock that stands still. Waiting does not help then.
+            // Many windows with the same time come from a stopped clock. Waiting does not help then.
             return
                 _labelled > 0
                 || needed == 0
@@ -72,7 +75,7 @@ internal sealed class WaitingWindows
     /// <summary>Takes a window in.</summary>
     /// <param name="name">Its device.</param>
     /// <param name="seconds">When it ended, by one clock for all windows of the device.</param>
-    /// <param name="values">What was measured in it: [labels], NaN where a value is missing.</param>
+    /// <param name="values">What was measured in it: [labels], NaN if a value is missing.</param>
     /// <param name="features">All that it shows.</param>
     /// <param name="isLate">True if newer windows of the device were taken before it. Else an earlier time starts afresh.</param>
     public NumberWindow Take(string name, double seconds, double[] values, float[] features, bool isLate = false)

@@ -4,7 +4,7 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry;
 
-/// <summary>One device's samples until they make a window. A gap, a step back in time or a new label starts afresh: a window shows one thing without a break.</summary>
+/// <summary>Collects one device's samples into windows. A gap, a step back in time or a new label discards the open window.</summary>
 internal sealed class WindowBuffer(TelemetrySettings settings, int fieldCount)
 {
     private readonly (int Samples, int Step) _lengths = LengthsOf(settings);

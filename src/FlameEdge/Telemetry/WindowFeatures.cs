@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Models.Telemetry;
 
-/// <summary>What a window is turned into: a few numbers per field.</summary>
+/// <summary>Computes the features of a window: a few numbers per field.</summary>
 public static class WindowFeatures
 {
     /// <summary>
@@ -25,7 +25,7 @@ public static class WindowFeatures
 
     /// <summary>A row: all features of the first field, then of the next.</summary>
     /// <param name="settings">Which features.</param>
-    /// <param name="window">[fields][samples], NaN where a value is missing; what follows the settings' fields is left out.</param>
+    /// <param name="window">[fields][samples], NaN if a value is missing; what follows the settings' fields is left out.</param>
     /// <param name="weights">The seconds for which each sample counts; null if all count alike.</param>
     /// <returns>The features of the values that are there; NaN for all of a field that has none.</returns>
     internal static float[] Of(TelemetrySettings settings, double[][] window, double[]? weights = null)

@@ -6,7 +6,7 @@ namespace FlameEdge.Models.Description;
 /// <summary>The common classes of several reports.</summary>
 /// <param name="Kind">What the labels are.</param>
 /// <param name="Names">Names of the classes, in the model's order.</param>
-/// <param name="Bands">Limits of the bands; null elsewhere.</param>
+/// <param name="Bands">Limits of the bands; otherwise null.</param>
 /// <param name="Warnings">What a person should look at.</param>
 internal sealed record ClassMerge(LabelKind Kind, IReadOnlyList<string> Names, IReadOnlyList<double>? Bands, IReadOnlyList<string> Warnings)
 {

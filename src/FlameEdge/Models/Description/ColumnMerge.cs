@@ -5,7 +5,9 @@ namespace FlameEdge.Models.Description;
 /// <param name="Warnings">What a person should look at.</param>
 internal sealed record ColumnMerge(IReadOnlyList<DescribedFeature> Features, IReadOnlyList<string> Warnings)
 {
-    /// <summary>Takes the columns that the job names, else those that more than half of the reports have, in the order of the first that has them.</summary>
+    /// <summary>
+    /// Takes the columns that the job names, else those that more than half of the reports have, in the order of the first that has them.
+    /// </summary>
     public static ColumnMerge Of(IReadOnlyList<SourceReport> reports)
     {
         if (reports.FirstOrDefault(report => report.Report.HasNamedFeatures) is { } named)

@@ -18,7 +18,7 @@ public sealed record DescribedLabel
     /// <summary>The change of the value that corresponds to a change of 1 in the model's output; never 0.</summary>
     public double? Deviation { get; init; }
 
-    /// <summary>Count and exact sums of the values, in a report; null elsewhere.</summary>
+    /// <summary>Count and exact sums of the values, in a report; otherwise null.</summary>
     public ExactMoments? Moments { get; init; }
 
     /// <summary>The label with its scale.</summary>

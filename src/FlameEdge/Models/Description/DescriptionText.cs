@@ -74,7 +74,7 @@ public static class DescriptionText
     }
 }
 
-/// <summary>JSON of descriptions and reports, generated ahead of time.</summary>
+/// <summary>JSON of descriptions and reports, source-generated.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

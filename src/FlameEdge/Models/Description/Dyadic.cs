@@ -69,7 +69,8 @@ internal readonly record struct Dyadic
             && int.TryParse(digits[(end + 1)..], NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var exponent)
             && exponent >= -largest
             && exponent <= largest - (4 * (end - 1))
-            && BigInteger.TryParse($"0{digits[..end]}", NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var mantissa) // Without the 0 the first digit carries the sign.
+            // Without the 0 the first digit carries the sign.
+            && BigInteger.TryParse($"0{digits[..end]}", NumberStyles.AllowHexSpecifier, CultureInfo.InvariantCulture, out var mantissa)
             ? Of(isNegative ? -mantissa : mantissa, exponent)
             : throw new FormatException("a sum is no whole number times a power of two");
     }

@@ -5,7 +5,7 @@ namespace FlameEdge.Models.Description;
 /// <summary>Finds the common scale of measured labels. Models can be averaged only if all trainers use the same scale.</summary>
 internal static class LabelMerge
 {
-    /// <summary>The labels of reports that agree on them; null where labels are classes.</summary>
+    /// <summary>The labels of reports that agree on them; null if labels are classes.</summary>
     public static IReadOnlyList<DescribedLabel>? Of(IReadOnlyList<DataReport> reports)
     {
         if (reports[0].Measured is not { } labels)

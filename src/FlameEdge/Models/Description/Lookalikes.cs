@@ -29,7 +29,8 @@ internal static class Lookalikes
         }
     }
 
-    // Letters and digits in their plain form. What separates digits stays, since 1-2 and 12 are two names, and so does a sign at either end, as in A-.
+    // Letters and digits in their plain form. What separates digits stays, since 1-2 and 12 are two names, and so does a sign at either
+    // end, as in A-.
     private static string Core(string name)
     {
         var text = name.TrimEnd('.', ',', ';', ':', '!');

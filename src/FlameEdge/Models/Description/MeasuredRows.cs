@@ -2,6 +2,10 @@ namespace FlameEdge.Models.Description;
 
 /// <summary>Rows as they are measured, in the form that a learned model with its preprocessing takes.</summary>
 /// <param name="Count">Number of rows.</param>
-/// <param name="Numbers">[rows, <see cref="MeasuredColumns.Numbers"/>], or [rows, …] of images; row-major, NaN where a value is missing.</param>
-/// <param name="Texts">For each of <see cref="MeasuredColumns.Texts"/> its texts, [rows], without blanks around them; empty where one is missing.</param>
+/// <param name="Numbers">
+/// [rows, <see cref="MeasuredColumns.Numbers"/>], or [rows, …] of images; row-major, NaN if a value is missing.
+/// </param>
+/// <param name="Texts">
+/// For each of <see cref="MeasuredColumns.Texts"/> its texts, [rows], without blanks around them; empty if one is missing.
+/// </param>
 public sealed record MeasuredRows(int Count, float[] Numbers, IReadOnlyList<string[]> Texts);

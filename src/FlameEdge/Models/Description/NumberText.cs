@@ -3,7 +3,9 @@ using System.Runtime.CompilerServices;
 
 namespace FlameEdge.Models.Description;
 
-/// <summary>Reads a number as people and spreadsheets write it: <c>1,234.5</c>, <c>1 234,5</c>, <c>12%</c>, <c>21.5 °C</c>, a typographic minus.</summary>
+/// <summary>
+/// Reads a number as people and spreadsheets write it: <c>1,234.5</c>, <c>1 234,5</c>, <c>12%</c>, <c>21.5 °C</c>, a typographic minus.
+/// </summary>
 internal static class NumberText
 {
     // Enough for any double in full, with groups and a unit.
@@ -18,7 +20,9 @@ internal static class NumberText
     private const char FirstWide = '\uFF01',
         LastWide = '\uFF5E';
 
-    /// <summary>The common case, without groups, exponent or unit: the value is <paramref name="digits"/> / 10^<paramref name="decimals"/>.</summary>
+    /// <summary>
+    /// The common case, without groups, exponent or unit: the value is <paramref name="digits"/> / 10^<paramref name="decimals"/>.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public static bool TryReadPlain(ReadOnlySpan<char> text, char mark, out long digits, out int decimals)
     {
@@ -86,7 +90,8 @@ internal static class NumberText
         var length = 0;
         if (text is ['(', >= '0' and <= '9', .., ')'] || (text is [>= '0' and <= '9', .., '-'] && text.Contains(mark)))
         {
-            plain[length++] = '-'; // As accounting programs write it: (12.5) or 12.5-. Without decimals it may be a grade or a list's number.
+            // As accounting programs write it: (12.5) or 12.5-. Without decimals it may be a grade or a list's number.
+            plain[length++] = '-';
             text = text.Trim("(-)");
         }
         else if (text[0] is '-' or '+' or '\u2212' or '\u2013')

@@ -46,7 +46,8 @@ internal sealed class Spellings
             }
 
             var name =
-                stated.Count > 0 ? stated[0] : spellings.MaxBy(spelling => alike.Where(use => use.Name == spelling).Sum(use => use.Rows))!; // There is at least one; of equals MaxBy takes the first.
+                // There is at least one; of equals MaxBy takes the first.
+                stated.Count > 0 ? stated[0] : spellings.MaxBy(spelling => alike.Where(use => use.Name == spelling).Sum(use => use.Rows))!;
             found.Join(what, name, spellings, spelling => alike.First(use => use.Name == spelling).File);
         }
 

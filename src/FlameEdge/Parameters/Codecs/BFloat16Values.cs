@@ -4,7 +4,10 @@ using System.Runtime.InteropServices;
 
 namespace FlameEdge.Parameters.Codecs;
 
-/// <summary>The upper half of a binary32 after rounding to nearest, ties to even: 8 significant bits over the whole range of float32, subnormals kept.</summary>
+/// <summary>
+/// The upper half of a binary32 after rounding to nearest, ties to even: 8 significant bits over the whole range of float32, subnormals
+/// kept.
+/// </summary>
 public sealed class BFloat16Values : ValueFormat
 {
     private const uint Magnitude = 0x7FFF_FFFF;
@@ -65,7 +68,8 @@ public sealed class BFloat16Values : ValueFormat
         return buffer;
     }
 
-    // Adding just under half of the last kept bit, and one more where that bit is odd, carries exactly when round-half-even does. A NaN must not carry into an infinity.
+    // Adding just under half of the last kept bit, and one more where that bit is odd, carries exactly when round-half-even does. A NaN
+    // must not carry into an infinity.
     private static Vector<uint> Rounded(Vector<uint> bits)
     {
         var rounded = (bits + new Vector<uint>(0x7FFF) + ((bits >> 16) & Vector<uint>.One)) >> 16;

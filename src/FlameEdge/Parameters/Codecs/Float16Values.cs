@@ -5,7 +5,8 @@ using System.Runtime.InteropServices;
 namespace FlameEdge.Parameters.Codecs;
 
 /// <summary>
-/// IEEE 754 binary16, ties to even: 11 significant bits, magnitudes up to 65 504, gradual underflow below 6.1e-5. A larger magnitude becomes infinite, which a
+/// IEEE 754 binary16, ties to even: 11 significant bits, magnitudes up to 65 504, gradual underflow below 6.1e-5. A larger magnitude
+/// becomes infinite, which a
 /// reader refuses.
 /// </summary>
 public sealed class Float16Values : ValueFormat

@@ -4,7 +4,8 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Parameters.Codecs;
 
 /// <summary>
-/// Ascending indices as the gaps between them (the first counts from -1, a gap of 0 is the next index), each in LEB128: seven bits a byte, the lowest first.
+/// Ascending indices as the gaps between them (the first counts from -1, a gap of 0 is the next index), each in LEB128: seven bits a byte,
+/// the lowest first.
 /// Order and uniqueness need no check: nothing else can be written.
 /// </summary>
 internal static class IndexList
@@ -30,7 +31,9 @@ internal static class IndexList
         }
     }
 
-    /// <summary>Reads as many indices as <paramref name="indices"/> holds, all below <paramref name="limit"/>; they must fill the bytes.</summary>
+    /// <summary>
+    /// Reads as many indices as <paramref name="indices"/> holds, all below <paramref name="limit"/>; they must fill the bytes.
+    /// </summary>
     /// <exception cref="PayloadException">They do not, or a gap is not written in its shortest form.</exception>
     public static void Read(ReadOnlySpan<byte> bytes, Span<int> indices, int limit)
     {

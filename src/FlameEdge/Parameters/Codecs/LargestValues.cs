@@ -12,7 +12,8 @@ public static class LargestValues
     private const int SampleCount = 1 << 14;
 
     /// <summary>
-    /// Indices of the <paramref name="count"/> largest magnitudes, ascending; of equal magnitudes the lower index wins. NaN counts as larger than any number.
+    /// Indices of the <paramref name="count"/> largest magnitudes, ascending; of equal magnitudes the lower index wins. NaN counts as
+    /// larger than any number.
     /// </summary>
     /// <remarks>One pass over the values; the guess that speeds it up never changes the answer.</remarks>
     public static int[] Find(ReadOnlySpan<float> values, int count)

@@ -6,7 +6,8 @@ using FlameEdge.Diagnostics;
 namespace FlameEdge.Parameters.Codecs;
 
 /// <summary>
-/// Blocks of a float32 scale and one bit per value: scale = mean |x| over the block, value = ±scale, bit 1 for x ≥ 0, the lowest bit first, unused bits 0.
+/// Blocks of a float32 scale and one bit per value: scale = mean |x| over the block, value = ±scale, bit 1 for x ≥ 0, the lowest bit first,
+/// unused bits 0.
 /// What it loses belongs into the next update (error feedback).
 /// </summary>
 /// <seealso href="https://arxiv.org/abs/1901.09847">Karimireddy et al. 2019, algorithm 1, with a scale per block</seealso>

@@ -21,14 +21,19 @@ public abstract class ValueFormat
     /// <summary>Bytes of <paramref name="count"/> values.</summary>
     public abstract long BytesOf(int count);
 
-    /// <summary>Writes values; <paramref name="bytes"/> has exactly their size. All but the last call of a run write whole blocks.</summary>
+    /// <summary>
+    /// Writes values; <paramref name="bytes"/> has exactly their size. All but the last call of a run write whole blocks.
+    /// </summary>
     public abstract void Write(ReadOnlySpan<float> values, Span<byte> bytes);
 
     /// <summary>Reads as many values as <paramref name="buffer"/> holds, into it or, where the bytes are the values, in place.</summary>
     /// <exception cref="PayloadException">The bytes are not what <see cref="Write"/> writes.</exception>
     public abstract ReadOnlySpan<float> Read(ReadOnlySpan<byte> bytes, Span<float> buffer);
 
-    /// <summary>Adds values to as many in <paramref name="target"/>, each sum rounded once, and returns the largest magnitude of the sums; <paramref name="buffer"/> has room for them.</summary>
+    /// <summary>
+    /// Adds values to as many in <paramref name="target"/>, each sum rounded once, and returns the largest magnitude of the sums;
+    /// <paramref name="buffer"/> has room for them.
+    /// </summary>
     /// <exception cref="PayloadException">The bytes are not what <see cref="Write"/> writes.</exception>
     public virtual float AddTo(ReadOnlySpan<byte> bytes, Span<float> target, Span<float> buffer) =>
         ParameterMath.AddAndMeasure(Read(bytes, buffer[..target.Length]), target);

@@ -1,9 +1,9 @@
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>The steady clock of a dataset's arrivals, in seconds. It continues after a restart, so stored times stay valid.</summary>
+/// <summary>The monotonic clock of a dataset's arrivals, in seconds. It continues after a restart, so stored times stay valid.</summary>
 internal sealed class ArrivalClock(TimeProvider time)
 {
-    // The date and the computer's steady clock drift apart by less than this, unless the date is set.
+    // The date and the monotonic clock drift apart by less than this, unless the date is set.
     private const double SameSeconds = 2;
 
     private readonly long _start = time.GetTimestamp();

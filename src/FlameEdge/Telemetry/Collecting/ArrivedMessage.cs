@@ -1,8 +1,8 @@
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Where and when a message came.</summary>
+/// <summary>The topic and arrival time of a message.</summary>
 /// <param name="Topic">Its topic.</param>
 /// <param name="Name">The device's name that the topic gives; empty if it gives none.</param>
-/// <param name="Arrival">Seconds on the agent's steady clock.</param>
-/// <param name="IsRetained">True if the broker had kept it.</param>
+/// <param name="Arrival">Seconds on the agent's monotonic clock.</param>
+/// <param name="IsRetained">True for a retained message.</param>
 internal readonly record struct ArrivedMessage(string Topic, string Name, double Arrival, bool IsRetained);

@@ -9,7 +9,7 @@ internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> creat
     /// <summary>Longer than the pause of a sensor that reports once a day.</summary>
     public const double GoneAfter = 25 * 3600;
 
-    // A message of a device without a place checks so many places, and the next one goes on from there.
+    // A message from a device without a place checks at most this many places. The next such message continues the search.
     private const int MostChecked = 256;
 
     private readonly Dictionary<string, TelemetryDevice> _devices = new(StringComparer.Ordinal);
@@ -19,7 +19,7 @@ internal sealed class DevicePlaces(int most, Func<string, TelemetryDevice> creat
     // Only devices whose own name is not that of their topic.
     private readonly Dictionary<string, HashSet<TelemetryDevice>> _byTopic = new(StringComparer.Ordinal);
 
-    /// <summary>How many there are.</summary>
+    /// <summary>The number of places.</summary>
     public int Most => most;
 
     /// <summary>The monitor, which decides when a device is forgotten; null for none.</summary>

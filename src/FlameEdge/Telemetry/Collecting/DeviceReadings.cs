@@ -17,7 +17,7 @@ internal sealed class DeviceReadings(
     RecentLosses recent
 )
 {
-    // Late readings belong to one backlog while they are at most so many steps apart, and arrive within so many seconds.
+    // Late readings belong to one backlog while they are at most this many steps apart, and arrive within so many seconds.
     private const int BacklogSteps = 4;
     private const double BacklogSeconds = 60;
 
@@ -79,7 +79,7 @@ internal sealed class DeviceReadings(
         }
     }
 
-    /// <summary>Lets what has come so far make no window with what comes next: it would show two classes.</summary>
+    /// <summary>Discards the open window, which would otherwise span two classes.</summary>
     public void Cut(TelemetryDevice device)
     {
         drops.Count(DropReason.ClassChanged, device.Windows.Clear());

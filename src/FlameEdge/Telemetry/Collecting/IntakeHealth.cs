@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Decides whether a dataset as a whole is not seen. The start and the end are each one line of the log.</summary>
+/// <summary>Detects that a dataset as a whole is impaired. It logs one line when this begins and one when it ends.</summary>
 /// <param name="drops">Takes the lines.</param>
 /// <param name="places">The dataset's devices.</param>
 internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
@@ -24,7 +24,7 @@ internal sealed class IntakeHealth(TelemetryDrops drops, DevicePlaces places)
         : Recent.Count == 0 ? 0
         : (int)Math.Ceiling(100.0 * Recent.Lost / Recent.Count);
 
-    // Beside working devices they are of another kind. Without any, the settings are wrong.
+    // If other devices work, senders without the fields are another kind of device. If none works, the settings are wrong.
     private bool HasOnlyStrangers => _strangers > 0 && !places.HasAny;
 
     /// <summary>Counts a message of a sender that has never had any of the fields.</summary>

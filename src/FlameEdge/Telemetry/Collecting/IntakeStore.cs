@@ -29,7 +29,7 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
 
     /// <summary>Lets a new intake continue where the last one was. What cannot be used is reported.</summary>
     /// <param name="rows">How many rows were made, by the stored count.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task LoadAsync(long rows, CancellationToken cancellationToken)
     {
         if (!await _readings.TryLoadAsync(reader => Restore(reader, rows), cancellationToken))
@@ -54,7 +54,7 @@ internal sealed class IntakeStore(IStateStore state, TelemetrySettings settings,
     /// <summary>Writes what has changed and is due.</summary>
     /// <param name="rows">How many rows were made so far.</param>
     /// <param name="isEnding">True for the last save, which is always due and holds more.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task SaveAsync(long rows, bool isEnding, CancellationToken cancellationToken)
     {
         if (intake.Changes == 0)

@@ -69,7 +69,7 @@ internal static class MeasuredTelemetry
         return counter.ToMoments();
     }
 
-    // A row was measured when as many rows had their label as its number says, but for those that got it while it waited.
+    // When a row was measured, the number of labelled rows was its Number minus the rows that were labelled while it waited.
     private static int[] LabelledBefore(IReadOnlyList<TelemetryRow> rows)
     {
         var before = new int[rows.Count];

@@ -1,6 +1,6 @@
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>A bucket of one minute's messages that fills as time goes by. It lets a gateway send its backlog after an outage.</summary>
+/// <summary>A token bucket that holds one minute of messages. It lets a gateway send its backlog after an outage.</summary>
 /// <param name="perSecond">Messages a second.</param>
 internal sealed class MessageAllowance(double perSecond)
 {
@@ -10,7 +10,7 @@ internal sealed class MessageAllowance(double perSecond)
     private double _filledAt;
 
     /// <summary>Takes one message out; false if none is left.</summary>
-    /// <param name="now">Seconds on a steady clock.</param>
+    /// <param name="now">Seconds on a monotonic clock.</param>
     public bool TryTake(double now)
     {
         _left = Math.Min(_most, _left + ((now - _filledAt) * perSecond));

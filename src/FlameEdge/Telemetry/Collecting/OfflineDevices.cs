@@ -32,7 +32,9 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
         Announce(name);
     }
 
-    /// <summary>A device's message was heard. A retained one may be older than the report, which then still counts.</summary>
+    /// <summary>
+    /// Records a device's message. A retained message may be older than the offline report, so it does not end the report.
+    /// </summary>
     public void NoteMessage(TelemetryDevice device, bool isRetained)
     {
         NoteMessage(device, device.Name, isRetained);
@@ -42,7 +44,7 @@ internal sealed class OfflineDevices(DevicePlaces places, int mostNames)
         }
     }
 
-    /// <summary>Passes all standing reports to a new monitor: retained ones arrive before it starts.</summary>
+    /// <summary>Passes all current offline reports to a new monitor, because retained ones arrive before it starts.</summary>
     public void AnnounceAll()
     {
         foreach (var name in _reported.Where(static report => report.Value).Select(static report => report.Key))

@@ -5,11 +5,16 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Rows that people have given a class, on disk and apart from the reservoir: a class that comes once a year is not crowded out.</summary>
-/// <remarks>Every fifth answer of a class is held aside with all its rows, since neighbouring windows are near copies: a model that learned one would be judged on the other.</remarks>
+/// <summary>
+/// Stores the rows that people have labelled. They are separate from the reservoir, so that a rare class is not crowded out.
+/// </summary>
+/// <remarks>
+/// Every fifth answer of a class is held out with all its rows. Neighbouring windows are near copies, so they must not be split between
+/// training and scoring.
+/// </remarks>
 /// <param name="state">Where they are kept.</param>
 /// <param name="dataset">The telemetry dataset.</param>
-/// <param name="form">What a row's numbers stand for now. Rows of other settings are read by the names of their values.</param>
+/// <param name="form">The present meaning of a row's values. Rows of other settings are read by the names of their values.</param>
 internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm form)
 {
     /// <summary>Rows of a class; fewer where rows are very long.</summary>
@@ -25,12 +30,12 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     public Task<IReadOnlyList<LabelledRow>> LearnedAsync(CancellationToken cancellationToken) =>
         ReadAsync(isHeldAside: false, cancellationToken);
 
-    /// <summary>Rows that nothing learns from: they judge models.</summary>
+    /// <summary>The held-out rows, which only score models.</summary>
     public Task<IReadOnlyList<LabelledRow>> HeldAsideAsync(CancellationToken cancellationToken) =>
         ReadAsync(isHeldAside: true, cancellationToken);
 
     /// <summary>All answers, those of a class in their order.</summary>
-    /// <remarks>Those held aside are among them: a live site is judged on what it named before the label came.</remarks>
+    /// <remarks>Includes held-out answers, because a live site is scored on what it predicted before the label came.</remarks>
     public async Task<IReadOnlyList<AnsweredWindows>> AllAsync(CancellationToken cancellationToken)
     {
         var stored = await LoadAsync(cancellationToken);
@@ -47,7 +52,7 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
     /// <summary>Keeps an answer in the place of earlier ones for the same time; durable on completion.</summary>
     /// <param name="answer">The answer. Without a class it only takes the place of others.</param>
     /// <param name="rows">What the device showed at that time.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     /// <returns>How many of the rows are kept: the answers of a class share its room.</returns>
     public async Task<int> PutAsync(GivenAnswer answer, IReadOnlyList<HistoryRow> rows, CancellationToken cancellationToken)
     {
@@ -75,7 +80,7 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
         {
             var number = stored.LastNumber(name) + 1;
 
-            // What was learned must not judge, so it stays on its side.
+            // Rows that were learned must not be used for scoring, so a replaced answer stays in its set.
             var isHeldAside = replaced.Count > 0 ? replaced.TrueForAll(static earlier => earlier.IsHeldAside) : number % HeldAside == 0;
             answers.Add(
                 new(
@@ -133,7 +138,7 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
         return answers;
     }
 
-    // The answers with the most rows give some, so that each keeps a part; only then the oldest go.
+    // The answers with the most rows are thinned first, so that each keeps some. Only then are the oldest answers removed.
     private static IEnumerable<StoredAnswer> Fit(IReadOnlyList<StoredAnswer> answers, int most)
     {
         var share = most;
@@ -193,6 +198,6 @@ internal sealed class PeoplesRows(IStateStore state, string dataset, RowForm for
 }
 
 /// <summary>A row that people have given a class.</summary>
-/// <param name="Values">Its features; NaN where a value is missing.</param>
+/// <param name="Values">Its features; NaN if a value is missing.</param>
 /// <param name="Class">The class by name.</param>
 internal sealed record LabelledRow(float[] Values, string Class);

@@ -16,7 +16,10 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
     private long? _countedAt;
     private (IWindowLearner Learner, long At)? _told;
 
-    /// <summary>A reservoir's rows after those of people. Copies of rows that people have judged are left out: their label counts, and what is held aside is not learned.</summary>
+    /// <summary>
+    /// The rows that people have labelled, followed by the reservoir's. The reservoir's copies of labelled rows are left out, so that the
+    /// person's label counts and held-out rows are not learned.
+    /// </summary>
     public async Task<TelemetryRow[]> JoinAsync(TelemetryRow[] kept, IReadOnlyList<string> classes, CancellationToken cancellationToken)
     {
         var learned = await _people.LearnedAsync(cancellationToken);
@@ -51,7 +54,7 @@ internal sealed class PeoplesTelemetry(IStateStore state, TelemetrySettings sett
         }
         catch (StateException)
         {
-            // Figures are no reason to stop an agent; the next ones may be right again.
+            // A failure to count must not stop the agent. The next call tries again.
         }
 
         return _counts;

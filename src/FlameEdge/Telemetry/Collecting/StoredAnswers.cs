@@ -5,7 +5,7 @@ using FlameEdge.Topology.Reading;
 namespace FlameEdge.Telemetry.Collecting;
 
 /// <summary>All answers for a dataset on disk.</summary>
-/// <param name="Forms">What the rows' numbers stand for, by a key.</param>
+/// <param name="Forms">The meaning of the rows' values, by key.</param>
 /// <param name="Answers">The answers, the oldest first.</param>
 internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnlyList<StoredAnswer> Answers)
 {
@@ -32,11 +32,11 @@ internal sealed record StoredAnswers(Dictionary<string, RowForm> Forms, IReadOnl
 }
 
 /// <summary>An answer with its rows.</summary>
-/// <param name="Device">The device as a topic's level.</param>
+/// <param name="Device">The device as a topic level.</param>
 /// <param name="Class">The class.</param>
 /// <param name="Number">Its number among the answers of this class, from 1.</param>
-/// <param name="IsHeldAside">True where nothing learns from it: it judges models.</param>
-/// <param name="Form">What the rows' numbers stand for.</param>
+/// <param name="IsHeldAside">True if the answer is held out to score models.</param>
+/// <param name="Form">The key of the rows' form.</param>
 /// <param name="Times">The time of each row, in milliseconds since 1970.</param>
 /// <param name="Rows">The values of all rows, as little-endian floats.</param>
 internal sealed record StoredAnswer(string Device, string Class, int Number, bool IsHeldAside, string Form, long[] Times, byte[] Rows)
@@ -56,12 +56,12 @@ internal sealed record StoredAnswer(string Device, string Class, int Number, boo
                 Rows = [.. rows.SelectMany(row => Rows.AsSpan(row * RowBytes, RowBytes).ToArray())],
             };
 
-    /// <summary>The same, with at most so many rows, spread over its time.</summary>
+    /// <summary>The same, with at most this many rows, spread over its time.</summary>
     public StoredAnswer Thinned(int most) =>
         Times.Length <= most ? this : Only([.. Enumerable.Range(0, most).Select(index => (int)((long)index * Times.Length / most))]);
 }
 
-/// <summary>JSON of stored answers, generated ahead of time.</summary>
+/// <summary>JSON of stored answers, source-generated.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

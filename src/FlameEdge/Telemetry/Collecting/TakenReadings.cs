@@ -5,14 +5,16 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Remembers the last message of each topic, as a hash. A broker sends what it retains again at every connection, and a reading counts once.</summary>
+/// <summary>
+/// Remembers a hash of each topic's last message. A broker repeats retained messages at every connection, but a reading must count once.
+/// </summary>
 /// <param name="mostTopics">Topics that are remembered; retained messages of further ones are not counted at all.</param>
 internal sealed class TakenReadings(int mostTopics)
 {
     private const int EntryBytes = 2 * sizeof(ulong);
     private readonly Dictionary<ulong, ulong> _last = [];
 
-    /// <summary>Notes a message; true where the broker repeats one that was taken before.</summary>
+    /// <summary>Notes a message; true if the broker repeats one that was taken before.</summary>
     public bool IsRepeated(TopicMessage message)
     {
         var topic = XxHash3.HashToUInt64(Encoding.UTF8.GetBytes(message.Topic));
@@ -46,7 +48,7 @@ internal sealed class TakenReadings(int mostTopics)
         return bytes;
     }
 
-    /// <summary>Goes on with those of an earlier run.</summary>
+    /// <summary>Restores the hashes of an earlier run.</summary>
     public void Restore(ReadOnlySpan<byte> bytes)
     {
         for (; bytes.Length >= EntryBytes && _last.Count < mostTopics; bytes = bytes[EntryBytes..])

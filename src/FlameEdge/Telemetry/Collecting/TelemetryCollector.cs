@@ -13,8 +13,11 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Telemetry;
 
-/// <summary>Makes datasets out of sensors' messages while the agent runs; new settings are taken without restart.</summary>
-/// <remarks>Thread-safe. Rows are written in batches of 256 or every minute, to spare flash: a kill loses those of the open batch, and the counts with them, never more.</remarks>
+/// <summary>Builds datasets from sensor messages while the agent runs. New settings apply without a restart.</summary>
+/// <remarks>
+/// Thread-safe. Rows are written in batches of 256 or once a minute, to spare flash memory. A kill loses at most the open batch and its
+/// counts.
+/// </remarks>
 /// <param name="feed">The sensors' messages.</param>
 /// <param name="state">Where rows are kept.</param>
 /// <param name="time">The clock.</param>
@@ -33,7 +36,9 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     private readonly ConcurrentDictionary<string, AddedClasses> _addedClasses = new(StringComparer.Ordinal);
     private Running[] _running = [];
 
-    /// <summary>Collects by these settings from now on. Unchanged datasets go on undisturbed; those that are no longer named stop, and their rows stay on disk.</summary>
+    /// <summary>
+    /// Applies new settings. Unchanged datasets continue without interruption. Removed datasets stop, and their rows stay on disk.
+    /// </summary>
     /// <exception cref="StateException">The state cannot be read or written.</exception>
     /// <exception cref="ArgumentException">A dataset has no valid window. Nothing is changed then.</exception>
     public async Task ApplyAsync(IReadOnlyList<TelemetrySettings> settings, CancellationToken cancellationToken)
@@ -100,7 +105,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         }
     }
 
-    /// <summary>What a dataset's devices show, whatever its class. Waits, bounded, until that is enough for a scale.</summary>
+    /// <summary>Returns a dataset's windows of any class. Waits up to the timeout until there are enough for a scale.</summary>
     /// <exception cref="DatasetException">No such dataset is collected here, or its devices have sent too little.</exception>
     internal async Task<(TelemetrySettings Settings, Dataset Windows)> WindowsAsync(
         DatasetSpec dataset,
@@ -152,7 +157,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         }
     }
 
-    /// <summary>False while a dataset's subscription has failed. Missing messages then say nothing about its devices.</summary>
+    /// <summary>False while a dataset's subscription has failed. Missing messages then do not mean that its devices are silent.</summary>
     internal bool IsReading(string dataset) => Array.Find(_running, one => one.Source.Settings.Name == dataset)?.Source.IsReading != false;
 
     /// <summary>Whether a dataset of this name is collected here.</summary>
@@ -162,8 +167,13 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
     public async Task<IReadOnlyList<TelemetryStatus>> StatusAsync(CancellationToken cancellationToken) =>
         await Task.WhenAll(_running.Select(one => one.Source.StatusAsync(cancellationToken)));
 
-    /// <summary>The rows of a dataset as they are now, standardized as the job asks; later rows are in the next load. Waits, bounded, for as many as <c>reservoir.least</c>.</summary>
-    /// <exception cref="DatasetException">No such dataset is collected here, it has not enough rows in time, or the job asks of it what only files have.</exception>
+    /// <summary>
+    /// Loads the present rows of a dataset, standardized as the job asks. Waits up to <paramref name="patience"/> for
+    /// <c>reservoir.least</c> rows.
+    /// </summary>
+    /// <exception cref="DatasetException">
+    /// The dataset is not collected here, has too few rows in time, or the job asks for something that only files support.
+    /// </exception>
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, TimeSpan patience, CancellationToken cancellationToken)
     {
         var (settings, rows) = await RowsAsync(dataset, patience, isOfJob: null, cancellationToken);
@@ -227,7 +237,7 @@ public sealed class TelemetryCollector(ITopicFeed feed, IStateStore state, TimeP
         }
     }
 
-    // A model of classes makes nothing of values, nor the other way round.
+    // A job that predicts classes cannot use measured labels, and vice versa.
     private TelemetrySource Fitting(DatasetSpec dataset)
     {
         var source = Find(dataset.Id) ?? throw Unknown(dataset);

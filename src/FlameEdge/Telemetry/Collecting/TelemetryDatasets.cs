@@ -10,10 +10,10 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting.Telemetry;
 
-/// <summary>Datasets of which some are collected from sensors and the others are files.</summary>
-/// <param name="collector">What collects; null where nothing is collected.</param>
-/// <param name="patience">How long rows are waited for.</param>
-/// <param name="files">Reads the others.</param>
+/// <summary>Provides datasets from a telemetry collector and from files.</summary>
+/// <param name="collector">The collector; null if nothing is collected.</param>
+/// <param name="patience">The timeout for waiting for rows.</param>
+/// <param name="files">Reads the datasets that are not collected.</param>
 public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan patience, IDescribedDatasets files)
     : IDescribedDatasets,
         IFollowedDatasets
@@ -28,7 +28,7 @@ public sealed class TelemetryDatasets(TelemetryCollector? collector, TimeSpan pa
             return await files.SurveyAsync(dataset, cancellationToken);
         }
 
-        // There is one: it collects the dataset.
+        // The collector is not null, because it collects this dataset.
         var (settings, rows) = dataset.IsLive
             ? await collector!.WindowsAsync(dataset, patience, cancellationToken)
             : await collector!.RowsAsync(dataset, patience, isOfJob: null, cancellationToken);

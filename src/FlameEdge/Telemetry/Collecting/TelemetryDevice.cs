@@ -2,13 +2,13 @@ using FlameEdge.Telemetry.Readings;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>What has come of one device and is no row yet.</summary>
-/// <param name="name">Its name; empty where all messages are of one device.</param>
+/// <summary>The readings of one device that are not in a row yet.</summary>
+/// <param name="name">Its name; empty if all messages are of one device.</param>
 internal sealed class TelemetryDevice(string name)
 {
     public string Name { get; } = name;
 
-    /// <summary>Its name as a topic's level, for datasets without a monitor.</summary>
+    /// <summary>Its name as a topic level, for datasets without a monitor.</summary>
     public string Level { get; } = DeviceName.LevelOf(name);
 
     /// <summary>The name that its topic gives. It differs if messages name their devices.</summary>

@@ -3,9 +3,9 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>What the numbers of stored rows stand for.</summary>
+/// <summary>The meaning of the values in stored rows.</summary>
 /// <param name="Features">The name of each value.</param>
-/// <param name="Classes">The name of each label; a single one that says what is measured, where labels are values.</param>
+/// <param name="Classes">The name of each class. For measured labels, a single text that describes them.</param>
 /// <param name="Sampling">How windows were cut and rows chosen; rows of another sampling cannot be compared.</param>
 internal sealed record TelemetryForm(string[] Features, string[] Classes, string Sampling)
 {
@@ -19,17 +19,20 @@ internal sealed record TelemetryForm(string[] Features, string[] Classes, string
             )
         );
 
-    /// <summary>True where a row means the same in both, value by value.</summary>
+    /// <summary>True if a row means the same in both, value by value.</summary>
     public bool Matches(TelemetryForm other) =>
         Sampling == other.Sampling && Features.SequenceEqual(other.Features) && Classes.SequenceEqual(other.Classes);
 
-    /// <summary>True where rows of this form can be read as rows of the other.</summary>
+    /// <summary>True if rows of this form can be read as rows of the other.</summary>
     public bool CanBecome(TelemetryForm other) =>
         Sampling == other.Sampling
         && Features.Any(name => PlaceOf(name, other.Features) >= 0)
         && Classes.Any(name => PlaceOf(name, other.Classes) >= 0);
 
-    /// <summary>Reads rows of this form as rows of the other, by names. What a row lacks is a missing value; rows without any value and rows of a class that the other has not are left out.</summary>
+    /// <summary>
+    /// Converts rows to the other form by name. Absent features become missing values. Rows without any value, or with a class that the
+    /// other form lacks, are left out.
+    /// </summary>
     public IEnumerable<(int Place, TelemetryRow Row)> Convert(IEnumerable<(int Place, TelemetryRow Row)> rows, TelemetryForm other)
     {
         int[] columns = [.. other.Features.Select(name => PlaceOf(name, Features))];

@@ -7,7 +7,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>What the workers of a job tell each other of rows that are telemetry.</summary>
+/// <summary>Builds the reports about telemetry datasets that the workers of a job exchange.</summary>
 internal static class TelemetryReports
 {
     /// <summary>The report of a dataset.</summary>

@@ -8,7 +8,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Collects one dataset: messages become samples, samples windows, windows labelled rows, rows a reservoir.</summary>
+/// <summary>Collects one dataset. It turns messages into samples, windows and labelled rows, and keeps the rows in a reservoir.</summary>
 internal sealed class TelemetrySource : IAsyncDisposable
 {
     private const int UnsavedAtMost = 256;
@@ -68,9 +68,8 @@ internal sealed class TelemetrySource : IAsyncDisposable
     }
 
     /// <summary>Sets the learner of all later windows. Null removes it.</summary>
-    /// <param name="learner">Who learns.</param>
-    /// <param name="withPast">Whether he learns first what is kept.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="withPast">True to pass the stored rows to the learner first.</param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task FollowAsync(IWindowLearner? learner, bool withPast, CancellationToken cancellationToken)
     {
         using var held = await _gate.EnterAsync(cancellationToken);
@@ -114,7 +113,7 @@ internal sealed class TelemetrySource : IAsyncDisposable
         }
     }
 
-    /// <summary>A source that goes on with the rows and the open windows of an earlier run.</summary>
+    /// <summary>Opens a source with the rows and the open windows of an earlier run.</summary>
     public static async Task<TelemetrySource> OpenAsync(
         TelemetrySettings settings,
         AddedClasses added,
@@ -161,9 +160,11 @@ internal sealed class TelemetrySource : IAsyncDisposable
 
     /// <summary>The rows as they are now.</summary>
     /// <param name="classes">Those of the settings, and after them added ones.</param>
-    /// <param name="isComplete">Leaves out rows that lack a value: without standardization no mean stands for it.</param>
-    /// <param name="isInOrder">Puts the rows in the order in which they came, so that the newest can be held out; else they stand as they are kept.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="isComplete">True to leave out rows that lack a value. Without standardization, no mean can replace it.</param>
+    /// <param name="isInOrder">
+    /// True to order the rows by arrival, so that the newest can be held out; false for the reservoir's order.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the operation.</param>
     public async Task<Dataset> SnapshotAsync(
         IReadOnlyList<string> classes,
         bool isComplete,

@@ -1,8 +1,8 @@
 namespace FlameEdge.Hosting.Telemetry;
 
-/// <summary>What has been collected of a dataset.</summary>
+/// <summary>The collection statistics of a dataset.</summary>
 /// <param name="Name">The dataset.</param>
-/// <param name="Rows">Rows on board.</param>
+/// <param name="Rows">The number of rows that the agent holds.</param>
 /// <param name="RowsByClass">The same by class, or under the names of the measured values.</param>
 /// <param name="Windows">Windows since the start, whether labelled and kept or not.</param>
 /// <param name="Messages">Messages since the start.</param>
@@ -18,7 +18,7 @@ public sealed record TelemetryStatus(
     long Gaps
 )
 {
-    /// <summary>True where something gives labels, so that jobs can learn from it.</summary>
+    /// <summary>True if the dataset has a source of labels, so that jobs can learn from it.</summary>
     public bool IsLearnable { get; init; } = true;
 
     /// <summary>Why its messages are not read or mostly dropped, or its rows not stored; null without such a fault.</summary>

@@ -8,7 +8,9 @@ using FlameEdge.State;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>A reservoir on disk: a head with the counts, and a document per row. Only what changed is written, and rarely: flash wears out.</summary>
+/// <summary>
+/// Stores a reservoir as a head with the counts and one document per row. It writes only changes, and rarely, to spare flash memory.
+/// </summary>
 internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settings)
 {
     private const string Collection = "telemetry";
@@ -21,7 +23,10 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
     /// <summary>Rows that are not on disk yet.</summary>
     public int UnsavedCount => _changed.Count;
 
-    /// <summary>Fills a reservoir with what an earlier run kept, and notes the readings it had taken. Rows are read by the names of their features and classes.</summary>
+    /// <summary>
+    /// Fills a reservoir with what an earlier run kept, and notes the readings it had taken. Rows are read by the names of their features
+    /// and classes.
+    /// </summary>
     /// <returns>How many rows were deleted, because their windows, features or classes are of other settings.</returns>
     /// <exception cref="Diagnostics.StateException">What is stored is damaged.</exception>
     public async Task<int> LoadAsync(TelemetryReservoir reservoir, TakenReadings taken, CancellationToken cancellationToken)
@@ -127,7 +132,7 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
             ),
         ];
 
-    // What a number in a row stands for, as version 6f28c15 writes and reads it.
+    // The meaning of a row's values, in the format of version 6f28c15.
     private string Meaning() =>
         $"{string.Join(',', _form.Features)}|{string.Join(',', _form.Classes)}|{settings.RateHz}|{WindowBuffer.LengthsOf(settings).Samples}|"
                     + $"{settings.Reservoir.Capacity}|{settings.Reservoir.Balanced}|{settings.Reservoir.Seed}";
@@ -179,13 +184,18 @@ internal sealed class TelemetryStore(IStateStore state, TelemetrySettings settin
         );
 }
 
-/// <summary>What a stored reservoir's rows mean, how many were offered, which readings they are made of, and the names of their values; older heads lack the last two.</summary>
+/// <summary>
+/// The head of a stored reservoir: the meaning of its rows, the counts of offered rows, the readings taken and the form. Older heads lack
+/// the last two.
+/// </summary>
 internal sealed record TelemetryHead(string Meaning, long[] Seen, byte[]? Taken = null, TelemetryForm? Form = null);
 
 /// <summary>A stored row; the features are little-endian floats. Older ones lack the number.</summary>
 internal sealed record TelemetryDocument(int Label, byte[] Features, long Number = 0)
 {
-    /// <summary>The measured values that are its labels, and the last known ones behind them, as little-endian doubles; null where labels are classes.</summary>
+    /// <summary>
+    /// The measured values that are its labels, and the last known ones behind them, as little-endian doubles; null if labels are classes.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public byte[]? Values { get; init; }
 
@@ -194,7 +204,7 @@ internal sealed record TelemetryDocument(int Label, byte[] Features, long Number
     public long Waited { get; init; }
 }
 
-/// <summary>JSON of stored reservoirs, generated ahead of time.</summary>
+/// <summary>JSON of stored reservoirs, source-generated.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata, PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
 [JsonSerializable(typeof(TelemetryHead))]
 [JsonSerializable(typeof(TelemetryDocument))]

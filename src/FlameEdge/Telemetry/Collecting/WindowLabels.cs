@@ -2,7 +2,9 @@ using FlameEdge.Models.Telemetry;
 
 namespace FlameEdge.Telemetry.Collecting;
 
-/// <summary>Finds the class of each window: the one that its device shows at present, by its messages or the label topic, else the one that a rule gives.</summary>
+/// <summary>
+/// Finds the class of each window. The device's present class, from its messages or the label topic, takes precedence over the rules.
+/// </summary>
 internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<string> fields, TelemetryDrops drops)
 {
     private readonly ClassNames _names = new(settings.Classes);
@@ -59,7 +61,7 @@ internal sealed class WindowLabels(TelemetrySettings settings, IReadOnlyList<str
         }
     }
 
-    /// <summary>Sets or forgets the class that a device shows; true where it has changed.</summary>
+    /// <summary>Sets or forgets the class that a device shows; true if it has changed.</summary>
     public bool Set(string device, int? label)
     {
         var former = OfOpenWindow(device);
