@@ -81,6 +81,7 @@ public sealed record SelectorSpec
         : Kind == All ? Kind
         : string.Create(
             CultureInfo.InvariantCulture,
-            $"{Kind} {Count} {OverSelect} {Of} {Within} {Bytes} {Rate} {Exploration} {ExplorationDecay} {LeastExploration} {CutOff} {StragglerPenalty} {PreferredDuration} {PacerStep} {PacerWindow}"
+            $"{Kind} {Count} {OverSelect} {Of} {Within} {Bytes} {Rate} {Exploration} {ExplorationDecay} {LeastExploration} {CutOff} "
+                + $"{StragglerPenalty} {PreferredDuration} {PacerStep} {PacerWindow}"
         );
 }

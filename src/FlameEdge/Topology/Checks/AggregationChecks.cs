@@ -40,7 +40,8 @@ internal static class AggregationChecks
         {
             graph.Problems.Add(
                 role.Name.Node,
-                $"{role} does not wait for its workers, but '{upper.Value}' above it needs rounds that end together; give '{upper.Value}' the program {Programs.AsynchronousAggregator} too, or this one {Programs.MiddleAggregator}"
+                $"{role} does not wait for its workers, but '{upper.Value}' above it needs rounds that end together; "
+                    + $"give '{upper.Value}' the program {Programs.AsynchronousAggregator} too, or this one {Programs.MiddleAggregator}"
             );
         }
     }
@@ -54,7 +55,9 @@ internal static class AggregationChecks
         {
             graph.Problems.Add(
                 at,
-                $"optimizer: {spec.Kind} counts plain gradient steps, but {where} trains with {(training.Nesterov ? "nesterov" : training.Optimizer)}; set training.optimizer: sgd without nesterov"
+                $"optimizer: {spec.Kind} counts plain gradient steps, "
+                    + $"but {where} trains with {(training.Nesterov ? "nesterov" : training.Optimizer)}; "
+                    + "set training.optimizer: sgd without nesterov"
             );
         }
 
@@ -86,7 +89,8 @@ internal static class AggregationChecks
         {
             graph.Problems.Add(
                 at,
-                $"optimizer: fednova needs learningRate × proximal below 1, and {where} has {training.LearningRate * training.Proximal:0.###}; lower one of them"
+                "optimizer: fednova needs learningRate × proximal below 1, "
+                    + $"and {where} has {training.LearningRate * training.Proximal:0.###}; lower one of them"
             );
         }
 

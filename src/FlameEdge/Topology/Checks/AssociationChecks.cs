@@ -77,7 +77,8 @@ internal static class AssociationChecks
             {
                 graph.Problems.Add(
                     group.Node,
-                    $"{role}: unknown group '{group.Value}' of {channel}; add it to the channel's groupBy, or use one of {Few(allowed)}{graph.Problems.Hint(group.Value, allowed)}"
+                    $"{role}: unknown group '{group.Value}' of {channel}; "
+                        + $"add it to the channel's groupBy, or use one of {Few(allowed)}{graph.Problems.Hint(group.Value, allowed)}"
                 );
             }
 
@@ -97,7 +98,8 @@ internal static class AssociationChecks
         graph.Problems.Add(
             name.Node,
             graph.Channel(name.Value) is null
-                ? $"{role}: unknown channel '{name.Value}' in its groupAssociation; its channels are {NamesOf(channels)}{graph.Problems.Hint(name.Value, graph.ChannelNames)}"
+                ? $"{role}: unknown channel '{name.Value}' in its groupAssociation; "
+                    + $"its channels are {NamesOf(channels)}{graph.Problems.Hint(name.Value, graph.ChannelNames)}"
                 : $"{role}: its groupAssociation names channel '{name.Value}', whose pair does not name the role; its channels are {NamesOf(channels)}"
         );
         return false;

@@ -114,7 +114,8 @@ internal static class AssociationDerivation
                 var label = channel.GroupLabel!;
                 graph.Problems.Add(
                     label.Node,
-                    $"{channel}: '{twice.Key}' of label '{label.Value}' is ambiguous for {role}: it leads to {parents}; give its datasets one parent, or write groupAssociation"
+                    $"{channel}: '{twice.Key}' of label '{label.Value}' is ambiguous for {role}: it leads to {parents}; "
+                        + "give its datasets one parent, or write groupAssociation"
                 );
             }
         }

@@ -56,7 +56,8 @@ internal static class ChannelChecks
             {
                 graph.Problems.Add(
                     channel.Name.Node,
-                    $"{channel}: codec '{channel.DownCodec}' goes down from role '{middle}', which itself fetches '{above.DownCodec}'; give {above} the same codec down, or leave delta out here"
+                    $"{channel}: codec '{channel.DownCodec}' goes down from role '{middle}', "
+                        + $"which itself fetches '{above.DownCodec}'; give {above} the same codec down, or leave delta out here"
                 );
             }
         }
@@ -99,7 +100,8 @@ internal static class ChannelChecks
             {
                 graph.Problems.Add(
                     role.Node,
-                    $"{channel}: funcTags names '{role.Value}', which is not of its pair; name the roles of the pair{graph.Problems.Hint(role.Value, channel.Pair.Select(end => end.Value))}"
+                    $"{channel}: funcTags names '{role.Value}', which is not of its pair; "
+                        + $"name the roles of the pair{graph.Problems.Hint(role.Value, channel.Pair.Select(end => end.Value))}"
                 );
             }
 
@@ -117,7 +119,8 @@ internal static class ChannelChecks
                 else
                 {
                     graph.Problems.Note(
-                        $"{tag.Node.Position}: {channel}: no included program knows the function tag '{tag.Value}' of role '{role.Value}'; nothing is sent for it"
+                        $"{tag.Node.Position}: {channel}: no included program knows the function tag '{tag.Value}' of role "
+                            + $"'{role.Value}'; nothing is sent for it"
                     );
                 }
             }

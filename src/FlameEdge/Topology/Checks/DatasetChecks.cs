@@ -68,7 +68,8 @@ internal static class DatasetChecks
             {
                 graph.Problems.Add(
                     group.Group.Node,
-                    $"{role}: no groupAssociation knows the dataset group '{group.Group.Value}'; add one that names it, or rename the group{graph.Problems.Hint(group.Group.Value, byLabel.Labels)}"
+                    $"{role}: no groupAssociation knows the dataset group '{group.Group.Value}'; "
+                        + $"add one that names it, or rename the group{graph.Problems.Hint(group.Group.Value, byLabel.Labels)}"
                 );
             }
             else if (isAmbiguous)

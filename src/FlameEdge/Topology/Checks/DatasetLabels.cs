@@ -59,7 +59,8 @@ internal sealed class DatasetLabels(GraphIndex graph)
         {
             ReportOnce(
                 label,
-                $"groupBy label '{label.Value}': dataset '{dataset.Value}' has no such label; add it under the dataset's labels{graph.Problems.Hint(label.Value, labels.Keys)}"
+                $"groupBy label '{label.Value}': dataset '{dataset.Value}' has no such label; "
+                    + $"add it under the dataset's labels{graph.Problems.Hint(label.Value, labels.Keys)}"
             );
             return null;
         }
@@ -73,7 +74,8 @@ internal sealed class DatasetLabels(GraphIndex graph)
         {
             ReportOnce(
                 label,
-                $"groupBy label '{label.Value}': its value '{value}' cannot name a group; use letters a-z, digits and dashes, and none of {string.Join(", ", SafeName.Reserved)}"
+                $"groupBy label '{label.Value}': its value '{value}' cannot name a group; "
+                    + $"use letters a-z, digits and dashes, and none of {string.Join(", ", SafeName.Reserved)}"
             );
             return null;
         }

@@ -30,7 +30,8 @@ internal static class GroupChecks
                     var (present, presentRole, absentRole) = here.Count > 0 ? (here, first, second) : (there, second, first);
                     graph.Problems.Add(
                         present.Node!,
-                        $"{channel}: group '{group.Value}' has {present.Count} of role '{presentRole.Value}' but none of role '{absentRole.Value}'; let '{absentRole.Value}' join it too, or remove it"
+                        $"{channel}: group '{group.Value}' has {present.Count} of role '{presentRole.Value}' but none of role "
+                            + $"'{absentRole.Value}'; let '{absentRole.Value}' join it too, or remove it"
                     );
                 }
             }

@@ -40,7 +40,8 @@ internal static class HybridChecks
         {
             graph.Problems.Add(
                 at,
-                $"{role}: the leader of a ring sends its group's update over one channel, and the job has {uppers.Count}; give it one with pair: [{name}, aggregator]"
+                $"{role}: the leader of a ring sends its group's update over one channel, and the job has {uppers.Count}; "
+                    + $"give it one with pair: [{name}, aggregator]"
             );
             return;
         }
@@ -67,7 +68,9 @@ internal static class HybridChecks
             {
                 graph.Problems.Add(
                     group.First().Node,
-                    $"{ring}: group '{group.Key}' has members in the groups {string.Join(" and ", above.Select(each => $"'{each}'"))} of {upper}, and only one leader; put its members into one of them"
+                    $"{ring}: group '{group.Key}' has members in the groups "
+                        + $"{string.Join(" and ", above.Select(each => $"'{each}'"))} of {upper}, and only one leader; "
+                        + "put its members into one of them"
                 );
             }
         }

@@ -76,12 +76,14 @@ internal static class NumberChecks
                     feature.Kind == "value" && source.Numbers.Any(label => label.Column == feature.Column)
                 )
                     is { } told =>
-                $"the label '{told.Column}' is a feature of the same row, which gives away the answer; remove it from 'features', or learn a later value with 'ahead'",
+                $"the label '{told.Column}' is a feature of the same row, which gives away the answer; "
+                    + "remove it from 'features', or learn a later value with 'ahead'",
             { Source: { } source }
                 when (job.Privacy is not null || job.SecureAggregation is not null)
                     && job.Evaluation is null
                     && source.Numbers.FirstOrDefault(label => label.Mean is null) is { } open =>
-                $"{(job.Privacy is null ? "secureAggregation" : "privacy")} keeps the devices' sums secret: give 'mean' and 'deviation' of the label '{open.Column}', or name a dataset as 'evaluation'",
+                $"{(job.Privacy is null ? "secureAggregation" : "privacy")} keeps the devices' sums secret: "
+                    + $"give 'mean' and 'deviation' of the label '{open.Column}', or name a dataset as 'evaluation'",
             _ => null,
         };
 }

@@ -28,7 +28,8 @@ internal static class RepeatChecks
         {
             graph.Problems.Add(
                 at,
-                $"fleet: repeat needs one aggregator that keeps the model, and this job has {(servers == 0 ? "none" : $"{servers}")}; remove repeat, or change the topology"
+                "fleet: repeat needs one aggregator that keeps the model, "
+                    + $"and this job has {(servers == 0 ? "none" : $"{servers}")}; remove repeat, or change the topology"
             );
         }
     }

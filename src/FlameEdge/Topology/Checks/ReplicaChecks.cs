@@ -53,7 +53,8 @@ internal static class ReplicaChecks
         {
             graph.Problems.Add(
                 role.Name.Node,
-                $"{role}: several workers of it share a group of {below}, and each would keep a model and a record of its own; keep one (after a crash it continues with --resume), or give the replicas to a role between it and the trainers"
+                $"{role}: several workers of it share a group of {below}, and each would keep a model and a record of its own; "
+                    + "keep one (after a crash it continues with --resume), or give the replicas to a role between it and the trainers"
             );
             return;
         }
@@ -66,7 +67,8 @@ internal static class ReplicaChecks
         {
             graph.Problems.Add(
                 role.Name.Node,
-                $"{role}: its replicas share {lower}, and only trainers choose among replicas; give the replicas to the role right above the trainers, or add a coordinator"
+                $"{role}: its replicas share {lower}, and only trainers choose among replicas; "
+                    + "give the replicas to the role right above the trainers, or add a coordinator"
             );
         }
 

@@ -48,7 +48,8 @@ internal static class SelectionChecks
         {
             graph.Problems.Add(
                 at,
-                $"{channel}: selector: poisson draws single clients for the aggregator that adds privacy's noise; put it on a channel from trainers straight to the top"
+                $"{channel}: selector: poisson draws single clients for the aggregator that adds privacy's noise; "
+                    + "put it on a channel from trainers straight to the top"
             );
         }
     }

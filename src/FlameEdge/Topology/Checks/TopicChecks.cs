@@ -42,7 +42,8 @@ internal static class TopicChecks
                 var at = graph.Channel(channel.Name.Value)!.Name.Node;
                 graph.Problems.Add(
                     at,
-                    $"channel '{channel.Name}': its longest topic has {bytes} bytes, above {TopicLength.Limit}; shorten the names of the job, channel, group, roles or devices"
+                    $"channel '{channel.Name}': its longest topic has {bytes} bytes, above {TopicLength.Limit}; "
+                        + "shorten the names of the job, channel, group, roles or devices"
                 );
             }
         }
