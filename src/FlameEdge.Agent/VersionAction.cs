@@ -20,7 +20,8 @@ internal sealed class VersionAction(IReadOnlyList<IEngine> engines) : Synchronou
         var how = RuntimeFeature.IsDynamicCodeCompiled ? "just-in-time" : "native";
         var version = (program ?? typeof(JobPlan).Assembly.GetName()).Version!.ToString(3); // not null: our assemblies have one
         parseResult.InvocationConfiguration.Output.WriteLine(
-            $"{program?.Name ?? "flame-edge"} {version} ({RuntimeInformation.RuntimeIdentifier}, {how}; {string.Join(", ", engines.Select(engine => $"{engine.Name} {engine.Version}"))})"
+            $"{program?.Name ?? "flame-edge"} {version} ({RuntimeInformation.RuntimeIdentifier}, {how}; "
+                + $"{string.Join(", ", engines.Select(engine => $"{engine.Name} {engine.Version}"))})"
         );
         return ExitCode.Ok;
     }

@@ -69,7 +69,8 @@ internal static class ParseFaults
         {
             if (words.Count > 0 && !words.Contains(text))
             {
-                return $"{option.Name} is '{text}', but must be one of {string.Join(", ", words)}{(Nearest(text, words) is { } nearest ? $" (did you mean '{nearest}'?)" : string.Empty)}";
+                return $"{option.Name} is '{text}', but must be one of {string.Join(", ", words)}"
+                    + $"{(Nearest(text, words) is { } nearest ? $" (did you mean '{nearest}'?)" : string.Empty)}";
             }
 
             if (

@@ -17,7 +17,8 @@ internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserv
 
     public void RoundScored(WorkerId worker, RoundResult round) =>
         Write(
-            $"{(plan.Servers.Count > 1 ? $"{worker}: " : string.Empty)}round {round.Round}/{plan.Job.Rounds.Count} scored by its devices: {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss {Figures.Score(round.Loss)}"
+            $"{(plan.Servers.Count > 1 ? $"{worker}: " : string.Empty)}round {round.Round}/{plan.Job.Rounds.Count} scored by its "
+                + $"devices: {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss {Figures.Score(round.Loss)}"
         );
 
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
@@ -48,7 +49,9 @@ internal sealed class LineProgress(TextWriter output, JobPlan plan) : IJobObserv
                     ? string.Empty
                     : $"  ({string.Join(", ", others)}{(round.Verdicts.Count - counted > 3 ? ", …" : string.Empty)})"
             );
-        return $"round {round.Round}/{plan.Job.Rounds.Count}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  loss {Figures.Score(round.Loss)}  workers {counted}/{round.Verdicts.Count}  up {Figures.Bytes(round.BytesUp)}  down {Figures.Bytes(round.BytesDown)}  {Figures.Seconds(round.Seconds)}{note}";
+        return $"round {round.Round}/{plan.Job.Rounds.Count}  {Figures.Score(round.Accuracy, round.Numbers, round.EvaluationRows)}  "
+            + $"loss {Figures.Score(round.Loss)}  workers {counted}/{round.Verdicts.Count}  up {Figures.Bytes(round.BytesUp)}  down "
+            + $"{Figures.Bytes(round.BytesDown)}  {Figures.Seconds(round.Seconds)}{note}";
     }
 
     private void Write(string line)

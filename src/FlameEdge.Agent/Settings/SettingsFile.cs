@@ -59,7 +59,9 @@ internal static class SettingsFile
         {
             var nearest = NearestName.Of(key, ClientSetting.All.Select(known => known.Key));
             throw new TopologyException(
-                $"{entry.Key.Position}: there is no setting '{key}'{(nearest is null ? string.Empty : $" (did you mean '{nearest}'?)")}; use {string.Join(", ", ClientSetting.All.Select(known => known.Key))}"
+                $"{entry.Key.Position}: there is no setting '{key}'"
+                    + $"{(nearest is null ? string.Empty : $" (did you mean '{nearest}'?)")}; "
+                    + $"use {string.Join(", ", ClientSetting.All.Select(known => known.Key))}"
             );
         }
 

@@ -29,63 +29,15 @@ internal static class RunVerb
         maker?.AddTo(verb, arguments);
         var otherwise = isTool ? "; without it, this command starts one for a job file" : "";
         var broker = new BrokerArguments(verb, isRequired: !isTool, otherwise: otherwise, hasSettings: false);
-        var port = new Option<int>("--port")
-        {
-            Description = "port of the broker that this command starts; 0 takes a free one",
-            HelpName = "N",
-            DefaultValueFactory = static _ => 0,
-        };
-        var worker = new Option<string[]>("--worker")
-        {
-            Description = "run only this worker, such as trainer_0; can be given several times",
-            Required = !isTool,
-            HelpName = "ID",
-        };
-        var folder = new Option<string?>("--out")
-        {
-            Description = "folder for the results and the state; by default out/ and the job's name",
-            HelpName = "DIR",
-        };
-        var resume = new Option<bool>("--resume") { Description = "continue the run that was interrupted in this folder" };
-        var replay = new Option<string?>("--replay")
-        {
-            Description = "repeat the run of this result.json: count the same workers in the same rounds",
-            HelpName = "RESULT",
-        };
-        var runtime = new Option<string?>("--runtime")
-        {
-            Description = $"engine that trains if the job names none: {EnginesOf(parts)}",
-            HelpName = "NAME",
-        };
-        var telemetry = new Option<string?>("--telemetry")
-        {
-            Description =
-                "JSON file with a list of telemetry datasets, or an agent's configuration with that list; this command collects their messages from the broker",
-            HelpName = "FILE",
-        };
-        var simulate = new Option<bool>("--simulate") { Description = "for many workers: use no broker, and store no updates" };
-        runtime.Validators.Add(option => RunOptionChecks.Runtime(option, parts.Engines));
-        port.Validators.Add(RunOptionChecks.Port);
-        folder.Validators.Add(RunOptionChecks.Folder);
-        foreach (var option in new Option[] { worker, runtime, folder, resume, replay, telemetry })
-        {
-            verb.Add(option);
-        }
-
-        if (isTool)
-        {
-            verb.Add(port);
-            verb.Add(simulate);
-        }
-
+        var options = new RunVerbOptions(verb, parts);
         verb.SetAction(
             async (parsed, cancellationToken) =>
             {
-                var workers = parsed.GetValue(worker) ?? [];
+                var workers = parsed.GetValue(options.Worker) ?? [];
                 var programs = parts.Roles.Names;
                 var roles = ChosenWorkers.RolesOf(workers);
                 var streams = parsed.InvocationConfiguration;
-                var made = maker?.Make(parsed, arguments, parsed.GetValue(folder), cancellationToken);
+                var made = maker?.Make(parsed, arguments, parsed.GetValue(options.Folder), cancellationToken);
                 if ((made is null ? arguments.Read(parsed, programs, roles) : made.Read(programs, roles, streams.Error)) is not { } plan)
                 {
                     return ExitCode.BadJob;
@@ -101,18 +53,18 @@ internal static class RunVerb
                 {
                     Mqtt = broker.Read(parsed),
                     HasBroker = broker.IsGiven(parsed),
-                    Port = isTool ? parsed.GetValue(port) : 0,
+                    Port = isTool ? parsed.GetValue(options.Port) : 0,
                     Workers = workers,
-                    Out = made?.Folder ?? parsed.GetValue(folder) ?? Path.Combine("out", plan.Job.Name.Value),
-                    IsResume = parsed.GetValue(resume),
-                    IsSimulated = isTool && parsed.GetValue(simulate),
-                    Replay = parsed.GetValue(replay),
-                    Telemetry = parsed.GetValue(telemetry),
+                    Out = made?.Folder ?? parsed.GetValue(options.Folder) ?? Path.Combine("out", plan.Job.Name.Value),
+                    IsResume = parsed.GetValue(options.Resume),
+                    IsSimulated = isTool && parsed.GetValue(options.Simulate),
+                    Replay = parsed.GetValue(options.Replay),
+                    Telemetry = parsed.GetValue(options.Telemetry),
                     IsJson = arguments.Format(parsed) == "json",
                 };
 
-                var isAlone = IsAlone(request, hasFiles: made is not null, hasPort: parsed.GetResult(port) is { Implicit: false });
-                var engines = Preferring(parsed.GetValue(runtime), parts);
+                var isAlone = IsAlone(request, hasFiles: made is not null, hasPort: parsed.GetResult(options.Port) is { Implicit: false });
+                var engines = Preferring(parsed.GetValue(options.Runtime), parts);
                 return await RunAsync(request with { IsInProcess = isAlone }, plan, made, engines, streams, cancellationToken);
             }
         );
@@ -132,8 +84,6 @@ internal static class RunVerb
             ? throw new TopologyException($"--simulate runs all workers without a broker, but {other} needs one: leave one of them out")
             : other is null && (hasFiles || request.IsSimulated);
     }
-
-    private static string EnginesOf(HostParts parts) => string.Join(", ", parts.Engines.Select(engine => engine.Name));
 
     private static HostParts Preferring(string? runtime, HostParts parts) =>
         parts with
@@ -203,7 +153,9 @@ internal static class RunVerb
         parts.Tool?.ShowRounds(output, result);
         var last = result.Rounds.Count > 0 ? result.Rounds[^1] : null;
         output.WriteLine(
-            $"{result.Title}{(result.Server is { } server ? $", {server}" : string.Empty)}: {result.State} after {result.Rounds.Count} rounds, {Figures.Score(last?.Accuracy, last?.Numbers, last?.EvaluationRows)}"
+            $"{result.Title}{(result.Server is { } server ? $", {server}" : string.Empty)}: "
+                + $"{result.State} after {result.Rounds.Count} rounds, "
+                + $"{Figures.Score(last?.Accuracy, last?.Numbers, last?.EvaluationRows)}"
         );
     }
 }

@@ -103,7 +103,9 @@ internal sealed record BenchPlan
     /// <summary>What was run, in a sentence.</summary>
     public string Head() =>
         Streams is null
-            ? $"Fresh streams, seeds {FirstSeed} to {FirstSeed + Seeds - 1}; the isolated learner's rate is chosen on seeds 2000 to 2004. `flame-edge canoe bench {Workload} --seeds {Seeds} --first-seed {FirstSeed}`."
+            ? $"Fresh streams, seeds {FirstSeed} to {FirstSeed + Seeds - 1}; "
+                + "the isolated learner's rate is chosen on seeds 2000 to 2004. "
+                + $"`flame-edge canoe bench {Workload} --seeds {Seeds} --first-seed {FirstSeed}`."
             : $"Stored streams; the isolated learner's rate is chosen on fresh seeds 2000 to 2004. `flame-edge canoe bench {Workload} --streams`.";
 
     private string[] Chosen(IReadOnlyList<string> known) => [.. Methods.Where(known.Contains)];

@@ -32,15 +32,19 @@ internal sealed class CanoeReport(string folder)
         Line($"");
         Line($"{head}");
         Line($"");
-        Line(
-            $"Batches: the first from which three in a row reach 95 % of what the isolated learner of the same seed converges to; one more than the horizon if never. × is isolated ÷ method, as median over seeds"
-        );
-        Line(
-            $"and as ratio of means, with 95 % bootstrap intervals over seeds. Smoothed: the same for the mean of five accuracies and 95 or 90 %. Worst seed: least mean difference to isolated in batches 1–60."
-        );
-        Line(
-            $"Bytes are payload: packets, deltas, 48 per request; of FedAvg 100 batches, five sites, both ways. The isolated learner has the same replay buffer and its own rate, tuned on other seeds."
-        );
+        const string BatchesNote =
+            "Batches: the first from which three in a row reach 95 % of what the isolated learner of the same seed converges to; "
+                + "one more than the horizon if never. × is isolated ÷ method, as median over seeds";
+        Line($"{BatchesNote}");
+        const string RatiosNote =
+            "and as ratio of means, with 95 % bootstrap intervals over seeds. "
+                + "Smoothed: the same for the mean of five accuracies and 95 or 90 %. "
+                + "Worst seed: least mean difference to isolated in batches 1–60.";
+        Line($"{RatiosNote}");
+        const string BytesNote =
+            "Bytes are payload: packets, deltas, 48 per request; of FedAvg 100 batches, five sites, both ways. "
+                + "The isolated learner has the same replay buffer and its own rate, tuned on other seeds.";
+        Line($"{BytesNote}");
         WriteClaims([.. CanoeClaims.Of(figures), .. broker?.Claims() ?? []]);
         broker?.Write(Line);
         foreach (var dataset in figures.GroupBy(of => of.Dataset))
@@ -88,27 +92,34 @@ internal sealed class CanoeReport(string folder)
         Line($"");
         Line($"### {dataset}, {workload}");
         Line($"");
+        var batches = string.Join(' ', methods[0].IsolatedBatches);
+        var area = methods[0].Area.Isolated;
+        var mean = methods[0].Mean.Isolated;
         Line(
-            $"Isolated, batches per seed: {string.Join(' ', methods[0].IsolatedBatches)}. Its area (batches 1–30) {methods[0].Area.Isolated:0.000}, mean accuracy {methods[0].Mean.Isolated:0.000}."
+            $"Isolated, batches per seed: {batches}. Its area (batches 1–30) {area:0.000}, mean accuracy {mean:0.000}."
         );
         Line($"");
-        Line(
-            $"| method | batches per seed | median × [95 %] | means × [95 %] | smoothed 95 %, 90 % | area 1–30 | mean | final | worst seed | bytes | refused | alarms/100 |"
-        );
+        const string Header =
+            "| method | batches per seed | median × [95 %] | means × [95 %] | smoothed 95 %, 90 % | area 1–30 | mean | final | "
+                + "worst seed | bytes | refused | alarms/100 |";
+        Line($"{Header}");
         Line($"|---|---|---|---|---|---|---|---|---|---|---|---|");
         foreach (var of in methods)
         {
-            Line(
-                $"| {of.Method} | {string.Join(' ', of.Batches)} | {of.MedianRatio:0.0} {Text(of.Intervals.Median)} | {of.RatioOfMeans:0.0} {Text(of.Intervals.Means)} | {of.Smooth.At95:0.0}, {of.Smooth.At90:0.0} | {of.Area.Method:0.000} | {of.Mean.Method:0.000} | {of.Final:0.000} | {of.WorstSeed:+0.000;-0.000;0.000} | {of.PayloadBytes:0} | {of.Refused} | {of.AlarmsPer100:0.0} |"
+            var row = string.Create(
+                CultureInfo.InvariantCulture,
+                $"| {of.Method} | {string.Join(' ', of.Batches)} | {of.MedianRatio:0.0} {Text(of.Intervals.Median)} | "
+                    + $"{of.RatioOfMeans:0.0} {Text(of.Intervals.Means)} | {of.Smooth.At95:0.0}, {of.Smooth.At90:0.0} | "
+                    + $"{of.Area.Method:0.000} | {of.Mean.Method:0.000} | {of.Final:0.000} | {of.WorstSeed:+0.000;-0.000;0.000} | "
+                    + $"{of.PayloadBytes:0} | {of.Refused} | {of.AlarmsPer100:0.0} |"
             );
+            Line($"{row}");
         }
 
         if (workload == "W4")
         {
             Line($"");
-            Line(
-                $"Mean accuracy by hop: {string.Join("; ", methods.Select(of => $"{of.Method} {string.Join(", ", of.Hops.Select(hop => hop.ToString("0.000", CultureInfo.InvariantCulture)))}"))}."
-            );
+            Line($"Mean accuracy by hop: {string.Join("; ", methods.Select(HopsText))}.");
         }
 
         Draw(dataset, workload, methods);
@@ -152,6 +163,9 @@ internal sealed class CanoeReport(string folder)
         Line($"");
         Line($"![{what}](canoe/{name}.png)");
     }
+
+    private static string HopsText(StreamFigures of) =>
+        $"{of.Method} {string.Join(", ", of.Hops.Select(hop => hop.ToString("0.000", CultureInfo.InvariantCulture)))}";
 
     private static string Text(Interval interval) =>
         string.Create(CultureInfo.InvariantCulture, $"[{interval.Low:0.0}, {interval.High:0.0}]");

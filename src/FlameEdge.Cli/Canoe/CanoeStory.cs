@@ -77,7 +77,11 @@ internal sealed class CanoeStory
                 ? $"{line.Site} makes more errors on all classes and asks for a whole model"
                 : $"{line.Site} gets rows of {classes}, which it hardly knows, and asks for help",
             "ranking" => line.Helpers is { Count: > 0 } helpers
-                ? $"{line.Site} ranks {string.Join(", ", helpers.Select(helper => string.Create(CultureInfo.InvariantCulture, $"{helper.Site} ({helper.Score:0.00})")))}"
+                ? $"{line.Site} ranks "
+                    + string.Join(
+                        ", ",
+                        helpers.Select(helper => string.Create(CultureInfo.InvariantCulture, $"{helper.Site} ({helper.Score:0.00})"))
+                    )
                 : $"{line.Site} finds no site that can help",
             "sent" => $"{line.Site} sends {line.Peer} the parameters for them in a packet of {line.Bytes} bytes",
             "verdict" when line.Accepted == true => $"{line.Site} tests them on its own rows and uses {classes} from {line.Peer}",

@@ -32,7 +32,9 @@ internal static class ModelFit
                 ? engines[0]
                 : engines.FirstOrDefault(engine => engine.Name == runtime)
                     ?? throw new TopologyException(
-                        $"role '{role.Name}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", engines.Select(engine => engine.Name))}. Use a program that has it, or change training.runtime"
+                        $"role '{role.Name}' asks for the runtime '{runtime}', which this program does not include; "
+                            + $"it has {string.Join(", ", engines.Select(engine => engine.Name))}. "
+                            + "Use a program that has it, or change training.runtime"
                     );
             var shape = model.Input ?? sampleShape;
             var outputs = model.Classes ?? classCount;

@@ -38,7 +38,8 @@ internal sealed class DeviceText(TimeProvider time)
     /// <summary>The class that a model names; empty without one.</summary>
     public static string ClassOf(DeviceReading device) =>
         device is { Condition: not DeviceCondition.Unknown, State.Value.Class: { } name }
-            ? $"{PlainText.Of(name)}{(device.State.Value.Confidence is { } share ? string.Create(CultureInfo.InvariantCulture, $" {share:0.00}") : string.Empty)}"
+            ? $"{PlainText.Of(name)}"
+                + $"{(device.State.Value.Confidence is { } share ? string.Create(CultureInfo.InvariantCulture, $" {share:0.00}") : string.Empty)}"
             : string.Empty;
 
     /// <summary>Measured values with their unit, and what a model predicts; empty without one.</summary>
@@ -106,7 +107,9 @@ internal sealed class DeviceText(TimeProvider time)
             ? PlainText.Of(text)
             : string.Create(
                 CultureInfo.InvariantCulture,
-                $"{PlainText.Of(reason.Value)} {(reason.Is is { } value ? $"is {value:0.####}" : "is missing")}{(reason.Usual is [var from, var to] ? $", usual is {from:0.####} to {to:0.####}" : string.Empty)}{Limit("below", reason.AlarmBelow)}{Limit("above", reason.AlarmAbove)}"
+                $"{PlainText.Of(reason.Value)} {(reason.Is is { } value ? $"is {value:0.####}" : "is missing")}"
+                    + $"{(reason.Usual is [var from, var to] ? $", usual is {from:0.####} to {to:0.####}" : string.Empty)}"
+                    + $"{Limit("below", reason.AlarmBelow)}{Limit("above", reason.AlarmAbove)}"
             );
 
     private static string Limit(string side, double? limit) =>

@@ -85,7 +85,8 @@ internal sealed class LiveScreen(DeviceText text)
             .. details,
             Counts(shown.Count),
             _forgotten is { } device
-                ? $"Forget {(device.Id.Device == LiveTopic.All ? $"all devices of {device.Id.Dataset}" : PlainText.Of(device.Name))} on {device.Id.Agent}, and what is usual? y: yes  any other key: no"
+                ? $"Forget {(device.Id.Device == LiveTopic.All ? $"all devices of {device.Id.Dataset}" : PlainText.Of(device.Name))} "
+                    + $"on {device.Id.Agent}, and what is usual? y: yes  any other key: no"
                 : Notice,
             Keys,
         ];

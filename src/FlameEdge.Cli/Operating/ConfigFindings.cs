@@ -27,7 +27,8 @@ internal static class ConfigFindings
             yield return new(
                 false,
                 $"configuration of {Names([.. group])}",
-                $"{(group.Key.Key == "*" ? "the posted text" : group.Key.Key)} is refused: {group.Key.Why.ReplaceLineEndings(" ").TrimEnd('.')}; correct it with `flame-edge fleet config`",
+                $"{(group.Key.Key == "*" ? "the posted text" : group.Key.Key)} is refused: "
+                    + $"{group.Key.Why.ReplaceLineEndings(" ").TrimEnd('.')}; correct it with `flame-edge fleet config`",
                 ExitCode.BadJob
             );
         }

@@ -37,6 +37,8 @@ internal static class DrainReport
 
         return state is null
             ? $"{agent} does not report whether it has work left"
-            : $"{agent} still has {string.Join(", ", state.Work.Take(MostNamed).Select(work => $"{work.Worker} of {work.Job}"))}{(state.Work.Count > MostNamed ? " and more" : "")}: a trainer ends its round first, and workers that must run on this agent stay there";
+            : $"{agent} still has {string.Join(", ", state.Work.Take(MostNamed).Select(work => $"{work.Worker} of {work.Job}"))}"
+                + $"{(state.Work.Count > MostNamed ? " and more" : "")}: a trainer ends its round first, "
+                + "and workers that must run on this agent stay there";
     }
 }

@@ -22,7 +22,8 @@ internal static class MemoryController
             yield return new(
                 false,
                 "memory limit",
-                "the kernel's memory controller is off, so MemoryMax= of a service has no effect; add cgroup_enable=memory to the line in /boot/firmware/cmdline.txt and restart",
+                "the kernel's memory controller is off, so MemoryMax= of a service has no effect; "
+                    + "add cgroup_enable=memory to the line in /boot/firmware/cmdline.txt and restart",
                 ExitCode.Ok
             );
         }

@@ -15,7 +15,8 @@ internal sealed record PostedConfig(string Agent, ReadOnlyMemory<byte> Json, boo
     public ReadOnlyMemory<byte> RequireWhole() =>
         Json.IsEmpty && !string.IsNullOrEmpty(Hash)
             ? throw new TopologyException(
-                $"{Agent} uses a configuration that this broker no longer has, so single keys cannot be changed; nothing was posted. Post the whole text with --from FILE, or write a new one with --replace"
+                $"{Agent} uses a configuration that this broker no longer has, so single keys cannot be changed; nothing was posted. "
+                    + "Post the whole text with --from FILE, or write a new one with --replace"
             )
             : Json;
 

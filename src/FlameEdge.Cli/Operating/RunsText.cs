@@ -13,17 +13,22 @@ internal static class RunsText
 
     private static IEnumerable<string?> Parts(JobStatus status)
     {
-        yield return status.Run is { } run
-            ? $"run {run}{(status.FormerNumbers is { Count: > 0 } numbers ? $", {string.Join(", ", numbers)} before it" : status.FormerAccuracy is { } former ? $", accuracy before it {Figures.Score(former)}" : "")}"
-            : null;
+        yield return status.Run is { } run ? $"run {run}{FormerScore(status)}" : null;
         yield return status.NextRun is { } next ? $"next run {next.UtcDateTime:u}" : null;
         yield return status.Model is { } model ? $"{model} in use" : null;
         yield return status.Trial is { } trial ? $"{trial.Model ?? "a new model"} on trial{Agents(trial)}" : null;
         yield return status.RefusedModel is { } why ? $"the newest model is not in use: {why}" : null;
     }
 
+    private static string FormerScore(JobStatus status) =>
+        status.FormerNumbers is { Count: > 0 } numbers ? $", {string.Join(", ", numbers)} before it"
+        : status.FormerAccuracy is { } former ? $", accuracy before it {Figures.Score(former)}"
+        : "";
+
     private static string Agents(JobTrial trial) =>
         trial.AgentCount == 0
             ? ""
-            : $" on {string.Join(", ", trial.Agents.Take(MostAgents))}{(trial.AgentCount > MostAgents ? $" and {trial.AgentCount - MostAgents} more" : "")}, {trial.Taken} of {trial.AgentCount} use it{(trial.Until is { } until ? $", until {until.UtcDateTime:u}" : "")}";
+            : $" on {string.Join(", ", trial.Agents.Take(MostAgents))}"
+                + $"{(trial.AgentCount > MostAgents ? $" and {trial.AgentCount - MostAgents} more" : "")}, "
+                + $"{trial.Taken} of {trial.AgentCount} use it{(trial.Until is { } until ? $", until {until.UtcDateTime:u}" : "")}";
 }

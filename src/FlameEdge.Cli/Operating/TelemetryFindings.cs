@@ -47,7 +47,8 @@ internal static class TelemetryFindings
             yield return new(
                 rest.TrueForAll(dataset => IsWell(dataset.Figures)),
                 "telemetry",
-                $"{rest.Count} more datasets with {rest.Sum(dataset => dataset.Figures.Rows.Values.Sum(count => (long)count))} rows; `flame-edge fleet show AGENT` has their figures",
+                $"{rest.Count} more datasets with {rest.Sum(dataset => dataset.Figures.Rows.Values.Sum(count => (long)count))} rows; "
+                    + "`flame-edge fleet show AGENT` has their figures",
                 ExitCode.BadData
             );
         }

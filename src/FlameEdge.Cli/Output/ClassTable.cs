@@ -18,7 +18,8 @@ internal static class ClassTable
     {
         var isLong = matrix.Classes.Count > MostLines;
         output.WriteLine(
-            $"accuracy {Figures.Score((double)matrix.Right / matrix.Rows, matrix.Rows)}{(isLong ? $"; the {MostLines} classes of {matrix.Classes.Count} with the lowest recall" : string.Empty)}"
+            $"accuracy {Figures.Score((double)matrix.Right / matrix.Rows, matrix.Rows)}"
+                + $"{(isLong ? $"; the {MostLines} classes of {matrix.Classes.Count} with the lowest recall" : string.Empty)}"
         );
         Terminal.Show(output, Forms(matrix).First(table => Terminal.Fits(output, table) || table.Columns.Count == s_heads.Length));
         if (matrix.Classes.Where(static one => one.Rows == 0).Select(static one => one.Name).ToList() is { Count: > 0 } untested)

@@ -75,15 +75,20 @@ internal sealed class BrokerReport
         line($"");
         line($"## At the broker");
         line($"");
-        line(
-            $"Five sites and a directory, a process each, in lockstep over a broker; a relay before its port counted every byte of every client both ways, MQTT's headers, connecting and pings included, from the first to the last."
-        );
-        line(
-            $"W6, in which nothing changes, is what joining, being there and leaving cost. Lines \"100 batches\" are what passed from the batch of the change to the end of the hundredth, at twenty batches a second, whatever it was for; of FedAvg from the first model to the last."
-        );
-        line(
-            $"FedAvg is a real job of five trainers and an aggregator with a network of the same size, ten rounds: 100 batches with an average after every ten; compressed is `up: top-k 1% + int8`, `down: delta + top-k 1% + int8`."
-        );
+        const string SetupNote =
+            "Five sites and a directory, a process each, in lockstep over a broker; "
+                + "a relay before its port counted every byte of every client both ways, MQTT's headers, "
+                + "connecting and pings included, from the first to the last.";
+        line($"{SetupNote}");
+        const string WindowsNote =
+            "W6, in which nothing changes, is what joining, being there and leaving cost. "
+                + "Lines \"100 batches\" are what passed from the batch of the change to the end of the hundredth, "
+                + "at twenty batches a second, whatever it was for; of FedAvg from the first model to the last.";
+        line($"{WindowsNote}");
+        const string FederatedNote =
+            "FedAvg is a real job of five trainers and an aggregator with a network of the same size, ten rounds: "
+                + "100 batches with an average after every ten; compressed is `up: top-k 1% + int8`, `down: delta + top-k 1% + int8`.";
+        line($"{FederatedNote}");
         line($"");
         line(
             $"| dataset | workload, batches | seed | metadata | requests | packets | events | presence | session | keep-alive | models | all | as in memory |"
@@ -131,8 +136,13 @@ internal sealed class BrokerReport
         }
     }
 
-    private static void Row(Action<FormattableString> line, string dataset, string what, string seed, BrokerBytes bytes, string note) =>
-        line(
-            $"| {dataset} | {what} | {seed} | {bytes.Metadata} | {bytes.Request} | {bytes.Packet} | {bytes.Events} | {bytes.Presence} | {bytes.Session} | {bytes.KeepAlive} | {bytes.Model} | {bytes.Total} | {note} |"
+    private static void Row(Action<FormattableString> line, string dataset, string what, string seed, BrokerBytes bytes, string note)
+    {
+        var row = string.Create(
+            CultureInfo.InvariantCulture,
+            $"| {dataset} | {what} | {seed} | {bytes.Metadata} | {bytes.Request} | {bytes.Packet} | {bytes.Events} | "
+                + $"{bytes.Presence} | {bytes.Session} | {bytes.KeepAlive} | {bytes.Model} | {bytes.Total} | {note} |"
         );
+        line($"{row}");
+    }
 }

@@ -105,7 +105,8 @@ internal sealed class CodecReader(string channel, KindCatalog kinds, SpecProblem
             case ["int8" or "sign", ..]:
                 problems.Add(
                     scalar,
-                    $"{channel}: codec '{text}' has an invalid block size; write {words[0]}, or {words[0]} N with a multiple of {SmallestBlock} from {SmallestBlock} to {LargestBlock}"
+                    $"{channel}: codec '{text}' has an invalid block size; "
+                        + $"write {words[0]}, or {words[0]} N with a multiple of {SmallestBlock} from {SmallestBlock} to {LargestBlock}"
                 );
                 return chain;
             case [var name] when kinds.Read(BuiltInKinds.Codec, name, new($"{channel}: codec", scalar, problems)) is { } own:

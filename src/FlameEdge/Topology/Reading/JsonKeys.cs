@@ -117,7 +117,8 @@ public static class JsonKeys
             {
                 var names = properties.ConvertAll(property => property.Name);
                 throw new JsonException(
-                    $"there is no key '{entry.Name}'; known are {string.Join(", ", names)}{(NearestName.Of(entry.Name, names) is { } nearest ? $" (did you mean '{nearest}'?)" : "")}."
+                    $"there is no key '{entry.Name}'; known are {string.Join(", ", names)}"
+                        + $"{(NearestName.Of(entry.Name, names) is { } nearest ? $" (did you mean '{nearest}'?)" : "")}."
                 );
             }
 

@@ -94,7 +94,8 @@ internal sealed class PerDataset(Fields fields, Naming naming, IReadOnlyList<(st
             {
                 fields.Problems.Add(
                     name,
-                    $"dataset '{fields.Text("name")}': {key} names the unknown part or device '{name.Text}'; use one of this entry's{fields.Problems.Hint(name.Text, positions.Keys)}"
+                    $"dataset '{fields.Text("name")}': {key} names the unknown part or device '{name.Text}'; "
+                        + $"use one of this entry's{fields.Problems.Hint(name.Text, positions.Keys)}"
                 );
             }
         }

@@ -37,7 +37,8 @@ internal static class PersonalReader
         {
             problems.Add(
                 node,
-                $"personal: {kind.Text} needs {missing}; write personal: {{ kind: {kind.Text}, {missing}: {(missing == "tensors" ? "[head]" : missing == "lambda" ? "0.1" : "20")} }}"
+                $"personal: {kind.Text} needs {missing}; write personal: {{ kind: {kind.Text}, {missing}: "
+                    + $"{(missing == "tensors" ? "[head]" : missing == "lambda" ? "0.1" : "20")} }}"
             );
             return null;
         }
