@@ -27,10 +27,12 @@ public sealed class TorchEngine : IEngine
     /// <inheritdoc/>
     public bool PredictsNumbers => true;
 
-    /// <summary>Offers a module of your own to jobs with <c>model: { kind: torch, module: NAME }</c>.</summary>
-    /// <param name="name">What jobs call it.</param>
-    /// <param name="create">Makes it anew: for samples [N, …shape] it returns logits [N, classes]; all its draws come from torch's generator.</param>
-    /// <exception cref="ArgumentException">There is one of that name.</exception>
+    /// <summary>Registers a module of your own for jobs with <c>model: { kind: torch, module: NAME }</c>.</summary>
+    /// <param name="name">The module's name in jobs.</param>
+    /// <param name="create">
+    /// Creates a new module that maps samples [N, …shape] to logits [N, classes]. It must take all random numbers from torch's generator.
+    /// </param>
+    /// <exception cref="ArgumentException">A module of that name is already registered.</exception>
     public TorchEngine AddModule(string name, ModuleFactory create)
     {
         _modules.Add(name, create);
@@ -74,5 +76,5 @@ public sealed class TorchEngine : IEngine
     }
 }
 
-/// <summary>Makes a module anew for samples of <paramref name="sampleShape"/> and <paramref name="classCount"/> logits.</summary>
+/// <summary>Creates a new module for samples of <paramref name="sampleShape"/> and <paramref name="classCount"/> logits.</summary>
 public delegate nn.Module<Tensor, Tensor> ModuleFactory(IReadOnlyList<int> sampleShape, int classCount);

@@ -12,13 +12,14 @@ namespace FlameEdge.Torch;
 
 /// <summary>A model that TorchSharp trains. Not thread-safe; each worker has its own.</summary>
 /// <remarks>
-/// Parameters lie in one contiguous buffer that the module's tensors are views of. The same seed, parameters, data and thread count give the
-/// same bits on the same machine; modules of a program's own take turns at training for that, because torch has one generator per process.
+/// The parameters are in one contiguous buffer, and the module's tensors are views of it. The same seed, parameters, data and thread count
+/// give the same bits on the same computer. To ensure this, your own modules train one at a time, because torch has one random generator
+/// per process.
 /// </remarks>
 public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrection
 {
-    // A step leaves about a kilobyte of small objects behind. On a machine with a large cache the collector would let hundreds of megabytes of
-    // them pile up before it looks; young ones cost it a fraction of a millisecond.
+    // A step leaves about a kilobyte of small objects. With a large processor cache, the garbage collector would let hundreds of megabytes
+    // accumulate. Collecting generation 0 takes a fraction of a millisecond.
     private const long StepsPerCollection = 4096;
 
     private readonly Network _network;
@@ -84,8 +85,8 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
     }
 
     /// <inheritdoc/>
-    /// <remarks>The optimizer's state starts at zero. Without rows nothing happens: no samples, no steps, loss 0.</remarks>
-    /// <exception cref="DatasetException">The rows are not what the model was opened for.</exception>
+    /// <remarks>The optimizer's state starts at zero. Without rows, the result has no samples, no steps and loss 0.</remarks>
+    /// <exception cref="DatasetException">The rows do not match the features and classes that the model was opened for.</exception>
     public TrainingResult Train(Dataset data, ulong seed, CancellationToken cancellationToken)
     {
         data.RequireFit(_network.FeatureCount, _network.ClassCount, _training.PredictsNumbers);
@@ -106,7 +107,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
 
     /// <inheritdoc/>
     /// <remarks>Without rows the score is 0.</remarks>
-    /// <exception cref="DatasetException">The rows are not what the model was opened for.</exception>
+    /// <exception cref="DatasetException">The rows do not match the features and classes that the model was opened for.</exception>
     public EvaluationResult Evaluate(Dataset data, CancellationToken cancellationToken)
     {
         data.RequireFit(_network.FeatureCount, _network.ClassCount, _training.PredictsNumbers);
@@ -145,7 +146,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
         return new TrainingResult(data.Count, stepCount, stepCount == 0 ? 0 : loss / stepCount);
     }
 
-    // Makes one step and returns the loss before it. All tensors made on the way go with the scope.
+    // Makes one step and returns the loss before it. The scope disposes all temporary tensors.
     private float Step(BatchFeed feed)
     {
         using var scope = NewDisposeScope();
@@ -163,7 +164,7 @@ public sealed class TorchTrainer : ITrainer, IGradientSource, IGradientCorrectio
         _rule.SetAnchor();
     }
 
-    // A worker sees the same rows round after round: the buffers for them are made once.
+    // A worker trains on the same rows in every round, so the feed and its buffers are reused.
     private BatchFeed FeedOf(Dataset data)
     {
         if (_feed is not null && ReferenceEquals(_feed.Data, data))

@@ -14,7 +14,7 @@ namespace FlameEdge.View;
 /// <summary>Serves the page to browsers.</summary>
 internal sealed class ViewServer : IAsyncDisposable
 {
-    /// <summary>Longest body of a request, in bytes. An answer has a few dozen.</summary>
+    /// <summary>The maximum size of a request body, in bytes. An answer needs a few dozen.</summary>
     public const int LongestBody = 16 * 1024;
 
     // A browser opens six connections.
@@ -28,20 +28,26 @@ internal sealed class ViewServer : IAsyncDisposable
         Address = address;
     }
 
-    /// <summary>What a browser opens. Without a password it holds the key, so only people who see it can use the page.</summary>
+    /// <summary>
+    /// The address to open in a browser. Without a password it contains the key, so only people who see the address can use the page.
+    /// </summary>
     public Uri Address { get; }
 
-    /// <summary>Starts it.</summary>
-    /// <param name="settings">The section <c>FlameEdge</c> for the broker; <c>View</c> for the page's own address, see <see cref="PageEntrance.Read"/>.</param>
-    /// <param name="log">Gets a line for what people must know.</param>
+    /// <summary>Starts the server.</summary>
+    /// <param name="settings">
+    /// The section <c>FlameEdge</c> for the broker; <c>View</c> for the page's own address, see <see cref="PageEntrance.Read"/>.
+    /// </param>
+    /// <param name="log">Receives warnings for the user.</param>
     /// <param name="time">Clock and timers.</param>
-    /// <exception cref="TopologyException">The address or the port has no meaning, or other machines could reach the page without a password and TLS.</exception>
+    /// <exception cref="TopologyException">
+    /// The address or port is invalid, or other computers could reach the page without a password and TLS.
+    /// </exception>
     /// <exception cref="IOException">The port is taken.</exception>
     public static async Task<ViewServer> StartAsync(IConfiguration settings, TextWriter log, TimeProvider time)
     {
         var entrance = PageEntrance.Read(settings.GetSection("View"), log, time);
 
-        // Empty: a settings file in the current folder, or a variable, must not open another port.
+        // Uses an empty builder, so that a settings file in the current folder or a variable cannot open another port.
         var builder = WebApplication.CreateEmptyBuilder(new());
         builder
             .WebHost.UseKestrelCore()
@@ -103,7 +109,7 @@ internal sealed class ViewServer : IAsyncDisposable
     }
 
     /// <summary>Serves until the process is asked to end.</summary>
-    /// <param name="input">A stream whose end does the same: that of the program that has started this one. Null for none.</param>
+    /// <param name="input">The standard input from the parent program. The server also stops when this stream ends. Null for none.</param>
     public async Task RunAsync(Stream? input)
     {
         var stopped = _app.WaitForShutdownAsync();
@@ -116,7 +122,7 @@ internal sealed class ViewServer : IAsyncDisposable
                 .Where(static task => task?.IsFaulted == true)
         )
         {
-            await failed!; // .NET has stopped the server for it, without a word.
+            await failed!; // Rethrows the error for which .NET has silently stopped the server.
         }
     }
 

@@ -7,7 +7,9 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.Predicting;
 
-/// <summary>The rows of a file with the classes or measured values that a model gives them, a batch at a time; what is learned about the whole file stands here once all rows are read.</summary>
+/// <summary>
+/// Predicts classes or measured values for the rows of a file, in batches. The totals for the file are available after all rows are read.
+/// </summary>
 internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
 {
     // Enough for the runtime to work without pauses; a row of ten columns takes some 100 bytes.
@@ -28,22 +30,21 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
 
     private readonly OlderValues _older = new(predictor);
 
-    /// <summary>The file.</summary>
     public MeasuredFile File => file;
 
-    /// <summary>Why rows have no prediction, once all are read; null where each has one.</summary>
+    /// <summary>Explains why some rows have no prediction, after all rows are read. Null if every row has one.</summary>
     public string? Gaps =>
         _firstGap is null
             ? null
             : $"{_firstGap}; rows without {(IsOfNumbers ? "a value" : "a class")}: {_gaps}. {(_lacksOlder ? "Begin the file that much earlier." : "Fill such cells, or learn the model with 'standardize', which makes a missing value the mean.")}";
 
-    /// <summary>What the rows of each class were taken for; null where the file has no labels that the model knows.</summary>
+    /// <summary>The confusion matrix; null if the file has no labels that the model knows.</summary>
     public ConfusionMatrix? Matrix => _scored == 0 || IsOfNumbers ? null : _score.ToMatrix().Named(predictor.Classes);
 
     /// <summary>True for a model that gives measured values.</summary>
     public bool IsOfNumbers => predictor.Labels.Count > 0;
 
-    /// <summary>The errors in each measured value; null where the file has no such values.</summary>
+    /// <summary>The errors of each measured value; null if the file has no such values.</summary>
     public IReadOnlyList<NumberScore>? Numbers => _errors is null || _scored == 0 ? null : _errors.ToScores();
 
     /// <summary>Names of the columns that the prediction adds.</summary>
@@ -52,8 +53,8 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
     /// <summary>A warning if mean and deviation come from too few rows.</summary>
     public string? FewRows { get; private set; }
 
-    /// <summary>Takes mean and deviation from a file where the model leaves them to each device.</summary>
-    /// <exception cref="DatasetException">The file is missing or broken, or the model needs none.</exception>
+    /// <summary>Computes the mean and deviation from a file, if the model learned with local standardization.</summary>
+    /// <exception cref="DatasetException">The file is missing or broken, or a file is named although the model needs none.</exception>
     public void Standardize(string? like, char? decimalMark)
     {
         if (predictor.Description.Standardize == "local")
@@ -72,7 +73,7 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
         }
     }
 
-    /// <summary>Each row with its cells and what the model gives it; to be read once.</summary>
+    /// <summary>Each row with its cells and its prediction. Enumerate it only once.</summary>
     public IEnumerable<PredictedRow> Rows() => IsOfNumbers ? WithNumbers() : WithClasses();
 
     private IEnumerable<PredictedRow> WithNumbers()
@@ -106,7 +107,8 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
                 else if (HasValues(first + at))
                 {
                     _scored++;
-                    _errors!.Add(Array.ConvertAll(own, static value => (double)value), first + at); // There is one where there are values.
+                    // not null: the file has measured values
+                    _errors!.Add(Array.ConvertAll(own, static value => (double)value), first + at);
                 }
 
                 yield return new PredictedRow(first + at, cells.Current, default, default, own);

@@ -4,11 +4,11 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Predicting;
 
-/// <summary>A row whose values a program gives by the names of their columns.</summary>
+/// <summary>Converts a row that a program gives as values by column name.</summary>
 internal static class NamedRow
 {
-    /// <summary>The row as a model takes it.</summary>
-    /// <exception cref="ArgumentException">A column is not there, or holds something else than the model learned from.</exception>
+    /// <summary>Converts the row to the form that a model takes.</summary>
+    /// <exception cref="ArgumentException">A column is missing, or holds another kind of value than the model learned from.</exception>
     public static MeasuredRows Of(DataDescription description, IReadOnlyDictionary<string, object?> row)
     {
         var columns = MeasuredColumns.Of(description);
@@ -26,7 +26,7 @@ internal static class NamedRow
             return value;
         }
 
-        // As in files: other capitals and Unicode forms count where only one column fits.
+        // As in files, a name may differ in case or Unicode form if only one column matches.
         string[] names = [.. row.Keys];
         return ColumnPlaces.Of([column], Array.ConvertAll(names, static name => name.Trim())) is [>= 0 and var place]
             ? row[names[place]]
@@ -53,7 +53,7 @@ internal static class NamedRow
     {
         var text = Convert.ToString(value, CultureInfo.InvariantCulture)?.Trim() ?? string.Empty;
 
-        // Compass points count in small letters too.
+        // Compass points may be in lower case.
         var features = description.Features.Where(feature => feature.Input == column).ToList();
         if (features.TrueForAll(static feature => feature.Kind == "compass"))
         {

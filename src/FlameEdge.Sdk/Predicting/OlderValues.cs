@@ -3,7 +3,10 @@ using FlameEdge.Onnx.Predicting;
 
 namespace FlameEdge.Predicting;
 
-/// <summary>The inputs of a model that are older values of what it predicts. A row without them gets no prediction, as such rows are not learned from either.</summary>
+/// <summary>
+/// The model inputs that are earlier values of what the model predicts. A row without them gets no prediction, because training skips such
+/// rows too.
+/// </summary>
 internal sealed class OlderValues(Predictor predictor)
 {
     private readonly IReadOnlyList<string> _numbers = predictor.Columns.Numbers;
@@ -21,7 +24,7 @@ internal sealed class OlderValues(Predictor predictor)
             .Select(static input => input.Index),
     ];
 
-    /// <summary>The first that a row lacks; null where it has all.</summary>
+    /// <summary>The name of the first such input that a row lacks; null if it has all.</summary>
     public string? Lacking(MeasuredRows rows, int row)
     {
         var at = Array.FindIndex(_places, place => float.IsNaN(rows.Numbers[(row * _numbers.Count) + place]));

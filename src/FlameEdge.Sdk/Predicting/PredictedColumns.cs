@@ -6,7 +6,10 @@ namespace FlameEdge.Predicting;
 /// <summary>Names of the columns that a prediction adds to a file.</summary>
 internal static class PredictedColumns
 {
-    /// <summary><c>class</c> and <c>confidence</c>, or each measured value, such as <c>power</c> or <c>power in 1h</c>; with "predicted" before them where the file has such a column itself.</summary>
+    /// <summary>
+    /// Returns <c>class</c> and <c>confidence</c>, or the name of each measured value, such as <c>power</c> or <c>power in 1h</c>. A name
+    /// that the file already has gets the prefix "predicted".
+    /// </summary>
     public static IReadOnlyList<string> Beside(IReadOnlyList<string> columns, Predictor predictor)
     {
         var later = predictor.Ahead is { } ahead ? $" in {Durations.Text(ahead)}" : string.Empty;

@@ -7,7 +7,7 @@ namespace FlameEdge.Predicting;
 /// <param name="Cells">Its cells as the file has them.</param>
 /// <param name="Prediction">The class that the model gives it.</param>
 /// <param name="Probabilities">The probability of each class; empty for a model of measured values.</param>
-/// <param name="Values">The values that it gives in place of a class, NaN where it has none; empty for a model of classes.</param>
+/// <param name="Values">The predicted measured values, with NaN if there is no prediction; empty for a model of classes.</param>
 internal readonly record struct PredictedRow(
     int Row,
     IReadOnlyList<string> Cells,

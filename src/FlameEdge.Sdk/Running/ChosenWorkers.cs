@@ -9,13 +9,13 @@ internal static class ChosenWorkers
 {
     private const int ComparedNames = 1000;
 
-    /// <summary>Their roles; null for all. Another's program may be on board of another process only.</summary>
+    /// <summary>The roles of these workers; null for all roles. The programs of other roles may exist only in another process.</summary>
     public static IReadOnlySet<RoleName>? RolesOf(IReadOnlyList<string> workers) =>
         workers.Count == 0
             ? null
             : workers.Select(static worker => new RoleName(worker[..Math.Max(0, worker.LastIndexOf('_'))])).ToHashSet();
 
-    /// <summary>What is wrong with the first name that the job does not have; null where it has them all.</summary>
+    /// <summary>An error text for the first name that the job does not have; null if it has all of them.</summary>
     public static string? Fault(IReadOnlyList<string> workers, JobPlan plan)
     {
         if (workers.FirstOrDefault(worker => plan.Find(new(worker)) is null) is not { } unknown)
@@ -28,8 +28,8 @@ internal static class ChosenWorkers
         return $"{unknown}: the job has no such worker; it has {string.Join(", ", names.Take(8))}{(plan.Workers.Count > 8 ? ", …" : string.Empty)}{nearest}";
     }
 
-    /// <summary>Refuses a job whose data are only on the devices of a fleet.</summary>
-    /// <exception cref="TopologyException">It is one.</exception>
+    /// <summary>Rejects a job whose data are only on the agents of a fleet.</summary>
+    /// <exception cref="TopologyException">The job has a dataset on board.</exception>
     public static void RequireData(JobPlan plan)
     {
         if (plan.Job.Datasets.Values.FirstOrDefault(static dataset => dataset.OnBoard is not null) is { } dataset)

@@ -6,10 +6,10 @@ using FlameEdge.Writing;
 
 namespace FlameEdge.Running;
 
-/// <summary>Writes a job for CSV files as a job file has it, so that it gets the same defaults and checks.</summary>
+/// <summary>Builds a job for CSV files in the form of a job file, so that it gets the same defaults and checks.</summary>
 /// <param name="Paths">Full paths of the files, one for each device.</param>
 /// <param name="Label">The column to predict.</param>
-/// <param name="Model">What learns.</param>
+/// <param name="Model">The model to learn.</param>
 internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSpec Model)
 {
     /// <summary>The name of the job's only entry under <c>datasets</c>.</summary>
@@ -48,7 +48,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
     private SpecPosition Position => new(Origin);
 
     /// <summary>The job, ready to run.</summary>
-    /// <exception cref="TopologyException">It cannot run; the message has a line for each reason.</exception>
+    /// <exception cref="TopologyException">The job is invalid. The message has one line for each problem.</exception>
     public JobSpec Read()
     {
         var problems = new SpecProblems();
@@ -114,7 +114,7 @@ internal sealed record CsvJob(IReadOnlyList<string> Paths, string Label, ModelSp
             ("trainLast", Number(Model.TrainLast))
         );
 
-    // What is null is left out, and so is an empty list.
+    // Omits null values. List returns null for an empty list, so that is omitted too.
     private SpecMapping Map(params (string Key, SpecNode? Value)[] entries) =>
         new(Position, entries.Where(entry => entry.Value is not null).Select(entry => new SpecEntry(Verbatim(entry.Key), entry.Value!)));
 

@@ -2,7 +2,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Running;
 
-/// <summary>Files as a job names them: the folder and the extension that they share, and between these a text for each device.</summary>
+/// <summary>File paths as a job names them: a common folder, a part for each device, and a common extension.</summary>
 internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices, string Extension)
 {
     /// <summary>Splits full paths.</summary>
@@ -44,7 +44,7 @@ internal sealed record DeviceFiles(string Folder, IReadOnlyList<string> Devices,
         return folder;
     }
 
-    // The job would put the device's name there.
+    // The job reader would replace the placeholder with a device's name.
     private static bool HasPlace(string text) => text.Contains(SourceReader.DevicePlace, StringComparison.Ordinal);
 
     private static bool IsBelow(string path, string folder) =>

@@ -7,10 +7,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Running;
 
-/// <summary>Sees that the run these workers took part in is over, when nobody told them: they were away, or those above them died with the word.</summary>
+/// <summary>
+/// Detects that a run has ended although its workers received no end message. They may have been offline, or their aggregator died before
+/// passing it on.
+/// </summary>
 internal static class EndedRunCheck
 {
-    /// <summary>Completes with the job's last state when it is that of a run these workers took part in; never completes otherwise, until cancelled.</summary>
+    /// <summary>
+    /// Waits for a final job state of a run that these workers took part in, and returns it. Otherwise waits until cancelled.
+    /// </summary>
     public static async Task<StateNotice> WaitAsync(
         IBulletin bulletin,
         JobPlan plan,
@@ -23,10 +28,10 @@ internal static class EndedRunCheck
         {
             if (notice.Topic.Agent is not { } sender || !tops.Contains(sender))
             {
-                continue; // Only the top aggregator says that a run is over.
+                continue; // Only the top aggregator can report that a run is over.
             }
 
-            // Asked for each notice: workers that came fresh have made their updates since.
+            // Reads the history for each message, because new workers may have joined a run since the last one.
             if (Read(notice.Json.Span) is { Run: { } run } said && (await RunHistory.RunsAsync(state, cancellationToken)).Contains(run))
             {
                 return said;
@@ -45,7 +50,7 @@ internal static class EndedRunCheck
         }
         catch (JsonException)
         {
-            // Somebody else's text on our topic is no end of a job.
+            // A foreign message on this topic does not end the job.
             return null;
         }
     }

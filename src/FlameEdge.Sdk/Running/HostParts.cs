@@ -8,16 +8,16 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Running;
 
-/// <summary>What a program is made of.</summary>
+/// <summary>The roles, engines and tool functions that a program includes.</summary>
 internal sealed record HostParts
 {
-    /// <summary>The role programs on board.</summary>
+    /// <summary>The available role programs.</summary>
     public required RoleCatalog Roles { get; init; }
 
-    /// <summary>What trains and scores models, the preferred one first; at least one.</summary>
+    /// <summary>The engines that train and score models, in order of preference. There is at least one.</summary>
     public required IReadOnlyList<IEngine> Engines { get; init; }
 
-    /// <summary>What the operator's tool adds; null on a device.</summary>
+    /// <summary>The functions that the operator's tool adds; null in the agent.</summary>
     public ToolParts? Tool { get; init; }
 
     /// <summary>The standard roles with those of the caller, and ONNX Runtime unless the caller names engines.</summary>
@@ -28,7 +28,7 @@ internal sealed record HostParts
         return With(catalog, engines ?? []);
     }
 
-    /// <summary>The same with a catalog of the caller's own.</summary>
+    /// <summary>Uses the caller's own catalog, and ONNX Runtime unless the caller names engines.</summary>
     public static HostParts With(RoleCatalog catalog, IReadOnlyList<IEngine> engines)
     {
         foreach (var engine in engines.Where(engine => catalog.Kinds.IsFree("runtime", engine.Name)))
@@ -40,21 +40,24 @@ internal sealed record HostParts
     }
 }
 
-/// <summary>What an operator has and a device has not: YAML, a terminal, plots. A tool may also run without a broker and without naming workers.</summary>
+/// <summary>
+/// Functions that only the operator's tool has: YAML, terminal output and plots. The tool may also run without a broker and without naming
+/// workers.
+/// </summary>
 internal sealed record ToolParts
 {
     /// <summary>Reads YAML: text, file, problems.</summary>
     public required Func<string, string, SpecProblems, SpecNode?> ReadYaml { get; init; }
 
-    /// <summary>Live progress of a job, where the talk goes to a terminal; null where lines will do.</summary>
+    /// <summary>Creates a live progress display if the output is a terminal. Returns null if plain lines are used.</summary>
     public required Func<TextWriter, JobPlan, Func<Func<IJobObserver, Task>, Task>?> Live { get; init; }
 
-    /// <summary>Shows a result to people.</summary>
+    /// <summary>Prints the rounds of a result.</summary>
     public required Action<TextWriter, JobResult> ShowRounds { get; init; }
 
-    /// <summary>Shows what the model of a result is worth.</summary>
+    /// <summary>Prints how good the model of a result is.</summary>
     public required Action<TextWriter, JobSpec, JobResult> ShowWorth { get; init; }
 
-    /// <summary>Pictures of a result: a file's name, and what writes it to a path.</summary>
+    /// <summary>The plots of a result, each with a file name and an action that writes it to a path.</summary>
     public required Func<JobResult, IEnumerable<(string Name, Action<string> Write)>> Plots { get; init; }
 }

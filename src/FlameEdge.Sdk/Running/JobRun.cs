@@ -21,10 +21,10 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
     // With more workers, most of a run's time goes to its broker and its disk.
     private const int FewWorkers = 64;
 
-    // All workers share a few cores, so an answer comes only when the others have had their turn. To repeat sooner adds to the queue.
+    // All workers share a few cores, so an answer comes only after the others have run. Resending sooner would only lengthen the queue.
     private static readonly TimeSpan s_turnOfWorker = TimeSpan.FromMilliseconds(5);
 
-    // The word from above is on its way, and who hears it must still pass it on.
+    // Time for the aggregator's end message to arrive, and for its receivers to pass it on.
     private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan s_connectPause = TimeSpan.FromSeconds(5);
     private readonly List<WorkerId> _workers =
@@ -33,7 +33,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
             : [.. request.Workers.Select(name => new WorkerId(name))];
     private ReplayScript? _replay;
 
-    /// <summary>Runs to the end; the results, or null where the top aggregator runs elsewhere.</summary>
+    /// <summary>Runs the job to its end. The returned results have no records if the top aggregator runs elsewhere.</summary>
     public async Task<RunResults> RunAsync(Func<Func<IJobObserver, Task>, Task> show, CancellationToken cancellationToken)
     {
         _replay = ReadReplay();
@@ -66,7 +66,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
 
         if (broker is not null && _workers.Count < plan.Workers.Count)
         {
-            // Workers of other processes take their leave over this broker.
+            // Workers in other processes still need this broker to finish.
             await fleet.DisposeAsync();
             await broker.WaitUntilUnusedAsync(s_farewell);
         }
@@ -150,10 +150,10 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         return events;
     }
 
-    // Asked at the end only: a version loads the runtime.
+    // Evaluated only at the end, because reading a version loads the runtime.
     private string Runtime() => RuntimeText.Of(plan, _workers, parts.Engines);
 
-    // Read before the folder is opened: a new run clears away the old one, which may hold this very file.
+    // Reads the file before the folder is opened. A new run clears the old one, which may hold this file.
     private ReplayScript? ReadReplay()
     {
         if (request.Replay is not { } path)
@@ -208,7 +208,7 @@ internal sealed class JobRun(RunRequest request, JobPlan plan, HostParts parts, 
         return null;
     }
 
-    // Each server tells of its own experiment. Among equals any may have to tell; the first of them announces the job.
+    // Each server reports its own experiment. Among equal peers any may have to report, and the first of them announces the job.
     private async Task<List<JobNotices>> NoticesAsync(MqttFleet fleet, CancellationToken cancellationToken)
     {
         List<JobNotices> notices = [];

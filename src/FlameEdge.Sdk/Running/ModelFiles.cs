@@ -5,18 +5,23 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Running;
 
-/// <summary>The ONNX files of a learned model: <c>model.onnx</c>, the bare network, and <c>predictor.onnx</c>, which takes rows as they are measured.</summary>
-/// <param name="Network">The content of <c>model.onnx</c>; null where no ONNX network can be made of the values.</param>
-/// <param name="Predictor">The content of <c>predictor.onnx</c>; null where the data have no description, or the network takes other rows.</param>
-/// <param name="Notes">Why a file is missing, and what a user of the others should know; a line each.</param>
+/// <summary>
+/// The ONNX files of a learned model: <c>model.onnx</c>, the bare network, and <c>predictor.onnx</c>, which takes rows as they are
+/// measured.
+/// </summary>
+/// <param name="Network">The content of <c>model.onnx</c>; null if no ONNX network can be made from the values.</param>
+/// <param name="Predictor">
+/// The content of <c>predictor.onnx</c>; null if the data have no description, or the network takes other rows.
+/// </param>
+/// <param name="Notes">Reasons for missing files and warnings about the others, one line each.</param>
 internal sealed record ModelFiles(byte[]? Network, byte[]? Predictor, IReadOnlyList<string> Notes)
 {
-    /// <summary>Makes the files. A model that cannot be written is no fault of the job that learned it.</summary>
-    /// <param name="job">The job; its model's file lies where the job says.</param>
-    /// <param name="description">The job's data; null where its workers agreed on none.</param>
-    /// <param name="network">The network as its engine exported it; null where the engine exports none.</param>
+    /// <summary>Builds the files. If a model cannot be written, the result has a note and the job does not fail.</summary>
+    /// <param name="job">The job. Its model file must exist at the job's path.</param>
+    /// <param name="description">The description of the job's data; null if its workers agreed on none.</param>
+    /// <param name="network">The network as its engine exported it; null if the engine exports none.</param>
     /// <param name="parameters">The learned values, as <c>model.parameters</c> holds them.</param>
-    /// <param name="origin">Where the model comes from.</param>
+    /// <param name="origin">The job and run that produced the model.</param>
     public static ModelFiles Of(
         JobSpec job,
         DataDescription? description,

@@ -6,16 +6,16 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Running;
 
-/// <summary>Passes rounds on to the program that runs the job, and lines for people to its log.</summary>
-/// <param name="progress">The program's own; null for none.</param>
+/// <summary>Passes rounds to the program that runs the job, and text lines to its log.</summary>
+/// <param name="progress">The program's progress handler; null for none.</param>
 /// <param name="logger">Its log.</param>
-/// <param name="stopping">Stops the run where the program's code fails.</param>
+/// <param name="stopping">Stops the run if the handler throws.</param>
 internal sealed partial class ProgressObserver(IProgress<RoundResult>? progress, ILogger logger, CancellationTokenSource stopping)
     : IJobObserver
 {
     private readonly Lock _gate = new();
 
-    /// <summary>What the program's code has thrown; null while it works.</summary>
+    /// <summary>The first exception that the program's handler threw; null if there was none.</summary>
     public ExceptionDispatchInfo? Fault { get; private set; }
 
     public void Say(WorkerId worker, string line) => LogWorker(logger, worker, line);
@@ -24,7 +24,7 @@ internal sealed partial class ProgressObserver(IProgress<RoundResult>? progress,
 
     public void RoundEnded(WorkerId worker, RoundResult round)
     {
-        // In order, also where a job is several experiments side by side.
+        // The lock keeps reports in order, even if a job runs several experiments side by side.
         lock (_gate)
         {
             try
@@ -41,12 +41,12 @@ internal sealed partial class ProgressObserver(IProgress<RoundResult>? progress,
 
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {
-        // Whole rounds only.
+        // Only finished rounds are reported.
     }
 
     public void JobEnded(WorkerId worker, JobEnd end)
     {
-        // The result says it.
+        // The caller gets the end in the result.
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Worker}: {Line}")]

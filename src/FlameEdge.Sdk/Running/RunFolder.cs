@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Running;
 
-/// <summary>The folder a run writes to: <c>state/</c> while it goes on, results when it is over.</summary>
+/// <summary>The output folder of a run. It holds <c>state/</c> during the run, and the results afterwards.</summary>
 internal sealed class RunFolder : IAsyncDisposable
 {
     private const string Collection = "run";
@@ -27,9 +27,9 @@ internal sealed class RunFolder : IAsyncDisposable
 
     public IStateStore State { get; }
 
-    /// <summary>Opens the folder to start or to resume; never throws away work that is not done.</summary>
+    /// <summary>Opens the folder to start or resume a run. Never discards unfinished work.</summary>
     /// <exception cref="StateException">The folder cannot be written, or another process uses it.</exception>
-    /// <exception cref="TopologyException">Its state is of an unfinished run and nobody asked to resume, or of another job.</exception>
+    /// <exception cref="TopologyException">The state belongs to another job, or to an unfinished run that is not being resumed.</exception>
     public static async Task<RunFolder> OpenAsync(RunRequest request, JobPlan plan, ILogger logger, CancellationToken cancellationToken)
     {
         var path = System.IO.Path.GetFullPath(request.Out);
@@ -82,7 +82,7 @@ internal sealed class RunFolder : IAsyncDisposable
         }
     }
 
-    /// <summary>Notes that nothing is left to resume here.</summary>
+    /// <summary>Marks the run as completed, so that nothing is left to resume.</summary>
     public Task CompleteAsync(JobPlan plan, CancellationToken cancellationToken) =>
         NoteAsync("completed", JobFingerprint.Of(plan), cancellationToken);
 

@@ -5,13 +5,13 @@ namespace FlameEdge.Running;
 /// <summary>How a job is to run in this process.</summary>
 internal sealed record RunRequest
 {
-    /// <summary>How the broker is met.</summary>
+    /// <summary>The options for the connection to the broker.</summary>
     public required MqttOptions Mqtt { get; init; }
 
-    /// <summary>True where a broker was named; else it is the embedded one.</summary>
+    /// <summary>True if a broker was named. Otherwise the embedded broker is used.</summary>
     public required bool HasBroker { get; init; }
 
-    /// <summary>True where all channels stay in this process, whatever the job says, and nobody else hears of it.</summary>
+    /// <summary>True if all channels stay in this process, regardless of the job's settings, and nothing is published.</summary>
     public bool IsInProcess { get; init; }
 
     /// <summary>True if updates are not stored, and trainers share the engine's models.</summary>
@@ -26,10 +26,10 @@ internal sealed record RunRequest
     /// <summary>The folder of results and state.</summary>
     public required string Out { get; init; }
 
-    /// <summary>Go on where an earlier run of the folder stopped.</summary>
+    /// <summary>True to continue the earlier run in the folder.</summary>
     public bool IsResume { get; init; }
 
-    /// <summary>What messages suggest where the folder has a run already.</summary>
+    /// <summary>The remedies that error messages suggest if the folder already has a run.</summary>
     public FolderRemedies Remedies { get; init; } = new("continue it with --resume", "choose another folder with --out");
 
     /// <summary>Clock and timers.</summary>
@@ -41,11 +41,11 @@ internal sealed record RunRequest
     /// <summary>The file of the telemetry that datasets are collected from; null for none.</summary>
     public string? Telemetry { get; init; }
 
-    /// <summary>The result as JSON on standard output, progress on standard error.</summary>
+    /// <summary>True to write the result as JSON to standard output, and progress to standard error.</summary>
     public bool IsJson { get; init; }
 }
 
-/// <summary>What can be done about a folder that has a run already, as the caller would do it.</summary>
+/// <summary>The remedies for a folder that already has a run, worded for the caller's interface.</summary>
 /// <param name="Resume">How to continue that run.</param>
 /// <param name="Another">How to choose another folder.</param>
 internal sealed record FolderRemedies(string Resume, string Another);

@@ -13,7 +13,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Running;
 
-/// <summary>Keeps how the job ended and writes it: <c>result.json</c>, <c>model.parameters</c>, <c>model.onnx</c>, <c>predictor.onnx</c>, and plots where the program has them; of several experiments each into a folder named after its top aggregator.</summary>
+/// <summary>
+/// Records how the job ended, and writes <c>result.json</c>, <c>model.parameters</c>, <c>model.onnx</c>, <c>predictor.onnx</c> and any
+/// plots. If the job has several experiments, each gets a folder named after its top aggregator.
+/// </summary>
 internal sealed class RunResults(
     string folder,
     JobPlan plan,
@@ -21,39 +24,41 @@ internal sealed class RunResults(
     Func<JobResult, IEnumerable<(string Name, Action<string> Write)>>? plots
 ) : IJobObserver
 {
-    /// <summary>The file of what workers told, an object a line.</summary>
+    /// <summary>The file with the workers' events, one JSON object per line.</summary>
     public const string EventsFile = "events.jsonl";
 
-    /// <summary>The picture of what trees learned from.</summary>
+    /// <summary>The plot of the feature importance of trees.</summary>
     public const string ImportanceFile = "importance.png";
 
     private readonly Lock _gate = new();
 
-    /// <summary>The records of the run, one for each top aggregator that runs here and has ended it: several only where the job is several experiments side by side.</summary>
+    /// <summary>
+    /// One record for each top aggregator that ran here and ended the run. There are several only if the job has several experiments.
+    /// </summary>
     public IReadOnlyList<JobResult> Results { get; private set; } = [];
 
     /// <summary>Files written, by name.</summary>
     public IReadOnlyList<string> Files { get; private set; } = [];
 
-    /// <summary>What a user of the files should know, and why one is missing; a line each.</summary>
+    /// <summary>Warnings about the files and reasons for missing ones, one line each.</summary>
     public IReadOnlyList<string> Notes { get; private set; } = [];
 
     public void Say(WorkerId worker, string line)
     {
-        // Results only.
+        // Text lines are not part of the results.
     }
 
     public void RoundEnded(WorkerId worker, RoundResult round)
     {
-        // The end brings them all.
+        // JobEnded receives all rounds.
     }
 
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {
-        // Results only.
+        // Progress is not part of the results.
     }
 
-    /// <summary>True where workers had a story to tell: it stands in <see cref="EventsFile"/>.</summary>
+    /// <summary>True if workers have reported events, which are in <see cref="EventsFile"/>.</summary>
     public bool HasEvents { get; private set; }
 
     public void Happened(WorkerId worker, JobEvent happened)
@@ -160,7 +165,7 @@ internal sealed class RunResults(
         Notes = [.. Notes, .. made.Notes.Except(Notes)];
     }
 
-    // A file of a former run would be taken for this one's.
+    // Deletes a leftover file of an earlier run, which would be mistaken for a result of this one.
     private void WriteOrRemove(string name, byte[]? content, List<string> files)
     {
         if (content is null)
@@ -172,7 +177,7 @@ internal sealed class RunResults(
         Write(name, content, files);
     }
 
-    // Others write under a name of their own first: nothing half-written ever carries a result's name.
+    // External writers use a temporary name first, so that a half-written file never has a result's name.
     private void Produce(string name, Action<string> write, List<string> files) => Write(name, Exported(name, write), files);
 
     private byte[] Exported(string name, Action<string> write)

@@ -5,10 +5,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Running;
 
-/// <summary>What the bits of a model hold for: framework, engines, instruction set.</summary>
+/// <summary>Describes the framework, engines and instruction set. A model's exact bits depend on them.</summary>
 internal static class RuntimeText
 {
-    /// <summary>Of these workers of a job; loads the engines they use.</summary>
+    /// <summary>Describes the runtime of these workers. This loads the engines that they use.</summary>
     public static string Of(JobPlan plan, IEnumerable<WorkerId> workers, IReadOnlyList<IEngine> engines)
     {
         var names = workers

@@ -6,9 +6,14 @@ namespace Microsoft.Extensions.DependencyInjection;
 /// <summary>Adds FlameEdge to a host.</summary>
 public static class FlameEdgeServices
 {
-    /// <summary>Adds FlameEdge to a host, which then runs what you add to the builder. Wrong settings end the host's start with the name of each key.</summary>
+    /// <summary>
+    /// Adds FlameEdge to a host, which then runs what you add to the builder. If settings are wrong, the host's start fails with an error
+    /// that names each key.
+    /// </summary>
     /// <param name="services">The host's services.</param>
-    /// <param name="configuration">The host's configuration, whose section <c>FlameEdge</c> is used; or such a section.</param>
+    /// <param name="configuration">
+    /// The host's configuration, whose section <c>FlameEdge</c> is used. You can also pass the section itself.
+    /// </param>
     public static FlameEdgeBuilder AddFlameEdge(this IServiceCollection services, IConfiguration configuration)
     {
         ArgumentNullException.ThrowIfNull(services);

@@ -9,9 +9,11 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Watching;
 
-/// <summary>Finds the names of a fleet's agents without retained messages: the controller lists them, or their metrics show them.</summary>
-/// <param name="session">A visitor's session. It needs an operator's rights; without them no name is found.</param>
-/// <param name="controller">Who is asked.</param>
+/// <summary>
+/// Finds the names of a fleet's agents without retained messages, from the controller's listing or from the agents' metrics.
+/// </summary>
+/// <param name="session">A temporary session. Without an operator's rights, no name is found.</param>
+/// <param name="controller">The controller to ask.</param>
 internal sealed class AgentNames(MqttSession session, AgentId controller)
 {
     private const int Most = 65_536;
@@ -19,7 +21,7 @@ internal sealed class AgentNames(MqttSession session, AgentId controller)
     // Agents post their metrics every 10 s.
     private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(12);
 
-    // The pages of a listing come in one go.
+    // The pages of a listing arrive in one burst.
     private static readonly TimeSpan s_quiet = TimeSpan.FromMilliseconds(400);
 
     private readonly ConcurrentDictionary<string, bool> _names = new(StringComparer.Ordinal);
@@ -28,7 +30,7 @@ internal sealed class AgentNames(MqttSession session, AgentId controller)
     /// <summary>True if the controller has answered. Otherwise agents that are lost are missing.</summary>
     public bool IsListed { get; private set; }
 
-    /// <summary>The names. Call it once.</summary>
+    /// <summary>Finds the names. Call it only once.</summary>
     public async Task<IReadOnlyList<AgentId>> FindAsync(CancellationToken cancellationToken)
     {
         string[] filters =

@@ -1,23 +1,23 @@
 namespace FlameEdge.Watching;
 
-/// <summary>How a watched device is. What needs attention comes first.</summary>
+/// <summary>The condition of a watched device, ordered with the most urgent first.</summary>
 internal enum DeviceCondition
 {
     /// <summary>There is an alarm.</summary>
     Alarm,
 
-    /// <summary>Its agent is lost.</summary>
+    /// <summary>The device's agent is lost.</summary>
     Unknown,
 
-    /// <summary>It sends no values.</summary>
+    /// <summary>The device sends no values.</summary>
     Silent,
 
-    /// <summary>People have paused it.</summary>
+    /// <summary>A person has paused the monitoring.</summary>
     Paused,
 
-    /// <summary>It sends, and there is no alarm.</summary>
+    /// <summary>The device sends values and has no alarm.</summary>
     Ok,
 
-    /// <summary>It is watched no longer.</summary>
+    /// <summary>The device is no longer watched.</summary>
     Gone,
 }

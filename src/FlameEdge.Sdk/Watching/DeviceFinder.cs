@@ -7,10 +7,10 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Watching;
 
-/// <summary>Makes a broker that sends no retained messages for wildcards, such as RabbitMQ, send those of all devices.</summary>
-/// <remarks>It subscribes to each topic by name for a moment. The messages go to those who watch their kind on the same session.</remarks>
-/// <param name="session">A visitor's session.</param>
-/// <param name="controller">Who knows the names of the agents.</param>
+/// <summary>Fetches the retained messages of all devices from a broker that sends none for wildcards, such as RabbitMQ.</summary>
+/// <remarks>It briefly subscribes to each topic by name. The messages go to the watchers of their kind on the same session.</remarks>
+/// <param name="session">A temporary session.</param>
+/// <param name="controller">The controller that lists the agents.</param>
 internal sealed class DeviceFinder(MqttSession session, AgentId controller)
 {
     // AWS IoT Core allows a client 50 subscriptions, and eight in a request.
@@ -31,16 +31,16 @@ internal sealed class DeviceFinder(MqttSession session, AgentId controller)
     /// <summary>The only agent of interest; null for all.</summary>
     public AgentId? Only { get; init; }
 
-    /// <summary>True if the broker's profile says that it needs this.</summary>
+    /// <summary>True if the broker's profile requires subscriptions by name.</summary>
     public bool IsInProfile => session.Options.Profile.ExactRetained;
 
-    /// <summary>True once it runs.</summary>
+    /// <summary>True after the finder has started.</summary>
     public bool IsNeeded { get; private set; }
 
     /// <summary>True if the names of all agents of interest were known.</summary>
     public bool HasAllAgents { get; private set; }
 
-    /// <summary>Completes when the devices of all agents that it could name were read.</summary>
+    /// <summary>Completes when the devices of all known agents have been read.</summary>
     public Task Found => _found.Task;
 
     /// <summary>Notes a device that has sent something. Its other messages, and the other devices of its agent, are read too.</summary>

@@ -17,10 +17,12 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
     private static readonly TimeSpan s_askAgain = TimeSpan.FromSeconds(2);
     private readonly string _mark = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(6));
 
-    /// <summary>End of the time; null for the present. An agent whose states lack <c>heard</c> refuses it.</summary>
+    /// <summary>The end of the period; null for now. An agent whose states lack <c>heard</c> rejects this option.</summary>
     public DateTimeOffset? Until { get; init; }
 
-    /// <summary>True for few windows of the present, and nothing else. An agent whose states lack <c>heard</c> refuses it.</summary>
+    /// <summary>
+    /// True to get only a few recent windows and nothing else. An agent whose states lack <c>heard</c> rejects this option.
+    /// </summary>
     public bool IsBrief { get; init; }
 
     /// <summary>The windows, the oldest first.</summary>
@@ -53,7 +55,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         }
     }
 
-    // Agents of earlier versions send none.
+    // Agents of earlier versions do not send these lists.
     private static IReadOnlyList<T> ListOf<T>(IReadOnlyList<JsonElement> parts, string name, Func<JsonElement, T?> read)
         where T : class =>
         [.. parts.SelectMany(part => part.TryGetProperty(name, out var list) ? list.EnumerateArray().Select(read).OfType<T>() : [])];
@@ -69,7 +71,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         using var deadline = new Deadline(timeout, time, cancellationToken);
         try
         {
-            // It subscribes before it asks.
+            // Subscribes before it sends the command.
             await TaskGroup.RunAsync(deadline.Token, ListenAsync, token => AskAsync(span, token)).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (deadline.IsOver)
@@ -94,7 +96,7 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
             {
                 if (message.Topic.Kind == LiveKind.Refusal)
                 {
-                    // Other reasons may pass, so it asks again.
+                    // Other reasons may be temporary, so the command is sent again.
                     refusal = RefusalOf(message) ?? refusal;
                     if (refusal == DeviceCommands.HistoryIsOff)
                     {
@@ -138,13 +140,14 @@ internal sealed class DeviceHistory(ILiveBoard live, DeviceId device, TimeSpan t
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            // Not an agent's.
+            // The message is not from an agent.
         }
 
         return null;
     }
 
-    // Commands are not retained, and the subscription may come second at a busy broker. The answer to the same mark is the same.
+    // Repeats the command, because it is not retained and a busy broker may process the subscription after it. The same mark gets the same
+    // answer.
     private async Task AskAsync(TimeSpan span, CancellationToken cancellationToken)
     {
         var until = Until?.UtcDateTime.ToString(UtcSeconds.Form, CultureInfo.InvariantCulture);

@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 namespace FlameEdge.Watching;
 
 /// <summary>A watched device as topics name it.</summary>
-/// <param name="Agent">Whose monitor it is.</param>
+/// <param name="Agent">The agent that monitors the device.</param>
 /// <param name="Dataset">The telemetry dataset.</param>
 /// <param name="Device">The device as a topic's level; <c>all</c> for all together.</param>
 internal readonly record struct DeviceId(AgentId Agent, string Dataset, string Device)

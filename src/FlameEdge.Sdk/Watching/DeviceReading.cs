@@ -2,29 +2,29 @@ using FlameEdge.Live;
 
 namespace FlameEdge.Watching;
 
-/// <summary>A watched device as its retained messages and its agent's life sign show it.</summary>
+/// <summary>A watched device, as its retained messages and its agent's alive message show it.</summary>
 /// <param name="Id">Which device it is.</param>
 internal sealed record DeviceReading(DeviceId Id)
 {
-    /// <summary>What it shows; null where nothing stands.</summary>
+    /// <summary>The device's state; null if there is no retained state.</summary>
     public Posted<LiveState>? State { get; init; }
 
-    /// <summary>Why it needs attention; null where it does not.</summary>
+    /// <summary>The device's alarm; null if there is none.</summary>
     public Posted<LiveAlarm>? Alarm { get; init; }
 
-    /// <summary>What people are asked about it; null where nothing is open.</summary>
+    /// <summary>The open question about the device; null if there is none.</summary>
     public Posted<LiveQuestion>? Question { get; init; }
 
     /// <summary>The last request that its agent has refused, until another one takes effect; null for none.</summary>
     public Posted<LiveRefusal>? Refusal { get; init; }
 
-    /// <summary>True while its agent is lost: what it shows now is unknown.</summary>
+    /// <summary>True while the agent is lost, so the device's current state is unknown.</summary>
     public bool IsLost { get; init; }
 
-    /// <summary>Its own name, which may be any text.</summary>
+    /// <summary>The device's own name, which may be any text.</summary>
     public string Name => State?.Value.Device ?? Id.Device;
 
-    /// <summary>How it is, in one word.</summary>
+    /// <summary>The condition that follows from the messages.</summary>
     public DeviceCondition Condition =>
         this switch
         {
@@ -36,10 +36,10 @@ internal sealed record DeviceReading(DeviceId Id)
             _ => DeviceCondition.Ok,
         };
 
-    /// <summary>True while it sends without an alarm, and its agent does not yet know what is usual for it.</summary>
+    /// <summary>True while the device sends data without an alarm and its agent is still learning its usual values.</summary>
     public bool IsLearning => this is { Condition: DeviceCondition.Ok, State.Value.LearningUntil: not null };
 
-    /// <summary>The alarm in words, without the device; empty without one.</summary>
+    /// <summary>The alarm's text without the device's name; empty if there is no alarm.</summary>
     public string Text =>
         State?.Value is { Text.Length: > 0 } state ? state.Text
         : Alarm?.Value.Text is not { } text ? string.Empty

@@ -4,14 +4,14 @@ using FlameEdge.Live;
 
 namespace FlameEdge.Watching;
 
-/// <summary>What people say about a device, as monitors read it.</summary>
+/// <summary>Formats people's answers about a device as monitors read them.</summary>
 internal static class DeviceWords
 {
-    /// <summary>An answer: to a question, or a plain word.</summary>
+    /// <summary>Formats an answer as JSON if there is a question, otherwise as a plain word.</summary>
     public static string Answer(LiveQuestion? question, string answer) =>
         question is null ? answer : new JsonObject { ["id"] = question.Id, ["class"] = answer }.ToJsonString();
 
-    /// <summary>An answer about a time.</summary>
+    /// <summary>Formats a label for a period.</summary>
     public static string Label(DateTimeOffset from, DateTimeOffset to, string label) =>
         new JsonObject
         {

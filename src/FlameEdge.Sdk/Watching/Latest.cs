@@ -3,8 +3,10 @@ using System.Threading.Channels;
 
 namespace FlameEdge.Watching;
 
-/// <summary>Items that have changed and were not read yet, each once: a slow reader gets the newest state, and nothing grows.</summary>
-/// <param name="keyOf">What an item is about.</param>
+/// <summary>
+/// Buffers the newest unread item for each key. A slow reader gets the newest state, and the buffer holds at most one item per key.
+/// </summary>
+/// <param name="keyOf">Returns an item's key.</param>
 internal sealed class Latest<TKey, T>(Func<T, TKey> keyOf)
     where TKey : notnull
     where T : class
@@ -14,9 +16,9 @@ internal sealed class Latest<TKey, T>(Func<T, TKey> keyOf)
     private readonly Queue<TKey> _order = new();
     private readonly Channel<bool> _news = Channel.CreateBounded<bool>(1);
 
-    /// <summary>Each item that a source reports, until it ends or is cancelled. Call it once.</summary>
+    /// <summary>Streams the items that a source reports, until it ends or is cancelled. Call it only once.</summary>
     /// <param name="source">Reports items, several at a time.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="cancellationToken">Ends the stream.</param>
     public async IAsyncEnumerable<T> WatchAsync(
         Func<CancellationToken, IAsyncEnumerable<IReadOnlyCollection<T>>> source,
         [EnumeratorCancellation] CancellationToken cancellationToken
@@ -58,7 +60,7 @@ internal sealed class Latest<TKey, T>(Func<T, TKey> keyOf)
         }
         catch (Exception error)
         {
-            // The reader gets it.
+            // Passes the exception to the reader.
             _news.Writer.TryComplete(error);
         }
     }

@@ -2,13 +2,13 @@ using System.Globalization;
 
 namespace FlameEdge.Watching;
 
-/// <summary>How people read that an agent does not yet know what is usual for a device.</summary>
+/// <summary>The texts shown while an agent is still learning a device's usual values.</summary>
 internal static class LearningWords
 {
-    /// <summary>People read it in place of <c>ok</c>. In JSON the condition stays <c>ok</c>.</summary>
+    /// <summary>Shown in place of <c>ok</c>. In JSON the condition stays <c>ok</c>.</summary>
     public const string Word = "learning";
 
-    /// <summary>The same in a few words.</summary>
+    /// <summary>The longer form of the word.</summary>
     public const string Activity = "learns what is usual";
 
     private const int MostHours = 48;

@@ -8,20 +8,20 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Watching;
 
-/// <summary>Reads what agents report of live data: all devices first, then those that change.</summary>
-/// <param name="live">Where devices are reported.</param>
-/// <param name="bulletin">Where agents' life signs stand.</param>
-/// <param name="self">Whose own life sign shows that the broker has answered.</param>
-/// <param name="isShown">The agents whose devices count.</param>
+/// <summary>Streams what agents report about live data: all devices first, then those that change.</summary>
+/// <param name="live">The source of the devices' messages.</param>
+/// <param name="bulletin">The source of the agents' alive messages.</param>
+/// <param name="self">This client. Its own alive message shows that the broker has answered.</param>
+/// <param name="isShown">Selects the agents whose devices are included.</param>
 /// <param name="time">The clock.</param>
 internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self, Predicate<AgentId> isShown, TimeProvider time)
 {
     private const int Capacity = 4096;
 
-    // Retained messages come in one go after a subscription; silence of this length is their end.
+    // Retained messages arrive in one burst after a subscription. A pause of this length marks the end.
     private static readonly TimeSpan s_quiet = TimeSpan.FromMilliseconds(400);
 
-    // Some brokers give a subscription with wildcards nothing that is retained, not even the own life sign.
+    // Some brokers send no retained messages for wildcards, not even this client's own alive message.
     private static readonly TimeSpan s_longestSilence = TimeSpan.FromSeconds(3);
 
     private static readonly LiveKind[] s_kinds = [LiveKind.State, LiveKind.Alarm, LiveKind.Question, LiveKind.Refusal];
@@ -71,7 +71,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
         }
     }
 
-    // False if the broker has not sent this program's own life sign, which it retains.
+    // Returns false if the broker has not sent this client's own retained alive message.
     private async Task<bool> GatherAsync(CancellationToken cancellationToken)
     {
         using var deadline = new Deadline(s_longestSilence, time, cancellationToken);
@@ -90,7 +90,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // That was all.
+            // No more retained messages have arrived.
         }
 
         return hasAnswered;
@@ -117,7 +117,7 @@ internal sealed class LiveFeed(ILiveBoard live, IBulletin bulletin, AgentId self
         return _picture.Take(message) is { } device ? [device] : [];
     }
 
-    // No agent posts under other names.
+    // Agents publish only under safe names.
     private static bool IsName(LiveTopic topic) =>
         SafeName.IsSafe(topic.Agent.Value) && SafeName.IsSafe(topic.Dataset) && SafeName.IsSafe(topic.Device);
 

@@ -4,7 +4,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Watching;
 
-/// <summary>Puts the messages about live data together: what is known of each device.</summary>
+/// <summary>Combines the messages about live data into the current reading of each device.</summary>
 internal sealed class LivePicture
 {
     private readonly Dictionary<DeviceId, DeviceReading> _devices = [];
@@ -66,7 +66,7 @@ internal sealed class LivePicture
         return device;
     }
 
-    /// <summary>Takes an agent's life sign; the devices that it changes.</summary>
+    /// <summary>Records whether an agent is lost. Returns the devices that change.</summary>
     public IReadOnlyList<DeviceReading> Take(AgentId agent, bool isLost)
     {
         if (!(isLost ? _lost.Add(agent) : _lost.Remove(agent)))
@@ -85,7 +85,7 @@ internal sealed class LivePicture
     private static bool HasObeyed(LiveState? before, LiveState now) =>
         before?.Answer != now.Answer || (before?.Paused is null) != (now.Paused is null);
 
-    // A list may lack what its type promises.
+    // A list from JSON may contain nulls, although its type allows none.
     private static bool AreWhole(IReadOnlyList<LiveReason>? reasons) =>
         reasons?.All(static reason => reason is { Value: not null }) == true;
 

@@ -3,13 +3,13 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace FlameEdge.Watching;
 
-/// <summary>A message's value, and its JSON with the keys that this version does not know.</summary>
+/// <summary>A parsed message together with its JSON, which includes keys that this version does not know.</summary>
 /// <param name="Value">What this version understands.</param>
-/// <param name="Json">All of it.</param>
+/// <param name="Json">The complete JSON.</param>
 internal sealed record Posted<T>(T Value, JsonElement Json)
     where T : class
 {
-    /// <summary>Reads a message; null where it is not what its topic promises.</summary>
+    /// <summary>Parses a message. Returns null if it is not valid JSON of this type.</summary>
     public static Posted<T>? Read(ReadOnlyMemory<byte> payload, JsonTypeInfo<T> type)
     {
         try

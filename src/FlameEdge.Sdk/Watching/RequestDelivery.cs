@@ -10,25 +10,25 @@ namespace FlameEdge.Watching;
 
 /// <summary>Sends an answer or a command to a device's agent.</summary>
 /// <remarks>
-/// A cluster keeps nothing for an agent that is away, and a request must not be carried out twice. So there the request goes once,
-/// between two pings. The agent handles all three in order, and its second reply shows that the request has arrived.
+/// A cluster stores nothing for an offline agent, and a request must not run twice. In a cluster, the request is therefore sent once,
+/// between two pings. The agent handles all three in order, so its second reply shows that the request has arrived.
 /// </remarks>
 internal sealed class RequestDelivery(ILiveBoard live, TimeProvider time)
 {
-    /// <summary>How long it waits for an agent that changes its node.</summary>
+    /// <summary>How long to wait for an agent that is reconnecting to another node.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long it waits for the reply after the request.</summary>
+    /// <summary>How long to wait for the reply after the request.</summary>
     public static readonly TimeSpan ReplyTime = TimeSpan.FromSeconds(4);
 
     private const int MarkBytes = 6;
     private static readonly TimeSpan s_pingAgain = TimeSpan.FromSeconds(1);
 
-    /// <summary>Sends it, and in a cluster waits until the agent has it.</summary>
+    /// <summary>Sends the request. In a cluster, also waits until the agent has received it.</summary>
     /// <param name="topic">The device's topic for answers or commands.</param>
     /// <param name="state">The device's last state, which shows whether its agent uses a cluster.</param>
     /// <param name="text">The request.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the request.</param>
     /// <exception cref="ChannelException">The broker refuses it, or it did not arrive.</exception>
     public async Task SendAsync(LiveTopic topic, LiveState? state, string text, CancellationToken cancellationToken)
     {

@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace FlameEdge.Writing;
 
-/// <summary>Writes JSON to a text stream in pieces, so that a plan of a million workers never stands in memory as text.</summary>
+/// <summary>Writes JSON to a text stream in pieces, so that a plan of a million workers is never in memory as one text.</summary>
 internal sealed class JsonText : IDisposable
 {
     private const int PieceBytes = 1 << 16;
@@ -17,10 +17,10 @@ internal sealed class JsonText : IDisposable
         Json = new(_buffer, new() { Indented = true, NewLine = "\n" });
     }
 
-    /// <summary>Where the values go.</summary>
+    /// <summary>The writer for the values.</summary>
     public Utf8JsonWriter Json { get; }
 
-    /// <summary>Hands over what has been written once there is enough of it. Call it between values.</summary>
+    /// <summary>Flushes the buffer to the stream if it is full enough. Call it between values.</summary>
     public void Drain()
     {
         if (Json.BytesPending + _buffer.WrittenCount > PieceBytes)

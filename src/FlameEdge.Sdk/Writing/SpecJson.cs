@@ -4,13 +4,16 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Writing;
 
-/// <summary>Writes a job's resolved tree as JSON that reads as the same job: comments and parameters are gone, for nothing refers to them any more.</summary>
+/// <summary>
+/// Writes a job's resolved tree as JSON that describes the same job. Omits comments and parameters, because nothing refers to them any
+/// more.
+/// </summary>
 internal static partial class SpecJson
 {
     /// <summary>Writes a whole job.</summary>
     public static void Write(JsonText text, SpecNode root) => Write(text, root, isRoot: true);
 
-    /// <summary>A text as a job must write it, so that no part of it is taken for a parameter.</summary>
+    /// <summary>Escapes a text, so that the job reader treats no part of it as a parameter.</summary>
     public static string Escaped(string text) => Parameter().Replace(text, match => $"${match.Value}");
 
     private static void Write(JsonText text, SpecNode node, bool isRoot)
@@ -60,12 +63,12 @@ internal static partial class SpecJson
         }
         else
         {
-            // What looks like a parameter by now is meant as it stands, and the next reader must be told so.
+            // Parameters are already resolved. Text that still looks like one is literal and must be escaped for the next reader.
             json.WriteStringValue(Escaped(scalar.Text));
         }
     }
 
-    /// <summary>What JSON writes without quotes.</summary>
+    /// <summary>Matches the values that JSON writes without quotes.</summary>
     [GeneratedRegex(@"^(true|false|-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?)\z", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Plain();
 

@@ -4,7 +4,7 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Modules;
 
-/// <summary>A convolution over images with square windows and stride 1, at zero until it is initialized.</summary>
+/// <summary>A 2-D convolution with a square kernel and stride 1. Its weights are zero until it is initialized.</summary>
 internal sealed class ConvolutionModule : nn.Module<Tensor, Tensor>
 {
     private static readonly long[] s_ones = [1, 1];

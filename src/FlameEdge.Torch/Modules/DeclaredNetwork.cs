@@ -5,7 +5,9 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Modules;
 
-/// <summary>Builds declared models of modules; tensors, names and start are the model's, so no generator of torch's is used.</summary>
+/// <summary>
+/// Builds torch modules for a declared model. Tensors, names and initial values come from the model, so torch's generator is not used.
+/// </summary>
 internal static class DeclaredNetwork
 {
     public static Network Of(DeclaredModel model)

@@ -7,8 +7,11 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Modules;
 
-/// <summary>The tensors of a module in two contiguous buffers, values and gradients: the module's own tensors are views of them.</summary>
-/// <remarks>Trainable tensors come first, then running statistics. Writing values is for the time between a backward and the next forward pass: autograd does not notice it.</remarks>
+/// <summary>Holds a module's values and gradients in two contiguous buffers. The module's own tensors are views of them.</summary>
+/// <remarks>
+/// Trainable tensors come first, then running statistics. Write values only between a backward pass and the next forward pass, because
+/// autograd does not notice the change.
+/// </remarks>
 internal sealed class FlatTensors : IDisposable
 {
     private readonly Tensor _values;
@@ -48,13 +51,16 @@ internal sealed class FlatTensors : IDisposable
     /// <summary>All gradients, in layout order; zero at running statistics.</summary>
     public ReadOnlySpan<float> GradientValues => MemoryMarshal.Cast<byte, float>(_gradients.bytes);
 
-    /// <summary>What is learned, [count].</summary>
+    /// <summary>The trainable values, [count].</summary>
     public Tensor Parameters { get; }
 
-    /// <summary>Where backward passes add the gradients of what is learned, [count].</summary>
+    /// <summary>The gradients of the trainable values, [count]. Backward passes add to them.</summary>
     public Tensor Gradients { get; }
 
-    /// <summary>Takes over the tensors of <paramref name="module"/> in the order of their registration; those that <paramref name="spec"/> freezes stay out and as they are.</summary>
+    /// <summary>
+    /// Takes over the tensors of <paramref name="module"/> in registration order. Tensors that <paramref name="spec"/> freezes are left out
+    /// and do not change.
+    /// </summary>
     /// <exception cref="ModelMismatchException">A tensor is not float32, or nothing is left to learn.</exception>
     public static FlatTensors Of(nn.Module<Tensor, Tensor> module, ModelSpec spec)
     {
@@ -69,7 +75,7 @@ internal sealed class FlatTensors : IDisposable
             parameter.requires_grad_(false);
         }
 
-        // Counters of batches are whole numbers, mean nothing to others, and stay with the module.
+        // Batch counters are integers that only this module needs, so they are left out.
         return new FlatTensors([
             .. learned
                 .Where(pair => !frozen.Contains(pair.name))

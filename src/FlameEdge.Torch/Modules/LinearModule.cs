@@ -4,7 +4,10 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Modules;
 
-/// <summary>A fully connected layer. Torch's own draws its start from a generator that the whole process shares; this one draws nothing.</summary>
+/// <summary>
+/// A fully connected layer that starts at zero. Torch's own layer draws its initial values from the generator that the whole process
+/// shares.
+/// </summary>
 internal sealed class LinearModule : nn.Module<Tensor, Tensor>
 {
     private readonly Parameter _weight;

@@ -4,7 +4,7 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Modules;
 
-/// <summary>Takes in a module that the program brought along, after a trial with one sample.</summary>
+/// <summary>Wraps a module that the program provides, after testing it with one sample.</summary>
 internal static class ModuleNetwork
 {
     private const ulong FrozenSeed = 0;
@@ -41,7 +41,7 @@ internal static class ModuleNetwork
         return create(sampleShape, classCount);
     }
 
-    // A module draws its start when it is made: another one is made, and gives its values away.
+    // A module draws its initial values when it is created. So this creates a second module and copies its values.
     private static void Draw(
         ModelSpec spec,
         ModuleFactory create,

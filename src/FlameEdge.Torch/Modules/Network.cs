@@ -26,7 +26,7 @@ internal sealed class Network(
 
     public FlatTensors Tensors => tensors;
 
-    /// <summary>True where the module may draw numbers while it trains, as dropout does.</summary>
+    /// <summary>True if the module may use random numbers during training, as dropout does.</summary>
     public bool MayDraw { get; init; }
 
     public void Initialize(ulong seed) => start(seed, tensors.Values);
@@ -41,5 +41,5 @@ internal sealed class Network(
     }
 }
 
-/// <summary>Writes a model's first values.</summary>
+/// <summary>Writes a model's initial values.</summary>
 internal delegate void FirstValues(ulong seed, Span<float> values);

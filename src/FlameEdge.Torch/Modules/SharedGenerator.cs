@@ -2,12 +2,12 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Modules;
 
-/// <summary>Torch's own generator, which the whole process shares: who draws from it takes a turn, so that a seed always gives the same numbers.</summary>
+/// <summary>Locks torch's process-wide random generator, so that a seed always gives the same numbers.</summary>
 internal static class SharedGenerator
 {
     private static readonly Lock s_turn = new();
 
-    /// <summary>Waits for the turn and begins it at <paramref name="seed"/>; it ends with disposal.</summary>
+    /// <summary>Takes the lock and seeds the generator with <paramref name="seed"/>. Dispose the result to release the lock.</summary>
     public static Lock.Scope Seed(ulong seed)
     {
         var turn = s_turn.EnterScope();

@@ -1,12 +1,12 @@
 namespace FlameEdge.Torch.Native;
 
-/// <summary>What a convolution gives forward and backward, row by row.</summary>
+/// <summary>The output and gradients of a convolution, in row-major order.</summary>
 internal sealed record ConvolutionResult(float[] Output, float[] InputGradient, float[] WeightGradient)
 {
-    // A library may choose a transform that rounds. What it computes wrong is off by whole numbers or is not finite.
+    // A library may use a transform that rounds slightly. A wrong result is off by whole numbers or is not finite.
     private const float Tolerance = 0.01f;
 
-    /// <summary>True where all values agree; a value that is no number agrees with none.</summary>
+    /// <summary>True if all values agree within the tolerance. NaN never agrees.</summary>
     public bool IsSameAs(ConvolutionResult other) =>
         AreSame(Output, other.Output) && AreSame(InputGradient, other.InputGradient) && AreSame(WeightGradient, other.WeightGradient);
 

@@ -2,7 +2,10 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Native;
 
-/// <summary>A small 2-D convolution of whole numbers, which floats add without rounding: its right results are the same bits in whatever order a library sums.</summary>
+/// <summary>
+/// A small 2-D convolution of whole numbers. Floats add these without rounding, so the correct result does not depend on the order of
+/// summation.
+/// </summary>
 /// <param name="Inputs">Channels that go in.</param>
 /// <param name="Outputs">Channels that come out.</param>
 /// <param name="Size">Height and width of the input.</param>
@@ -12,17 +15,17 @@ internal sealed record KnownConvolution(int Inputs, int Outputs, int Size, int K
 {
     private const int Batch = 2;
 
-    // One for each way in which oneDNN was seen to fail on a processor that hides its cache sizes: the gradient of the input with few channels,
-    // the output with channels that fill no vector, and the gradient of the input with a stride.
+    // One case for each oneDNN failure seen on a processor that hides its cache sizes. These are the input gradient with few channels, the
+    // output with channels that do not fill a vector, and the input gradient with a stride.
     private static readonly KnownConvolution[] s_all = [new(3, 4, 6, 3, 1), new(17, 20, 6, 3, 1), new(48, 16, 7, 3, 2)];
 
     private int OutputSize => ((Size - Kernel) / Stride) + 1;
 
-    /// <summary>True where <paramref name="convolve"/> gives the right output and gradients for every known convolution.</summary>
+    /// <summary>True if <paramref name="convolve"/> gives the right output and gradients for every known convolution.</summary>
     public static bool AreAllRight(Func<KnownConvolution, ConvolutionResult> convolve) =>
         s_all.All(known => convolve(known).IsSameAs(known.ByHand()));
 
-    /// <summary>The results by definition: every product of an input, a weight and the output they meet in.</summary>
+    /// <summary>Computes the expected results directly from the definition of a convolution.</summary>
     public ConvolutionResult ByHand()
     {
         var input = Numbers(Batch * Inputs * Size * Size, 7);
@@ -63,7 +66,7 @@ internal sealed record KnownConvolution(int Inputs, int Outputs, int Size, int K
         return new(Floats(output), Floats(gradients[0]), Floats(gradients[1]));
     }
 
-    // Whole numbers from -2 to 2 without a pattern that a shifted read would repeat.
+    // Whole numbers from -2 to 2, in a pattern that changes if a read is shifted.
     private static float[] Numbers(int count, int factor) =>
         [.. Enumerable.Range(0, count).Select(index => (float)((((long)index * index * factor) + index) % 11 % 5) - 2)];
 

@@ -6,19 +6,21 @@ using System.Text.RegularExpressions;
 
 namespace FlameEdge.Torch.Native;
 
-/// <summary>Finds and loads libtorch and TorchSharp's binding to it, and puts the loader's complaint into words of cause and remedy.</summary>
+/// <summary>
+/// Finds and loads libtorch and TorchSharp's binding to it. Turns a loader error into a message with the cause and the remedy.
+/// </summary>
 internal static partial class NativeLibraries
 {
     private const int RegexBoundMilliseconds = 1000;
 
-    // libtorch first: the binding then finds it loaded, wherever it lies.
+    // Loads libtorch first, so that the binding finds it already loaded, whatever its folder.
     private static readonly (string File, string Package)[] s_libraries =
     [
         ("libtorch.so", "libtorch-cpu-linux-x64"),
         ("libLibTorchSharp.so", "TorchSharp"),
     ];
 
-    /// <summary>Where the host looks for native libraries.</summary>
+    /// <summary>The folders that the host searches for native libraries.</summary>
     public static IEnumerable<string> Folders() =>
         [
             AppContext.BaseDirectory,
@@ -28,7 +30,7 @@ internal static partial class NativeLibraries
             ),
         ];
 
-    /// <summary>Loads the libraries from <paramref name="folders"/>; null, or what stands in the way.</summary>
+    /// <summary>Loads the libraries from <paramref name="folders"/>. Returns an error text, or null on success.</summary>
     public static string? FaultOf(IEnumerable<string> folders)
     {
         foreach (var (file, package) in s_libraries)
@@ -57,7 +59,8 @@ internal static partial class NativeLibraries
         return null;
     }
 
-    // The loader maps what the file claims: reading behind the end of one that is cut short would end the process. Section headers come last.
+    // The loader maps the size that the file declares, and reading past the end of a truncated file would crash the process. The section
+    // headers are at the end of the file.
     private static bool IsWhole(string path)
     {
         using var file = File.OpenRead(path);
@@ -85,7 +88,7 @@ internal static partial class NativeLibraries
         return $"{path} cannot be loaded: {complaint.ReplaceLineEndings(" ")}";
     }
 
-    // The versions a library offers stand as text in its table of names.
+    // A library's string table contains its versions as text.
     private static string NewestVersion(string library)
     {
         if (!File.Exists(library))

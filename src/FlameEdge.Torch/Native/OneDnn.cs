@@ -3,15 +3,15 @@ using System.Runtime.InteropServices;
 namespace FlameEdge.Torch.Native;
 
 /// <summary>
-/// The library of kernels that libtorch prefers for convolutions. On processors that hide their cache sizes, as some virtual machines do, its
-/// version 3.7 computes many of them wrong, without an error.
+/// Switches off oneDNN, the kernel library that libtorch prefers for convolutions. Version 3.7 silently computes many convolutions wrong on
+/// processors that hide their cache sizes, as some virtual machines do.
 /// </summary>
 internal static class OneDnn
 {
-    /// <summary>Makes libtorch compute without it from here on, in the whole process; false where this libtorch offers no such switch.</summary>
+    /// <summary>Switches oneDNN off for the whole process. Returns false if this libtorch has no such switch.</summary>
     public static unsafe bool TrySwitchOff()
     {
-        // It is loaded already: the loader finds it by its name alone.
+        // The library is already loaded, so its name alone finds it.
         if (
             !NativeLibrary.TryLoad("libtorch_cpu.so", out var library)
             || !NativeLibrary.TryGetExport(library, "_ZN2at13globalContextEv", out var globalContext)
@@ -25,7 +25,7 @@ internal static class OneDnn
         var context = ((delegate* unmanaged<nint>)globalContext)();
         ((delegate* unmanaged<nint, byte, void>)enableOneDnn)(context, 0);
 
-        // Next in line would be NNPACK, which writes a warning at every convolution where it does not know the processor.
+        // libtorch would fall back to NNPACK, which logs a warning for every convolution on an unknown processor.
         ((delegate* unmanaged<nint, byte, void>)enableNnpack)(context, 0);
         return true;
     }

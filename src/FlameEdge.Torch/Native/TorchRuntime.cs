@@ -3,13 +3,16 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Torch.Native;
 
-/// <summary>Brings libtorch up before TorchSharp tries: its own attempt copies half a gigabyte when it fails, and then blames a missing package.</summary>
+/// <summary>
+/// Loads libtorch before TorchSharp does. If TorchSharp's own attempt fails, it copies half a gigabyte and then wrongly reports a missing
+/// package.
+/// </summary>
 internal static partial class TorchRuntime
 {
     private static readonly Lazy<string?> s_fault = new(Load);
 
     /// <summary>Loads the native libraries once per process.</summary>
-    /// <exception cref="ModelMismatchException">They cannot be loaded; the message says why and what to do.</exception>
+    /// <exception cref="ModelMismatchException">The libraries cannot be loaded. The message gives the cause and the remedy.</exception>
     public static void Start()
     {
         if (s_fault.Value is { } fault)
@@ -18,10 +21,12 @@ internal static partial class TorchRuntime
         }
     }
 
-    /// <summary>What is special about libtorch on this machine, in one line; null before it is loaded and where nothing is.</summary>
+    /// <summary>
+    /// A one-line notice about libtorch on this computer. Null before libtorch is loaded, or if there is nothing to report.
+    /// </summary>
     public static string? Notice { get; private set; }
 
-    /// <summary>Sets how many threads one operator may use; the setting is the process's.</summary>
+    /// <summary>Sets how many threads one operator may use. The setting applies to the whole process.</summary>
     public static void UseThreads(int count)
     {
         if (TorchSharp.torch.get_num_threads() != count)
@@ -37,14 +42,14 @@ internal static partial class TorchRuntime
             return $"libtorch is on board for linux-x64 only, and this is {RuntimeInformation.RuntimeIdentifier}; train with the onnx runtime here";
         }
 
-        // Threads that spin at a barrier starve whoever shares the core: measured 10 to 170 times slower. libgomp reads this when it is
-        // loaded, from the C library's environment, which .NET's own does not reach. What the operator has set stays.
+        // Threads that spin at a barrier starve other work on the core (measured: 10 to 170 times slower). libgomp reads these variables
+        // when it loads, from the C library's environment, which .NET does not set. Existing values are kept.
         _ = SetEnvironment("OMP_WAIT_POLICY", "PASSIVE", overwrite: 0);
         _ = SetEnvironment("GOMP_SPINCOUNT", "0", overwrite: 0);
         return NativeLibraries.FaultOf(NativeLibraries.Folders()) ?? CheckConvolutions();
     }
 
-    // On one thread, where a wrong kernel shows at each of the known convolutions; the setting is the process's and stays as it was.
+    // Uses one thread, with which a faulty kernel fails each known convolution. The process-wide thread count is restored afterwards.
     private static string? CheckConvolutions()
     {
         var threads = TorchSharp.torch.get_num_threads();

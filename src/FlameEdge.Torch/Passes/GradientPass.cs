@@ -6,7 +6,7 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Passes;
 
-/// <summary>Forward and backward passes called apart, on a network in evaluation form.</summary>
+/// <summary>Runs separate forward and backward passes on a network in evaluation mode.</summary>
 internal sealed class GradientPass : IGradientPass
 {
     private readonly Network _network;
@@ -41,7 +41,8 @@ internal sealed class GradientPass : IGradientPass
         Release();
         using var scope = NewDisposeScope();
         _network.Module.eval();
-        var input = zeros(_network.BatchShape(rows), requires_grad: _activations.Length > 0); // so that even what only frozen layers lead to has a gradient
+        // Gives a gradient even to activations that only frozen layers precede.
+        var input = zeros(_network.BatchShape(rows), requires_grad: _activations.Length > 0);
         samples.Span.CopyTo(ValuesOf(input));
         _logits = scope.Detach(_network.Module.call(input).contiguous());
         ValuesOf(_logits).CopyTo(logits);
@@ -84,7 +85,7 @@ internal sealed class GradientPass : IGradientPass
         Backward(logitGradients);
         _rule.Apply();
 
-        // What was computed belongs to the parameters before the step.
+        // The logits belong to the parameters before the step.
         _logits?.Dispose();
         _logits = null;
     }
@@ -95,7 +96,7 @@ internal sealed class GradientPass : IGradientPass
         Array.ForEach(_removals, remove => remove());
     }
 
-    // What goes on is a copy: whoever comes next may overwrite it in place, or dispose it.
+    // Passes on a copy, because the next layer may overwrite it in place or dispose it.
     private Tensor Keep(int tap, Tensor output)
     {
         _activations[tap]?.Dispose();

@@ -4,7 +4,7 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Passes;
 
-/// <summary>The places of a network that can be watched: what its innermost modules give.</summary>
+/// <summary>Finds a network's tap points, which are the outputs of its innermost modules.</summary>
 internal static class Taps
 {
     /// <summary>The tap points in the order a sample passes them.</summary>

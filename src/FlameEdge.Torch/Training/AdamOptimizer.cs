@@ -4,7 +4,7 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Training;
 
-/// <summary>Adam, and AdamW where weights decay apart from the gradient.</summary>
+/// <summary>Adam, and AdamW, which applies weight decay separately from the gradient.</summary>
 /// <seealso href="https://arxiv.org/abs/1412.6980">Kingma and Ba 2015, algorithm 1</seealso>
 /// <seealso href="https://arxiv.org/abs/1711.05101">Loshchilov and Hutter 2019, algorithm 2</seealso>
 internal sealed class AdamOptimizer(TrainingSpec training, int count) : IOptimizer
@@ -40,7 +40,7 @@ internal sealed class AdamOptimizer(TrainingSpec training, int count) : IOptimiz
         _mean.mul_(_beta1).add_(gradients, _rest1);
         _square.mul_(_beta2).addcmul_(gradients, gradients, _rest2);
 
-        // Both means start at zero: what they lack of the truth is divided out.
+        // Corrects the bias of both means, which start at zero.
         using Scalar rate = -training.LearningRate / (1 - Math.Pow(training.Beta1, _steps));
         using Scalar correction = 1 / Math.Sqrt(1 - Math.Pow(training.Beta2, _steps));
         _scale.copy_(_square).sqrt_().mul_(correction).add_(_epsilon);

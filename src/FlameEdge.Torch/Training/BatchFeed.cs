@@ -5,7 +5,7 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Training;
 
-/// <summary>Brings rows of a dataset to tensors, batch after batch. Its buffers serve every round.</summary>
+/// <summary>Copies the rows of a dataset into tensors, batch by batch. Reuses its buffers in every round.</summary>
 internal sealed class BatchFeed : IDisposable
 {
     private readonly BatchOrder _order;
@@ -27,12 +27,11 @@ internal sealed class BatchFeed : IDisposable
         }
     }
 
-    /// <summary>The rows.</summary>
     public Dataset Data { get; }
 
     public int BatchesPerEpoch => _order.BatchesPerEpoch;
 
-    /// <summary>Begins anew; the order of rows depends on <paramref name="seed"/> alone.</summary>
+    /// <summary>Restarts the feed. The order of rows depends only on <paramref name="seed"/>.</summary>
     public void Start(ulong seed) => _order.Start(seed);
 
     /// <summary>The next batch: samples [rows, …sample shape] and labels [rows], or the targets [rows, labels] of measured values; valid until the next call.</summary>
@@ -45,7 +44,7 @@ internal sealed class BatchFeed : IDisposable
 
         var rows = _order.Next();
         Gather(rows);
-        return rows.Length == _order.Size ? _full : _rest!.Value; // a shorter batch has only this one length
+        return rows.Length == _order.Size ? _full : _rest!.Value; // only the last batch can be shorter
     }
 
     public void Dispose()

@@ -2,12 +2,12 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Training;
 
-/// <summary>How a gradient becomes a step, over all parameters at once.</summary>
+/// <summary>Turns a gradient into a step, for all parameters at once.</summary>
 internal interface IOptimizer : IDisposable
 {
     /// <summary>Sets its state to zero.</summary>
     void Reset();
 
-    /// <summary>Moves <paramref name="parameters"/> [count] in place; <paramref name="gradients"/> [count] may be spent on the way.</summary>
+    /// <summary>Updates <paramref name="parameters"/> [count] in place. May overwrite <paramref name="gradients"/> [count].</summary>
     void Step(Tensor parameters, Tensor gradients);
 }

@@ -3,7 +3,9 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Training;
 
-/// <summary>What training makes small: means over rows, and over the outputs of each where the target has as many.</summary>
+/// <summary>
+/// The loss functions. Each is a mean over the rows, and also over a row's outputs if the target has a value for each output.
+/// </summary>
 internal static class Losses
 {
     /// <summary>The loss of <paramref name="logits"/> against <paramref name="labels"/>, a scalar: [N, classes] against int64 [N], or [N, labels] against float32 of the same shape.</summary>

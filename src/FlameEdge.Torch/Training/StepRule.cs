@@ -5,7 +5,9 @@ using static TorchSharp.torch;
 
 namespace FlameEdge.Torch.Training;
 
-/// <summary>From gradients to the next parameters: proximal pull, correction, clipping, then the optimizer.</summary>
+/// <summary>
+/// Computes the next parameters from the gradients. Applies the proximal term, the correction, clipping, and then the optimizer.
+/// </summary>
 internal sealed class StepRule : IDisposable
 {
     private readonly FlatTensors _tensors;
@@ -24,10 +26,10 @@ internal sealed class StepRule : IDisposable
         _optimizer = training.Optimizer == OptimizerKind.Sgd ? new SgdOptimizer(training, count) : new AdamOptimizer(training, count);
     }
 
-    /// <summary>Takes the present parameters for those that the proximal term pulls to.</summary>
+    /// <summary>Makes the current parameters the anchor of the proximal term.</summary>
     public void SetAnchor() => _anchor?.copy_(_tensors.Parameters);
 
-    /// <summary>What is added to every gradient, in layout order; empty for nothing.</summary>
+    /// <summary>Sets the vector that is added to every gradient, in layout order; empty for none.</summary>
     public void SetCorrection(ReadOnlySpan<float> correction)
     {
         _correction?.Dispose();
@@ -37,7 +39,7 @@ internal sealed class StepRule : IDisposable
     /// <summary>Sets the optimizer's state to zero.</summary>
     public void Reset() => _optimizer.Reset();
 
-    /// <summary>Makes one step with the present gradients, which are spent.</summary>
+    /// <summary>Makes one step with the current gradients, and may overwrite them.</summary>
     public void Apply()
     {
         using var _ = no_grad();

@@ -6,12 +6,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge.View.Agents;
 
-/// <summary>The newest messages of every agent, and its log lines since this program's start.</summary>
-/// <param name="client">Reads them.</param>
-/// <param name="time">Clock and timers.</param>
+/// <summary>Holds the newest messages of every agent, and its log lines since this program started.</summary>
 internal sealed class AgentBoard(FlameEdgeClient client, TimeProvider time) : BackgroundService
 {
-    /// <summary>Agents that the page can show.</summary>
+    /// <summary>The maximum number of agents on the page.</summary>
     public const int Most = 5000;
 
     private static readonly BulletinTopic[] s_topics =
@@ -24,7 +22,7 @@ internal sealed class AgentBoard(FlameEdgeClient client, TimeProvider time) : Ba
     private readonly ConcurrentDictionary<string, AgentNotices> _senders = new(StringComparer.Ordinal);
     private long _version;
 
-    /// <summary>Differs after each change.</summary>
+    /// <summary>A counter that increases with each change.</summary>
     public long Version => Volatile.Read(ref _version);
 
     /// <summary>All agents by name.</summary>

@@ -3,7 +3,7 @@ using FlameEdge.View.Serving;
 
 namespace FlameEdge.View.Agents;
 
-/// <summary>JSON about agents, generated ahead of time.</summary>
+/// <summary>The source-generated JSON context for agents.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -6,11 +6,11 @@ using FlameEdge.Operating;
 
 namespace FlameEdge.View.Agents;
 
-/// <summary>The messages that one sender has posted. Controllers and tools have no birth of an agent.</summary>
+/// <summary>The latest messages of one sender. Controllers and tools have no agent birth message.</summary>
 /// <param name="Name">The sender.</param>
 internal sealed record AgentNotices(string Name)
 {
-    /// <summary>Log lines that the page shows of an agent.</summary>
+    /// <summary>The maximum number of log lines that the page shows for an agent.</summary>
     public const int MostLines = 20;
 
     private const int LongestLine = 500;
@@ -24,7 +24,7 @@ internal sealed record AgentNotices(string Name)
     /// <summary>The last lines that came as events, the oldest first.</summary>
     public IReadOnlyList<LogRow> Events { get; init; } = [];
 
-    /// <summary>The same after a message. A message under another agent's name counts as missing.</summary>
+    /// <summary>Returns a copy that includes a new message. A message under another agent's name counts as missing.</summary>
     /// <param name="notice">The message.</param>
     /// <param name="now">The time of an event that has none.</param>
     public AgentNotices With(Bulletin notice, DateTimeOffset now)

@@ -28,10 +28,10 @@ internal sealed record AgentRow(string Name, string Condition)
     /// <summary>Number of workers, also of those that did not fit the agent's message.</summary>
     public int Workers { get; init; }
 
-    /// <summary>What a person should mend.</summary>
+    /// <summary>Problems that a person should fix.</summary>
     public IReadOnlyList<string> Alerts { get; init; } = [];
 
-    /// <summary>The newest line first.</summary>
+    /// <summary>The agent's log lines, newest first.</summary>
     public IReadOnlyList<LogRow> Log { get; init; } = [];
 
     /// <summary>The row of an agent.</summary>

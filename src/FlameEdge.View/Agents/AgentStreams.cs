@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Agents;
 
-/// <summary>Sends all agents to open pages: first each of them, then those that have changed.</summary>
+/// <summary>Streams agents to open pages: first all agents, then those that have changed.</summary>
 /// <param name="board">The agents.</param>
 /// <param name="beat">Sets the pace.</param>
 /// <param name="streams">The open pages.</param>

@@ -6,10 +6,10 @@ namespace FlameEdge.View.Agents;
 /// <param name="Name">Its name.</param>
 /// <param name="Rows">Number of its rows; null if the agent has not counted them.</param>
 /// <param name="Classes">Labelled rows by class, if it comes from sensors.</param>
-/// <param name="Waiting">How far it is on the way to its first window.</param>
+/// <param name="Waiting">The dataset's progress towards its first window.</param>
 internal sealed record DatasetRow(string Name, long? Rows, IReadOnlyDictionary<string, int>? Classes, string? Waiting)
 {
-    /// <summary>The files of an agent, and what it collects from sensors.</summary>
+    /// <summary>Lists an agent's datasets, both from sensors and from files.</summary>
     public static IReadOnlyList<DatasetRow> AllOf(AgentBirth birth)
     {
         var collected = birth.Telemetry?.Select(static one => new DatasetRow(one.Key, null, one.Value.Rows, one.Value.Waiting)) ?? [];

@@ -4,22 +4,22 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>What people add to an answer.</summary>
+/// <summary>The options that people can add to an answer.</summary>
 internal abstract record AnswerRequest
 {
-    /// <summary>True if the dataset gets the class in case it lacks it.</summary>
+    /// <summary>True to add the class to the dataset if it is missing.</summary>
     public bool Add { get; init; }
 
-    /// <summary>The class of an equally long time before; null for none.</summary>
+    /// <summary>The class of the equally long period just before; null for none.</summary>
     public string? Before { get; init; }
 
-    /// <summary>True if there is nothing to add.</summary>
+    /// <summary>True if no option is set.</summary>
     public bool IsPlain => !Add && Before is null;
 
-    /// <summary>The answer to a question or an alarm, as agents read it. Without an id it is about the present.</summary>
+    /// <summary>Formats the answer to a question or an alarm for the agent. Without an id, it refers to the present.</summary>
     public string TextOf(string? id, string name) => Completed(id is null ? [] : new() { ["id"] = id }, name);
 
-    /// <summary>The answer about a time, as agents read it.</summary>
+    /// <summary>Formats the label of a period for the agent.</summary>
     public string TextOf(DateTimeOffset from, DateTimeOffset to, string name) =>
         Completed(new() { ["from"] = TextOf(from), ["to"] = TextOf(to) }, name);
 

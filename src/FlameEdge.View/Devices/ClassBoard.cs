@@ -7,15 +7,13 @@ using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>The classes of each agent's datasets. The page offers them for the same dataset on other agents.</summary>
-/// <param name="client">Reads them.</param>
-/// <param name="time">Clock and timers.</param>
+/// <summary>Holds the classes of each agent's datasets. The page offers them for the same dataset on other agents.</summary>
 internal sealed class ClassBoard(FlameEdgeClient client, TimeProvider time) : BackgroundService
 {
     private readonly ConcurrentDictionary<string, ClassRow> _rows = new(StringComparer.Ordinal);
     private long _version;
 
-    /// <summary>Differs after each change; 0 before the first one.</summary>
+    /// <summary>A counter that increases with each change; 0 before the first one.</summary>
     public long Version => Volatile.Read(ref _version);
 
     /// <summary>All datasets that have classes.</summary>

@@ -4,13 +4,13 @@ using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>The newest state of every device.</summary>
-/// <param name="client">Reads them.</param>
-/// <param name="log">Gets a line for what people must know.</param>
+/// <summary>Holds the newest state of every device.</summary>
+/// <param name="client">The source of the states.</param>
+/// <param name="log">Receives warnings for the user.</param>
 /// <param name="time">Clock and timers.</param>
 internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimeProvider time) : BackgroundService
 {
-    /// <summary>Devices that the page can show.</summary>
+    /// <summary>The maximum number of devices on the page.</summary>
     public const int Most = 5000;
 
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
@@ -18,7 +18,7 @@ internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimePr
     private string? _said;
     private long _version;
 
-    /// <summary>Differs after each change; 0 before the first one.</summary>
+    /// <summary>A counter that increases with each change; 0 before the first one.</summary>
     public long Version => Volatile.Read(ref _version);
 
     /// <summary>All devices by the id of their row.</summary>
@@ -41,7 +41,7 @@ internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimePr
             }
             catch (ChannelException error)
             {
-                // A broker that cannot be reached may come later, and rights can be given.
+                // Tries again, because the broker may become reachable or grant access later.
                 Say(error.Message);
                 Clear();
             }
@@ -79,7 +79,7 @@ internal sealed class DeviceBoard(FlameEdgeClient client, TextWriter log, TimePr
         Interlocked.Increment(ref _version);
     }
 
-    // Once in a row: it tries again and again.
+    // Skips a repeated line, because every retry would log it again.
     private void Say(string line)
     {
         if (line != _said)

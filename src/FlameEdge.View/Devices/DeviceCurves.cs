@@ -3,10 +3,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>Sends the small curves of the list.</summary>
+/// <summary>Sends the small curves that the device list shows.</summary>
 internal sealed class DeviceCurves(DeviceBoard board, FlameEdgeClient client, PageRequests requests, TimeProvider time)
 {
-    // A slow sensor has fewer windows in an hour.
+    // With fewer windows in an hour, the sensor is slow and the curve covers a day.
     private const int FewestWindows = 10;
     private static readonly TimeSpan[] s_spans = [TimeSpan.FromHours(1), TimeSpan.FromDays(1)];
     private readonly FreshCurves _fresh = new(time);
@@ -14,7 +14,7 @@ internal sealed class DeviceCurves(DeviceBoard board, FlameEdgeClient client, Pa
     /// <summary>Answers <c>/api/curve?id=AGENT/DATASET/DEVICE</c>.</summary>
     public Task SendAsync(HttpContext context)
     {
-        // An agent sends no values if its line is metered, if its owner allows no history, or if it is an older one.
+        // An agent sends no values if its connection is metered, its policy allows no history, or it is an older version.
         var id = context.Request.Query["id"].ToString();
         if (board.Find(id) is not { IsLost: false, State.Values.Count: > 0 } device)
         {
@@ -33,7 +33,7 @@ internal sealed class DeviceCurves(DeviceBoard board, FlameEdgeClient client, Pa
         await context.Response.WriteAsJsonAsync(reply, DeviceJson.Default.HistoryReply, cancellationToken: cancellationToken);
     }
 
-    // It serves other pages too, so no request cancels it. The client limits the wait.
+    // Other pages share the result, so no single request may cancel it. The client's timeout limits the wait.
     private async Task<HistoryReply> ReadAsync(LiveDevice device)
     {
         List<LiveWindow> windows = [];

@@ -5,10 +5,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>Sends a device's last hours to the page, as its agent remembers them.</summary>
+/// <summary>Fetches a device's recent history from its agent and sends it to the page.</summary>
 internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client, PageRequests requests, TimeProvider time)
 {
-    // An agent remembers seven days.
+    // An agent stores seven days.
     private static readonly TimeSpan s_longest = TimeSpan.FromDays(7);
 
     /// <summary>Answers <c>/api/history?id=AGENT/DATASET/DEVICE&amp;hours=8</c>.</summary>
@@ -43,7 +43,7 @@ internal sealed class DeviceHistories(DeviceBoard board, FlameEdgeClient client,
         };
     }
 
-    // Other texts count as 0.
+    // An invalid number counts as 0.
     private static long NumberOf(string? text) =>
         uint.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : 0;
 

@@ -3,7 +3,7 @@ using FlameEdge.View.Serving;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>JSON about devices, generated ahead of time.</summary>
+/// <summary>The source-generated JSON context for devices.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

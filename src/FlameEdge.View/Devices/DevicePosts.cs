@@ -3,10 +3,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>Passes on what people answer and order on the page.</summary>
+/// <summary>Forwards answers, labels and commands from the page to the agents.</summary>
 internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, PageRequests requests)
 {
-    /// <summary>What a device showed: the answer to a question, or without one about its alarm.</summary>
+    /// <summary>Forwards the answer to a device's question or, if there is none, to its alarm.</summary>
     public async Task AnswerAsync(HttpContext context)
     {
         if (await PageRequests.ReadAsync(context, DeviceJson.Default.DeviceRequest) is not { } request)
@@ -16,7 +16,7 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
 
         await PostAsync(context, request.Id, request.Answer, (device, answer, token) => request switch
             {
-                // With its id the answer is about this alarm, also if it has ended meanwhile.
+                // The id ties the answer to this alarm, even if the alarm has ended meanwhile.
                 { Alarm: { } alarm } => SendAsync(device, request.TextOf(alarm, answer), token),
                 { Question: { } question } when question != device.Question?.Id => throw new ArgumentException(
                     "This question is closed, and your answer was not sent. Look at the device again.",
@@ -28,7 +28,7 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
             });
     }
 
-    /// <summary>A command to a device's monitor.</summary>
+    /// <summary>Forwards a command to a device's monitor.</summary>
     public async Task CommandAsync(HttpContext context)
     {
         if (await PageRequests.ReadAsync(context, DeviceJson.Default.DeviceRequest) is { } request)
@@ -37,7 +37,7 @@ internal sealed class DevicePosts(DeviceBoard board, FlameEdgeClient client, Pag
         }
     }
 
-    /// <summary>What a device showed in a time of the last days.</summary>
+    /// <summary>Forwards a label for a period within the last days.</summary>
     public async Task LabelAsync(HttpContext context)
     {
         if (await PageRequests.ReadAsync(context, DeviceJson.Default.LabelRequest) is not { } request)

@@ -28,7 +28,7 @@ internal sealed record DeviceRow
 
     public DateTimeOffset? Paused { get; init; }
 
-    /// <summary>The most unusual first. It is a list, because JavaScript sorts keys that are numbers.</summary>
+    /// <summary>The values, most unusual first. This is a list because JavaScript reorders numeric object keys.</summary>
     public IReadOnlyList<NamedValue> Values { get; init; } = [];
 
     /// <summary><c>ok</c>, <c>alarm</c>, <c>silent</c>, <c>paused</c>, <c>lost</c>, or <c>gone</c> for a row that is to be removed.</summary>
@@ -50,7 +50,7 @@ internal sealed record DeviceRow
 
     public LiveRefusal? Refusal { get; init; }
 
-    /// <summary>The name of a device's row, the same as long as the device is there.</summary>
+    /// <summary>The id of a device's row, which stays the same while the device exists.</summary>
     public static string IdOf(LiveDevice device) => $"{device.Agent}/{device.Dataset}/{device.Id}";
 
     /// <summary>The row of a device.</summary>

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>Sends devices to open pages: first all of them, then those that have changed.</summary>
+/// <summary>Streams devices to open pages: first all devices, then those that have changed.</summary>
 /// <param name="board">The devices.</param>
 /// <param name="classes">The classes of their datasets.</param>
 /// <param name="beat">Sets the pace.</param>
@@ -16,7 +16,7 @@ internal sealed class DeviceStreams(DeviceBoard board, ClassBoard classes, Statu
     private async Task SendAsync(EventStream page, CancellationToken cancellationToken)
     {
         var copy = new PageCopy<LiveDevice>();
-        var version = 0L; // An empty board: the page waits for the first ones.
+        var version = 0L; // Version 0 is the empty board, so nothing is sent before the first devices arrive.
         var classVersion = 0L;
         await beat.RunAsync(page, SendChangesAsync, cancellationToken);
 

@@ -2,23 +2,22 @@ using FlameEdge.Live;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>The curves of the last seconds. All pages share them, so agents are asked at a limited pace. Thread-safe.</summary>
-/// <param name="time">The clock.</param>
+/// <summary>Caches curves for a few seconds. All pages share the cache, which limits the rate of requests to agents. Thread-safe.</summary>
 internal sealed class FreshCurves(TimeProvider time)
 {
-    /// <summary>Curves that agents are asked for within <see cref="Fresh"/>. A large screen shows fifty rows.</summary>
+    /// <summary>The maximum number of curves requested from agents within <see cref="Fresh"/>. A large screen shows fifty rows.</summary>
     public const int Most = 100;
 
-    /// <summary>How long a curve serves all pages.</summary>
+    /// <summary>How long a curve stays in the cache.</summary>
     public static readonly TimeSpan Fresh = TimeSpan.FromSeconds(10);
 
     private readonly Lock _gate = new();
     private readonly List<Curve> _curves = [];
 
-    /// <summary>A device's curve, which its first reader starts to read; null if too many are fresh.</summary>
+    /// <summary>Returns a device's curve, which is fetched on first use. Returns null if the cache is full and lacks this curve.</summary>
     /// <param name="id">The device's row.</param>
     /// <param name="state">Its state. A new alarm or question needs a new curve, which shows the cause.</param>
-    /// <param name="readAsync">Asks its agent.</param>
+    /// <param name="readAsync">Fetches the curve from the agent.</param>
     public Lazy<Task<HistoryReply>>? Find(string id, LiveState state, Func<Task<HistoryReply>> readAsync)
     {
         lock (_gate)

@@ -2,13 +2,15 @@ using FlameEdge.Live;
 
 namespace FlameEdge.View.Devices;
 
-/// <summary>A device's last hours as the page gets them: a list for each value, not an object for each window, which is a tenth as long.</summary>
-/// <param name="From">Begin of the time that was asked for.</param>
-/// <param name="To">Its end: now.</param>
+/// <summary>
+/// A device's history as the page receives it. It has one list per value, which is a tenth the size of one object per window.
+/// </summary>
+/// <param name="From">The start of the requested period.</param>
+/// <param name="To">The end of the requested period.</param>
 /// <param name="Times">When the windows were complete, the oldest first.</param>
 /// <param name="Signals">Their values.</param>
-/// <param name="States">What the device showed, each until the next one.</param>
-/// <param name="Classes">What people can name it.</param>
+/// <param name="States">The device's states. Each lasts until the next one.</param>
+/// <param name="Classes">The classes that people can choose.</param>
 internal sealed record HistoryReply(
     DateTimeOffset From,
     DateTimeOffset To,
@@ -18,10 +20,10 @@ internal sealed record HistoryReply(
     IReadOnlyList<string> Classes
 )
 {
-    /// <summary>The times that people have given a class.</summary>
+    /// <summary>The periods that people have labelled.</summary>
     public IReadOnlyList<LiveLabel> Labels { get; init; } = [];
 
-    /// <summary>Puts the windows of an answer together.</summary>
+    /// <summary>Combines the windows of an agent's response.</summary>
     public static HistoryReply Of(IReadOnlyList<LiveWindow> windows, DateTimeOffset from, DateTimeOffset to)
     {
         if (windows is not [var first, ..])
@@ -40,7 +42,7 @@ internal sealed record HistoryReply(
 /// <summary>A value over time.</summary>
 /// <param name="Name">Its name, such as <c>vibration.x std</c>.</param>
 /// <param name="Usual">Its usual range; null while that is not known.</param>
-/// <param name="Values">One for each time; null where it is missing.</param>
+/// <param name="Values">One value for each time; null if it is missing.</param>
 internal sealed record HistorySignal(string Name, IReadOnlyList<double>? Usual, IReadOnlyList<double> Values)
 {
     /// <summary>One value of all windows.</summary>

@@ -1,8 +1,8 @@
 namespace FlameEdge.View.Devices;
 
-/// <summary>What a device showed in a time that people have marked.</summary>
-/// <param name="Id">Its row.</param>
-/// <param name="From">Begin of the time.</param>
-/// <param name="To">End of the time.</param>
-/// <param name="Label">What it showed.</param>
+/// <summary>A label for a period that a person has marked on the page.</summary>
+/// <param name="Id">The id of the device's row.</param>
+/// <param name="From">The start of the period.</param>
+/// <param name="To">The end of the period.</param>
+/// <param name="Label">The class of the period.</param>
 internal sealed record LabelRequest(string? Id, DateTimeOffset? From, DateTimeOffset? To, string? Label) : AnswerRequest;

@@ -3,12 +3,12 @@ namespace FlameEdge.View.Jobs;
 /// <summary>The newest events of a job.</summary>
 internal sealed class EventBook
 {
-    /// <summary>Most events that are kept.</summary>
+    /// <summary>The maximum number of events that are kept.</summary>
     public const int Most = 100;
 
     private const int LongestText = 300;
 
-    // Placing a large job is one event for people.
+    // Placements within this time are shown as one event, because a large job has many.
     private static readonly TimeSpan s_oneGo = TimeSpan.FromSeconds(5);
 
     private readonly Queue<(EventRow Row, long Version)> _events = new();
@@ -21,7 +21,7 @@ internal sealed class EventBook
             .. _placing is { } placing && placing.Version > version ? [placing.Row] : Array.Empty<EventRow>(),
         ];
 
-    /// <summary>Takes what has happened, if it is an event for people.</summary>
+    /// <summary>Adds a job's news, if it is an event that the page shows.</summary>
     public void Take(JobNews news, long version)
     {
         if (news.Change is { Event: "place", Worker: { } worker })
@@ -45,7 +45,8 @@ internal sealed class EventBook
         }
 
         EndPlacing();
-        _placing = (new(version, news.Time, $"{worker} was given to {news.Change!.To}.", false), 1, version); // not null: just asked
+        // not null: the caller has checked it
+        _placing = (new(version, news.Time, $"{worker} was given to {news.Change!.To}.", false), 1, version);
     }
 
     private void EndPlacing()

@@ -2,10 +2,10 @@ using FlameEdge.Collaborative.Roles;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>Puts together who asked whom in a Canoe job, what was sent, and what became of it.</summary>
+/// <summary>Tracks the requests for help in a Canoe job, each with its site, helper, packet and outcome.</summary>
 internal sealed class HelpBook
 {
-    /// <summary>Most requests that are kept.</summary>
+    /// <summary>The maximum number of requests that are kept.</summary>
     public const int Most = 100;
 
     private readonly List<(HelpRow Row, long Version)> _rows = [];
@@ -13,16 +13,16 @@ internal sealed class HelpBook
     /// <summary>Requests that are new or have changed after a version, the oldest first.</summary>
     public IReadOnlyList<HelpRow> Since(long version) => [.. _rows.Where(item => item.Version > version).Select(static item => item.Row)];
 
-    /// <summary>The job has begun again.</summary>
+    /// <summary>Removes all requests, when the job starts a new run.</summary>
     public void Clear() => _rows.Clear();
 
-    /// <summary>Takes a step of a site.</summary>
+    /// <summary>Records an event of a site.</summary>
     public void Take(CanoeEvent step, DateTimeOffset time, long version)
     {
         switch (step.Event)
         {
             case "request" when step is { WholeModel: true, Peer: not null }:
-                // A live site asks for whole models again and again. Such a request gets a row when it has brought one.
+                // A live site asks for whole models repeatedly. Such a request gets a row only when a model arrives.
                 break;
             case "sent" when step.Bytes == 0:
                 break;

@@ -10,16 +10,16 @@ internal sealed record HelpRow
     /// <summary>When the answer was sent.</summary>
     public DateTimeOffset? Answered { get; init; }
 
-    /// <summary>Who asked.</summary>
+    /// <summary>The site that asked.</summary>
     public required string Site { get; init; }
 
     /// <summary>Number of the request.</summary>
     public uint? Request { get; init; }
 
-    /// <summary>Who was asked; null while the directory looks for a site.</summary>
+    /// <summary>The site that was asked; null while the directory looks for one.</summary>
     public string? Helper { get; init; }
 
-    /// <summary>What the help is about; empty for a whole model.</summary>
+    /// <summary>The classes that the request is about; empty for a whole model.</summary>
     public IReadOnlyList<string> Classes { get; init; } = [];
 
     /// <summary>Size of the answer; null before one has come.</summary>
@@ -28,13 +28,13 @@ internal sealed record HelpRow
     /// <summary>Hash of the answer.</summary>
     public string? Content { get; init; }
 
-    /// <summary>True if the site uses it, false if it does not or no longer does; null before its tests.</summary>
+    /// <summary>True if the site uses the help, false if it does not or no longer does. Null before the site has tested it.</summary>
     public bool? IsUsed { get; init; }
 
-    /// <summary>Why not, as a word of the protocol.</summary>
+    /// <summary>Why the help is not used, as a word of the protocol.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>What it has improved, in nats.</summary>
+    /// <summary>The improvement from the help, in nats.</summary>
     public double? Gain { get; init; }
 
     /// <summary>The site's accuracy before it had the help.</summary>

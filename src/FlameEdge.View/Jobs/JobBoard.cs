@@ -4,12 +4,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>The newest state of every job, and what has happened since this program's start.</summary>
-/// <param name="client">Reads them.</param>
-/// <param name="time">Clock and timers.</param>
+/// <summary>Holds the newest state of every job, and its history since this program started.</summary>
 internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : BackgroundService
 {
-    /// <summary>Jobs that the page can show.</summary>
+    /// <summary>The maximum number of jobs on the page.</summary>
     public const int Most = 1000;
 
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
@@ -17,7 +15,7 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
     private readonly ConcurrentDictionary<string, JobHistory> _histories = new(StringComparer.Ordinal);
     private long _version;
 
-    /// <summary>Differs after each change of a job's state.</summary>
+    /// <summary>A counter that increases with each change of a job's state.</summary>
     public long Version => Volatile.Read(ref _version);
 
     /// <summary>All jobs by name.</summary>
@@ -26,7 +24,7 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
     /// <summary>A job; null if there is none of this name.</summary>
     public FleetJob? Find(string name) => _jobs.GetValueOrDefault(name);
 
-    /// <summary>What has happened in a job; null if nothing is known of it.</summary>
+    /// <summary>The history of a job; null if nothing is known about the job.</summary>
     public JobHistory? HistoryOf(string name) => _histories.GetValueOrDefault(name);
 
     /// <inheritdoc/>
@@ -53,7 +51,7 @@ internal sealed class JobBoard(FlameEdgeClient client, TimeProvider time) : Back
             }
             catch (ChannelException)
             {
-                // The part with the devices reports it.
+                // DeviceBoard reports the error.
             }
 
             await Task.Delay(s_pause, time, cancellationToken);

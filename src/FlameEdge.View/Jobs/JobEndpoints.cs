@@ -4,12 +4,12 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>What the page asks the server about jobs.</summary>
+/// <summary>The HTTP endpoints for jobs.</summary>
 internal static class JobEndpoints
 {
-    /// <summary>Adds the addresses.</summary>
+    /// <summary>Adds the endpoints to the server.</summary>
     /// <param name="app">The server. Its services have a <see cref="JobBoard"/>.</param>
-    /// <param name="requests">Does what people ask for.</param>
+    /// <param name="requests">Runs the page's requests.</param>
     /// <param name="beat">Sets the pace of streams.</param>
     /// <param name="time">Clock and timers.</param>
     public static void Map(WebApplication app, PageRequests requests, StatusBeat beat, TimeProvider time)

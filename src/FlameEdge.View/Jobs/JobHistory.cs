@@ -2,7 +2,7 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>What has happened in a job and can be shown: rounds, events, and help between sites. Thread-safe.</summary>
+/// <summary>The history of a job that the page shows: rounds, events, and help between sites. Thread-safe.</summary>
 internal sealed class JobHistory
 {
     private readonly Lock _gate = new();
@@ -13,10 +13,10 @@ internal sealed class JobHistory
     private long _version;
     private long _placement;
 
-    /// <summary>Differs after each change.</summary>
+    /// <summary>A counter that increases with each change.</summary>
     public long Version => Volatile.Read(ref _version);
 
-    /// <summary>Differs after workers were given to other agents.</summary>
+    /// <summary>A counter that increases when workers may have moved to other agents.</summary>
     public long Placement => Volatile.Read(ref _placement);
 
     /// <summary>True if the job has rounds from before the start of this program.</summary>
@@ -28,7 +28,7 @@ internal sealed class JobHistory
         }
     }
 
-    /// <summary>Takes a message.</summary>
+    /// <summary>Records a job's news.</summary>
     public void Take(JobNews news)
     {
         lock (_gate)
@@ -59,7 +59,7 @@ internal sealed class JobHistory
         }
     }
 
-    /// <summary>Takes the rounds of a checkpoint.</summary>
+    /// <summary>Records the rounds of a checkpoint.</summary>
     public void Take(IReadOnlyList<RoundResult> rounds)
     {
         lock (_gate)
@@ -69,7 +69,7 @@ internal sealed class JobHistory
         }
     }
 
-    /// <summary>Takes the job's state. A new run has rounds of its own.</summary>
+    /// <summary>Records the job's state. A new run clears the rounds and the help requests.</summary>
     public void Take(FleetJob job)
     {
         lock (_gate)
@@ -87,7 +87,7 @@ internal sealed class JobHistory
         }
     }
 
-    /// <summary>What is new after a version, and the version now.</summary>
+    /// <summary>The changes after a version, and the current version.</summary>
     public (long Version, JobChanges Changes) Since(long version)
     {
         lock (_gate)

@@ -3,7 +3,7 @@ using FlameEdge.View.Serving;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>JSON about jobs, generated ahead of time.</summary>
+/// <summary>The source-generated JSON context for jobs.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -4,16 +4,18 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>Reads what only an open page of a job needs: its graph, its workers, and the rounds before this program's start.</summary>
+/// <summary>
+/// Reads the data that is needed only while a job's page is open: its graph, its workers, and the rounds before this program started.
+/// </summary>
 /// <param name="job">Name of the job.</param>
-/// <param name="client">Reads it.</param>
+/// <param name="client">The source of the data.</param>
 /// <param name="board">Knows the job's state and history.</param>
 /// <param name="time">Clock and timers.</param>
 internal sealed class JobPage(string job, FlameEdgeClient client, JobBoard board, TimeProvider time)
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
 
-    // What was refused once is hardly allowed soon after.
+    // A refused request is unlikely to be allowed soon afterwards.
     private static readonly TimeSpan s_longPause = TimeSpan.FromSeconds(30);
     private readonly ConcurrentDictionary<string, JobWorker> _workers = new(StringComparer.Ordinal);
     private bool _isRefused;
@@ -21,10 +23,10 @@ internal sealed class JobPage(string job, FlameEdgeClient client, JobBoard board
     /// <summary>The graph with its workers; null before it was read.</summary>
     public PlanRow? Plan { get; private set; }
 
-    /// <summary>Why the graph cannot be shown; null where it can.</summary>
+    /// <summary>Why the graph cannot be shown; null if it can.</summary>
     public string? PlanProblem { get; private set; }
 
-    /// <summary>Why older rounds cannot be shown; null where they can.</summary>
+    /// <summary>Why older rounds cannot be shown; null if they can.</summary>
     public string? RoundProblem { get; private set; }
 
     /// <summary>The workers that have changed after the last call.</summary>
@@ -58,7 +60,7 @@ internal sealed class JobPage(string job, FlameEdgeClient client, JobBoard board
             }
             catch (ChannelException)
             {
-                // The broker is away.
+                // The broker is unreachable, so try again after a pause.
             }
 
             await Task.Delay(s_pause, time, cancellationToken);
@@ -105,7 +107,7 @@ internal sealed class JobPage(string job, FlameEdgeClient client, JobBoard board
         }
         catch (FlameEdgeException error)
         {
-            _isRefused |= error is ChannelException; // Others mean that it is not there yet.
+            _isRefused |= error is ChannelException; // Other errors mean that the data does not exist yet.
             return (former, JobRights.Explain(error));
         }
     }

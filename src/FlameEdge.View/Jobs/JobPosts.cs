@@ -9,10 +9,12 @@ namespace FlameEdge.View.Jobs;
 /// <summary>Passes on job files and commands from the page to the controller, and fetches its models.</summary>
 internal sealed class JobPosts(FlameEdgeClient client, PageRequests requests)
 {
-    /// <summary>Longest body with a job file, in bytes. Controllers take 4 MiB; in JSON a text can be longer.</summary>
+    /// <summary>
+    /// The maximum size of a request with a job file, in bytes. Controllers accept 4 MiB, and JSON escaping can make a text longer.
+    /// </summary>
     public const int LongestFile = 8 << 20;
 
-    /// <summary>Pauses, resumes, stops or deletes a job, or takes a model back.</summary>
+    /// <summary>Pauses, resumes, stops or deletes a job, or rolls it back to its previous model.</summary>
     public async Task ControlAsync(HttpContext context)
     {
         if (await PageRequests.ReadAsync(context, JobJson.Default.JobRequest) is not { } request)

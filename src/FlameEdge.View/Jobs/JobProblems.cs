@@ -1,6 +1,6 @@
 namespace FlameEdge.View.Jobs;
 
-/// <summary>What a page cannot show of a job.</summary>
-/// <param name="Plan">Why there is no graph; null where there is one.</param>
-/// <param name="Rounds">Why there are no older rounds; null where there are.</param>
+/// <summary>The reasons why parts of a job cannot be shown.</summary>
+/// <param name="Plan">Why there is no graph; null if there is one.</param>
+/// <param name="Rounds">Why there are no older rounds; null if there are.</param>
 internal sealed record JobProblems(string? Plan, string? Rounds);

@@ -11,7 +11,7 @@ internal sealed record JobRow
     /// <summary>A phase of <see cref="JobPhase"/>; <c>unknown</c> while its controller is lost, or <c>gone</c> for a job that is to be removed.</summary>
     public required string State { get; init; }
 
-    /// <summary>Why, in words; empty for nothing.</summary>
+    /// <summary>A readable reason for the state; empty if there is none.</summary>
     public required string Reason { get; init; }
 
     public int Round { get; init; }

@@ -2,7 +2,7 @@ using FlameEdge.View.Serving;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>Sends to a page what it does not know yet of its job.</summary>
+/// <summary>Sends a job's changes to one open page.</summary>
 /// <param name="name">The job.</param>
 /// <param name="page">The page.</param>
 /// <param name="board">The jobs.</param>
@@ -15,13 +15,13 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
     private JobHistory? _history;
     private long _version;
 
-    /// <summary>Sends what is new.</summary>
+    /// <summary>Sends the changes since the last call.</summary>
     public async Task SendAsync(CancellationToken cancellationToken)
     {
         var job = board.Find(name);
         if (!ReferenceEquals(job, _job))
         {
-            var row = JobRow.Of(job ?? _job! with { IsGone = true }); // not null: one of them differs from null
+            var row = JobRow.Of(job ?? _job! with { IsGone = true }); // not null: they differ, so at most one is null
             row = row with { Classes = job?.Status.Matrix?.Classes, Importance = job?.Status.Importance };
             await page.SendAsync("job", row, JobJson.Default.JobRow, cancellationToken);
             _job = job;
@@ -30,7 +30,7 @@ internal sealed class JobSending(string name, EventStream page, JobBoard board, 
         if (!ReferenceEquals(reading.Plan, _plan))
         {
             _plan = reading.Plan;
-            await page.SendAsync("plan", _plan!, JobJson.Default.PlanRow, cancellationToken); // not null: a plan is never taken back
+            await page.SendAsync("plan", _plan!, JobJson.Default.PlanRow, cancellationToken); // not null: a plan never returns to null
         }
 
         if (reading.TakeWorkers() is { Count: > 0 } workers)

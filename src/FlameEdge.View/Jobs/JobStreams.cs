@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>Sends all jobs to open pages: first each of them, then those that have changed.</summary>
+/// <summary>Streams jobs to open pages: first all jobs, then those that have changed.</summary>
 /// <param name="board">The jobs.</param>
 /// <param name="beat">Sets the pace.</param>
 /// <param name="streams">The open pages.</param>
@@ -15,7 +15,7 @@ internal sealed class JobStreams(JobBoard board, StatusBeat beat, EventStreams s
     private async Task SendAsync(EventStream page, CancellationToken cancellationToken)
     {
         var copy = new PageCopy<FleetJob>();
-        var version = 0L; // An empty board: the page waits for the first ones.
+        var version = 0L; // Version 0 is the empty board, so nothing is sent before the first jobs arrive.
         await beat.RunAsync(page, SendChangesAsync, cancellationToken);
 
         async Task SendChangesAsync(CancellationToken token)

@@ -5,10 +5,10 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>What happens in a job as sentences for people.</summary>
+/// <summary>Turns the events of a job into sentences for the page.</summary>
 internal static class JobWords
 {
-    /// <summary>The sentence, and whether people should look at it; null for what is no event for people.</summary>
+    /// <summary>The sentence for an event, and whether it is a problem. Null if the page does not show the event.</summary>
     public static (string Text, bool IsProblem)? Of(JobNews news) =>
         news switch
         {
@@ -52,7 +52,7 @@ internal static class JobWords
         log switch
         {
             { Event: "dropped" } => ($"{agent} left out {log.Count} lines of its log.", false),
-            { Level: "information" } => null, // flame-edge job logs has them.
+            { Level: "information" } => null, // 'flame-edge job logs' shows these lines.
             { Text: { Length: > 0 } text } => ($"{agent}{(log.Worker is null ? "" : $", {log.Worker}")}: {text}", log.Level != "warning"),
             _ => null,
         };

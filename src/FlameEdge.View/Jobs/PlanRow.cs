@@ -4,7 +4,7 @@ namespace FlameEdge.View.Jobs;
 
 /// <summary>The graph of a job as the page gets it.</summary>
 /// <param name="Roles">Its roles, in the order of the job file.</param>
-/// <param name="Channels">What joins them.</param>
+/// <param name="Channels">The channels between the roles.</param>
 /// <param name="Workers">All workers, or the first <see cref="MostWorkers"/>.</param>
 /// <param name="WorkerCount">Number of all workers.</param>
 /// <param name="IsCanoe">True if its sites help each other.</param>
@@ -16,7 +16,7 @@ internal sealed record PlanRow(
     bool IsCanoe
 )
 {
-    /// <summary>Most workers that a page gets.</summary>
+    /// <summary>The maximum number of workers that a page receives.</summary>
     public const int MostWorkers = 5000;
 
     private static readonly string[] s_upperTags =
@@ -64,7 +64,7 @@ internal sealed record PlanRow(
             : new(channel.Name.Value, first.Value, second.Value);
     }
 
-    // The longest way up, as far as roles go round in no circle.
+    // The length of the longest path to the top. The bound ends the recursion if the roles form a cycle.
     private static int LevelOf(string role, ChannelRow[] channels, int bound) =>
         bound == 0
             ? 0
@@ -77,7 +77,7 @@ internal sealed record PlanRow(
 
 /// <summary>A role in the graph.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="Level">Rows below the top, where 0 is.</param>
+/// <param name="Level">The number of levels below the top, which is level 0.</param>
 internal sealed record RoleRow(string Name, int Level);
 
 /// <summary>A channel in the graph.</summary>
@@ -90,6 +90,6 @@ internal sealed record ChannelRow(string Name, string Lower, string Upper);
 /// <param name="Name">Its name.</param>
 /// <param name="Role">Its role.</param>
 /// <param name="Agent">Its agent.</param>
-/// <param name="Dataset">What it learns from.</param>
+/// <param name="Dataset">The dataset that it learns from.</param>
 /// <param name="Groups">Its group on each channel.</param>
 internal sealed record PlacedRow(string Name, string Role, string Agent, string? Dataset, IReadOnlyDictionary<string, string> Groups);

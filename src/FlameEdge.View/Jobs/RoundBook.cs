@@ -3,13 +3,13 @@ using FlameEdge.Rounds;
 
 namespace FlameEdge.View.Jobs;
 
-/// <summary>The rounds of a job that the page can show. Of a long job the older ones are thinned out.</summary>
+/// <summary>The rounds of a job that the page can show. In a long job, the older rounds are thinned out.</summary>
 internal sealed class RoundBook
 {
-    /// <summary>Most rounds that are kept.</summary>
+    /// <summary>The maximum number of rounds that are kept.</summary>
     public const int Most = 600;
 
-    /// <summary>So many of the newest ones are kept with their workers.</summary>
+    /// <summary>The number of newest rounds that keep their lists of workers.</summary>
     public const int Detailed = 30;
 
     private readonly SortedList<int, (RoundRow Row, long Version)> _rounds = [];
@@ -17,7 +17,7 @@ internal sealed class RoundBook
     private bool _hasPast;
     private int _step = 1;
 
-    /// <summary>Version since when rounds were taken away: a page must then forget those that it has.</summary>
+    /// <summary>The version at which rounds were last removed. A page with an older version must replace all its rounds.</summary>
     public long Begun { get; private set; }
 
     /// <summary>Number of the newest round; 0 without any.</summary>
@@ -30,7 +30,7 @@ internal sealed class RoundBook
     public IReadOnlyList<RoundRow> Since(long version) =>
         [.. _rounds.Values.Where(round => round.Version > version).Select(static round => round.Row)];
 
-    /// <summary>Takes a round that was just reported.</summary>
+    /// <summary>Records a round that was just reported.</summary>
     public void Take(RoundNotice notice, DateTimeOffset time, long version)
     {
         if (notice.Round < 1 || time < _newest)
@@ -54,7 +54,7 @@ internal sealed class RoundBook
         Thin(version);
     }
 
-    /// <summary>Takes what became of the workers in a round. The round itself may follow.</summary>
+    /// <summary>Records the verdicts of a round. The round's own message may arrive later.</summary>
     public void Take(VerdictsEvent verdicts, long version)
     {
         if (verdicts.Round > Last - Detailed && verdicts.Round > 0)
@@ -68,7 +68,7 @@ internal sealed class RoundBook
         }
     }
 
-    /// <summary>Takes rounds of a checkpoint. What was reported since then stays.</summary>
+    /// <summary>Records the rounds of a checkpoint. Scored rounds that are already known are kept.</summary>
     public void Take(IReadOnlyList<RoundResult> rounds, long version)
     {
         _hasPast = true;
@@ -80,7 +80,7 @@ internal sealed class RoundBook
         Thin(version);
     }
 
-    /// <summary>Forgets all: the job was started again.</summary>
+    /// <summary>Removes all rounds, when the job starts a new run.</summary>
     public void Clear(long version)
     {
         _newest = default;
@@ -95,11 +95,11 @@ internal sealed class RoundBook
         var old = _rounds.Count - Detailed - 1;
         if (old >= 0 && _rounds.GetValueAtIndex(old) is var (former, known) && former.CountedNames is not null)
         {
-            _rounds.SetValueAtIndex(old, (former.Brief(), known)); // The page has it already.
+            _rounds.SetValueAtIndex(old, (former.Brief(), known)); // Keeps the version, because the page already has this round.
         }
     }
 
-    // A new run, or one that continues from an older checkpoint.
+    // Later rounds are obsolete after a new run, or after a restart from an older checkpoint.
     private void ForgetAbove(int round, long version)
     {
         while (Last > round)

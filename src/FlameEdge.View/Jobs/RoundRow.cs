@@ -6,7 +6,7 @@ namespace FlameEdge.View.Jobs;
 /// <summary>A round as the page gets it.</summary>
 internal sealed record RoundRow
 {
-    /// <summary>Most workers in the list. The page shows only the number of all others.</summary>
+    /// <summary>The maximum number of workers in each list. The page only counts the rest.</summary>
     public const int MostNamed = 100;
 
     public required int Round { get; init; }
@@ -29,10 +29,10 @@ internal sealed record RoundRow
     /// <summary>Names of workers whose update is in the model; null if there are too many, or if they are unknown.</summary>
     public IReadOnlyList<string>? CountedNames { get; init; }
 
-    /// <summary>The others with the reason.</summary>
+    /// <summary>The workers that were not counted, each with the reason.</summary>
     public IReadOnlyList<WorkerVerdict>? Others { get; init; }
 
-    /// <summary>The newest round as its aggregator reports it in brief.</summary>
+    /// <summary>Creates a row from the aggregator's brief report of the newest round.</summary>
     public static RoundRow Of(RoundNotice notice) =>
         new()
         {
@@ -47,7 +47,7 @@ internal sealed record RoundRow
             Others =
             [
                 .. (notice.NotCounted ?? []).Select(static other => new WorkerVerdict { Worker = other.Worker, Verdict = other.Verdict }),
-            ], // The first release may leave it out.
+            ], // The first release may omit this list.
         };
 
     /// <summary>A round from the job's checkpoint.</summary>
@@ -85,6 +85,6 @@ internal sealed record RoundRow
         };
     }
 
-    /// <summary>The round as a chart needs it.</summary>
+    /// <summary>Returns the round without its lists of workers, which a chart does not need.</summary>
     public RoundRow Brief() => CountedNames is null && Others is null ? this : this with { CountedNames = null, Others = null };
 }

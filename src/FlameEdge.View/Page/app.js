@@ -1,4 +1,4 @@
-// The page of `flame-edge view`. The address says which part of it is shown.
+// The page of `flame-edge view`. The URL selects the view that is shown.
 
 import { AgentsView } from "./agents/view.js";
 import { read } from "./base/address.js";
@@ -20,8 +20,9 @@ const fleet = new Fleet();
 const news = new News(part("news"));
 const connection = new Connection(part("connection"), part("trouble"), part("certificates"));
 
-// Each has `element`, `open(parts)` for what the address says, `close()`, and `changed()` for changed devices.
-// The first one whose name stands in the address is shown, such as `device` for #device=line-1/presses/press-1; without any, all devices are.
+// Each view has `element`, `open(parts)` for the URL's parameters, `close()`, and `changed()` for changed devices.
+// The page shows the first view whose name is in the URL, such as `device` for #device=line-1/presses/press-1.
+// The default is the list of all devices.
 const views = {
   devices: new DevicesView(fleet),
   device: new DeviceView(fleet),

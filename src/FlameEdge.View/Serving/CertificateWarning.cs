@@ -5,7 +5,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>Watches the fleet's certificates and the page's own, and has a sentence for the page if some end soon.</summary>
+/// <summary>Watches the fleet's certificates and the page's own, and provides a warning if some expire soon.</summary>
 internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider time) : BackgroundService
 {
     private const int MostNames = 5;
@@ -13,10 +13,10 @@ internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider ti
 
     private volatile string? _text;
 
-    /// <summary>The sentence; null if no certificate ends soon.</summary>
+    /// <summary>The warning; null if no certificate expires soon.</summary>
     public string? Text => _text;
 
-    /// <summary>The sentence for some certificates.</summary>
+    /// <summary>Builds the warning for these certificates; null if none expires soon.</summary>
     public static string? Of(IEnumerable<MemberCertificate> members, DateTimeOffset now)
     {
         var ending = members.Where(member => member.Life.EndsSoon(now)).OrderBy(member => member.Life.Until).ToList();
@@ -34,7 +34,7 @@ internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider ti
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // The page itself reports a broker that is away.
+        // Retries silently, because the page already reports an unreachable broker.
         var retry = Retry.While<ChannelException>(static _ => true, s_betweenLooks, time, static _ => Task.CompletedTask);
         var session = await retry.ExecuteAsync(async token => await client.OpenSessionAsync(token), stoppingToken);
         var board = new CertificateBoard(session);
@@ -59,7 +59,7 @@ internal sealed class CertificateWarning(FlameEdgeClient client, TimeProvider ti
         }
         catch (ChannelException)
         {
-            // A person's login may read sensors only. Its own certificate is still watched.
+            // This login may only be allowed to read sensors. Its own certificate is still watched.
             await Task.Delay(Timeout.InfiniteTimeSpan, time, cancellationToken);
         }
     }

@@ -3,11 +3,11 @@ using Microsoft.Extensions.Hosting;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>Streams of one kind to open pages, as server-sent events. A page has one of each kind at most.</summary>
+/// <summary>Serves one kind of server-sent event stream to open pages. A page has at most one stream of each kind.</summary>
 /// <param name="lifetime">Ends all streams with the program.</param>
 internal sealed class EventStreams(IHostApplicationLifetime lifetime)
 {
-    /// <summary>Pages that can be open at once.</summary>
+    /// <summary>The maximum number of pages that can be open at once.</summary>
     public const int Most = 16;
 
     private int _open;

@@ -3,7 +3,10 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>Numbers that JSON can write; all others become <c>null</c>. A device's message can hold <c>1e999</c>, which .NET reads as infinite.</summary>
+/// <summary>
+/// Writes NaN and infinity as <c>null</c>, because JSON has neither. A device's message can hold <c>1e999</c>, which .NET reads as
+/// infinity.
+/// </summary>
 internal sealed class FiniteNumber : JsonConverter<double>
 {
     public override double Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) => reader.GetDouble();

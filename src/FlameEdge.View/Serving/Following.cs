@@ -7,7 +7,7 @@ internal static class Following
 {
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(2);
 
-    /// <summary>Starts the work again whenever it ends: a broker may come later, and rights can be given.</summary>
+    /// <summary>Restarts the work whenever it ends, because the broker may become reachable or grant access later.</summary>
     public static async Task RunAsync(Func<CancellationToken, Task> followAsync, TimeProvider time, CancellationToken cancellationToken)
     {
         while (!cancellationToken.IsCancellationRequested)
@@ -18,7 +18,7 @@ internal static class Following
             }
             catch (ChannelException)
             {
-                // The board of the devices reports it.
+                // DeviceBoard reports the error.
             }
 
             await Task.Delay(s_pause, time, cancellationToken);

@@ -27,7 +27,7 @@ internal sealed class PageCertificate
         (_stamp, _current, _looked) = (files.Stamp(), files.Certificate()!, time.GetTimestamp()); // Not null: both files are named.
     }
 
-    /// <summary>For the next connection.</summary>
+    /// <summary>The certificate for the next connection.</summary>
     public X509Certificate2 Current
     {
         get
@@ -45,7 +45,8 @@ internal sealed class PageCertificate
         }
     }
 
-    // Between the two writes certificate and key do not fit: the former certificate then stays. Open connections still use it, so it is not disposed.
+    // While only one of the two files is replaced, certificate and key do not match, and the old certificate stays. The old one is never
+    // disposed, because open connections still use it.
     private void Renew()
     {
         if (_files.Stamp() is var stamp && stamp != _stamp)

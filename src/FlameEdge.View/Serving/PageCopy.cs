@@ -1,14 +1,14 @@
 namespace FlameEdge.View.Serving;
 
-/// <summary>What a page has got of a set that changes, and so what it lacks.</summary>
+/// <summary>Tracks which items of a changing set a page has received, to find those that it lacks.</summary>
 /// <remarks>Nothing is queued: a slow page misses older states.</remarks>
 internal sealed class PageCopy<T>
     where T : class
 {
     private readonly Dictionary<string, T> _sent = new(StringComparer.Ordinal);
 
-    /// <summary>What has changed since the last call, as the page gets it from then on.</summary>
-    /// <param name="all">The set as it is, by name.</param>
+    /// <summary>Returns the changes since the last call and records them as sent.</summary>
+    /// <param name="all">The current set, by name.</param>
     /// <returns>Changed items, and those that are gone.</returns>
     public IReadOnlyList<(T Item, bool IsGone)> Renew(IEnumerable<KeyValuePair<string, T>> all)
     {

@@ -6,14 +6,16 @@ using Microsoft.Extensions.Configuration;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>Where browsers reach the page, and what they need for it. Other machines need a password and TLS.</summary>
+/// <summary>The page's endpoint and credentials. Access from other computers requires a password and TLS.</summary>
 /// <param name="Endpoint">Address and port.</param>
-/// <param name="Password">The password; null where the printed address holds a key.</param>
+/// <param name="Password">The password; null if the printed address contains a key.</param>
 /// <param name="Certificate">For TLS; null for plain HTTP.</param>
 internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password, PageCertificate? Certificate)
 {
-    /// <summary>Reads the section <c>View</c>: <c>Address</c>, <c>Port</c>, <c>PasswordFile</c>, <c>CertificateFile</c> and <c>KeyFile</c>.</summary>
-    /// <exception cref="TopologyException">Something has no meaning, or is missing.</exception>
+    /// <summary>
+    /// Reads the section <c>View</c>: <c>Address</c>, <c>Port</c>, <c>PasswordFile</c>, <c>CertificateFile</c> and <c>KeyFile</c>.
+    /// </summary>
+    /// <exception cref="TopologyException">A setting is invalid or missing.</exception>
     public static PageEntrance Read(IConfigurationSection view, TextWriter log, TimeProvider time)
     {
         var endpoint = EndpointOf(view["Address"] ?? "127.0.0.1", view["Port"] ?? "0");
@@ -50,9 +52,9 @@ internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password,
         }
     }
 
-    /// <summary>What a browser opens.</summary>
-    /// <param name="port">The port, which was a free one.</param>
-    /// <param name="key">Stands in the address where there is no password.</param>
+    /// <summary>The address to open in a browser.</summary>
+    /// <param name="port">The port that the server has bound.</param>
+    /// <param name="key">The key, which is added to the address if there is no password.</param>
     public Uri AddressOf(int port, PageKey key)
     {
         var host =

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>The files of the page, which lie in this assembly.</summary>
+/// <summary>Serves the page's files, which are embedded in this assembly.</summary>
 internal sealed class PageFiles
 {
     private const string Folder = "Page/";
@@ -39,7 +39,7 @@ internal sealed class PageFiles
 
     private static byte[] Read(string name)
     {
-        using var file = typeof(PageFiles).Assembly.GetManifestResourceStream(name)!; // It was listed.
+        using var file = typeof(PageFiles).Assembly.GetManifestResourceStream(name)!; // not null: the name comes from the resource list
         var bytes = new byte[file.Length];
         file.ReadExactly(bytes);
         return bytes;

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>What a browser must know: the random key of the printed address, which becomes a cookie.</summary>
+/// <summary>The random key that gives a browser access. It is part of the printed address and then becomes a cookie.</summary>
 internal sealed class PageKey
 {
     private const int Bytes = 16;
@@ -12,10 +12,10 @@ internal sealed class PageKey
     /// <summary>The key, in letters and digits.</summary>
     public string Text { get; } = Convert.ToHexStringLower(RandomNumberGenerator.GetBytes(Bytes));
 
-    /// <summary>True if a request's address has it.</summary>
+    /// <summary>True if a request's query has the key.</summary>
     public bool IsIn(IQueryCollection query) => IsKey(query["key"]);
 
-    /// <summary>True if a request's cookie has it.</summary>
+    /// <summary>True if a request's cookie has the key.</summary>
     public bool IsIn(HttpRequest request) => IsKey(request.Cookies[CookieOf(request)]);
 
     /// <summary>Gives the browser the cookie.</summary>
@@ -32,7 +32,7 @@ internal sealed class PageKey
             }
         );
 
-    // Pages on other ports of this machine get the same cookies, so each has a name of its own.
+    // Browsers share cookies between the ports of a host, so the name includes the port.
     private static string CookieOf(HttpRequest request) => $"flame-edge-{request.HttpContext.Connection.LocalPort}";
 
     private bool IsKey(string? text) =>

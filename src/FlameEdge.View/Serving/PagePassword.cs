@@ -6,13 +6,13 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>The password of the page, which browsers ask for by themselves.</summary>
+/// <summary>The page's password, which browsers ask for through HTTP Basic authentication.</summary>
 internal sealed class PagePassword
 {
-    /// <summary>Fewest characters that it can have.</summary>
+    /// <summary>The minimum length of the password.</summary>
     public const int Shortest = 10;
 
-    /// <summary>Wrong passwords in a minute, of all browsers together. Those that are in already stay in.</summary>
+    /// <summary>The limit on wrong passwords per minute, for all browsers together. Browsers that are signed in are not affected.</summary>
     public const int MostWrong = 10;
 
     private static readonly TimeSpan s_minute = TimeSpan.FromMinutes(1);
@@ -22,7 +22,7 @@ internal sealed class PagePassword
     private long _begun;
     private int _wrong;
 
-    /// <exception cref="TopologyException">It is too short.</exception>
+    /// <exception cref="TopologyException">The password is too short.</exception>
     public PagePassword(string password, TimeProvider time)
     {
         if (password.Length < Shortest)
@@ -37,9 +37,9 @@ internal sealed class PagePassword
         _begun = time.GetTimestamp();
     }
 
-    /// <summary>True if a request has it. It has any user name.</summary>
+    /// <summary>True if a request has the right password. Any user name is accepted.</summary>
     /// <param name="request">The request.</param>
-    /// <param name="isBlocked">True if there were too many wrong ones: then this one is not even looked at.</param>
+    /// <param name="isBlocked">True if there were too many wrong passwords, so this one was not checked.</param>
     public bool IsIn(HttpRequest request, out bool isBlocked)
     {
         isBlocked = false;
@@ -49,7 +49,7 @@ internal sealed class PagePassword
             || PasswordOf(header.Parameter) is not { } password
         )
         {
-            return false; // A browser's first request has none.
+            return false; // A browser's first request has no password.
         }
 
         lock (_gate)

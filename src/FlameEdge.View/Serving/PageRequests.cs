@@ -6,14 +6,14 @@ using Microsoft.AspNetCore.Http;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>Does what people ask for on the page, and says in words what went wrong.</summary>
-/// <param name="client">Must be connected for it.</param>
+/// <summary>Runs the page's requests and turns failures into readable error responses.</summary>
+/// <param name="client">The client, which must be connected for a request to run.</param>
 /// <param name="time">Clock and timers.</param>
 internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
 {
     private static readonly TimeSpan s_patience = TimeSpan.FromSeconds(15);
 
-    /// <summary>Reads a request's JSON. Null if it has another form; the page is then refused.</summary>
+    /// <summary>Reads a request's JSON. If it is invalid, sends an error response and returns null.</summary>
     public static async Task<T?> ReadAsync<T>(HttpContext context, JsonTypeInfo<T> type)
         where T : class
     {
@@ -37,13 +37,13 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
         return request;
     }
 
-    /// <summary>Refuses a request without what the page always sends.</summary>
+    /// <summary>Rejects a request that lacks fields which the page always sends.</summary>
     public static Task RefuseAsync(HttpContext context) =>
         Refusal.SendAsync(context, StatusCodes.Status400BadRequest, "The request is not what the page sends. Reload the page.");
 
-    /// <summary>Does it, within a bound.</summary>
-    /// <param name="context">The page's request, which this answers where something went wrong.</param>
-    /// <param name="doAsync">What to do. It answers the request itself, or leaves it without content.</param>
+    /// <summary>Runs a request with a timeout.</summary>
+    /// <param name="context">The page's request, which gets an error response on failure.</param>
+    /// <param name="doAsync">The action. It writes the response itself, or leaves it empty.</param>
     public async Task DoAsync(HttpContext context, Func<CancellationToken, Task> doAsync)
     {
         if (!client.IsConnected)
@@ -60,7 +60,7 @@ internal sealed class PageRequests(FlameEdgeClient client, TimeProvider time)
         }
         catch (ArgumentException error)
         {
-            // Without the name of the argument, which .NET writes behind it.
+            // Removes the parameter name that .NET appends to the message.
             await Refusal.SendAsync(context, StatusCodes.Status400BadRequest, error.Message.Split(" (Parameter '")[0]);
         }
         catch (TopologyException error)

@@ -4,9 +4,9 @@ using Microsoft.Extensions.Primitives;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>Refuses requests that do not come from the page, and gives every answer the headers that keep others out of it.</summary>
-/// <param name="key">What a browser keeps as a cookie. Without a password, the printed address holds it.</param>
-/// <param name="password">What people must know; null for none.</param>
+/// <summary>Rejects requests that do not come from the page, and adds security headers to every response.</summary>
+/// <param name="key">The key that a browser stores as a cookie. Without a password, the printed address contains it.</param>
+/// <param name="password">The page's password; null for none.</param>
 internal sealed class RequestGuard(PageKey key, PagePassword? password)
 {
     private static readonly (string Name, StringValues Value)[] s_headers =
@@ -85,12 +85,13 @@ internal sealed class RequestGuard(PageKey key, PagePassword? password)
         return false;
     }
 
-    // Another site can give its own name the address 127.0.0.1, and browsers then take it for the same site. With TLS it has no certificate for that.
+    // Prevents DNS rebinding, in which another site points its own name at 127.0.0.1 to count as the same site. With TLS, that site lacks a
+    // matching certificate.
     private static bool IsThisMachine(string host) =>
         host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
         || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
 
-    // Browsers send cookies to all ports of a machine, also for pages of another port.
+    // The cookie is not enough, because browsers also send it for pages on other ports of this host.
     private static bool IsFromPage(HttpRequest request) =>
         request.Headers["X-FlameEdge"] == "1"
         && string.Equals(request.Headers.Origin, $"{request.Scheme}://{request.Host}", StringComparison.OrdinalIgnoreCase);

@@ -1,8 +1,11 @@
 namespace FlameEdge.View.Serving;
 
-/// <summary>The steady part of every stream: it looks for changes four times a second, and tells a page of the broker so often that silence means a lost connection.</summary>
+/// <summary>
+/// Drives every stream. It checks for changes four times a second, and sends the broker's status as a heartbeat at least every 5 s. A page
+/// can therefore treat silence as a lost connection.
+/// </summary>
 /// <param name="client">Knows whether the broker is connected.</param>
-/// <param name="broker">The broker's address, for people.</param>
+/// <param name="broker">The broker's address, for display.</param>
 /// <param name="certificates">Watches certificates; null in a fleet without them.</param>
 /// <param name="time">Clock and timers.</param>
 internal sealed class StatusBeat(FlameEdgeClient client, string broker, CertificateWarning? certificates, TimeProvider time)
@@ -12,8 +15,8 @@ internal sealed class StatusBeat(FlameEdgeClient client, string broker, Certific
 
     /// <summary>Sends until it is cancelled.</summary>
     /// <param name="page">The page.</param>
-    /// <param name="sendChangesAsync">Sends what is new, if anything is.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <param name="sendChangesAsync">Sends the changes, if there are any.</param>
+    /// <param name="cancellationToken">Ends the stream.</param>
     public async Task RunAsync(EventStream page, Func<CancellationToken, Task> sendChangesAsync, CancellationToken cancellationToken)
     {
         bool? wasConnected = null;

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.View.Serving;
 
-/// <summary>JSON that every part of the page needs, generated ahead of time.</summary>
+/// <summary>The source-generated JSON context for types that every part of the page uses.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

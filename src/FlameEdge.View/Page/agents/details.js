@@ -5,7 +5,7 @@ import { clock, count, digits, several } from "../base/words.js";
 
 const byteUnits = { GB: 1e9, MB: 1e6, kB: 1e3 };
 
-/** The opened part of an agent's row. @param watched Number of its devices by dataset. */
+/** The details of an opened agent row. @param watched Number of its devices by dataset. */
 export function detailsOf(agent, watched) {
   const alerts = element("ul", { class: "alerts" }, ...agent.alerts.map(text => element("li", {}, text)));
   return [

@@ -2,7 +2,7 @@ import { element, shape, write } from "../base/dom.js";
 import { several } from "../base/words.js";
 import { detailsOf } from "./details.js";
 
-// What needs attention comes first. Each has its word and its sign.
+// The states, most urgent first. Each has a label and an icon.
 const states = {
   lost: ["Lost", "unknown"],
   failed: ["Stopped", "alarm"],

@@ -33,7 +33,7 @@ export class AgentsView {
       this.#list);
   }
 
-  /** Shows the part that the address names. */
+  /** Opens the view with the URL's parameters. */
   open(parts) {
     this.#open = parts.get("open") ?? "";
     this.#words.value = parts.get("find") ?? "";
@@ -46,13 +46,13 @@ export class AgentsView {
     this.#draw();
   }
 
-  /** Another part of the page is shown. */
+  /** Called when another view is shown. */
   close() {
     this.#stream?.end();
     this.#stream = null;
   }
 
-  /** Agents or their devices have changed. */
+  /** Called when agents or their devices have changed. */
   changed() {
     if (this.#timer === 0) {
       this.#timer = setTimeout(() => this.#draw(), Math.max(0, this.#drawnAt + drawEvery - performance.now()));

@@ -1,10 +1,10 @@
 import { element, write } from "./dom.js";
 import { isSameClass } from "./words.js";
 
-// A button that has just appeared under a finger was not the one that was meant.
+// Presses are ignored for this long after buttons have moved, because the person aimed at another button.
 const settleTime = 400;
 
-/** Buttons that send something, one at a time, and a line that reports how that went. */
+/** Buttons that send one request at a time, and a status line that reports the result. */
 export class Actions {
   #isSending = false;
   #moved = -settleTime;
@@ -12,7 +12,7 @@ export class Actions {
   #refusal = null;
   #awaited = null;
 
-  /** The line. */
+  /** The status line. */
   report = element("p", { class: "report", role: "status" });
 
   /** Call it when buttons have moved by themselves. */
@@ -20,7 +20,7 @@ export class Actions {
     this.#moved = performance.now();
   }
 
-  /** Takes the last answer that the agent has kept, and its last refusal. The line reports what is about the request from here. */
+  /** Takes the agent's last stored answer and last refusal. Reports either if it belongs to the request sent from here. */
   confirm(kept, refusal) {
     this.#kept = kept ?? null;
     this.#refusal = refusal ?? null;
@@ -54,14 +54,14 @@ export class Actions {
     return this.button(label, effect, send, done, { kind: "command", text });
   }
 
-  /** A button. `send` returns what went wrong, or null; `done` is then reported, or what it returns. */
+  /** Creates a button. `send` returns an error text or null. On success, `done` (a text or a function) is reported. */
   button(label, effect, send, done, request = null) {
     const button = element("button", { type: "button" }, element("strong", {}, label), effect === null ? null : element("span", {}, effect));
     button.addEventListener("click", () => this.press(send, done, request));
     return button;
   }
 
-  /** Does what a button does. Returns true if it was sent. */
+  /** Sends a button's request. Returns true if it was sent. */
   async press(send, done, request) {
     if (this.#isSending) {
       return false;
@@ -84,7 +84,7 @@ export class Actions {
     return problem === null;
   }
 
-  /** Reports something. */
+  /** Shows a text in the status line. */
   tell(text, isProblem) {
     this.#awaited = null;
     this.report.classList.toggle("problem", isProblem);

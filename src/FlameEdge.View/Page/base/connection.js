@@ -1,7 +1,7 @@
 import { write } from "./dom.js";
 import { clock } from "./words.js";
 
-/** The broker and whether it is connected. A lost connection is shown large, because all else on the page may be out of date. */
+/** Shows the connection to the broker. A lost connection is prominent, because the rest of the page may be out of date. */
 export class Connection {
   #lostAt = null;
 
@@ -12,7 +12,7 @@ export class Connection {
     this.warning = warning;
   }
 
-  /** Shows what the server says of its broker. */
+  /** Shows the broker status that the server reports. */
   status({ connected, broker, certificates }) {
     this.warning.hidden = !certificates;
     write(this.warning, certificates ?? "");
@@ -20,7 +20,7 @@ export class Connection {
     this.#show(connected ? null : `The broker ${broker} cannot be reached. Check that it runs. The page tries again by itself.`);
   }
 
-  /** The server itself is lost: it is silent, or it has refused the page. */
+  /** Shows that the server itself is silent or has refused the page. */
   lost(reason) {
     write(this.line, "Not connected");
     this.#show(reason === "refused"

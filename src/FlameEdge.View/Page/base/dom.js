@@ -1,4 +1,4 @@
-// Elements are made here, so that text from devices enters a page in one way only: as text.
+// All elements are created here, so that text from devices is always inserted as text and never as HTML.
 
 const svgNamespace = "http://www.w3.org/2000/svg";
 
@@ -7,17 +7,17 @@ export function element(name, attributes = {}, ...children) {
   return filled(document.createElement(name), attributes, children);
 }
 
-/** The same for a part of a drawing. */
+/** An SVG element with attributes and children. */
 export function drawing(name, attributes = {}, ...children) {
   return filled(document.createElementNS(svgNamespace, name), attributes, children);
 }
 
-/** The drawn sign of a state; its word stands beside it. */
+/** The icon of a state. It is hidden from screen readers, because its label is beside it. */
 export function shape(state) {
   return drawing("svg", { class: "shape", "aria-hidden": "true" }, drawing("use", { href: `#shape-${state}` }));
 }
 
-/** Writes a text only where it differs: an unchanged page costs nothing. */
+/** Sets a text only if it differs, so that an unchanged page is not redrawn. */
 export function write(target, text) {
   if (target.textContent !== text) {
     target.textContent = text;

@@ -1,29 +1,29 @@
-// An agent may be behind a slow line; the server itself answers earlier.
+// An agent may have a slow connection. The server's own timeout is shorter than this one.
 const longestWait = 20_000;
 
-/** Answers a device's question or its alarm. Returns what went wrong, in words; null if nothing did. */
+/** Answers a device's question or its alarm. Returns an error text, or null on success. */
 export const answer = (id, text, { question, alarm, add, before }) =>
   send("/api/answer", { id, answer: text, question: question?.id ?? null, alarm: alarm?.id ?? null, add, before });
 
-/** Says what a device showed from one time to another. Returns what went wrong, in words; null if nothing did. */
+/** Labels a period of a device. Returns an error text, or null on success. */
 export const label = (id, from, to, text, { add, before }) => send("/api/label", { id, from, to, label: text, add, before });
 
-/** Sends a command to a device's monitor. Returns what went wrong, in words; null if nothing did. */
+/** Sends a command to a device's monitor. Returns an error text, or null on success. */
 export const command = (id, text) => send("/api/command", { id, command: text });
 
-/** Reads from the server. Returns its `answer`, or the `problem` in words; both null where `signal` has ended it. */
+/** Reads from the server. Returns its `answer` or a `problem` text. Both are null if `signal` aborts the request. */
 export const ask = (path, signal) => request(path, { signal: AbortSignal.any([signal, AbortSignal.timeout(longestWait)]) }, signal, reply => reply.json());
 
-/** Gives a command about a job to its controller. Returns what went wrong, in words; null if nothing did. */
+/** Gives a command about a job to its controller. Returns an error text, or null on success. */
 export const controlJob = (name, text) => send("/api/job/control", { name, command: text });
 
-/** Submits a job file. Returns the job's name as `answer.name`, or the `problem` in words. */
+/** Submits a job file. Returns the job's name as `answer.name`, or a `problem` text. */
 export const submitJob = (file, text) => post("/api/job/submit", { file, text }, reply => reply.json());
 
-/** Submits the job of a dataset. Returns the job's name as `answer.name`, or the `problem` in words. */
+/** Submits the job of a dataset. Returns the job's name as `answer.name`, or a `problem` text. */
 export const learnTogether = (dataset, isShared) => post("/api/job/learn", { dataset, isShared }, reply => reply.json());
 
-/** Fetches a job's model. Returns its file as `answer`, or the `problem` in words. */
+/** Fetches a job's model. Returns its file as `answer`, or a `problem` text. */
 export const fetchModel = name => request(`/api/job/model?name=${encodeURIComponent(name)}`, {}, null, reply => reply.blob());
 
 const send = async (path, body) => (await post(path, body)).problem;
@@ -53,5 +53,5 @@ async function problemOf(reply) {
   return sentence(problem?.error) || `flame-edge view refused this with status ${reply.status}. Its log may say why.`;
 }
 
-// Messages of the server may go on after a colon elsewhere.
+// Server messages may start in lower case, because elsewhere they follow a colon.
 const sentence = text => text ? text[0].toUpperCase() + text.slice(1) : "";

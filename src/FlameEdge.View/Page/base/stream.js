@@ -1,14 +1,14 @@
-// Each kind has an event at least every 5 s. Without it for three times as long, the connection is dead.
+// Each stream has an event at least every 5 s. After three times as long without one, the connection counts as lost.
 const longestSilence = 15_000;
 const retryAfter = 3_000;
 
-/** What the server sends of one kind, over one connection. A hidden tab has none, because a browser opens only six to a server. */
+/** One stream of server-sent events. A hidden tab closes its streams, because a browser opens only six connections to a server. */
 export class Stream {
   #source = null;
   #timer = 0;
   #ended = new AbortController();
 
-  /** @param path Where the server sends it. @param handlers `open()` for a new connection, `lost(reason)`, and one for each event, by its name. */
+  /** @param path The stream's URL. @param handlers `open()` for a new connection, `lost(reason)`, and one for each event, by its name. */
   constructor(path, handlers) {
     this.path = path;
     this.handlers = handlers;
@@ -19,7 +19,7 @@ export class Stream {
     this.#follow();
   }
 
-  /** Ends it for good. */
+  /** Closes the stream permanently. */
   end() {
     this.#ended.abort();
     this.#close();

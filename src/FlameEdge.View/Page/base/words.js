@@ -9,19 +9,19 @@ const days = new Intl.DateTimeFormat("sv-SE", { year: "numeric", month: "2-digit
 /** A number of things. */
 export const count = value => whole.format(value);
 
-/** Four digits, but never a meter's reading in tens. */
+/** Four significant digits, but large values keep all whole digits, as a meter reading needs. */
 export const digits = value => (Math.abs(value) < 1000 ? fine : whole).format(value);
 
 /** A share from 0 to 1. */
 export const percent = value => `${Math.round(value * 100)} %`;
 
-/** The time of day; for another day its date too. */
+/** The time of day, with the date if it is not today. */
 export const clock = text => timeOf(text, time => `${days.format(time)} ${minutes.format(time)}`);
 
-/** The time of day; for another day only its date. */
+/** The time of day, or only the date if it is not today. */
 export const shortClock = text => timeOf(text, time => shortDays.format(time));
 
-/** A class with how sure the model is; empty without one. */
+/** A class with the model's confidence; empty if there is no class. */
 export const classOf = row => row.class === null || row.class === undefined ? "" : `${row.class}${typeof row.confidence === "number" ? ` ${percent(row.confidence)}` : ""}`;
 
 /** A measured value with its unit. */
@@ -35,7 +35,7 @@ export const numbers = row => Object.entries(row.numbers ?? {})
 /** A device's name. The only device of a dataset may have none, and then has the dataset's. */
 export const nameOf = row => row.isGroup ? `All devices of ${row.dataset}` : row.name === "all" ? row.dataset : row.name;
 
-/** A value's name in a list. Its mean needs no word. */
+/** A value's name in a list, without the suffix "mean". */
 export const valueName = name => name.replace(/ mean$/, "");
 
 /** A number with its noun, such as "1 row" or "58 rows". */
@@ -47,7 +47,7 @@ export const isSameClass = (one, other) => one.normalize().toLowerCase() === oth
 /** Milliseconds of each unit in which agents write a length of time. */
 export const units = { s: 1_000, min: 60_000, h: 3_600_000, days: 86_400_000 };
 
-/** A length of time in the largest unit of which it has two. */
+/** A duration in the largest unit that fits into it at least twice. */
 export function duration(milliseconds) {
   const unit = Object.keys(units).findLast(name => milliseconds >= 2 * units[name]) ?? "s";
   return `${Math.floor(milliseconds / units[unit])} ${unit}`;

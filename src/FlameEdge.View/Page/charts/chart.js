@@ -23,7 +23,7 @@ export class Chart {
   #ground;
   #content = { x: "number" };
 
-  /** Position that is read, and marked stretch; null without one. */
+  /** The position that is being read, and the marked range. Each is null if there is none. */
   position = null;
   marked = null;
 
@@ -96,7 +96,7 @@ export class Chart {
     }
   }
 
-  /** Nobody reads any more. */
+  /** Hides the readout. */
   leave() { this.#readout.hide(); }
 
   #renew() {
@@ -120,7 +120,7 @@ export class Chart {
   #draw() {
     const width = this.#ground.clientWidth;
     if (width === 0) {
-      return; // It is not on the page yet.
+      return; // The chart is not on the page yet.
     }
 
     const size = Math.round(letterShare * Number.parseFloat(getComputedStyle(document.documentElement).fontSize));

@@ -1,5 +1,5 @@
-// Colours are attributes of a drawing, not CSS, because a saved picture has no style sheet.
-// Lines have a contrast of at least 3 on their ground, texts of 4.5.
+// Colours are SVG attributes, not CSS, because a saved picture has no style sheet.
+// The contrast with the background is at least 3 for lines and 4.5 for text.
 
 const themes = {
   light: {
@@ -28,7 +28,7 @@ isDark.addEventListener("change", () => document.querySelectorAll(".chart").forE
 /** The colours that suit the person's theme. */
 export const colours = () => isDark.matches ? themes.dark : themes.light;
 
-/** Ground and text of a state's band. */
+/** The background and text colours of a state's band. */
 export const colourOf = (state, theme) => Object.hasOwn(theme.states, state) ? theme.states[state] : theme.states.other;
 
 /** Whether a state also shades the lines. */

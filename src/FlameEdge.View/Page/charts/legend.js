@@ -14,7 +14,7 @@ export const strokeOf = (line, panel, theme) => ({
 /** A line's name with its unit. */
 export const titleOf = line => line.unit ? `${line.name}, ${line.unit}` : line.name;
 
-/** The lines of a panel with their names and what is usual, in as many rows as they need. */
+/** The legend of a panel, with each line's name and usual range. It wraps into several rows. */
 export class Legend {
   constructor(panel, width, size) {
     const mark = size * 2;

@@ -9,7 +9,7 @@ export function widthOf(text, size, weight = 400) {
   return ruler.measureText(text).width;
 }
 
-/** The text, or as much of it as there is room for; empty where that says nothing. */
+/** Shortens a text to fit a width. Returns an empty text if fewer than two letters fit. */
 export function fitted(text, width, size, weight = 400) {
   if (widthOf(text, size, weight) <= width) {
     return text;

@@ -1,12 +1,12 @@
-// What a chart shows, in the form in which it is drawn, read out and saved.
+// The data of a chart, in the form that is drawn, read out and saved.
 
 const stretches = 400;
 
-// A pause is a gap if it is so many times longer than the pauses around it.
+// A pause is a gap if it is this many times longer than the pauses around it.
 const gapFactor = 4;
 const neighbours = 6;
 
-/** Brings lines and bands into order, and leaves out what is beyond the axis. Lines with the same `panel` or unit share an axis. */
+/** Sorts lines and bands, and drops what is outside the axis. Lines with the same `panel` or unit share an axis. */
 export function modelOf({ x, xName = "", lines = [], bands = [], from, to, nothing = "No values" }) {
   const isTime = x === "time";
   const place = value => typeof value === "number" ? value : isTime ? Date.parse(value) : Number.NaN;
@@ -31,7 +31,7 @@ export function modelOf({ x, xName = "", lines = [], bands = [], from, to, nothi
     isWhole: !isTime && stops.every(Number.isInteger),
     xName,
     nothing,
-    isEmpty: !Number.isFinite(place(from)) && stops.length === 0, // Without an axis too.
+    isEmpty: !Number.isFinite(place(from)) && stops.length === 0, // True if there is not even an axis.
     from: start,
     to: end > start ? end : start + 1,
     stops,
@@ -41,7 +41,7 @@ export function modelOf({ x, xName = "", lines = [], bands = [], from, to, nothi
   };
 }
 
-/** For each of some sorted times, whether a gap comes before it. Old windows are further apart than new ones, so only neighbours count. */
+/** For each sorted time, whether a gap precedes it. Old windows are further apart than new ones, so only neighbours count. */
 export function gapsOf(times) {
   const steps = times.slice(1).map((at, index) => at - times[index]);
   return [false, ...steps.map((step, index) => {

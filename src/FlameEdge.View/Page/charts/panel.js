@@ -19,7 +19,7 @@ export class Panel {
     this.ticks = values.length === 0 ? [] : numberTicks(this.low, this.high, Math.max(4, Math.floor(height / (size * 2.6))));
   }
 
-  /** Where a value stands. */
+  /** The vertical position of a value. */
   yOf(value) {
     return this.top + this.height * (this.high - value) / (this.high - this.low);
   }
@@ -45,6 +45,6 @@ export class Panel {
   }
 }
 
-// A value alone becomes a dot.
+// The final "h0" draws a single value as a dot.
 const pathOf = (parts, xOf, yOf) =>
   parts.map(part => `M${part.map(([at, y]) => `${xOf(at).toFixed(1)} ${yOf(y).toFixed(1)}`).join("L")}h0`).join("");

@@ -1,7 +1,7 @@
 import { colours } from "./colours.js";
 import { plot } from "./plot.js";
 
-// The same on every screen: a phone's picture must be readable in a report.
+// The size is the same on every screen, so that a picture from a phone is readable in a report.
 const width = 1_200;
 const size = 15;
 const sharpness = 2;

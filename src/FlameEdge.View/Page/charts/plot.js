@@ -9,7 +9,7 @@ import { numberTicks, timeTicks } from "./ticks.js";
 const dates = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", year: "numeric" });
 const between = (low, value, high) => Math.round(Math.min(high, Math.max(low, value)));
 
-/** Draws a whole chart. Returns the drawing, and where things are in it. */
+/** Draws a whole chart. Returns the drawing and its layout. */
 export function plot(model, { width, size, theme, title = "" }) {
   const share = model.panels.length > 1 ? [0.15, 7, 11] : [0.32, 13, 20];
   const panelHeight = between(size * share[1], width * share[0], size * share[2]);
@@ -63,7 +63,7 @@ function axis(model, top, left, right, xOf, size, theme) {
   const most = Math.max(2, Math.floor((right - left) / (size * 5.5)));
   const ticks = model.isEmpty ? [] : model.isTime ? timeTicks(model.from, model.to, most) : numberTicks(model.from, model.to, most, model.isWhole);
   const name = fitted(nameOf(model), right - left, size);
-  let free = 0; // Where the next text has room.
+  let free = 0; // The leftmost position for the next label.
   return drawing("g", {},
     drawing("line", { x1: left, x2: right, y1: top, y2: top, stroke: theme.edge }),
     ...ticks.flatMap(({ at, text }) => {
@@ -78,7 +78,7 @@ function axis(model, top, left, right, xOf, size, theme) {
     letters(name, right, top + size * 2.9, size, theme.soft, { "text-anchor": "end" }));
 }
 
-// Which day it was stands there too: a picture is looked at later, and elsewhere.
+// The axis name includes the date and time zone, because a saved picture is viewed later and elsewhere.
 function nameOf({ isTime, isEmpty, xName, from, to }) {
   if (!isTime || isEmpty) {
     return xName;

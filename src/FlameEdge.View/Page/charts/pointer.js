@@ -1,10 +1,10 @@
-// Keys and pointer on a chart: both read values at a position and mark a stretch.
+// Keyboard and pointer input for a chart. Both can read the values at a position and mark a range.
 
 const shortestDrag = 5;
 const edgeShare = 0.5;
 const jumps = { ArrowLeft: -1, ArrowRight: 1, PageUp: -0.1, PageDown: 0.1, Home: -Infinity, End: Infinity };
 
-/** @param target What is pointed at. @param chart Has `placeOf(x)`, `read(at)`, `mark(from, to, isDone)`, `leave()`, `stops` and `position`. */
+/** @param target The element that receives input. @param chart Has `placeOf(x)`, `read(at)`, `mark(from, to, isDone)`, `leave()`, `stops` and `position`. */
 export function follow(target, chart) {
   let start = null;
   let anchor = null;
@@ -41,7 +41,7 @@ export function follow(target, chart) {
     if (!isMarking) {
       earlierMark = chart.marked;
     } else if (chart.zoom?.isPinching) {
-      chart.mark(...earlierMark ?? [null, null], false); // The first finger of two has moved too early.
+      chart.mark(...earlierMark ?? [null, null], false); // Undoes the mark that the first finger of a pinch has drawn.
     }
 
     start = event.button === 0 && !chart.zoom?.isPinching ? event.offsetX : null;
@@ -80,7 +80,8 @@ export function follow(target, chart) {
     start = null; // The finger scrolls the page.
     isMarking = false;
   });
-  target.addEventListener("pointerleave", event => event.pointerType === "touch" || chart.leave()); // A lifted finger has not read yet.
+  // A touch keeps the values visible after the finger is lifted.
+  target.addEventListener("pointerleave", event => event.pointerType === "touch" || chart.leave());
   target.addEventListener("blur", () => chart.leave());
 }
 

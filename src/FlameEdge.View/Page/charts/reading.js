@@ -7,17 +7,17 @@ const times = new Intl.DateTimeFormat("en-GB", { weekday: "short", day: "numeric
 /** A position as people read it. */
 export const positionOf = (model, at) => model.isTime ? times.format(at) : `${model.xName} ${digits(at)}`.trim();
 
-/** All that a chart shows at a position, as lines of text: what it is about, then names and values. */
+/** The names and values of all lines at a position, followed by the states there. */
 export function readingsAt(model, at) {
   const states = bandsAt(model, at).map(band => ["", band.text]);
   return [...model.lines.map(line => [line.name, measured(line.values.get(at), line.unit), line]), ...states];
 }
 
-/** The same as one sentence. */
+/** The readings at a position as one text. */
 export const sentenceAt = (model, at) =>
   `${positionOf(model, at)}. ${readingsAt(model, at).map(([name, value]) => `${name} ${value === "–" ? "has no value" : value}`.trim()).join(". ")}`;
 
-/** What the chart shows as a whole, for people who do not see it. */
+/** A summary of the whole chart, for screen readers. */
 export function summaryOf(model) {
   if (model.stops.length === 0) {
     return "There are no values.";

@@ -2,7 +2,7 @@ import { drawing } from "../base/dom.js";
 import { colourOf } from "./colours.js";
 import { fitted, letters, widthOf } from "./lettering.js";
 
-/** States as bands with words, in as many rows as they need to be apart. */
+/** Draws states as labelled bands, in as many rows as needed to avoid overlaps. */
 export class Strip {
   constructor(bands, size) {
     this.rows = rowsOf(bands);
@@ -30,21 +30,21 @@ export class Strip {
     const [ground, ink] = colourOf(band.state, theme);
     const left = xOf(band.from);
     const width = Math.max(1.5, xOf(band.to) - left);
-    const gap = width > 6 ? 1 : 0; // Neighbours stay apart.
+    const gap = width > 6 ? 1 : 0; // A gap separates neighbouring bands.
     const words = this.#wordsOf(band.short ?? band.text, width - this.size);
     return drawing("g", {},
       drawing("rect", { x: left, y: top, width: width - gap, height: this.rowHeight - 3, rx: Math.min(3, width / 4), fill: ground }),
       words === "" ? null : letters(words, left + this.size / 2, this.#baseOf(top), this.size, ink, { "font-weight": 600 }));
   }
 
-  // The first word says what it is about, such as "silent for 10 s".
+  // Falls back to the first word, which names the state, as in "silent for 10 s".
   #wordsOf(text, width) {
     const [first] = text.split(" ", 1);
     return [text, first].find(words => widthOf(words, this.size, 600) <= width) ?? fitted(first, width, this.size, 600);
   }
 }
 
-// Bands that name a row stay in it; no two in a row overlap.
+// Groups bands by their `row`. Overlapping bands of a group go into additional rows.
 function rowsOf(bands) {
   const rows = [];
   for (const group of Map.groupBy(bands, band => band.row ?? "").values()) {

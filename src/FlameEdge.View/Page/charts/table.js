@@ -1,7 +1,7 @@
 import { titleOf } from "./legend.js";
 import { bandsAt } from "./model.js";
 
-// Spreadsheets take such a text for a formula, some also behind their own separator. An apostrophe makes it a text again.
+// Spreadsheets treat such text as a formula, some even after their own separator. An apostrophe marks it as text.
 const formula = /(^\s*|[;\t\r\n]\s*)(?=[=+\-@＝＋－＠])/g;
 
 /** The values as CSV (RFC 4180), with all digits and times in UTC. */
@@ -15,7 +15,7 @@ export function tableOf(model) {
   return [heads.map(cell), ...rows].map(row => `${row.join(",")}\r\n`).join("");
 }
 
-/** The file. Excel reads letters such as ° only behind a mark of their coding. */
+/** The CSV file. It starts with a byte order mark, which Excel needs to read characters such as °. */
 export const tableFile = model => new Blob(["\ufeff", tableOf(model)], { type: "text/csv;charset=utf-8" });
 
 function cell(text) {

@@ -1,4 +1,4 @@
-// Where an axis has its marks, and what stands there. Times are local.
+// The positions and labels of an axis's ticks. Times are local.
 
 const second = 1_000;
 const minute = 60 * second;
@@ -10,7 +10,7 @@ const times = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-dig
 const exactTimes = new Intl.DateTimeFormat("en-GB", { hour: "2-digit", minute: "2-digit", second: "2-digit" });
 const dates = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short" });
 
-/** Round values from one to another, at most so many of them. */
+/** Round tick values from `low` to `high`. `most` limits their number. */
 export function numberTicks(low, high, most, isWhole = false) {
   const rough = (high - low) / Math.max(1, most);
   const power = 10 ** Math.floor(Math.log10(rough));
@@ -20,14 +20,14 @@ export function numberTicks(low, high, most, isWhole = false) {
   return Array.from({ length: Math.max(0, Math.min(size, most + 2)) }, (_, index) => ({ at: (first + index) * step, text: numberText((first + index) * step, step) }));
 }
 
-/** Full hours, days and so on, as people count them where they are. */
+/** Ticks at full hours, days and so on, in local time. */
 export function timeTicks(from, to, most) {
   const step = timeSteps.find(size => (to - from) / size <= most) ?? timeSteps.at(-1);
   const midnight = new Date(from).setHours(0, 0, 0, 0);
   const ticks = [];
   for (let passed = Math.floor((from - midnight) / step) * step; ; passed += step) {
     const time = new Date(midnight);
-    time.setSeconds(passed / second); // By the clock on the wall: a day may have 23 or 25 hours.
+    time.setSeconds(passed / second); // Uses local time, because a day may have 23 or 25 hours.
     const at = time.getTime();
     if (at > to) {
       return ticks;

@@ -3,10 +3,10 @@ import { element } from "../base/dom.js";
 const step = 2;
 const shortest = 10_000;
 
-// A marked time gets this share of its length as room on each side.
+// A marked period gets this share of its length as a margin on each side.
 const aroundMark = 0.25;
 
-// So many pixels of a wheel double the time.
+// Scrolling this many pixels doubles the visible period.
 const wheelPixels = 200;
 
 /** The part of a chart's time that is shown. Buttons, keys, the wheel and two fingers change it. */
@@ -25,7 +25,7 @@ export class Zoom {
   view = null;
   element = element("div", { class: "zoom", role: "group", "aria-label": "Zoom" }, ...Object.values(this.#buttons));
 
-  /** @param target What is pointed at. @param chart Has `placeOf(x)`, `position` and `marked`. @param changed Called after each change. */
+  /** @param target The element that receives input. @param chart Has `placeOf(x)`, `position` and `marked`. @param changed Called after each change. */
   constructor(target, chart, changed) {
     Object.assign(this, { chart, changed });
     target.addEventListener("keydown", event => this.#press(event));
@@ -41,7 +41,7 @@ export class Zoom {
     return this.#fingers.size > 1;
   }
 
-  /** Takes the whole time. A view that reaches its end follows it. */
+  /** Sets the whole period. A view that touches the end moves with the end. */
   limit(from, to) {
     const shift = this.view !== null && this.view[1] >= this.#whole[1] ? to - this.#whole[1] : 0;
     this.#whole = [from, to];
@@ -76,7 +76,7 @@ export class Zoom {
     [earlier, later, whole, out].forEach(button => button.setAttribute("aria-disabled", this.view === null));
   }
 
-  // The time `around` stays where it is. Without one, the newest windows stay in sight.
+  // Zooms around the time `around`. Without it, the newest windows stay visible.
   #scale(factor, around = null) {
     const [from, to] = this.view ?? this.#whole;
     const at = around ?? (to >= this.#whole[1] ? to : (from + to) / 2);
@@ -84,7 +84,7 @@ export class Zoom {
     this.show([at + (from - at) * share, at + (to - at) * share]);
   }
 
-  // The first step goes to the marked time.
+  // The first zoom step goes to the marked period.
   #enter(around = null) {
     const [from, to] = this.view ?? this.#whole;
     const { marked } = this.chart;
@@ -105,7 +105,7 @@ export class Zoom {
     }
   }
 
-  // The wheel alone scrolls the page. Two fingers on a touchpad come as a wheel with Ctrl.
+  // The wheel alone scrolls the page. A pinch on a touchpad arrives as a wheel event with Ctrl.
   #turn(event, width) {
     if (event.ctrlKey || event.metaKey) {
       this.#scale(step ** (event.deltaY / wheelPixels), this.chart.placeOf(event.offsetX));

@@ -1,4 +1,4 @@
-// The states of a time as bands: which class the model named, what needed attention, and what people have labelled.
+// Builds the chart's bands: the classes that the model predicted, the states that needed attention, and people's labels.
 
 import { units } from "../base/words.js";
 import { gapsOf } from "../charts/model.js";
@@ -18,7 +18,7 @@ export function bandsOf({ states, labels, classes, to }, times) {
   return [...named.flatMap(band => within(band, sending)), ...needs, ...labels.map(label => labelBand(label, classes[0]))];
 }
 
-/** The time of a label in milliseconds. A label of one row needs a length too. */
+/** The period of a label in milliseconds. It lasts at least a second, so that a label of one row is visible. */
 export const periodOf = ({ from, to }) => [Date.parse(from), Math.max(Date.parse(to), Date.parse(from) + units.s)];
 
 const rowOf = name => ({ row: name, caption: name });
@@ -36,7 +36,7 @@ function needOf({ kind, text, silent, paused }) {
     : { state: "", text: "" };
 }
 
-// Neighbours that say the same become one; those that say nothing are left out.
+// Merges neighbouring bands with the same text and state, and drops bands without text.
 function joined(bands) {
   const all = [];
   for (const band of bands) {
@@ -51,7 +51,7 @@ function joined(bands) {
   return all.filter(band => band.text);
 }
 
-// The times in which windows came without a gap.
+// The periods in which windows arrived without a gap.
 function runsOf(times) {
   const runs = [];
   gapsOf(times).slice(0, times.length).forEach((isGap, index) => {

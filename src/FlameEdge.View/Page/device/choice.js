@@ -1,12 +1,12 @@
 import { save } from "../base/address.js";
 
-/** Hours that people can look back. An agent remembers seven days. */
+/** The periods that people can choose, by hours. An agent stores seven days. */
 export const spans = { 1: "1 hour", 8: "8 hours", 24: "1 day", 168: "7 days" };
 
 const hour = 3_600_000;
 const usualHours = 8;
 
-/** What is shown of a device. It stands in the page's address, so that others see the same. */
+/** The settings of a device's chart. They are stored in the URL, so that a shared link shows the same chart. */
 export class Choice {
   device = "";
   hours = usualHours;
@@ -20,7 +20,7 @@ export class Choice {
   /** The marked time in milliseconds; null without one. */
   period = null;
 
-  /** Takes it from the address. */
+  /** Reads the settings from the URL. */
   read(parts) {
     const [from, to] = ["from", "to"].map(name => Date.parse(parts.get(name) ?? ""));
     const hours = Number(parts.get("hours"));
@@ -30,12 +30,12 @@ export class Choice {
     this.isChosen = Object.hasOwn(spans, hours);
     this.hours = this.isChosen ? hours : usualHours;
 
-    // An address may be opened hours later. The marked time must still be seen.
+    // A link may be opened hours later, and the marked period must still be visible.
     const age = this.period === null ? 0 : (Date.now() - from) / hour;
     this.hours = Math.max(this.hours, Object.keys(spans).map(Number).find(span => span >= age) ?? this.hours);
   }
 
-  /** Puts it into the address. */
+  /** Writes the settings to the URL. */
   save() {
     const [from, to] = (this.period ?? []).map(at => new Date(at).toISOString().replace(/\.\d+/, ""));
     save({ device: this.device, hours: this.hours, signals: this.signals?.map(name => name.replace(/[%,]/g, encodeURIComponent)).join(","), from, to });

@@ -8,7 +8,7 @@ const longestPause = units.min;
 // Windows reach the agent's history a little late.
 const overlapSeconds = 10;
 
-// An agent sends at most so many windows. Such an answer lacks some.
+// An agent sends at most this many windows. A response of this size is thinned out.
 const mostOfAnswer = 500;
 const mostKept = 4_000;
 
@@ -31,11 +31,11 @@ export class History {
   /** `{ from, to, signals, windows, states, labels, classes }`; null before the first answer. `windows` has the values by time. */
   answer = null;
 
-  /** Why there is nothing newer, in words; null where all is well. */
+  /** The error text of the last request; null if it succeeded. */
   problem = null;
   isReading = false;
 
-  /** @param device Gives the device as it is. @param changed Called when any of this has changed. */
+  /** @param device Returns the current device. @param changed Called after each change. */
   constructor(device, changed) {
     Object.assign(this, { device, changed });
     document.addEventListener("visibilitychange", () => this.#wait(), { signal: this.#closed.signal });
@@ -65,7 +65,7 @@ export class History {
     }
   }
 
-  /** The chart is closed. */
+  /** Called when the chart is closed. */
   close() {
     this.#closed.abort();
     this.#end();

@@ -14,7 +14,7 @@ const longestHours = Number(Object.keys(spans).at(-1));
 const shortestTime = units.min;
 const hint = "Draw to mark a time. Zoom with Ctrl and the wheel, or two fingers.";
 
-// The chart shows these at once: an alarm with its reasons, a question, a label, and an agent that is lost or back.
+// Changes that reload the chart at once: an alarm, a question, a label, and an agent that is lost or back.
 const newsOf = row => JSON.stringify([row.alarm?.time, row.question?.id, row.answer, row.condition === "lost"]);
 
 /** A device's last hours: its signals, states and labels as a chart, and the answers for a marked time. */
@@ -32,7 +32,7 @@ export class Past {
 
   element = element("div", { class: "past" });
 
-  /** @param row The device. @param choice What is shown of it. */
+  /** @param row The device. @param choice The chart's settings. */
   constructor(row, choice) {
     this.row = row;
     this.choice = choice;
@@ -58,7 +58,7 @@ export class Past {
     this.follow();
   }
 
-  /** The device has changed. */
+  /** Called when the device has changed. */
   update(row) {
     const isNews = newsOf(row) !== newsOf(this.row);
     this.row = row;
@@ -68,7 +68,7 @@ export class Past {
     }
   }
 
-  /** The choice has changed. */
+  /** Called when the chart's settings have changed. */
   follow() {
     this.#spans.querySelector(`[value="${this.choice.hours}"]`).checked = true;
     if (this.choice.hours !== this.#history.hours) {
@@ -79,12 +79,12 @@ export class Past {
     }
   }
 
-  /** The chart is closed. */
+  /** Called when the chart is closed. */
   end() {
     this.#history.close();
   }
 
-  // A device that has been silent for long opens on the time that has its last windows.
+  // If the device has no recent windows, the chart switches to the longest period.
   async #read() {
     const { choice } = this;
     await this.#history.read(choice.hours);

@@ -8,7 +8,7 @@ const minute = 60_000;
 const words = [["usual", "usual", "Raises no alarm again."], ["unusual", "unusual", "Never becomes usual."]];
 const times = new Intl.DateTimeFormat("en-GB", { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" });
 
-/** A marked time, and what people say that the device showed then. */
+/** A marked period, and the buttons that label it. */
 export class Period {
   #actions = new Actions();
   #id = "";
@@ -70,5 +70,5 @@ export class Period {
   }
 }
 
-// As such a field wants it: the local time without a zone.
+// The format of a datetime-local field: local time without a zone.
 const typed = at => new Date(at - new Date(at).getTimezoneOffset() * minute).toISOString().slice(0, 19);

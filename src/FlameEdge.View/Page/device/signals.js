@@ -11,7 +11,7 @@ export function urgentSignals(signals, row) {
   return [...new Set([...named, ...reasons.length > 0 && named.length > 0 ? [] : others])].slice(0, fewest);
 }
 
-// How far the values come from the middle of what is usual; 1 is its edge.
+// The largest distance of a value from the middle of the usual range. The edge of the range is 1.
 function shareOf({ usual, values }) {
   const [low, high] = usual ?? [0, 0];
   return high > low ? values.filter(value => value !== null).reduce((far, value) => Math.max(far, Math.abs(2 * value - low - high) / (high - low)), 0) : 0;

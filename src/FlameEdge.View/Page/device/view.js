@@ -7,7 +7,7 @@ import { stateOf, states } from "../devices/states.js";
 import { Choice } from "./choice.js";
 import { Past } from "./past.js";
 
-/** One device: what it does, why there is an alarm, and its last hours. */
+/** The view of one device, with its state, the reason for an alarm, and its history. */
 export class DeviceView {
   element = document.getElementById("device-view");
   #choice = new Choice();
@@ -24,7 +24,7 @@ export class DeviceView {
     this.element.append(this.#back, element("header", {}, this.#shape, element("h2", {}, name), state, why, place), this.#columns);
   }
 
-  /** Shows the part that the address names. */
+  /** Opens the view with the URL's parameters. */
   open(parts) {
     const before = this.#choice.device;
     this.#choice.read(parts);
@@ -37,14 +37,14 @@ export class DeviceView {
     this.changed();
   }
 
-  /** Another part of the page is shown. */
+  /** Called when another view is shown. */
   close() {
     this.#past?.end();
     this.#past = null;
     this.#columns.replaceChildren();
   }
 
-  /** Devices have changed. */
+  /** Called when devices have changed. */
   changed() {
     const row = this.fleet.get(this.#choice.device);
     const state = row ? stateOf(row) : "unknown";

@@ -5,7 +5,7 @@ import { isSameClass } from "../base/words.js";
 const longestClass = 40;
 const mostOfOthers = 8;
 
-// Another first class may be a fault, so people must tick the box themselves.
+// A first class with any other name may be a fault, so people must tick the box themselves.
 const healthy = /^(ok|healthy|normal|good|fine)$/i;
 
 /** The answers that people can give: known classes, those of other agents, a new one, and words such as `usual`. */
@@ -21,7 +21,7 @@ export class Answers {
 
   element = element("div", { class: "answers" }, this.#buttons);
 
-  /** @param send Gets a class and `{ add, before }`, and returns what went wrong or null. @param done Words for a class that is sent. */
+  /** @param send Gets a class and `{ add, before }`, and returns an error text or null. @param done Returns the text for a sent class. */
   constructor(actions, send, done) {
     Object.assign(this, { actions, send, done });
     this.#another.addEventListener("submit", event => {

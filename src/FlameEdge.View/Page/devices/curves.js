@@ -12,14 +12,14 @@ const lookEvery = 2_000;
 // A device whose last window is older gets a new curve only after its next message.
 const slowAfter = 120_000;
 
-/** Reads the small curves of the rows in sight, and again while they stay there. */
+/** Loads the small curves of the visible rows, and refreshes them while the rows stay visible. */
 export class Curves {
   #known = new Map();
   #reading = new Set();
   #wanted = [];
   #timer = 0;
 
-  /** @param find Gives a device for its identity. @param changed Called after each new curve. */
+  /** @param find Returns the device for an id. @param changed Called after each new curve. */
   constructor(find, changed) {
     this.find = find;
     this.changed = changed;
@@ -30,7 +30,7 @@ export class Curves {
     return this.#known.get(id);
   }
 
-  /** Takes the identities of the rows in sight. */
+  /** Sets the ids of the visible rows. */
   want(ids) {
     if (ids.length !== this.#wanted.length || ids.some(id => !this.#wanted.includes(id))) {
       this.#wanted = ids;

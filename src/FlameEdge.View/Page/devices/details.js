@@ -10,7 +10,7 @@ import { alarmOf, questionOf } from "./reasons.js";
 const movesButtons = ["question", "alarm", "commands"];
 const usual = ["usual", "This is usual", "Raises no alarm again."];
 
-// The chart marks so many milliseconds before and after a question's window.
+// The chart marks this many milliseconds before and after a question's window.
 const aroundQuestion = 10_000;
 
 /** The opened part of a row: why there is an alarm, figures, the open question, and what people can do. */
@@ -38,7 +38,7 @@ export class Details {
     this.update(row);
   }
 
-  /** Shows a device as it is. A part changes only where its content does, so that the focus stays. */
+  /** Shows a device's current state. A part is rebuilt only if its content changes, so that the focus stays. */
   update(row) {
     const hadFocus = this.element.contains(document.activeElement);
     this.#row = row;
@@ -113,7 +113,7 @@ export class Details {
     return answer(this.#row.id, text, { [about]: this.#row[about], ...more });
   }
 
-  // A change may still last, so its time is not marked.
+  // A change may still be going on, so its period is not marked.
   #chartOf({ time, text }) {
     if (text) {
       return linkTo({ device: this.#row.id });

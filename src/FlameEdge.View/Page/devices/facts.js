@@ -1,4 +1,4 @@
-// The parts of an opened row that only show something.
+// The read-only parts of an opened row.
 
 import { linkTo } from "../base/address.js";
 import { element } from "../base/dom.js";
@@ -48,7 +48,7 @@ export function factsOf(row) {
   ];
 }
 
-/** The same as a list, with a link to the agent. */
+/** A device's facts as a list, with a link to the agent. */
 export const factList = ([[name, agent], ...others]) =>
   facts([[name, element("a", { href: linkTo({ agents: "all", open: agent }) }, agent)], ...others]);
 

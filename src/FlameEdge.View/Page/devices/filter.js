@@ -1,7 +1,7 @@
 import { save } from "../base/address.js";
 import { conditions } from "./states.js";
 
-/** What the list is limited to. It stands in the page's address, which can be sent to others. */
+/** The filter of the list. It is stored in the URL, so that people can share it. */
 export class Filter {
   condition = "all";
   words = "";

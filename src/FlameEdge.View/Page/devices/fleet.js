@@ -19,7 +19,7 @@ export class Fleet {
     return this.#rows.values();
   }
 
-  /** The next rows are all devices: those that are missing there are gone. */
+  /** Marks the next rows as the complete list. Devices that are missing from it are removed. */
   restart() {
     this.#isWhole = true;
   }
@@ -29,7 +29,7 @@ export class Fleet {
     return this.#rows.get(id);
   }
 
-  /** Takes changed rows. Returns those with a new alarm, but none of the first ones: they are on the page already. */
+  /** Takes changed rows. Returns those with a new alarm. The first call returns none, because its alarms are not new. */
   take(rows) {
     const earlier = this.#rows;
     if (this.#isWhole) {
@@ -62,7 +62,7 @@ export class Fleet {
     this.renew();
   }
 
-  /** Lets all rows be drawn again, because their texts depend on the time. */
+  /** Forces a redraw of all rows, because their texts depend on the time. */
   renew() {
     this.#rows.forEach(row => this.#put(row));
   }
@@ -84,7 +84,7 @@ export class Fleet {
     return Map.groupBy([...this.#rows.values()].filter(row => !row.isGroup), row => row.agent);
   }
 
-  /** The identities of the devices that a filter leaves, in the order in which people should look at them. */
+  /** The ids of the devices that match a filter, most urgent first. */
   sorted(filter) {
     return [...this.#rows.values()].filter(row => filter.holds(row)).sort(compare).map(row => row.id);
   }
@@ -93,7 +93,7 @@ export class Fleet {
     this.#rows.set(row.id, { ...row, classLists: this.#classes.get(row.dataset) ?? [] });
   }
 
-  // The only device of a dataset has the topics of all devices together.
+  // The id "all" is a group only if its dataset has other devices. A dataset's only device uses the same topics.
   #findGroups() {
     const rows = [...this.#rows.values()];
     const withDevices = new Set(rows.filter(row => !isAll(row)).map(placeOf));

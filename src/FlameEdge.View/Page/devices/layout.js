@@ -1,4 +1,4 @@
-/** Where the rows of a long list are: all have one height, and one of them may be open. */
+/** The positions of the rows in a long list. All rows have the same height, but one may be open. */
 export class Layout {
   #index = new Map();
 
@@ -11,7 +11,7 @@ export class Layout {
   /** Identity of the open row; empty without one. */
   open = "";
 
-  /** What the open row has more than others, in pixels. */
+  /** The additional height of the open row, in pixels. */
   extra = 0;
 
   /** Height of the whole list. */

@@ -2,7 +2,7 @@ import { Curves } from "./curves.js";
 import { Layout } from "./layout.js";
 import { DeviceRow } from "./row.js";
 
-// Rows beyond the edges of the window, so that a quick movement shows no gap.
+// Extra rows beyond the edges of the window, so that fast scrolling shows no gap.
 const spare = 6;
 const page = 10;
 const canHover = matchMedia("(hover: hover)");
@@ -21,7 +21,7 @@ export class DeviceList {
   #touched = -Infinity;
   #sizes = new ResizeObserver(() => this.#resize());
 
-  /** @param find Gives a device for its identity. @param opened Called with the identity of the open row, or with an empty text. */
+  /** @param find Returns the device for an id. @param opened Called with the identity of the open row, or with an empty text. */
   constructor(element, find, opened) {
     this.element = element;
     this.find = find;
@@ -40,7 +40,7 @@ export class DeviceList {
     return this.#layout.order;
   }
 
-  /** Whether a person is on a row: then no row may move. */
+  /** True while the pointer, a touch or the focus is on a row. Rows must not move then. */
   get isHeld() {
     return this.element.contains(document.activeElement)
       || (canHover.matches ? this.element.matches(":hover") : performance.now() - this.#touched < touchHolds);
@@ -52,7 +52,7 @@ export class DeviceList {
     this.draw();
   }
 
-  /** Opens a row and brings it into sight, without the focus: the list goes on to sort itself. */
+  /** Opens a row and scrolls to it. The row does not get the focus, so the list keeps sorting. */
   reveal(id) {
     if (this.#layout.has(id)) {
       this.#toggle(id, true);
@@ -65,7 +65,7 @@ export class DeviceList {
     this.#curves.want([]);
   }
 
-  /** Draws with the browser's next picture: many changes cost one drawing. */
+  /** Draws in the next animation frame, so that many changes cause one redraw. */
   drawSoon() {
     this.#frame ||= requestAnimationFrame(() => this.draw());
   }
@@ -80,7 +80,8 @@ export class DeviceList {
     const wanted = layout.order.slice(from, layout.indexAt(innerHeight - top) + spare + 1);
     const held = this.element.contains(focused) ? layout.indexOf(this.#idOf(focused)) : -1;
     if (held >= 0 && (held < from || held >= from + wanted.length)) {
-      wanted.splice(held < from ? 0 : wanted.length, 0, layout.order[held]); // A row with the focus stays, or the focus would be lost.
+      // The focused row stays in the document, or the focus would be lost.
+      wanted.splice(held < from ? 0 : wanted.length, 0, layout.order[held]);
     }
 
     this.#place(wanted, wanted.includes(this.#current) ? this.#current : layout.order[layout.indexAt(layout.height - 1 - top)]);

@@ -1,11 +1,11 @@
 import { write } from "../base/dom.js";
 import { count } from "../base/words.js";
 
-// Alarms that come together are read out together, and no more than a listener can follow.
+// Alarms that arrive together are announced together. Only the first few are named, so that a listener can follow.
 const collectFor = 2_000;
 const most = 3;
 
-/** Tells people who do not see the list about new alarms. */
+/** Announces new alarms to screen readers. */
 export class News {
   #alarms = [];
   #timer = 0;

@@ -4,7 +4,7 @@ const width = 168;
 const height = 20;
 const edge = 8;
 
-/** A value on a line with what is usual and where an alarm begins. The same figures stand beside it as text. */
+/** Draws a value on a scale with its usual range and alarm limits. The same figures appear beside it as text. */
 export function range(reason) {
   const limits = [reason.alarmBelow, reason.alarmAbove].filter(isNumber);
   const usual = (reason.usual ?? []).filter(isNumber);

@@ -1,8 +1,8 @@
-// Why a device has its state, in words.
+// The texts that explain a device's state.
 
 import { clock, duration, units } from "../base/words.js";
 
-// An alarm's text has the time that its cause had lasted at first.
+// An alarm's text contains how long its cause had lasted when the alarm began.
 const lasted = / for (\d+) (s|min|h|days)(?=$|[:;,])/;
 
 /** An alarm's text without that time. */

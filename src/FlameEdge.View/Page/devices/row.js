@@ -65,7 +65,7 @@ export class DeviceRow {
     }
   }
 
-  /** Shows a device as it is; undefined for one that is gone while the list is held. */
+  /** Shows a device's current state. `row` is undefined if the device was removed while the list is held. */
   update(row, curve) {
     if (row === this.#shown && curve === this.#curve) {
       return;
@@ -81,7 +81,7 @@ export class DeviceRow {
     this.#show(stateOf(row));
     write(this.#cells.name, nameOf(row));
     write(this.#cells.place, nameOf(row).includes(row.dataset) ? row.agent : `${row.agent} · ${row.dataset}`);
-    const isCurrent = row.condition !== "lost"; // What a lost agent said last is not what its devices do.
+    const isCurrent = row.condition !== "lost"; // The last report of a lost agent is out of date.
     const shown = row.condition === "ok" && !row.question ? [classOf(row), numbers(row)] : [];
     write(this.#cells.why, [...shown, whyOf(row)].filter(Boolean).join(" · "));
     this.#value.show(row, curve);

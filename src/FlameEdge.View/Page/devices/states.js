@@ -1,8 +1,8 @@
-// What a device's row shows first, and which rows come first.
+// The state that a device's row shows, and the order of the rows.
 
 import { nameOf } from "../base/words.js";
 
-/** States in the order in which people should look at them. */
+/** States ordered with the most urgent first. */
 export const states = {
   alarm: "Alarm",
   warning: "Warning",
@@ -43,7 +43,7 @@ export function stateOf(row) {
     return "question";
   }
 
-  // All devices together are no device. Without an alarm their row is only there for commands.
+  // A group is not a device. Without an alarm, its row only offers commands.
   if (row.isGroup && row.condition !== "lost") {
     return "group";
   }

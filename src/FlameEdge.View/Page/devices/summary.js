@@ -2,7 +2,7 @@ import { element, write } from "../base/dom.js";
 import { conditions } from "./states.js";
 import { count } from "../base/words.js";
 
-/** How many devices there are, and how many need attention. Each figure is also a choice of what to list. */
+/** The counts of all devices and of those that need attention. Each count is also a filter for the list. */
 export class Summary {
   #choices = new Map();
 

@@ -5,7 +5,7 @@ const width = 104;
 const height = 28;
 const edge = 3;
 
-// The curve is at least this share of the value high, so that noise looks flat.
+// The vertical range is at least this share of the value, so that noise looks flat.
 const leastShare = 0.2;
 
 /** A device's most unusual value, and its small curve. */
@@ -25,7 +25,7 @@ export class ValueCell {
     const signal = curve?.answer?.signals.find(({ name }) => name === first?.name);
     const points = (signal?.values ?? []).map((y, index) => [Date.parse(curve.answer.times[index]), y]).filter(([, y]) => y !== null);
 
-    // A state comes once a minute, so either can be the newer one.
+    // A state arrives once a minute, so it may be newer or older than the curve.
     const heard = Date.parse(row.heard);
     if (points.length > 0 && heard > points.at(-1)[0] && typeof first.value === "number") {
       points.push([heard, first.value]);

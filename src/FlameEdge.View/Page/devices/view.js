@@ -24,7 +24,7 @@ export class DevicesView {
     part("sort").addEventListener("click", () => this.#sort(true));
   }
 
-  /** Shows the part that the address names. */
+  /** Opens the view with the URL's parameters. */
   open(parts) {
     this.#isOpen = true;
     this.#filter.read(parts);
@@ -35,7 +35,7 @@ export class DevicesView {
     this.list.reveal(this.#filter.open);
   }
 
-  /** Another part of the page is shown. */
+  /** Called when another view is shown. */
   close() {
     this.#isOpen = false;
     this.list.rest();
@@ -43,7 +43,7 @@ export class DevicesView {
     this.#timer = 0;
   }
 
-  /** Devices have changed. */
+  /** Called when devices have changed. */
   changed() {
     this.list.drawSoon();
     this.#timer ||= setTimeout(() => this.#sort(false), Math.max(0, this.#sortedAt + sortEvery - performance.now()));
@@ -61,7 +61,7 @@ export class DevicesView {
     this.#sort(true);
   }
 
-  // No row moves while a person is on one, unless that person asks for it. New devices are then added at the end.
+  // Rows keep their order while the pointer or focus is on one, unless the person asks to sort. New devices then go to the end.
   #sort(isWanted) {
     clearTimeout(this.#timer);
     this.#timer = 0;

@@ -1,4 +1,4 @@
-// The boxes of a job's graph. Each holds the workers of a role that meet the same others.
+// The boxes of a job's graph. Each box holds the workers of one role that are in the same groups.
 
 /** Puts workers into boxes, in levels from the top. A level with more than `most` boxes gets one for each role. */
 export function levelsOf(plan, workers, most) {

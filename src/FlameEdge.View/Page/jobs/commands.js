@@ -15,7 +15,7 @@ const commands = {
   delete: { label: "Delete", effect: "Removes it with what it has learned.", fits: () => true, ask: name => `Delete ${name} with its learned model? This cannot be undone.` },
 };
 
-/** What people can do with a job. What cannot be undone is asked once more, in the place of the buttons. */
+/** The commands for a job. For a command that cannot be undone, a confirmation replaces the buttons. */
 export class Commands {
   #row = null;
   #key = "";

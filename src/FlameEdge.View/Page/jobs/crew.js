@@ -1,6 +1,6 @@
-// What the workers of a job do, put together from its plan, from their agents and from its rounds.
+// The state of a job's workers, combined from the job's plan, the agents' reports and the rounds.
 
-/** Conditions of workers in the order in which people should look at them. */
+/** Conditions of workers ordered with the most urgent first. */
 export const conditions = {
   failed: { word: "failed", shape: "alarm", tone: "alarm" },
   refused: { word: "refused", shape: "alarm", tone: "alarm" },
@@ -37,20 +37,20 @@ export class Crew {
     }
   }
 
-  /** Takes who was counted in a round: trainers do not report rounds themselves. */
+  /** Records the workers that a round counted, because trainers do not report rounds themselves. */
   count(round) {
     for (const name of round.countedNames ?? []) {
       this.#counted.set(name, Math.max(round.round, this.#counted.get(name) ?? 0));
     }
   }
 
-  /** The job is over: its agents no longer report its workers. */
+  /** True if the job is over, so its agents no longer report its workers. */
   hasEnded = false;
 
   /** The rounds start again. */
   restart() { this.#counted.clear(); }
 
-  /** All workers, those first that people should look at. */
+  /** All workers, most urgent first. */
   get workers() {
     const placed = this.plan?.workers ?? [...this.#reports.values()].map(({ name, agent }) => ({ name, agent, role: name.replace(/_\d+$/, ""), groups: {} }));
     return placed.map(worker => {
@@ -61,7 +61,7 @@ export class Crew {
     }).sort((one, other) => ranks[one.condition] - ranks[other.condition] || names.compare(one.name, other.name));
   }
 
-  /** The device of a worker, for people; the worker itself where it is not known. */
+  /** The name of a worker's agent, or the worker's own name if the agent is unknown. */
   deviceOf(name) {
     return this.#reports.get(name)?.agent ?? this.plan?.workers.find(worker => worker.name === name)?.agent ?? name;
   }

@@ -3,7 +3,7 @@ import { digits } from "../base/words.js";
 const oneDigit = new Intl.NumberFormat("en", { minimumFractionDigits: 1, maximumFractionDigits: 1 });
 const sizes = ["bytes", "KB", "MB", "GB", "TB"];
 
-/** A share from 0 to 1, fine enough to tell one round from the next. */
+/** A share from 0 to 1, precise enough to distinguish consecutive rounds. */
 export const share = value => typeof value === "number" ? `${oneDigit.format(value * 100)} %` : "–";
 
 /** A number of bytes as people read it. */

@@ -4,7 +4,7 @@ import { fitted } from "../charts/lettering.js";
 import { levelsOf, linesOf, ownChannelsOf } from "./cells.js";
 import { conditions, countsOf } from "./crew.js";
 
-// All lengths in letters, so that the drawing grows with the text.
+// All lengths are multiples of the font size, so that the drawing grows with the text.
 const narrowest = 11.5;
 const widest = 21;
 const gap = 1.6;
@@ -12,10 +12,10 @@ const between = 3.4;
 const lineHeight = 1.7;
 const letterShare = 0.85;
 
-// More workers in a box are counted.
+// A box with more workers shows counts instead of all names.
 const mostNamed = 6;
 
-// So many boxes side by side need the whole width of the page.
+// This many boxes side by side need the whole width of the page.
 const many = { least: 4, most: 8 };
 
 /** The roles of a job and the channels between them, with the workers on them. */
@@ -28,7 +28,7 @@ export class Graph {
     new ResizeObserver(() => this.#drawSoon()).observe(this.element);
   }
 
-  /** Shows the workers as they are. */
+  /** Shows the current workers. */
   show(crew) {
     this.#crew = crew;
     this.#drawSoon();

@@ -21,7 +21,7 @@ const words = {
   NoBetterThanGuessing: "it was right no more often than guessing",
 };
 
-/** The story of a Canoe job: who asked, what was sent, and what came of it. Requests that brought nothing are left out. */
+/** The help between the sites of a Canoe job, with each request, packet and outcome. Unanswered requests are left out. */
 export class Help {
   #rows = new Map();
   #list = element("ol", { class: "events story", role: "list", "aria-label": "Help between sites, the oldest first" });
@@ -43,9 +43,9 @@ export class Help {
     }
   }
 
-  /** Shows the last lines of the story. */
+  /** Shows the newest lines. */
   show(deviceOf) {
-    // Live sites lend each other whole models all the time. Those count once a site goes by them.
+    // Live sites exchange whole models all the time. These are shown only after the site has tested one.
     const isNews = row => row.helper && (row.classes.length > 0 || row.isUsed !== undefined);
     const lines = [...this.#rows.values()].filter(isNews).flatMap(row => linesOf(row, deviceOf))
       .sort((one, other) => Date.parse(one.time) - Date.parse(other.time)).slice(-mostLines);

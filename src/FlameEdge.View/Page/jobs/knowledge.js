@@ -52,7 +52,7 @@ function cellOf(known) {
   return element("span", { class: tone }, [own, borrowed].filter(Boolean).join("; "));
 }
 
-// The reason of a running site begins with its agent.
+// The reason that a running site reports already starts with its agent's name.
 function needOf(worker) {
   if (worker.condition !== "running") {
     return `${nameOf(worker)}: ${conditions[worker.condition].word}${worker.reason ? `, ${worker.reason}` : ""}`;

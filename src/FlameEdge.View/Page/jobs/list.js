@@ -8,7 +8,7 @@ import { Submission } from "./submission.js";
 
 const sortEvery = 1_000;
 
-// After that time without any job, there is none.
+// If no job arrives within this time, the page reports that there are none.
 const patience = 3_000;
 
 /** All jobs, those that need attention first. */
@@ -36,7 +36,7 @@ export class JobsView {
     this.element.append(new Submission(this.element).element, form, this.#shown, element("div", { class: "job-heads", "aria-hidden": "true" }, ...heads), this.#list);
   }
 
-  /** Shows the part that the address names. */
+  /** Opens the view with the URL's parameters. */
   open(parts) {
     this.#choice = Object.hasOwn(choices, parts.get("show") ?? "") ? parts.get("show") : "all";
     this.#choices.get(this.#choice).input.checked = true;
@@ -49,7 +49,7 @@ export class JobsView {
     this.#draw();
   }
 
-  /** Another part of the page is shown. */
+  /** Called when another view is shown. */
   close() {
     this.#stream?.end();
     this.#stream = null;
@@ -57,7 +57,7 @@ export class JobsView {
     this.#timer = 0;
   }
 
-  /** Devices do not matter here. */
+  /** This view ignores changes of devices. */
   changed() {}
 
   #take(rows) {

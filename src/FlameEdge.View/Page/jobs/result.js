@@ -23,7 +23,7 @@ export class Result {
     this.#button.addEventListener("click", () => this.#download());
   }
 
-  /** Shows a job as it is. */
+  /** Shows a job's current state. */
   show(row) {
     this.element.hidden = row.round === 0 && !row.model;
     const classes = row.classes ?? [];

@@ -23,7 +23,7 @@ export class Rounds {
 
   get isEmpty() { return this.#rounds.size === 0; }
 
-  /** Takes new and changed rounds. `isWhole`: those that were known are out of date. */
+  /** Takes new and changed rounds. If `isWhole` is true, they replace all known rounds. */
   take(rounds, isWhole) {
     if (isWhole) {
       this.#rounds.clear();
@@ -34,7 +34,7 @@ export class Rounds {
     }
   }
 
-  /** Shows all of it. `problem` says why older rounds are missing; null if they are there. `classes` are the newest scores. */
+  /** Draws the rounds. `problem` explains why older rounds are missing; null if they are there. `classes` are the newest scores. */
   show(deviceOf, problem, classes) {
     const rounds = [...this.#rounds.values()].sort((one, other) => one.round - other.round);
     const line = (name, unit, value) => ({ name, unit, panel: name, points: rounds.map(round => [round.round, value(round) ?? null]) });
@@ -63,7 +63,7 @@ export class Rounds {
     redraw(this.#list, table("Rounds, the newest first", ["Rounds", "Accuracy", "The last took", "Counted", "Not counted"], rows));
   }
 
-  // Rounds in a row in which the same workers were counted are one line.
+  // Consecutive rounds with the same counted workers share one line.
   #stretches(rounds, deviceOf) {
     const stretches = [];
     for (const round of rounds) {

@@ -18,7 +18,7 @@ export class JobRow {
     write(title, name);
   }
 
-  /** Shows a job as it is. */
+  /** Shows a job's current state. */
   update(row) {
     if (row === this.#shown) {
       return;

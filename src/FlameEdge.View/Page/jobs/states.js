@@ -1,6 +1,6 @@
-// What a job's state is called, how it is drawn, and which jobs come first.
+// The names and icons of job states, and the order of jobs.
 
-/** States in the order in which people should look at them. Each has a word, a shape and a tone. */
+/** States ordered with the most urgent first. Each has a word, a shape and a tone. */
 export const states = {
   failed: { word: "Failed", shape: "alarm", tone: "alarm" },
   refused: { word: "Refused", shape: "alarm", tone: "alarm" },
@@ -30,7 +30,7 @@ export const choices = {
 
 export const stateOf = row => states[row.state] ?? states.unknown;
 
-/** Whether nothing follows, unless people start the job again. */
+/** True if the job has ended and runs again only if a person starts it. */
 export function hasEnded(row) {
   return ended.includes(row.state);
 }

@@ -2,7 +2,7 @@ import { linkTo } from "../base/address.js";
 import { element, write } from "../base/dom.js";
 import { submitJob } from "../base/requests.js";
 
-// A controller takes no longer text.
+// A controller rejects larger job files.
 const longestFile = 4 * 1024 * 1024;
 
 /** Takes a job file that people pick or drop, and gives it to the controller. */
@@ -11,7 +11,7 @@ export class Submission {
   #report = element("p", { class: "report", role: "status" });
   #input = element("input", { type: "file", accept: ".yaml,.yml,.json", "aria-describedby": "submission-help" });
 
-  /** @param ground Where files can be dropped. */
+  /** @param ground The element that accepts dropped files. */
   constructor(ground) {
     this.element = element("section", { class: "submission" },
       element("label", { class: "pick" }, element("strong", {}, "Submit a job file"), this.#input),

@@ -2,7 +2,7 @@ import { element } from "../base/dom.js";
 
 /**
  * A table with a heading for each column. A cell is a text or an element; the first one names its row.
- * On a phone the cells of a row stand below each other, each with its heading.
+ * On a phone the cells of a row are stacked, each with its heading.
  */
 export function table(name, heads, rows) {
   const rowOf = ([first, ...cells]) => element("tr", {},

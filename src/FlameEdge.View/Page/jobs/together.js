@@ -38,7 +38,7 @@ export class Together {
     });
   }
 
-  /** Another part of the page is shown. */
+  /** Called when another view is shown. */
   close() {
     this.#stream?.end();
     this.#stream = null;

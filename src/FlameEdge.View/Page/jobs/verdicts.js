@@ -1,6 +1,6 @@
 import { some } from "./figures.js";
 
-// What became of workers in a round, for people who know devices, not learning.
+// The verdicts of a round, worded for people without a background in machine learning.
 const words = {
   late: "too late",
   left: "lost during the round",

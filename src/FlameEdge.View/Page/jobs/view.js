@@ -16,7 +16,7 @@ import { Workers } from "./workers.js";
 
 const drawEvery = 500;
 
-// After that time without a word of the job, there is none.
+// If nothing about the job arrives within this time, the page reports that it does not exist.
 const patience = 3_000;
 
 /** One job: its state, its workers, its rounds, and what people can do with it. */
@@ -47,7 +47,7 @@ export class JobView {
     });
   }
 
-  /** Another part of the page is shown. */
+  /** Called when another view is shown. */
   close() {
     this.#stream?.end();
     this.#stream = null;
@@ -55,7 +55,7 @@ export class JobView {
     this.#timer = 0;
   }
 
-  /** Devices do not matter here. */
+  /** This view ignores changes of devices. */
   changed() {}
 
   #build() {
@@ -130,7 +130,7 @@ export class JobView {
     this.help.take(help, isWhole || isNew);
   }
 
-  // Many changes cost one drawing.
+  // Combines many changes into one redraw.
   #change(take) {
     take();
     this.#timer ||= setTimeout(() => {

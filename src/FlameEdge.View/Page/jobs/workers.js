@@ -5,7 +5,7 @@ import { redraw, table } from "./table.js";
 
 const mostRows = 500;
 
-/** All workers of a job as a table: the graph in words. */
+/** All workers of a job as a table, which is the text alternative to the graph. */
 export class Workers {
   #crew = null;
   #summary = element("summary", {});
@@ -16,7 +16,7 @@ export class Workers {
     this.element.addEventListener("toggle", () => this.#draw());
   }
 
-  /** Shows the workers as they are. */
+  /** Shows the current workers. */
   show(crew) {
     this.#crew = crew;
     const number = crew.workers.length;
@@ -27,7 +27,7 @@ export class Workers {
 
   #draw() {
     if (!this.element.open || this.#crew === null) {
-      return; // A closed table costs nothing.
+      return; // A closed table is not drawn.
     }
 
     const { workers } = this.#crew;
