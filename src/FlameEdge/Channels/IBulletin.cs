@@ -140,7 +140,8 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
         if (IsRetained && json.Length > MostBytes)
         {
             throw new ArgumentException(
-                $"a retained notice holds at most {MostBytes} bytes, this {Kind} has {json.Length}{(Kind == BulletinKind.Config ? string.Empty : "; post a summary with a hash of the rest")}",
+                $"a retained notice holds at most {MostBytes} bytes, this {Kind} has {json.Length}"
+                    + $"{(Kind == BulletinKind.Config ? string.Empty : "; post a summary with a hash of the rest")}",
                 nameof(json)
             );
         }

@@ -40,7 +40,8 @@ public sealed class Site : ISite
         if (model.ClassCount != setup.Classes.Count || model.FeatureCount != setup.RowSize)
         {
             throw new ModelMismatchException(
-                $"{setup.Name}: the network takes {model.FeatureCount} features and knows {model.ClassCount} classes, the site's rows have {setup.RowSize} values and {setup.Classes.Count}"
+                $"{setup.Name}: the network takes {model.FeatureCount} features and knows {model.ClassCount} classes, "
+                    + $"the site's rows have {setup.RowSize} values and {setup.Classes.Count}"
             );
         }
 

@@ -20,7 +20,9 @@ public sealed class MemoryHub
                 if (former.Endpoint.Incarnation > newcomer.Endpoint.Incarnation)
                 {
                     throw new ChannelException(
-                        $"worker {newcomer.Endpoint.Self} joins {newcomer.Endpoint.Channel} as run {newcomer.Endpoint.Incarnation} while run {former.Endpoint.Incarnation} is there; stop the older process"
+                        $"worker {newcomer.Endpoint.Self} joins {newcomer.Endpoint.Channel} "
+                            + $"as run {newcomer.Endpoint.Incarnation} "
+                            + $"while run {former.Endpoint.Incarnation} is there; stop the older process"
                     )
                     {
                         Fault = ChannelFault.Fenced,

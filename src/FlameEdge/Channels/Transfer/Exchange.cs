@@ -316,7 +316,8 @@ public sealed partial class Exchange : IAsyncDisposable
         if (message.Head.Length > chunkBytes || PacketHeader.CountOf(message.Body.Length, chunkBytes) > PacketHeader.MaximumChunkCount)
         {
             throw new ChannelException(
-                $"a message with a head of {message.Head.Length} and a body of {message.Body.Length} bytes needs too many chunks of {chunkBytes} bytes; raise ChunkBytes or the broker's packet limit"
+                $"a message with a head of {message.Head.Length} and a body of {message.Body.Length} bytes "
+                    + $"needs too many chunks of {chunkBytes} bytes; raise ChunkBytes or the broker's packet limit"
             );
         }
 

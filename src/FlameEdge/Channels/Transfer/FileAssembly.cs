@@ -16,7 +16,7 @@ namespace FlameEdge.Channels.Transfer;
 /// </remarks>
 internal sealed class FileAssembly : AssemblyBuffer
 {
-    // At most MostKept partial bodies wait for their senders, each for at most s_keptFor.
+    // At most 16 partial bodies wait for their senders, each for at most an hour.
     private const int MostKept = 16;
     private const string BodyEnding = ".body";
     private const string JournalEnding = ".journal";

@@ -195,7 +195,8 @@ public readonly record struct PacketHeader
         if (!isSane)
         {
             throw new PayloadException(
-                $"the fields of a packet of kind {(byte)Kind} do not fit together: {payloadBytes} bytes of payload, chunk {ChunkIndex} of {ChunkCount} × {ChunkBytes}, head {HeadBytes}, body {BodyBytes}"
+                $"the fields of a packet of kind {(byte)Kind} do not fit together: {payloadBytes} bytes of payload, "
+                    + $"chunk {ChunkIndex} of {ChunkCount} × {ChunkBytes}, head {HeadBytes}, body {BodyBytes}"
             );
         }
     }
