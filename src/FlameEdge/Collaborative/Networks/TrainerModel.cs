@@ -190,7 +190,8 @@ public sealed class TrainerModel : ISiteModel
         if (units == 0 || bias.Length != units || bias.Offset != weight.Offset + weight.Length)
         {
             throw new ModelMismatchException(
-                $"'{place.Weight}' [{string.Join(", ", weight.Shape)}] and '{place.Bias}' [{string.Join(", ", bias.Shape)}] are no layer: weights [units, inputs…] are needed with the biases [units] right behind them"
+                $"'{place.Weight}' [{string.Join(", ", weight.Shape)}] and '{place.Bias}' [{string.Join(", ", bias.Shape)}] "
+                    + "are no layer: weights [units, inputs…] are needed with the biases [units] right behind them"
             );
         }
 

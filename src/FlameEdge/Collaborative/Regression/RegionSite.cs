@@ -38,7 +38,8 @@ public sealed class RegionSite : ISite
         if (model.ClassCount != 1 || model.FeatureCount != setup.RowSize || !setup.Classes.SequenceEqual(regions.Names))
         {
             throw new ModelMismatchException(
-                $"{setup.Name}: a network from {setup.RowSize} features to one value is needed, not {model.FeatureCount} to {model.ClassCount}, and classes named as the regions"
+                $"{setup.Name}: a network from {setup.RowSize} features to one value is needed, "
+                    + $"not {model.FeatureCount} to {model.ClassCount}, and classes named as the regions"
             );
         }
 

@@ -17,7 +17,7 @@ public sealed record ValueRegions(string Quantity, IReadOnlyList<float> Edges)
                 .Range(0, Count)
                 .Select(region =>
                     FormattableString.Invariant(
-                        $"{Quantity} in [{(region == 0 ? float.NegativeInfinity : Edges[region - 1])}, {(region < Edges.Count ? Edges[region] : float.PositiveInfinity)})"
+                        $"{Quantity} in [{LowerEdgeOf(region)}, {UpperEdgeOf(region)})"
                     )
                 ),
         ];
@@ -45,4 +45,8 @@ public sealed record ValueRegions(string Quantity, IReadOnlyList<float> Edges)
 
         return regions;
     }
+
+    private float LowerEdgeOf(int region) => region == 0 ? float.NegativeInfinity : Edges[region - 1];
+
+    private float UpperEdgeOf(int region) => region < Edges.Count ? Edges[region] : float.PositiveInfinity;
 }

@@ -32,7 +32,8 @@ internal static class SiteModels
         if (source is ValueBatches && (model.Kind != "mlp" || context.Training.Runtime is not null))
         {
             throw new TopologyException(
-                $"job '{context.Job.Name}' predicts a value, which needs a model of kind mlp without a runtime, not {model.Kind}{(context.Training.Runtime is { } runtime ? $" on {runtime}" : "")}"
+                $"job '{context.Job.Name}' predicts a value, which needs a model of kind mlp without a runtime, "
+                    + $"not {model.Kind}{(context.Training.Runtime is { } runtime ? $" on {runtime}" : "")}"
             );
         }
 

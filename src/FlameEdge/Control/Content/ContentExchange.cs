@@ -182,7 +182,9 @@ public sealed class ContentExchange : IAsyncDisposable
         catch (OperationCanceledException) when (deadline.IsOver)
         {
             throw new ChannelException(
-                $"{from} did not send content {hash[..Math.Min(12, hash.Length)]} within {bound.TotalSeconds:0} s. Check that {from} runs, and that '{_channel.Endpoint.Agent}' has the right to read data/{_channel.Endpoint.Job}/#; if not, write the access rights again with this job"
+                $"{from} did not send content {hash[..Math.Min(12, hash.Length)]} within {bound.TotalSeconds:0} s. "
+                    + $"Check that {from} runs, and that '{_channel.Endpoint.Agent}' "
+                    + $"has the right to read data/{_channel.Endpoint.Job}/#; if not, write the access rights again with this job"
             )
             {
                 Fault = ChannelFault.TimedOut,

@@ -38,7 +38,8 @@ public sealed class MemoryGate(long limitBytes, GateSources sources) : IWorkGate
         var more = isRunning ? 0 : needs;
         return resident + more > limit
             ? new(
-                $"{ReasonStart}{Figures.Megabytes(resident)} in use{(more > 0 ? $" and {Figures.Megabytes(more)} needed" : string.Empty)}, at most {Figures.Megabytes(limit)} here",
+                $"{ReasonStart}{Figures.Megabytes(resident)} in use"
+                    + $"{(more > 0 ? $" and {Figures.Megabytes(more)} needed" : string.Empty)}, at most {Figures.Megabytes(limit)} here",
                 IsForGood: false
             )
             : null;

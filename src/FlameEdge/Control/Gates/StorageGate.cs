@@ -30,7 +30,8 @@ public sealed class StorageGate(long limitBytes, GateSources sources, TimeProvid
         if (used + more > limitBytes)
         {
             return new(
-                $"storage: {Figures.Megabytes(used)} in use{(more > 0 ? $" and {Figures.Megabytes(more)} needed" : string.Empty)}, at most {Figures.Megabytes(limitBytes)} here",
+                $"storage: {Figures.Megabytes(used)} in use"
+                    + $"{(more > 0 ? $" and {Figures.Megabytes(more)} needed" : string.Empty)}, at most {Figures.Megabytes(limitBytes)} here",
                 IsForGood: false
             );
         }
