@@ -1,7 +1,9 @@
 namespace FlameEdge.Files;
 
-/// <summary>Opens files that are named from outside: by a job, or by configuration that came over the broker. Those that do not lie in the folder are refused.</summary>
-/// <remarks>Immutable; thread-safe. It judges the file that a name has led to, so links, <c>..</c> and letter case need no rules of their own.</remarks>
+/// <summary>Opens files that a job or a remote configuration names, and refuses files outside the data folder.</summary>
+/// <remarks>
+/// Immutable and thread-safe. It checks the file that a name resolves to, so links, <c>..</c> and letter case need no special rules.
+/// </remarks>
 internal sealed class DataFolder
 {
     private const int BufferBytes = 1 << 16;
@@ -9,7 +11,7 @@ internal sealed class DataFolder
     private readonly string[] _folders;
 
     /// <param name="path">The data folder. It may be reached through links.</param>
-    /// <param name="brought">The folder of the files that the job brought; null where it brought none.</param>
+    /// <param name="brought">The folder of the files that the job brought; null if it brought none.</param>
     public DataFolder(string path, string? brought = null) =>
         _folders = [
             .. new[] { path, brought }.OfType<string>().Select(folder => Path.TrimEndingDirectorySeparator(Path.GetFullPath(folder))),
@@ -17,15 +19,15 @@ internal sealed class DataFolder
 
     private DataFolder() => _folders = [];
 
-    /// <summary>Opens every file: for commands of the machine's own user, and for the device's own configuration.</summary>
+    /// <summary>Opens any file. Used for local commands and for the agent's own configuration.</summary>
     public static DataFolder Everywhere { get; } = new();
 
-    /// <summary>True where nothing is refused.</summary>
+    /// <summary>True if no file is refused.</summary>
     public bool IsEverywhere => _folders.Length == 0;
 
     /// <summary>Opens a file for reading.</summary>
     /// <param name="name">Its path; a relative one starts in the data folder.</param>
-    /// <exception cref="RefusedFileException">It lies outside, or cannot be read from its start again.</exception>
+    /// <exception cref="RefusedFileException">The file is outside the folder, or is not seekable.</exception>
     /// <exception cref="IOException">There is no such file, or it cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">The process may not read it.</exception>
     public FileStream Open(string name)
@@ -55,7 +57,7 @@ internal sealed class DataFolder
         return bytes;
     }
 
-    /// <summary>Why a file cannot be opened because of where it lies; null for one that may be opened, or that is not there yet.</summary>
+    /// <summary>The reason why a file is refused; null if it is allowed or does not exist yet.</summary>
     public string? Refusal(string name)
     {
         try
@@ -86,7 +88,7 @@ internal sealed class DataFolder
             path.StartsWith(Path.EndsInDirectorySeparator(folder) ? folder : folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)
         );
 
-    // Refused by name alone, so that nobody learns whether there is such a file.
+    // Checks the name alone, so that a refusal does not reveal whether the file exists.
     private string FullPath(string name)
     {
         if (name.Length == 0 || name.Contains('\0', StringComparison.Ordinal))
@@ -125,7 +127,7 @@ internal sealed class DataFolder
         }
     }
 
-    // For systems that do not tell where an open file lies.
+    // For systems that cannot report the real path of an open file.
     private FileStream OpenWithoutLinks(string path)
     {
         for (var part = path; !_folders.Contains(part); part = Path.GetDirectoryName(part)!) // Not null: one of the folders is above.

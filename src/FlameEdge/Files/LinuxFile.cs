@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.Files;
 
-/// <summary>Opens files in two ways that .NET does not offer: only to learn where a name leads, and without waiting for the other end of a pipe.</summary>
+/// <summary>Opens files in two ways that .NET does not offer: only to resolve a path, and without blocking on a pipe.</summary>
 internal static partial class LinuxFile
 {
     // These values are those of x64, arm64 and arm (fcntl.h).
@@ -16,10 +16,12 @@ internal static partial class LinuxFile
     private const int NoAccess = 13;
     private const int NoFolder = 20;
 
-    /// <summary>A handle on what a name leads to. The file or folder itself is not opened, so no device notices.</summary>
+    /// <summary>
+    /// Returns a handle that only locates a path. The file or folder itself is not opened, so a device file sees no access.
+    /// </summary>
     public static SafeFileHandle Find(string path) => Open(path, PlaceOnly);
 
-    /// <summary>The real path of an open file, without links; null where the system does not tell.</summary>
+    /// <summary>The real path of an open file, without links; null if the system cannot report it.</summary>
     public static string? PathOf(SafeFileHandle file) => new FileInfo(Link(file)).LinkTarget;
 
     /// <summary>Opens for reading exactly the file that <see cref="Find"/> has found, whatever its name leads to by now.</summary>

@@ -5,10 +5,13 @@ using Microsoft.Win32.SafeHandles;
 
 namespace FlameEdge.Files;
 
-/// <summary>A file read as memory, a part at a time: pages of the part that was read before are given back, so that a body of a gigabyte takes up a few megabytes.</summary>
+/// <summary>
+/// Maps a file into memory in parts. The pages of the previously read part are released, so a body of a gigabyte needs only a few
+/// megabytes.
+/// </summary>
 internal sealed partial class MappedBody : IDisposable
 {
-    // A multiple of the page size of every machine, and of every element's.
+    // A multiple of every machine's page size, and of every element size.
     private const int PartBytes = 4 * 1024 * 1024;
     private const int DoNotNeed = 4; // MADV_DONTNEED of Linux; the pages of a file come back when they are touched again.
 
@@ -19,8 +22,8 @@ internal sealed partial class MappedBody : IDisposable
     private readonly long _length;
     private Part? _latest;
 
-    /// <param name="file">The file; it stays its opener's.</param>
-    /// <param name="length">Its bytes, at least one.</param>
+    /// <param name="file">The file. The caller still owns it.</param>
+    /// <param name="length">The file's length in bytes; at least 1.</param>
     public MappedBody(SafeFileHandle file, long length)
     {
         _file = file;
@@ -36,13 +39,13 @@ internal sealed partial class MappedBody : IDisposable
     /// <summary>XXH128 of the whole file; null unless it was computed while the file was written.</summary>
     public UInt128? Checksum { get; init; }
 
-    /// <summary>The file; it stays its opener's.</summary>
+    /// <summary>The file. The code that opened it still owns it.</summary>
     public SafeFileHandle File => _file;
 
-    /// <summary>Its name, where whoever wrote it is done with it: it may be given another one.</summary>
+    /// <summary>The file's path, if its writer has finished and the file may be renamed; otherwise null.</summary>
     public string? Path { get; init; }
 
-    /// <summary>The body whose whole content <paramref name="bytes"/> are; null where they lie elsewhere.</summary>
+    /// <summary>The mapped body whose whole content is <paramref name="bytes"/>; null if there is none.</summary>
     public static MappedBody? Of(ReadOnlySequence<byte> bytes) =>
         MemoryMarshal.TryGetMemoryManager<byte, Part>(bytes.First, out var part)
         && part is { IsFirst: true }
@@ -64,7 +67,9 @@ internal sealed partial class MappedBody : IDisposable
         _map.Dispose();
     }
 
-    /// <summary>Another part is read: the one before needs no memory for now. Who still reads it finds it again in its file.</summary>
+    /// <summary>
+    /// Releases the previous part's pages when another part is read. A reader that still needs them loads them from the file again.
+    /// </summary>
     private void Turn(Part part)
     {
         if (Interlocked.Exchange(ref _latest, part) is { } former && former != part && OperatingSystem.IsLinux())
@@ -103,7 +108,7 @@ internal sealed partial class MappedBody : IDisposable
             return new Span<byte>(_start, _length);
         }
 
-        /// <summary>Gives its pages back; a hint, so that a refusal costs memory alone.</summary>
+        /// <summary>Releases the part's pages. This is only a hint, so a failure costs only memory.</summary>
         public void Rest()
         {
             if (_start is not null)

@@ -21,7 +21,7 @@ internal sealed record DataSurvey(IReadOnlyList<SourceReport> Reports, IReadOnly
             .. plan.Workers.Select(worker => worker.Dataset).OfType<DatasetId>().Distinct().Select(id => plan.Job.Datasets[id]),
         ];
 
-        // The files of a pool also have the rows that are held out, and telemetry has no files; what is learned from, the reports sum up.
+        // The reports carry sums over the training rows, because a pool's files also contain held-out rows, and telemetry has no files.
         var isPartial = learned.Exists(dataset => dataset.HoldOut > 0 || dataset.Source is null);
         IEnumerable<DatasetSpec> all = learned.Select(dataset => dataset with { ReportsSums = isPartial });
         foreach (

@@ -2,13 +2,16 @@ using System.Runtime.InteropServices;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>What the C library keeps of memory that was freed. The .NET runtime compiles with it, ONNX Runtime learns with it, and each thread has a heap of its own: in a process that runs for weeks these only grow.</summary>
+/// <summary>
+/// Returns memory that the C library keeps after it was freed. The .NET compiler and ONNX Runtime allocate there, in one heap per thread.
+/// In a process that runs for weeks, these heaps only grow.
+/// </summary>
 internal static partial class FreedMemory
 {
-    // It takes some milliseconds, in which other threads may wait for memory.
+    // A trim takes a few milliseconds, during which other threads may wait for memory.
     private static readonly TimeSpan s_interval = TimeSpan.FromMinutes(1);
 
-    /// <summary>Gives it back to the system.</summary>
+    /// <summary>Returns the freed memory to the system.</summary>
     public static void GiveBack()
     {
         if (!OperatingSystem.IsLinux())
@@ -18,15 +21,15 @@ internal static partial class FreedMemory
 
         try
         {
-            _ = Trim(0); // Whether there was anything to give back changes nothing.
+            _ = Trim(0); // The result, whether memory was returned, is not needed.
         }
         catch (EntryPointNotFoundException)
         {
-            // Another C library than glibc gives it back by itself.
+            // C libraries other than glibc return memory by themselves.
         }
     }
 
-    /// <summary>The same every minute until disposed.</summary>
+    /// <summary>Returns the freed memory every minute, until the timer is disposed.</summary>
     public static ITimer GiveBackRegularly(TimeProvider time) => time.CreateTimer(static _ => GiveBack(), null, s_interval, s_interval);
 
     [LibraryImport("libc", EntryPoint = "malloc_trim")]

@@ -6,24 +6,26 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>The data of a job whose workers all run in this process: read before the first worker starts, and described once for all.</summary>
+/// <summary>
+/// The data of a job whose workers all run in this process. They are read and described once, before the first worker starts.
+/// </summary>
 internal sealed class JobData(JobSetup setup)
 {
-    // A message is one line; whoever repairs three files runs the job again and sees the rest.
+    // Keeps the message on one line. The next run shows the remaining faults.
     private const int FaultsShown = 3;
 
-    // Beyond it lines push the run itself off the screen.
+    // More lines would push the run's own output off the screen.
     private const int LinesShown = 16;
 
     private CommonScale? _scale;
 
-    /// <summary>What the workers agreed on; null where nothing had to be agreed.</summary>
+    /// <summary>The common description of the data; null if none is needed.</summary>
     public DataDescription? Description { get; private set; }
 
     /// <summary>Workers that cannot take part because of their data, with the reason.</summary>
     public IReadOnlyDictionary<WorkerId, string> Absences { get; private set; } = new Dictionary<WorkerId, string>();
 
-    /// <summary>True where this process has all workers, and so has looked at all data.</summary>
+    /// <summary>True if this process runs all workers, and has therefore read all data.</summary>
     public bool IsSettled { get; private set; }
 
     /// <summary>What each dataset holds.</summary>
@@ -80,7 +82,7 @@ internal sealed class JobData(JobSetup setup)
     public async Task<Dataset> LoadAsync(DatasetSpec dataset, CancellationToken cancellationToken) =>
         IsDescribed
             ? (await Scale(setup.Datasets!).LoadAsync(dataset, Description, cancellationToken)).Rows
-            : await setup.LoadAsync(dataset, cancellationToken); // Described only where there are such datasets.
+            : await setup.LoadAsync(dataset, cancellationToken); // Not null: IsDescribed is set only if there are datasets.
 
     private CommonScale Scale(IDescribedDatasets datasets) => _scale ??= new(setup.Plan, datasets);
 
@@ -96,7 +98,7 @@ internal sealed class JobData(JobSetup setup)
         var learners = setup.Plan.Workers.Where(worker => worker.Dataset is not null).ToList();
         Absences = learners
             .Where(worker => FaultOf(worker.Dataset!.Value) is not null)
-            .ToDictionary(worker => worker.Id, worker => FaultOf(worker.Dataset!.Value)!); // Both were looked at by the filters.
+            .ToDictionary(worker => worker.Id, worker => FaultOf(worker.Dataset!.Value)!); // Not null: both were filtered above.
         if (Absences.Count > 0 && learners.Count - Absences.Count < job.Rounds.QuorumOf(learners.Count))
         {
             var distinct = Absences.Values.Distinct(StringComparer.Ordinal).ToList();

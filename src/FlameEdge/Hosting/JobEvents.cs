@@ -6,12 +6,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>Posts what happens at one worker on the job's topic <c>event</c>.</summary>
+/// <summary>Publishes one worker's events on the job's topic <c>event</c>.</summary>
 public sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, AgentId agent) : IJobObserver, IAsyncDisposable
 {
     private readonly NoticeQueue _queue = new(bulletin, job, agent);
 
-    /// <summary>True for a worker whose events are for all: those of a Canoe job, a coordinator, and one that agrees with others on what their data are.</summary>
+    /// <summary>
+    /// True if a worker's events are published: for the workers of a Canoe job, a coordinator, and workers that agree on a description of
+    /// their data.
+    /// </summary>
     public static bool AreToldBy(JobPlan plan, WorkerPlan worker) =>
         (worker.Dataset is not null && DataOpenness.MayBeOpen(plan))
         || plan.Job.Graph.Roles.First(role => role.Name == worker.Role).Program
@@ -31,7 +34,7 @@ public sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, Age
     /// <inheritdoc/>
     public void Say(WorkerId worker, string line)
     {
-        // Talk stays at the terminal.
+        // Log lines are not published here.
     }
 
     /// <inheritdoc/>
@@ -43,15 +46,15 @@ public sealed class JobEvents(IBulletin bulletin, JobId job, WorkerPlan own, Age
     /// <inheritdoc/>
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {
-        // Too fine for a broker.
+        // Progress changes too often to be published.
     }
 
     /// <inheritdoc/>
     public void JobEnded(WorkerId worker, JobEnd end)
     {
-        // The end of a job is its state.
+        // The job's state reports its end.
     }
 
-    /// <summary>Sends what is still to be said, within a bound.</summary>
+    /// <summary>Publishes the remaining events, within a time limit.</summary>
     public ValueTask DisposeAsync() => _queue.DisposeAsync();
 }

@@ -31,7 +31,7 @@ public static class JobFingerprint
 
         if (job.Privacy is { } privacy)
         {
-            // The budget may be raised: what was spent of it is remembered.
+            // The budget may be raised, because the amount already spent is stored.
             add($"privacy={privacy with { Epsilon = null }}");
         }
 

@@ -18,17 +18,17 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     // A character takes up to six bytes as JSON, and a retained notice holds 4 KiB.
     private const int LongestReason = 600;
 
-    // Each round has a notice of its own; "running" need not be said more often than this.
+    // Each round has its own notice, so the state "running" is published at most this often.
     private const double SecondsBetweenStates = 1;
     private double _unsaidSeconds = SecondsBetweenStates;
     private readonly NoticeQueue _queue;
     private readonly JobPlan _plan;
 
-    /// <param name="bulletin">Where it is said.</param>
+    /// <param name="bulletin">Publishes the messages.</param>
     /// <param name="plan">The job.</param>
-    /// <param name="agent">Who says it.</param>
-    /// <param name="announcesSpec">False where a controller posts the job's summary.</param>
-    /// <param name="announcesStart">False for a worker that tells only where the first of its equals is away.</param>
+    /// <param name="agent">The agent under whose name they are published.</param>
+    /// <param name="announcesSpec">False if a controller publishes the job's summary.</param>
+    /// <param name="announcesStart">False for a worker that reports only when the first of its peers is offline.</param>
     public JobNotices(IBulletin bulletin, JobPlan plan, AgentId agent, bool announcesSpec = true, bool announcesStart = true)
     {
         _plan = plan;
@@ -53,10 +53,10 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     /// <inheritdoc/>
     public void Say(WorkerId worker, string line)
     {
-        // Talk stays at the terminal.
+        // Log lines are not published here.
     }
 
-    /// <summary>The aggregator whose experiment is told of, where several run in this process; null tells of whoever ends a round.</summary>
+    /// <summary>The aggregator whose rounds are published if several run in this process; null to publish those of any worker.</summary>
     public WorkerId? Only { get; init; }
 
     /// <inheritdoc/>
@@ -99,7 +99,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
     /// <inheritdoc/>
     public void RoundProgress(WorkerId worker, int round, int present, int counted, int expected)
     {
-        // Too fine for a broker.
+        // Progress changes too often to be published.
     }
 
     /// <inheritdoc/>
@@ -116,10 +116,10 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         Post(BulletinKind.State, RetainedForm.FirstThatFits([() => Json(whole), () => Json(bare)]));
     }
 
-    /// <summary>Sends what is still to be said, within a bound.</summary>
+    /// <summary>Publishes the remaining messages, within a time limit.</summary>
     public ValueTask DisposeAsync() => _queue.DisposeAsync();
 
-    // People read these; the record of the round has all digits.
+    // Rounded for people to read. The round's record keeps all digits.
     private static WorkerVerdict Short(WorkerVerdict verdict) =>
         verdict.Loss is { } loss && double.IsFinite(loss)
             ? verdict with
@@ -156,7 +156,7 @@ public sealed class JobNotices : IJobObserver, IAsyncDisposable
         Post(BulletinKind.Round, Fit(notice));
     }
 
-    // The matrix goes first, then the lists.
+    // If the notice is too large, the matrix is dropped first, then the lists.
     private static byte[] Fit(RoundNotice notice)
     {
         return RetainedForm.FirstThatFits([

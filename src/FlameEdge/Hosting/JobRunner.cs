@@ -28,7 +28,7 @@ public sealed class JobRunner(JobSetup setup)
 
     /// <summary>Completes when all workers of this process have finished.</summary>
     /// <exception cref="InvalidOperationException">The setup has no engine.</exception>
-    /// <exception cref="FlameEdgeException">The job, its data, its state, a peer or the broker stands in the way.</exception>
+    /// <exception cref="FlameEdgeException">The run fails because of the job, its data, its state, a peer or the broker.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         if (setup.Engines.Count == 0)
@@ -68,11 +68,11 @@ public sealed class JobRunner(JobSetup setup)
             }
             catch (JobFailedException late) when (late.IsTimeout && Volatile.Read(ref tops) == 0 && workers.Exists(setup.Plan.IsTop))
             {
-                // The job had ended here before this worker came: it was resumed after its last round, on a busy machine.
+                // The job ended before this worker started. That happens on a busy machine when a job is resumed after its last round.
             }
             catch (OperationCanceledException) when (stopping.IsCancellationRequested)
             {
-                // Somebody else's fault, or the user's wish.
+                // Another worker has failed, or the user has cancelled.
             }
             catch (Exception error)
             {
@@ -202,7 +202,7 @@ public sealed class JobRunner(JobSetup setup)
         }
     }
 
-    // Nobody else can correct it.
+    // The user's own role or engine, if the worker has one. Only the user can correct its errors.
     private (string Kind, string Name)? OwnCodeOf(RoleContext context) =>
         setup.Roles.IsOwn(context.Role.Program) ? ("role", context.Role.Program)
         : !BuiltInKinds.Of(BuiltInKinds.Runtime).Contains(context.Engine.Name) ? ("engine", context.Engine.Name)
@@ -257,7 +257,7 @@ public sealed class JobRunner(JobSetup setup)
             Placement = new Dictionary<WorkerId, AgentId>(),
         };
 
-        // Only a broker charges for presence, and a direct connection needs it beforehand.
+        // Only a broker makes presence expensive, and a direct connection needs it in advance.
         if (BackendOf(spec).Name == "mqtt" && !setup.Roles.IsOwn(Programs.Site) && ManySites.WatchOnDemand(_plan, worker, spec))
         {
             return end with { Wanted = new(FailureLog.Of(setup.Loggers.CreateLogger<JobRunner>(), $"Watching the peers of {worker.Id}")) };
@@ -309,7 +309,8 @@ public sealed class JobRunner(JobSetup setup)
                     $"'{worker.Id}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", setup.Engines.Select(engine => engine.Name))}. Run the worker with a program that has it, or change training.runtime"
                 );
 
-    // Never the clock: a device without one must still be newer than its own past, and one whose disk was wiped than what others remember of it.
+    // The incarnation does not come from the clock, which a gateway may lack. It exceeds both the stored number and the number that peers
+    // have seen, in case the disk was wiped.
     private async Task<long> NextIncarnationAsync(
         WorkerId worker,
         IEnumerable<(IChannelBackend Backend, ChannelEndpoint Endpoint)> ends,

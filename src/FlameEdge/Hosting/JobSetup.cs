@@ -23,13 +23,13 @@ public sealed record JobSetup
     /// <summary>The programs that roles can name.</summary>
     public required RoleCatalog Roles { get; init; }
 
-    /// <summary>What trains and scores models. The first one is used if the job names none.</summary>
+    /// <summary>The engines that train and score models. The first one is used if the job names none.</summary>
     public required IReadOnlyList<IEngine> Engines { get; init; }
 
     /// <summary>Loads a dataset. Several workers may call it at the same time.</summary>
     public required Func<DatasetSpec, CancellationToken, Task<Dataset>> LoadAsync { get; init; }
 
-    /// <summary>The datasets as they can be described and loaded by a common description; null where <see cref="LoadAsync"/> alone decides what rows are.</summary>
+    /// <summary>Describes datasets and loads them by a common description; null to use only <see cref="LoadAsync"/>.</summary>
     public IDescribedDatasets? Datasets { get; init; }
 
     /// <summary>Durable state of this process.</summary>
@@ -44,16 +44,21 @@ public sealed record JobSetup
     /// <summary>Processor threads that training and scoring use at the same time; null for one per core.</summary>
     public int? ComputeLimit { get; init; }
 
-    /// <summary>Where all workers of a process compute that runs several of these; null for a gate of this one's own (<see cref="ComputeLimit"/>).</summary>
+    /// <summary>
+    /// A gate that several runners of one process share for computing; null to create one with <see cref="ComputeLimit"/>.
+    /// </summary>
     public ComputeGate? Compute { get; init; }
 
-    /// <summary>Incarnations of these workers lie above it. A fleet puts the attempt of a placement into the high half, so that a worker that moved is newer than all that was heard of it.</summary>
+    /// <summary>
+    /// The workers' incarnations are above this number. A fleet puts the placement's attempt into the upper 32 bits, so a moved worker is
+    /// newer than all its earlier runs.
+    /// </summary>
     public long IncarnationFloor { get; init; }
 
     /// <summary>True if workers that start for the first time, and send no report on their data, read files by the former rules.</summary>
     internal bool HasFormerRules { get; init; }
 
-    /// <summary>True if updates are not stored, and trainers share the engine's models. Only where all workers run here.</summary>
+    /// <summary>True if updates are not stored, and trainers share the engine's models. Allowed only if all workers run here.</summary>
     internal bool IsSimulated { get; init; }
 
     /// <summary>Verdicts of a former run that are to be repeated; null for a new run.</summary>
@@ -71,6 +76,6 @@ public sealed record JobSetup
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
-    /// <summary>Where logs go.</summary>
+    /// <summary>Creates the loggers. By default, nothing is logged.</summary>
     public ILoggerFactory Loggers { get; init; } = NullLoggerFactory.Instance;
 }

@@ -12,13 +12,13 @@ namespace FlameEdge.Hosting;
 /// <param name="time">The clock.</param>
 internal sealed class LostAgentWatch(Controller controller, Notifier notifier, Func<bool> isConnected, TimeProvider time)
 {
-    /// <summary>The time between two looks at the fleet.</summary>
+    /// <summary>The time between two checks of the fleet.</summary>
     public static readonly TimeSpan Pause = TimeSpan.FromSeconds(5);
 
-    // Long enough for a device to boot.
+    // Long enough for a gateway to boot.
     private static readonly TimeSpan s_lostAfter = TimeSpan.FromMinutes(5);
 
-    /// <summary>Looks at the fleet until cancelled.</summary>
+    /// <summary>Checks the fleet until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         while (true)
@@ -28,7 +28,7 @@ internal sealed class LostAgentWatch(Controller controller, Notifier notifier, F
         }
     }
 
-    /// <summary>Looks at the fleet once, and gives the controller the status of the webhook for its birth.</summary>
+    /// <summary>Checks the fleet once, and gives the controller the webhook's status for its birth message.</summary>
     public async Task LookAsync(CancellationToken cancellationToken)
     {
         var reports = WebhookReports.Of(notifier);

@@ -6,12 +6,12 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting;
 
-/// <summary>Posts what one agent says of a job, in order and beside the work.</summary>
+/// <summary>Publishes one agent's messages about a job, in order and in the background.</summary>
 internal sealed class NoticeQueue : IAsyncDisposable
 {
     private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(5);
 
-    // A broker that is away must not hold up the job: the newest notice tells more than the oldest.
+    // An offline broker must not block the job. The oldest notice is dropped, because the newest matters more.
     private readonly Channel<(BulletinKind Kind, byte[] Json)> _queue = Queues.DropOldest<(BulletinKind, byte[])>(256, "notices");
     private readonly CancellationTokenSource _stopping = new();
     private readonly IBulletin _bulletin;
@@ -27,10 +27,10 @@ internal sealed class NoticeQueue : IAsyncDisposable
         _pump = Task.Run(PumpAsync);
     }
 
-    /// <summary>Says it as soon as the broker can be told.</summary>
+    /// <summary>Queues a message, which is published as soon as the broker is reachable.</summary>
     public void Post(BulletinKind kind, byte[] json) => _queue.Writer.TryWrite((kind, json));
 
-    /// <summary>Sends what is still to be said, within a bound.</summary>
+    /// <summary>Publishes the remaining messages, within a time limit.</summary>
     public async ValueTask DisposeAsync()
     {
         _queue.Writer.TryComplete();
@@ -50,7 +50,7 @@ internal sealed class NoticeQueue : IAsyncDisposable
         }
         catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
         {
-            // Said enough.
+            // The time limit is over.
         }
     }
 
@@ -62,7 +62,7 @@ internal sealed class NoticeQueue : IAsyncDisposable
         }
         catch (ChannelException)
         {
-            // People's notices are a courtesy; the retained ones are repeated after the next connect.
+            // The job does not depend on these notices. Retained ones are published again after the next connect.
         }
     }
 }

@@ -23,7 +23,7 @@ internal sealed class RoundMetrics(JobId job) : IJobObserver
     /// <inheritdoc/>
     public void Say(WorkerId worker, string line)
     {
-        // Lines are no figures.
+        // Log lines have no metric.
     }
 
     /// <inheritdoc/>

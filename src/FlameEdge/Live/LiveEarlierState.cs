@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Live;
 
-/// <summary>What a device showed from a time on, until the next such state.</summary>
+/// <summary>An earlier state of a device. It lasted until the next state began.</summary>
 public sealed record LiveEarlierState
 {
     /// <summary>When it began.</summary>

@@ -3,7 +3,7 @@ using FlameEdge.Channels;
 
 namespace FlameEdge.Live;
 
-/// <summary>What a device shows. The agent posts it at each change, and every minute.</summary>
+/// <summary>The current state of a device. The agent publishes it at each change, and every minute.</summary>
 public sealed record LiveState
 {
     /// <summary>Name of the device; <c>all</c> for all devices of a dataset.</summary>
@@ -27,7 +27,7 @@ public sealed record LiveState
     /// <summary>When the agent expects to know what is usual for the device. Missing once it does, past if that is overdue.</summary>
     public DateTimeOffset? LearningUntil { get; init; }
 
-    /// <summary>When the sensor's last value before this message came.</summary>
+    /// <summary>Arrival time of the sensor's last value before this message.</summary>
     public DateTimeOffset? Heard { get; init; }
 
     /// <summary><c>true</c> if its agent uses a cluster, which keeps no requests for it. Missing otherwise.</summary>
@@ -48,13 +48,13 @@ public sealed record LiveState
     /// <summary>The alarm in words.</summary>
     public string Text { get; init; } = string.Empty;
 
-    /// <summary>Mark of the open question. Missing without one.</summary>
+    /// <summary>Identifier of the open question. Missing without one.</summary>
     public string? Question { get; init; }
 
     /// <summary>The last answer that the agent has kept since its start.</summary>
     public LiveAnswer? Answer { get; init; }
 
-    /// <summary>Time since when all this holds.</summary>
+    /// <summary>Time at which this state began.</summary>
     public required DateTimeOffset Since { get; init; }
 
     /// <summary>End of a pause that people have set.</summary>
@@ -86,7 +86,7 @@ public sealed record LiveAnswer(string Class, int Rows, DateTimeOffset Time)
 /// <summary>A measured value beside what a model predicts.</summary>
 public sealed record LiveNumber
 {
-    /// <summary>Unit of all three.</summary>
+    /// <summary>Unit of the value, the expected value and the forecast.</summary>
     public string? Unit { get; init; }
 
     /// <summary>Mean of the last window. Missing if the device does not send it.</summary>
@@ -107,10 +107,10 @@ public sealed record LiveNumber
 /// <param name="Because">The values that led to it.</param>
 public sealed record LiveAlarm(string Text, string Severity, DateTimeOffset Time, string Kind, IReadOnlyList<LiveReason> Because)
 {
-    /// <summary>What an alarm can be about, the most important first; a device has one at a time.</summary>
+    /// <summary>The kinds of alarm, the most important first. A device has one alarm at a time.</summary>
     public static readonly IReadOnlyList<string> Kinds = ["silent", "class", "unusual", "test"];
 
-    /// <summary>Mark of an alarm for a class or for unusual behaviour, for the answer.</summary>
+    /// <summary>Identifier of an alarm for a class or for unusual behaviour. An answer can refer to it.</summary>
     public string? Id { get; init; }
 
     /// <summary>Classes that can be answered to such an alarm.</summary>
@@ -146,7 +146,7 @@ public sealed record LiveReason(string Value, double? Is, IReadOnlyList<double> 
 }
 
 /// <summary>A question to people about a device.</summary>
-/// <param name="Id">Mark of the question, for the answer.</param>
+/// <param name="Id">Identifier of the question. An answer can refer to it.</param>
 /// <param name="Time">When the device showed it.</param>
 /// <param name="Guess">The most likely class; <c>unusual</c> for a change.</param>
 /// <param name="Confidence">How sure the model is, from 0 to 1; 0 for a change.</param>
@@ -192,7 +192,7 @@ public sealed record LiveModel
     /// <summary>Why there is no model yet. This is no fault.</summary>
     public string? Waiting { get; init; }
 
-    /// <summary>How well a model does that learns all the time.</summary>
+    /// <summary>The accuracy of a model that learns continuously.</summary>
     public LiveLearning? Live { get; init; }
 
     /// <summary>The dataset's <c>fields</c>.</summary>
@@ -210,7 +210,7 @@ public sealed record LiveModel
     /// <summary>Time of this message.</summary>
     public DateTimeOffset Time { get; init; }
 
-    /// <summary>The same, short enough for a retained message.</summary>
+    /// <summary>A copy that is short enough for a retained message.</summary>
     internal LiveModel Shortened() =>
         this with
         {
@@ -225,8 +225,8 @@ public sealed record LiveModel
 /// <param name="Until">End of the trial.</param>
 public sealed record LiveTrial(string Model, DateTimeOffset Until);
 
-/// <summary>How well a model does that learns from live data.</summary>
-/// <param name="Right">Share of the windows with a label that it named rightly when they came, from 0 to 1.</param>
+/// <summary>The accuracy of a model that learns from live data.</summary>
+/// <param name="Right">Share of the labelled windows that it classified correctly when they arrived, from 0 to 1.</param>
 /// <param name="Alone">The same without help from neighbours.</param>
 /// <param name="Of">Number of these windows.</param>
 /// <param name="From">Neighbours whose models it has.</param>

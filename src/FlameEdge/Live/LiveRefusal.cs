@@ -3,7 +3,7 @@ namespace FlameEdge.Live;
 /// <summary>Why an answer or a command had no effect.</summary>
 public sealed record LiveRefusal
 {
-    /// <summary>Mark of this refusal. It differs also if the same request is refused twice.</summary>
+    /// <summary>Identifier of this refusal. It is new each time, even if the same request is refused twice.</summary>
     public required string Id { get; init; }
 
     /// <summary>What was refused: <c>answer</c> or <c>command</c>.</summary>

@@ -6,7 +6,7 @@ public sealed record LiveWindowLength
     /// <summary>Number of samples.</summary>
     public int? Samples { get; init; }
 
-    /// <summary>The same as a time.</summary>
+    /// <summary>Length of a window in seconds.</summary>
     public double? Seconds { get; init; }
 
     /// <summary>From the start of one window to the start of the next, in the same unit.</summary>

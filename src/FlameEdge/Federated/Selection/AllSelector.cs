@@ -1,6 +1,6 @@
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>Everybody present, by name.</summary>
+/// <summary>Selects all candidates, sorted by name.</summary>
 public sealed class AllSelector : ISelector
 {
     /// <inheritdoc/>

@@ -1,12 +1,18 @@
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>As many clients as a round's budget pays for: those that waited longest first, among them those with the most samples per cost.</summary>
-/// <remarks>A client dearer than what is left is passed over, not the end of the choice; having waited longest, it comes first in the next round.</remarks>
+/// <summary>
+/// Selects as many clients as a round's budget allows. Clients that have waited longest come first, then those with the most samples per
+/// cost.
+/// </summary>
+/// <remarks>
+/// A client that costs more than the remaining budget is skipped, and the selection continues. It has then waited longest, so it comes
+/// first in the next round.
+/// </remarks>
 public sealed class BudgetSelector : ISelector
 {
     private readonly double _budget;
 
-    /// <param name="budget">What the parts of one round may cost together, in the unit of <see cref="Candidate.Cost"/>; above 0.</param>
+    /// <param name="budget">The maximum total cost of one round, in the unit of <see cref="Candidate.Cost"/>; above 0.</param>
     public BudgetSelector(double budget)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(budget);

@@ -2,10 +2,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>What a server knows of a client that could take part in the next round. What it does not know yet is null.</summary>
+/// <summary>A client that could take part in the next round, with its measurements. A value that is not known yet is null.</summary>
 public sealed record Candidate
 {
-    /// <summary>Who it is.</summary>
+    /// <summary>The client's worker name.</summary>
     public required WorkerId Worker { get; init; }
 
     /// <summary>Rows of its data, at least 1.</summary>
@@ -17,7 +17,7 @@ public sealed record Candidate
     /// <summary>Mean of the squared losses of its samples when it last took part.</summary>
     public double? MeanSquareLoss { get; init; }
 
-    /// <summary>How long a round of it takes, expected or measured: both transfers and the training.</summary>
+    /// <summary>The expected or measured duration of the client's round: both transfers and the training.</summary>
     public TimeSpan? Duration { get; init; }
 
     /// <summary>The last round it took part in, from 1.</summary>
@@ -26,6 +26,6 @@ public sealed record Candidate
     /// <summary>How many times it was chosen.</summary>
     public int TimesSelected { get; init; }
 
-    /// <summary>What its part in a round costs, in the budget's unit: bytes on a metered link, joules of a battery.</summary>
+    /// <summary>The cost of the client's round, in the budget's unit, such as bytes on a metered link or joules of a battery.</summary>
     public double Cost { get; init; }
 }

@@ -2,7 +2,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>FedBuff's: keeps a number of clients at work; each call tops them up at random from the idle ones.</summary>
+/// <summary>
+/// FedBuff's selector. It keeps a fixed number of clients busy, and each call fills the free places with random idle clients.
+/// </summary>
 /// <remarks>Stateful: a chosen client is busy until <see cref="Release"/>, or until it is no longer among the candidates.</remarks>
 /// <seealso href="https://arxiv.org/abs/2106.06639">Nguyen et al. 2022, algorithm 1: concurrency C</seealso>
 public sealed class ConcurrencySelector : ISelector
@@ -11,8 +13,8 @@ public sealed class ConcurrencySelector : ISelector
     private readonly ulong _seed;
     private readonly HashSet<WorkerId> _busy = [];
 
-    /// <param name="limit">C, at least 1.</param>
-    /// <param name="seed">The job's.</param>
+    /// <param name="limit">C, the number of busy clients; at least 1.</param>
+    /// <param name="seed">The job's seed.</param>
     public ConcurrencySelector(int limit, ulong seed)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(limit);
@@ -20,15 +22,15 @@ public sealed class ConcurrencySelector : ISelector
         _seed = seed;
     }
 
-    /// <summary>Who is at work.</summary>
+    /// <summary>The clients that are busy.</summary>
     public IReadOnlyCollection<WorkerId> Busy => _busy;
 
-    /// <summary>Its update arrived, or is no longer waited for.</summary>
+    /// <summary>Marks a client as idle, because its update has arrived or is no longer awaited.</summary>
     public void Release(WorkerId worker) => _busy.Remove(worker);
 
     /// <inheritdoc/>
-    /// <param name="round">The number of the call, so that no two draw alike.</param>
-    /// <param name="candidates">Everybody present, busy or not.</param>
+    /// <param name="round">The number of the call, so that each call makes a different draw.</param>
+    /// <param name="candidates">All online clients, busy or not.</param>
     public IReadOnlyList<Candidate> Select(int round, IReadOnlyList<Candidate> candidates)
     {
         _busy.IntersectWith(candidates.Select(candidate => candidate.Worker));

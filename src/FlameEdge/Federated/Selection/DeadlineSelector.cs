@@ -1,17 +1,20 @@
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>A number of clients among those expected to answer before the deadline; where too few are, the fastest of the others.</summary>
-/// <remarks>Clients of unknown duration count as in time, or nobody would ever measure them.</remarks>
-/// <seealso href="https://arxiv.org/abs/1804.08333">Nishio and Yonetani 2019, FedCS: the client selection step, for clients that send in parallel</seealso>
+/// <summary>
+/// Selects a number of clients that are expected to answer before the deadline. If there are too few, it adds the fastest of the others.
+/// </summary>
+/// <remarks>A client of unknown duration counts as fast enough. Otherwise it would never be measured.</remarks>
+/// <seealso href="https://arxiv.org/abs/1804.08333">Nishio and Yonetani 2019, FedCS: the client selection step, for clients that send in
+/// parallel</seealso>
 public sealed class DeadlineSelector : ISelector
 {
     private readonly int _count;
     private readonly TimeSpan _deadline;
     private readonly ulong _seed;
 
-    /// <param name="count">How many, at least 1.</param>
-    /// <param name="deadline">The round's, above zero.</param>
-    /// <param name="seed">The job's.</param>
+    /// <param name="count">The number of clients to select; at least 1.</param>
+    /// <param name="deadline">The round's deadline; above zero.</param>
+    /// <param name="seed">The job's seed.</param>
     public DeadlineSelector(int count, TimeSpan deadline, ulong seed)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);

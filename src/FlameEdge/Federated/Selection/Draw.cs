@@ -8,15 +8,17 @@ internal static class Draw
     /// <summary>A generator for one round of one job.</summary>
     public static PortableRandom Generator(ulong seed, int round) => new(seed, (ulong)round);
 
-    /// <summary>The candidates by name, so that the order of arrival has no say in a draw.</summary>
+    /// <summary>Sorts the candidates by name, so that the order of arrival does not affect a draw.</summary>
     public static List<Candidate> ByName(IEnumerable<Candidate> candidates) =>
         [.. candidates.OrderBy(candidate => candidate.Worker.Value, StringComparer.Ordinal)];
 
-    /// <summary>Some of them, all subsets equally likely.</summary>
+    /// <summary>Draws candidates so that all subsets are equally likely.</summary>
     public static List<Candidate> Uniform(IReadOnlyList<Candidate> candidates, int count, PortableRandom random) =>
         Weighted(candidates, count, static _ => 1, random);
 
-    /// <summary>Some of them, drawn one after another without replacement, each time in proportion to the weights left. Weights are positive and finite.</summary>
+    /// <summary>
+    /// Draws candidates one by one without replacement, in proportion to their weights. Weights must be positive and finite.
+    /// </summary>
     public static List<Candidate> Weighted(
         IReadOnlyList<Candidate> candidates,
         int count,

@@ -4,12 +4,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>A trainer's part in being chosen by oort: it measures the loss of its rows under each model that it receives.</summary>
+/// <summary>A trainer's part in Oort selection. It measures the loss of its rows under each model that it receives.</summary>
 internal sealed class MeasuredLosses(LocalModel local) : TrainerPart
 {
     private readonly SampleLosses _losses = new(local.Trainer, local.Context.Training);
 
-    /// <summary>The part of a job with that selector; null in another.</summary>
+    /// <summary>Creates the part; null if the job does not use Oort.</summary>
     public static MeasuredLosses? For(LocalModel local) =>
         local.Context.Job.Graph.Channels.Any(channel => channel.Selector.Kind == SelectorSpec.Oort) ? new(local) : null;
 

@@ -1,10 +1,14 @@
 namespace FlameEdge.Federated.Selection;
 
 /// <summary>
-/// Guided selection: clients whose samples have large losses are useful, slow ones less so, and some are always new. In a round: the pacer moves T, utilities are
-/// clipped, gain their uncertainty √(0.1 ln R / L) and pay the penalty (T/t)^α, the ((1 − ε) K)-th highest sets the cut-off, and the draws follow.
+/// Oort's guided selection. It prefers fast clients whose samples have large losses, and always tries some new clients. In each round, the
+/// pacer adjusts T. Utilities are clipped, increased by the uncertainty √(0.1 ln R / L), and multiplied by the penalty (T/t)^α. The ((1 −
+/// ε) K)-th highest utility sets the cut-off for the draw.
 /// </summary>
-/// <remarks>The cut-off is taken from the highest utilities as the paper's text says; its listing says ascending, which would make nearly everybody a candidate.</remarks>
+/// <remarks>
+/// The cut-off comes from the highest utilities, as in the paper's text. The paper's listing sorts in ascending order, which would admit
+/// nearly all clients.
+/// </remarks>
 /// <seealso href="https://arxiv.org/abs/2010.06081">Lai et al. 2021, section 4 and algorithm 1</seealso>
 public sealed class OortSelector : ISelector
 {
@@ -21,13 +25,13 @@ public sealed class OortSelector : ISelector
         PreferredDuration = settings.PreferredDuration;
     }
 
-    /// <summary>T, as the pacer left it.</summary>
+    /// <summary>The preferred round duration T, as last adjusted by the pacer.</summary>
     public TimeSpan PreferredDuration { get; private set; }
 
-    /// <summary>Utility achieved in each past round; what a checkpoint keeps beside <see cref="PreferredDuration"/>.</summary>
+    /// <summary>The utility achieved in each past round. A checkpoint stores it with <see cref="PreferredDuration"/>.</summary>
     public IReadOnlyList<double> Achieved => _achieved;
 
-    /// <summary>Goes on from a checkpoint.</summary>
+    /// <summary>Restores the pacer from a checkpoint.</summary>
     public void Restore(TimeSpan preferredDuration, IEnumerable<double> achieved)
     {
         PreferredDuration = preferredDuration;
@@ -42,7 +46,10 @@ public sealed class OortSelector : ISelector
     public double ExplorationOf(int round) =>
         Math.Max(_settings.LeastExploration, _settings.Exploration * Math.Pow(_settings.ExplorationDecay, round - 1));
 
-    /// <summary>Ends a round: tells the sum of statistical utilities of those counted, and lets the pacer relax T for the next one where utility falls.</summary>
+    /// <summary>
+    /// Ends a round with the sum of the counted clients' statistical utilities. If utility is falling, the pacer raises T for the next
+    /// round.
+    /// </summary>
     public void Complete(double utility)
     {
         _achieved.Add(utility);
@@ -62,7 +69,7 @@ public sealed class OortSelector : ISelector
         return [.. exploited, .. Draw.Weighted(plan.Unexplored, plan.ExploreCount, Speed, random)];
     }
 
-    /// <summary>Everything of a round's choice but the draws.</summary>
+    /// <summary>Computes a round's utilities, cut-off and counts, without drawing.</summary>
     public OortPlan Plan(int round, IReadOnlyList<Candidate> candidates)
     {
         var sides = Draw.ByName(candidates).ToLookup(candidate => candidate is { MeanSquareLoss: not null, LastRound: not null });
@@ -81,7 +88,7 @@ public sealed class OortSelector : ISelector
 
         var cutOff = _settings.CutOff * ranked[Math.Min(exploit, ranked.Count) - 1].Value;
 
-        // Where utilities are all zero nothing is above the cut-off, but somebody must learn: equals are as good as above.
+        // If all utilities are zero, none is above the cut-off. Equal utilities therefore count too, so that some client trains.
         var above = ranked
             .Where(pair => pair.Value > cutOff || pair.Value >= ranked[Math.Min(exploit, ranked.Count) - 1].Value)
             .Select(pair => pair.Key)
@@ -91,7 +98,8 @@ public sealed class OortSelector : ISelector
 
     private Dictionary<Candidate, double> Utilities(int round, List<Candidate> explored)
     {
-        double[] utilities = [.. explored.Select(candidate => StatisticalUtility(candidate.Samples, candidate.MeanSquareLoss!.Value))]; // explored: it is known
+        // Not null for an explored client.
+        double[] utilities = [.. explored.Select(candidate => StatisticalUtility(candidate.Samples, candidate.MeanSquareLoss!.Value))];
         var clip = double.PositiveInfinity;
         if (_settings.ClipQuantile is { } quantile && utilities.Length > 0)
         {
@@ -104,7 +112,8 @@ public sealed class OortSelector : ISelector
                 pair => pair.First,
                 pair =>
                 {
-                    var uncertainty = Math.Sqrt(0.1 * Math.Log(Math.Max(1, round)) / Math.Max(1, pair.First.LastRound!.Value)); // explored: it is known
+                    // Not null for an explored client.
+                    var uncertainty = Math.Sqrt(0.1 * Math.Log(Math.Max(1, round)) / Math.Max(1, pair.First.LastRound!.Value));
                     return (Math.Min(pair.Second, clip) + uncertainty) * Penalty(pair.First.Duration);
                 }
             );
@@ -113,6 +122,6 @@ public sealed class OortSelector : ISelector
     private double Penalty(TimeSpan? duration) =>
         duration is { } own && own > PreferredDuration ? Math.Pow(PreferredDuration / own, _settings.StragglerPenalty) : 1;
 
-    // Nobody is infinitely fast; a client of unknown speed counts as one that takes as long as preferred.
+    // The lower limit keeps the speed finite. A client of unknown speed is assumed to take the preferred duration.
     private double Speed(Candidate candidate) => 1 / Math.Max((candidate.Duration ?? PreferredDuration).TotalSeconds, 1e-3);
 }

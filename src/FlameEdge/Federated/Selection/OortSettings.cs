@@ -29,7 +29,7 @@ public sealed record OortSettings
     /// <summary>Clients chosen more often than this are no longer exploited; null for no limit.</summary>
     public int? ExploitLimit { get; init; }
 
-    /// <summary>T at the start: rounds of a client that take longer are punished.</summary>
+    /// <summary>The initial preferred duration T. A client whose round takes longer gets a penalty.</summary>
     public TimeSpan PreferredDuration { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>What the pacer adds to T when utility falls.</summary>
@@ -39,12 +39,12 @@ public sealed record OortSettings
     public int PacerWindow { get; init; } = 20;
 
     /// <summary>
-    /// True to choose K clients while so many are present: where there are fewer unexplored than ε K, more are exploited, and the other way round. False for the
-    /// paper's listing, which then chooses fewer.
+    /// True to select K clients whenever that many are online: exploited and unexplored clients fill each other's free places. False to
+    /// follow the paper's listing, which then selects fewer.
     /// </summary>
     public bool FillsUp { get; init; } = true;
 
-    /// <summary>Those that a channel asks for.</summary>
+    /// <summary>Reads the settings of a channel's selector.</summary>
     internal static OortSettings Of(SelectorSpec spec) =>
         new()
         {

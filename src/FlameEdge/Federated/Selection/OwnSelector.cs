@@ -3,14 +3,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>A selector of a program's own. What is wrong with it is reported under its name.</summary>
+/// <summary>Wraps a selector that the user's program has added. Its errors are reported under its name.</summary>
 internal sealed class OwnSelector : ISelector
 {
     private readonly OwnKind _kind;
     private readonly ISelector _selector;
 
-    /// <exception cref="UserCodeException">The program's code cannot make it.</exception>
-    /// <exception cref="TopologyException">This program does not have it.</exception>
+    /// <exception cref="UserCodeException">The user's code fails to create the selector.</exception>
+    /// <exception cref="TopologyException">This program has no such selector.</exception>
     public OwnSelector(OwnKind kind, ulong seed)
     {
         _kind = kind;

@@ -1,6 +1,9 @@
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>Every client by itself with the same probability, so that nobody or everybody may be drawn: what the bounds on privacy by sampling are proven for.</summary>
+/// <summary>
+/// Selects each client independently with the same probability, so a round may have no client or all of them. The privacy bounds for
+/// sampling are proven for this selection.
+/// </summary>
 /// <seealso href="https://arxiv.org/abs/1710.06963">McMahan et al. 2018, algorithm 1: sample users with probability q</seealso>
 public sealed class PoissonSelector : ISelector
 {
@@ -8,7 +11,7 @@ public sealed class PoissonSelector : ISelector
     private readonly ulong _seed;
 
     /// <param name="rate">q, above 0, at most 1.</param>
-    /// <param name="seed">The job's; where the draw shall hide who took part, one that nobody knows.</param>
+    /// <param name="seed">The job's seed, or a secret seed if the draw must hide which clients took part.</param>
     public PoissonSelector(double rate, ulong seed)
     {
         if (rate is not (> 0 and <= 1))

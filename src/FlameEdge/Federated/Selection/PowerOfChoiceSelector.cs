@@ -1,9 +1,11 @@
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>Of d clients drawn in proportion to their data, the m with the largest local loss; the first name wins ties.</summary>
+/// <summary>
+/// Draws d clients in proportion to their samples, and selects the m with the largest local loss. Ties go to the first name.
+/// </summary>
 /// <remarks>
-/// The paper's π_pow-d asks the d for their loss at the present model between <see cref="DrawCandidates"/> and <see cref="Choose"/>; <see cref="Select"/> goes by
-/// the losses last known (its π_rpow-d), and takes clients of unknown loss first.
+/// For the paper's π_pow-d, ask the d clients for their current loss between <see cref="DrawCandidates"/> and <see cref="Choose"/>.
+/// <see cref="Select"/> uses the last known losses (π_rpow-d), and takes clients of unknown loss first.
 /// </remarks>
 /// <seealso href="https://arxiv.org/abs/2010.01243">Cho, Wang and Joshi 2022, section 3.1</seealso>
 public sealed class PowerOfChoiceSelector : ISelector
@@ -14,7 +16,7 @@ public sealed class PowerOfChoiceSelector : ISelector
 
     /// <param name="drawn">d, at least m.</param>
     /// <param name="count">m, at least 1.</param>
-    /// <param name="seed">The job's.</param>
+    /// <param name="seed">The job's seed.</param>
     public PowerOfChoiceSelector(int drawn, int count, ulong seed)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);
@@ -24,11 +26,11 @@ public sealed class PowerOfChoiceSelector : ISelector
         _seed = seed;
     }
 
-    /// <summary>The d that are asked for their loss.</summary>
+    /// <summary>Draws the d clients that are asked for their loss.</summary>
     public IReadOnlyList<Candidate> DrawCandidates(int round, IReadOnlyList<Candidate> candidates) =>
         Draw.Weighted(Draw.ByName(candidates), _drawn, candidate => candidate.Samples, Draw.Generator(_seed, round));
 
-    /// <summary>The m of them, the largest loss first.</summary>
+    /// <summary>Selects the m drawn clients with the largest loss, largest first.</summary>
     public IReadOnlyList<Candidate> Choose(IEnumerable<Candidate> drawn) =>
         [.. Draw.ByName(drawn).OrderByDescending(candidate => candidate.Loss ?? double.PositiveInfinity).Take(_count)];
 

@@ -1,14 +1,14 @@
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>A number of clients, all sets equally likely, drawn anew each round.</summary>
+/// <summary>Selects a number of clients at random in each round. All sets are equally likely.</summary>
 /// <seealso href="https://arxiv.org/abs/1602.05629">McMahan et al. 2017, algorithm 1: S_t, a random set of m clients</seealso>
 public sealed class RandomSelector : ISelector
 {
     private readonly int _count;
     private readonly ulong _seed;
 
-    /// <param name="count">How many, at least 1; everybody where fewer are present.</param>
-    /// <param name="seed">The job's.</param>
+    /// <param name="count">The number of clients to select; at least 1. If fewer are online, all are selected.</param>
+    /// <param name="seed">The job's seed.</param>
     public RandomSelector(int count, ulong seed)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(count);

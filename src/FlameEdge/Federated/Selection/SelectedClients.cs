@@ -11,7 +11,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>Chooses who below an aggregator takes part in each round, by what former rounds have shown. The draw depends on the job's seed, the aggregator and the number of the choice.</summary>
+/// <summary>
+/// Chooses an aggregator's workers for each round, from the measurements of earlier rounds. The draw depends on the job's seed, the
+/// aggregator and the number of the choice.
+/// </summary>
 internal sealed class SelectedClients : Participation
 {
     public const string Collection = "selection";
@@ -25,21 +28,21 @@ internal sealed class SelectedClients : Participation
         _context = context;
         _spec = spec;
 
-        // The job's seed is known to all, and privacy by sampling rests on nobody knowing who was drawn.
+        // All workers know the job's seed, but privacy by sampling needs a secret draw.
         var seed = IsPoisson
             ? BitConverter.ToUInt64(RandomNumberGenerator.GetBytes(sizeof(ulong)))
             : Seeds.Derive(context.Job.Seed, context.Worker.Id.Value, 0);
         _selector = Selectors.Of(spec, seed, context.Job.Rounds.Deadline);
     }
 
-    // The selector itself says how many it wants.
+    // True if the selector itself decides how many workers it chooses.
     private bool IsOpen => _spec.Kind == SelectorSpec.Budget || _spec.Own is not null;
 
     private bool IsPoisson => _spec.Kind == SelectorSpec.Poisson;
 
     private OortSelector? Oort => _selector as OortSelector;
 
-    /// <summary>The one a channel asks for; null where everybody takes part.</summary>
+    /// <summary>Creates the selection that a channel asks for; null if all workers take part.</summary>
     public static SelectedClients? For(RoleContext context, IChannel channel) =>
         context.Job.Graph.Channels.First(spec => spec.Name == channel.Endpoint.Channel).Selector is { Kind: not SelectorSpec.All } spec
             ? new(context, spec)
@@ -49,7 +52,7 @@ internal sealed class SelectedClients : Participation
     public override int? NeededOf(int expected) => QuorumOf(expected);
 
     /// <inheritdoc/>
-    /// <exception cref="JobFailedException">The selector wants none of those who are there.</exception>
+    /// <exception cref="JobFailedException">The selector chooses none of the online workers.</exception>
     public override async Task<Participants> ChooseAsync(
         RoundTerms terms,
         CohortMembers members,
@@ -128,11 +131,11 @@ internal sealed class SelectedClients : Participation
         ];
         if (IsPoisson && candidates.Count < QuorumOf(cohort.Count))
         {
-            // Decided before anybody is drawn, so that it tells nothing of the draw.
+            // Decided before the draw, so that it reveals nothing about the draw.
             return new([], 1, _context.Time);
         }
 
-        // One of a user's own may never end: its worker stops all the same.
+        // A user's selector may never return, but the worker must still be able to stop.
         var chosen = await Task.Run(() => _selector.Select(number, candidates), cancellationToken).WaitAsync(cancellationToken);
         if (chosen.Count == 0 && candidates.Count > 0 && !IsPoisson)
         {
@@ -184,7 +187,7 @@ internal sealed class SelectedClients : Participation
 
     private KnownWorker After(KnownWorker before, StoredUpdate? update, TimeSpan sinceSent) =>
         update is null
-            // Whoever was not counted would have taken at least so long.
+            // A worker that was not counted would have taken at least this long.
             ? before with
             {
                 TimesSelected = before.TimesSelected + 1,
@@ -201,7 +204,7 @@ internal sealed class SelectedClients : Participation
                 Bytes = update.Effort?.Bytes ?? before.Bytes,
             };
 
-    // The square of the mean is the least the mean of the squares can be.
+    // The square of the mean is a lower bound for the mean of the squares.
     private static double? SquaredLossOf(StoredUpdate update) => update.SquaredLoss ?? update.Loss * update.Loss;
 
     private static Candidate CandidateOf(WorkerId worker, SelectionState known, IReadOnlyDictionary<string, long> samples, long modelBytes)

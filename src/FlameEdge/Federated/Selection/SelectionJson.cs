@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>JSON of what a selector knows, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for a selector's state.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

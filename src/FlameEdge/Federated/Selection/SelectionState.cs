@@ -1,30 +1,33 @@
 namespace FlameEdge.Federated.Selection;
 
-/// <summary>What an aggregator knows of its workers, and whom it chose last. Durable before the chosen hear of it, so that a killed aggregator goes on with the same ones.</summary>
+/// <summary>
+/// An aggregator's measurements of its workers, and its last choice. The choice is stored before it is sent, so a restarted aggregator
+/// keeps it.
+/// </summary>
 internal sealed record SelectionState
 {
-    /// <summary>The run it belongs to: another one knows nothing.</summary>
+    /// <summary>The run that the state belongs to. Another run starts with an empty state.</summary>
     public required string Run { get; init; }
 
     /// <summary>The round the choice is for.</summary>
     public int Round { get; init; }
 
-    /// <summary>The request of the round, below an asynchronous top; else 0.</summary>
+    /// <summary>Below an asynchronous top aggregator, the number of the round's request; otherwise 0.</summary>
     public int Ticket { get; init; }
 
-    /// <summary>Number of the choice, from 1: what the draw depends on beside the seed.</summary>
+    /// <summary>The number of the choice, from 1. The draw depends on it and on the seed.</summary>
     public int Number { get; init; }
 
-    /// <summary>The chosen ones, first chosen first.</summary>
+    /// <summary>The chosen workers, in the order of their choice.</summary>
     public IReadOnlyList<string> Chosen { get; init; } = [];
 
-    /// <summary>Updates the round is to have.</summary>
+    /// <summary>The number of updates that the round needs.</summary>
     public int Goal { get; init; }
 
-    /// <summary>True once what the round showed is in <see cref="Known"/>.</summary>
+    /// <summary>True once the round's measurements are in <see cref="Known"/>.</summary>
     public bool IsLearned { get; init; }
 
-    /// <summary>By worker.</summary>
+    /// <summary>The measurements of each worker, by name.</summary>
     public IReadOnlyDictionary<string, KnownWorker> Known { get; init; } = new Dictionary<string, KnownWorker>(StringComparer.Ordinal);
 
     /// <summary>T, as Oort's pacer left it; null for another selector.</summary>
@@ -34,7 +37,7 @@ internal sealed record SelectionState
     public IReadOnlyList<double>? Achieved { get; init; }
 }
 
-/// <summary>What rounds have shown of a worker.</summary>
+/// <summary>The measurements of a worker from earlier rounds.</summary>
 internal sealed record KnownWorker
 {
     /// <summary>Mean training loss when it was last counted, nats.</summary>
@@ -43,7 +46,7 @@ internal sealed record KnownWorker
     /// <summary>Mean of its rows' squared losses when it was last counted.</summary>
     public double? SquaredLoss { get; init; }
 
-    /// <summary>Time of its last round, at least so much where it did not come to an end.</summary>
+    /// <summary>The duration of its last round; a lower bound if it did not finish.</summary>
     public double? Seconds { get; init; }
 
     /// <summary>Bytes of the model it was sent and of its update.</summary>

@@ -6,7 +6,7 @@ namespace FlameEdge.Federated.Selection;
 /// <summary>The selectors that jobs can name.</summary>
 internal static class Selectors
 {
-    // From its settings, the job's seed and the deadline of a round.
+    // Each factory takes the settings, the job's seed and the deadline of a round.
     private static readonly Dictionary<string, Func<SelectorSpec, ulong, TimeSpan, ISelector>> s_kinds = new(StringComparer.Ordinal)
     {
         [SelectorSpec.All] = static (_, _, _) => new AllSelector(),
@@ -18,10 +18,7 @@ internal static class Selectors
         [SelectorSpec.Oort] = static (spec, seed, _) => new OortSelector(OortSettings.Of(spec), seed),
     };
 
-    /// <summary>The one that a channel asks for.</summary>
-    /// <param name="spec">Its kind and settings.</param>
-    /// <param name="seed">Of its draws.</param>
-    /// <param name="deadline">The round's.</param>
+    /// <summary>Creates the selector that a channel asks for.</summary>
     /// <exception cref="TopologyException">There is none of this kind.</exception>
     public static ISelector Of(SelectorSpec spec, ulong seed, TimeSpan deadline) =>
         spec.Own is { } own ? new OwnSelector(own, seed)

@@ -4,22 +4,24 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Training;
 
-/// <summary>Which aggregator a trainer works with: the one that sends it the model. Where there is a coordinator, that one decides which does.</summary>
-/// <param name="channel">To the aggregators.</param>
-/// <param name="coordinator">To the coordinator; null where there is none.</param>
+/// <summary>
+/// Decides which aggregator a trainer works with. By default, it is the one that sends the model, which a coordinator may assign.
+/// </summary>
+/// <param name="channel">The channel to the aggregators.</param>
+/// <param name="coordinator">The channel to the coordinator; null if there is none.</param>
 internal class AggregatorChoice(IChannel channel, IChannel? coordinator = null) : IAsyncDisposable
 {
-    /// <summary>True where a coordinator goes by how long trainers train.</summary>
+    /// <summary>True if a coordinator uses the trainers' training times.</summary>
     public bool IsCoordinated => coordinator is not null;
 
-    /// <summary>Shows the trainer to all of them.</summary>
+    /// <summary>Announces the trainer to the coordinator and the aggregators.</summary>
     public virtual async Task JoinAsync(PeerCard card, CancellationToken cancellationToken)
     {
         await (coordinator?.JoinAsync(card, cancellationToken) ?? Task.CompletedTask);
         await channel.JoinAsync(card, cancellationToken);
     }
 
-    /// <summary>An aggregator has come or gone; quick.</summary>
+    /// <summary>Called when an aggregator joins or leaves. It must return quickly.</summary>
     public virtual void Review() { }
 
     /// <summary>The trainer waits for a model.</summary>
@@ -28,16 +30,16 @@ internal class AggregatorChoice(IChannel channel, IChannel? coordinator = null) 
     /// <summary>The trainer has a model to work on.</summary>
     public virtual void Work() { }
 
-    /// <summary>The only aggregator that may have the update of a round; null where none is bound to it yet.</summary>
+    /// <summary>The only aggregator that may get the update of a round; null if the update is not bound yet.</summary>
     public virtual WorkerId? HolderOf(string run, int round) => null;
 
-    /// <summary>Who gets the update of a round. The changes say so durably and belong into the commit that keeps the update.</summary>
+    /// <summary>Chooses the receiver of a round's update. Commit the returned changes together with the update.</summary>
     public virtual (WorkerId To, IReadOnlyList<StateChange> Changes) Bind(string run, int round, WorkerId asker) => (asker, []);
 
     /// <summary>Binds the update of a round to the replica that takes over from a lost one, and stores this.</summary>
     public virtual Task RebindAsync(string run, int round, WorkerId to, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Tells all of them that the trainer leaves.</summary>
+    /// <summary>Leaves the channels to the aggregators and the coordinator.</summary>
     public virtual async Task LeaveAsync(CancellationToken cancellationToken)
     {
         await channel.LeaveAsync(cancellationToken);

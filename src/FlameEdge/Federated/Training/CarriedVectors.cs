@@ -6,7 +6,10 @@ using FlameEdge.Parameters.Codecs;
 
 namespace FlameEdge.Federated.Training;
 
-/// <summary>What a client carries from round to round, as one blob. It is kept with the update it belongs to, so that a repeated round starts from the same state and gives the same bytes.</summary>
+/// <summary>
+/// The state that a client carries from round to round, as one blob. It is stored with its update, so a repeated round starts from the same
+/// state and gives the same bytes.
+/// </summary>
 /// <param name="vectors">In the order in which they are stored.</param>
 internal sealed class CarriedVectors(IReadOnlyList<StateVector> vectors)
 {
@@ -17,10 +20,10 @@ internal sealed class CarriedVectors(IReadOnlyList<StateVector> vectors)
                 vectors.Select(vector => ($"client/{vector.Name}", (IReadOnlyList<int>)[vector.Values.Length], ParameterKind.Buffer))
             );
 
-    /// <summary>True where nothing is carried.</summary>
+    /// <summary>True if nothing is carried.</summary>
     public bool IsEmpty => _layout is null;
 
-    /// <summary>The blob's content; empty where nothing is carried.</summary>
+    /// <summary>Encodes the vectors; empty if nothing is carried.</summary>
     public ReadOnlySequence<byte> Save()
     {
         if (_layout is null)
@@ -39,7 +42,7 @@ internal sealed class CarriedVectors(IReadOnlyList<StateVector> vectors)
         return ModelWriter.Encode(UpdateCodec.Plain, values);
     }
 
-    /// <summary>Goes on from such content; from the start where there is none.</summary>
+    /// <summary>Restores the vectors from a blob. Without a blob, sets them to zero.</summary>
     public void Load(byte[]? content)
     {
         if (_layout is null)

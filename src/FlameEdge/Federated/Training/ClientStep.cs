@@ -7,7 +7,9 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Training;
 
-/// <summary>A client's side of the job's optimizer around its local steps: what it adds to its gradients, what it sends beside its change, and what it carries from round to round.</summary>
+/// <summary>
+/// The client's side of the job's optimizer. It corrects gradients, adds values to the update, and carries state from round to round.
+/// </summary>
 internal sealed class ClientStep : TrainerPart
 {
     private readonly IClientCorrection? _correction;
@@ -15,8 +17,8 @@ internal sealed class ClientStep : TrainerPart
     private readonly ParameterLayout _model;
     private readonly float[]? _added;
 
-    /// <param name="optimizer">The job's.</param>
-    /// <param name="training">This worker's.</param>
+    /// <param name="optimizer">The job's optimizer.</param>
+    /// <param name="training">This worker's training settings.</param>
     /// <param name="trainer">The engine's model.</param>
     public ClientStep(OptimizerSpec optimizer, TrainingSpec training, ITrainer trainer)
     {
@@ -26,13 +28,13 @@ internal sealed class ClientStep : TrainerPart
         _added = _correction is null or FedProxClient or FedNovaClient ? null : new float[_model.Length];
     }
 
-    /// <summary>The model and what travels with it.</summary>
+    /// <summary>The layout of the model and of the optimizer state that is sent with it.</summary>
     public ParameterLayout Travel { get; }
 
-    /// <summary>What the optimizer carries from round to round; stored before all that other parts carry.</summary>
+    /// <summary>The state that the optimizer carries from round to round. It is stored before the state of other parts.</summary>
     public IReadOnlyList<StateVector> State => _correction?.State ?? [];
 
-    /// <summary>The training settings with the pull of the optimizer in them: what the trainer is opened with.</summary>
+    /// <summary>Adds the optimizer's proximal term to the training settings. Open the trainer with the result.</summary>
     public static TrainingSpec With(OptimizerSpec optimizer, TrainingSpec training) =>
         Optimizers.Of(optimizer).Pull is { } pull ? training with { Proximal = pull(optimizer) } : training;
 
@@ -40,10 +42,10 @@ internal sealed class ClientStep : TrainerPart
     public override TrainingResult Train(LocalRound round, Func<TrainingResult> next, CancellationToken cancellationToken) =>
         Train(round.Received.Span, round.Start.Span, round.Change.Values, next);
 
-    /// <summary>Trains from what was received and writes what is to be sent.</summary>
-    /// <param name="received">The model, and what travelled with it.</param>
-    /// <param name="start">What the steps begin with; empty for the received model.</param>
-    /// <param name="update">Of <see cref="Travel"/>.</param>
+    /// <summary>Trains from the received values and writes the update.</summary>
+    /// <param name="received">The model and the optimizer state that was sent with it.</param>
+    /// <param name="start">The model that training starts from; empty for the received one.</param>
+    /// <param name="update">Has the layout <see cref="Travel"/>.</param>
     /// <param name="train">The local steps.</param>
     public TrainingResult Train(ReadOnlySpan<float> received, ReadOnlySpan<float> start, Span<float> update, Func<TrainingResult> train)
     {
@@ -65,7 +67,7 @@ internal sealed class ClientStep : TrainerPart
             return result;
         }
 
-        // Where the change is written what was trained stands: it is read before.
+        // The change will overwrite the trained values, so copy them first.
         var trained = ArrayPool<float>.Shared.Rent(_model.Length);
         try
         {

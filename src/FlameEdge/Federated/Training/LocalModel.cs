@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Training;
 
-/// <summary>What a client learns with: its rows, the engine's model for them, and the optimizer's step around that model's training.</summary>
+/// <summary>A client's rows, the engine's model for them, and the client's side of the optimizer.</summary>
 internal sealed class LocalModel : IDisposable
 {
     private readonly ModelSpec _model;
@@ -18,7 +18,7 @@ internal sealed class LocalModel : IDisposable
         Rows = rows;
         var training = ClientStep.With(context.Job.Optimizer, context.Training);
 
-        // Only of this engine is it known that a model remembers nothing but its parameters.
+        // Only this engine's models are known to keep no state except their parameters.
         Trainer = context is { Simulation: { } shared, Engine.Name: "onnx" }
             ? shared.Open(model, rows, training, () => Open(training))
             : Open(training);
@@ -26,10 +26,10 @@ internal sealed class LocalModel : IDisposable
         Update = Features.UpdatesOf(context.Job, Trainer)?.Layout ?? Step.Travel;
     }
 
-    /// <summary>The client's.</summary>
+    /// <summary>The client's context.</summary>
     public RoleContext Context { get; }
 
-    /// <summary>The rows that are learned from. A part that keeps some back changes them before the first round.</summary>
+    /// <summary>The training rows. A part that holds some back replaces them before the first round.</summary>
     public Dataset Rows { get; set; }
 
     /// <summary>The engine's model.</summary>
@@ -38,7 +38,7 @@ internal sealed class LocalModel : IDisposable
     /// <summary>The optimizer's side of a round.</summary>
     public ClientStep Step { get; }
 
-    /// <summary>What this client sends.</summary>
+    /// <summary>The layout of this client's updates.</summary>
     public ParameterLayout Update { get; }
 
     /// <summary>Loads the rows and opens the model.</summary>
@@ -59,10 +59,12 @@ internal sealed class LocalModel : IDisposable
     /// <summary>Opens another model of the same kind for the same rows; the caller disposes it.</summary>
     public ITrainer Open(TrainingSpec training) => Features.OpenModel(Context, _model, Rows.SampleShape, Rows.ClassCount, training);
 
-    /// <summary>How much a change counts that so many rows made.</summary>
+    /// <summary>The weight of a change that was trained on this many rows.</summary>
     public long WeightOf(int rows) => Context.Job.CountsAlike ? 1 : rows;
 
-    /// <summary>Decides the draws of a round's training. Asked again for the same model, or by another aggregator, a client draws other samples.</summary>
+    /// <summary>
+    /// The seed of a round's training. Another ticket or plan gives another seed, so that the client draws other samples.
+    /// </summary>
     public ulong SeedOf(int round, int ticket = 0, int plan = 0) =>
         Seeds.Derive(
             Context.Job.Seed,

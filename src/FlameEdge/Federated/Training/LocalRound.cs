@@ -5,7 +5,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Training;
 
-/// <summary>A trainer's round, from the model that asks for it to the update that leaves.</summary>
+/// <summary>The state of a trainer's round, from the received model to the sent update.</summary>
 /// <param name="request">The model's message.</param>
 /// <param name="superseded">Cancelled when work on the round has become pointless.</param>
 internal sealed class LocalRound(ModelRequest request, CancellationToken superseded)
@@ -13,31 +13,31 @@ internal sealed class LocalRound(ModelRequest request, CancellationToken superse
     /// <summary>The model's message.</summary>
     public ModelRequest Request { get; } = request;
 
-    /// <summary>Its terms.</summary>
+    /// <summary>The head of the model's message.</summary>
     public ModelHead Terms => Request.Head;
 
-    /// <summary>Counted from 1.</summary>
+    /// <summary>The round's number, from 1.</summary>
     public int Number => Request.Round;
 
     /// <summary>Cancelled when work on the round has become pointless.</summary>
     public CancellationToken Superseded { get; } = superseded;
 
-    /// <summary>Decides all that is drawn in its training.</summary>
+    /// <summary>The seed for all random draws of the training.</summary>
     public required ulong Seed { get; init; }
 
-    /// <summary>The received model, and what travelled behind it.</summary>
+    /// <summary>The received model, followed by the optimizer's shared state.</summary>
     public ReadOnlyMemory<float> Received { get; set; }
 
     /// <summary>The model that training starts from; empty for the received one.</summary>
     public ReadOnlyMemory<float> Start { get; set; }
 
-    /// <summary>What training changed, and what travels behind it.</summary>
+    /// <summary>The change from training, followed by the optimizer's extra values.</summary>
     public required ParameterSet Change { get; init; }
 
-    /// <summary>When training was begun, as a timestamp: waiting for a processor is part of it.</summary>
+    /// <summary>The timestamp at which training was started, before any wait for a processor.</summary>
     public long BeganAt { get; set; }
 
-    /// <summary>What the update says of itself.</summary>
+    /// <summary>The head of the update.</summary>
     public UpdateHead Head { get; set; } =
         new()
         {
@@ -51,10 +51,10 @@ internal sealed class LocalRound(ModelRequest request, CancellationToken superse
     /// <summary>The aggregator that gets the update.</summary>
     public WorkerId Receiver { get; set; } = request.From;
 
-    /// <summary>The update as it travels.</summary>
+    /// <summary>The encoded update.</summary>
     public ReadOnlySequence<byte> Body { get; set; }
 
-    /// <summary>True where the update was made and kept before, and only has to be sent again.</summary>
+    /// <summary>True if the update was stored before, and only has to be sent again.</summary>
     public bool IsRepeated { get; set; }
 
     /// <summary>Completes when the update is durable.</summary>

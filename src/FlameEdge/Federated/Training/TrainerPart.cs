@@ -5,14 +5,17 @@ using FlameEdge.Models;
 namespace FlameEdge.Federated.Training;
 
 /// <summary>
-/// What a feature adds to a trainer's rounds. A part overrides what it needs; the rest does nothing. All calls come one after the other, but for <see cref="Hear"/>. Disposed before the trainer's model.
+/// A feature's hooks into a trainer's rounds. The default hooks do nothing. Calls never overlap, except for <see cref="Hear"/>. A part is
+/// disposed before the trainer's model.
 /// </summary>
 internal abstract class TrainerPart : IAsyncDisposable
 {
-    /// <summary>What goes on from round to round: stored with the update it belongs to, and as it was then when a round is repeated.</summary>
+    /// <summary>
+    /// The state that is carried from round to round. It is stored with its update, and restored when a round is repeated.
+    /// </summary>
     public virtual IReadOnlyList<StateVector> Carried => [];
 
-    /// <summary>Takes every message of the aggregators, at any time; quick.</summary>
+    /// <summary>Called at any time with each message from an aggregator. It must return quickly.</summary>
     /// <exception cref="Diagnostics.PayloadException">It cannot be read.</exception>
     public virtual void Hear(MessageArrived message) { }
 
@@ -20,24 +23,24 @@ internal abstract class TrainerPart : IAsyncDisposable
     /// <exception cref="Diagnostics.PayloadException">The model is damaged.</exception>
     public virtual void Check(LocalRound round) { }
 
-    /// <summary>A model has come: before it is trained, and where it is only to be scored.</summary>
+    /// <summary>Called for each received model before training, and also for a model that is only scored.</summary>
     public virtual Task ReceiveAsync(LocalRound round, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Trains, which is to do something before and after <paramref name="next"/>, or in its place.</summary>
+    /// <summary>Wraps the training. A part may act before and after <paramref name="next"/>, or replace it.</summary>
     /// <param name="round">The round.</param>
     /// <param name="next">The parts behind this one, and then the engine.</param>
     /// <param name="cancellationToken">Stops it.</param>
     public virtual TrainingResult Train(LocalRound round, Func<TrainingResult> next, CancellationToken cancellationToken) => next();
 
-    /// <summary>Makes of the change and its head what may leave this worker, after the steps that users add behind <c>train</c>.</summary>
-    /// <returns>False where nothing may leave it any more: it takes no further part in the job.</returns>
+    /// <summary>Prepares the change and its head for sending. It runs after the steps that users add behind <c>train</c>.</summary>
+    /// <returns>False if this worker may send nothing more. It then takes no further part in the job.</returns>
     public virtual Task<bool> ReleaseAsync(LocalRound round, CancellationToken cancellationToken) => Task.FromResult(true);
 
     /// <summary>Sends the update, by <paramref name="next"/> or in its own way.</summary>
-    /// <returns>False where the round was over first.</returns>
+    /// <returns>False if the round ended first.</returns>
     public virtual Task<bool> SendAsync(LocalRound round, Func<Task<bool>> next, CancellationToken cancellationToken) => next();
 
-    /// <summary>The job is over; what is carried is that of the last update that was kept.</summary>
+    /// <summary>Called when the job is over. The carried state is that of the last stored update.</summary>
     public virtual Task EndAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <inheritdoc/>

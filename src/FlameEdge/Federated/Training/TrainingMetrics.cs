@@ -15,9 +15,7 @@ internal static class TrainingMetrics
         FlameEdgeMeter.Seconds
     );
 
-    /// <summary>A worker has trained for a round.</summary>
-    /// <param name="context">The worker's.</param>
-    /// <param name="took">Time from the first sample to the last, waiting for a processor included.</param>
+    /// <summary>Records the duration of one round's training, including the wait for a processor.</summary>
     public static void Record(RoleContext context, TimeSpan took) =>
         s_duration.Record(took.TotalSeconds, new KeyValuePair<string, object?>("flameedge.runtime.name", context.Engine.Name));
 }

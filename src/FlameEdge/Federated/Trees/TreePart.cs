@@ -13,7 +13,7 @@ internal sealed class TreePart(LocalModel local, TreeTrainer trainer) : TrainerP
     public static TreeTrainer? Open(ModelSpec model, IReadOnlyList<int> sampleShape, int outputs, TrainingSpec training) =>
         model.IsTrees ? new(TreeShape.Of(model, sampleShape, outputs), training) : null;
 
-    /// <summary>The part of a job with trees; null in another.</summary>
+    /// <summary>Creates the part; null if the job has no trees.</summary>
     public static TreePart? For(LocalModel local) => local.Trainer is TreeTrainer trainer ? new(local, trainer) : null;
 
     /// <summary>Loads the model, which checks each feature, bin and shift.</summary>

@@ -19,7 +19,7 @@ internal sealed class TreeUpdates(JobSpec job, TreeShape shape) : IOwnUpdates
     /// <inheritdoc/>
     public IServerOptimizer Server => _grower;
 
-    /// <summary>Those of a job with trees; null in another.</summary>
+    /// <summary>Creates the aggregator's part; null if the job has no trees.</summary>
     public static TreeUpdates? For(JobSpec job, ITrainer trainer) => trainer is TreeTrainer trees ? new(job, trees.Shape) : null;
 
     /// <inheritdoc/>

@@ -19,16 +19,16 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
 
     public AgentId Agent { get; } = new(setup.Facts.Birth.Agent);
 
-    /// <summary>Which run of the agent this is.</summary>
+    /// <summary>The number of this run of the agent.</summary>
     public long Incarnation { get; set; }
 
-    /// <summary>What it is at present.</summary>
+    /// <summary>The agent's current facts.</summary>
     public AgentFacts Facts { get; set; } = setup.Facts;
 
-    /// <summary>Where all its workers compute.</summary>
+    /// <summary>The gate that limits the computing of all its workers.</summary>
     public ComputeGate Compute { get; } = compute;
 
-    /// <summary>Gives back what ended workers had.</summary>
+    /// <summary>Releases the memory of workers that have ended.</summary>
     public MemoryReturn Memory { get; } = MemoryReturn.Shared;
 
     /// <summary>How often a task was read in this session.</summary>
@@ -46,12 +46,17 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
         }
     }
 
-    /// <summary>Set by a worker that stopped for want of the broker and may start again when the task was read anew.</summary>
+    /// <summary>
+    /// Set by a worker that stopped because the broker was unreachable. It may start again after the task has been read again.
+    /// </summary>
     public bool MustReadTask { get; set; }
 
     public void TaskWasRead() => Interlocked.Increment(ref _taskReads);
 
-    /// <summary>Counts a worker as running where nothing holds it: judged and counted in one, so that two do not take the last place together.</summary>
+    /// <summary>
+    /// Counts a worker as running unless <paramref name="judge"/> holds it back. Both happen under one lock, so two workers cannot take the
+    /// last place.
+    /// </summary>
     public T? Start<T>(JobId job, WorkerId worker, Func<T?> judge)
         where T : class
     {
@@ -75,16 +80,18 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
         }
     }
 
-    /// <summary>Something that the agent's state tells has changed.</summary>
+    /// <summary>Signals that the agent's published state has changed.</summary>
     public void Changed() => changed();
 
-    /// <summary>Workers have ended rounds that the agent has not told of yet.</summary>
+    /// <summary>True if workers have ended rounds that the agent has not published yet.</summary>
     public volatile bool HasNewRounds;
 
-    /// <summary>An incarnation for an end of a <c>spec</c> channel: above all of former runs of the agent, and of this one.</summary>
+    /// <summary>
+    /// A new incarnation for an end of a <c>spec</c> channel. It exceeds all earlier ones, including those of earlier runs.
+    /// </summary>
     public long NextContentIncarnation() => (Incarnation << 24) + Interlocked.Increment(ref _contentEnds);
 
-    /// <summary>Takes down what an aggregator of a job reported from here.</summary>
+    /// <summary>Clears the retained state and round that a job's aggregator published from this agent.</summary>
     public async Task ClearNoticesOfAsync(JobId job)
     {
         foreach (var kind in new[] { BulletinKind.State, BulletinKind.Round })
@@ -96,7 +103,7 @@ internal sealed class AgentCore(FleetAgentSetup setup, ComputeGate compute, Acti
             }
             catch (Exception exception) when (exception is Diagnostics.ChannelException or OperationCanceledException)
             {
-                // A broker that is away forgets it or keeps it; neither harms.
+                // An unreachable broker may keep the message, which does no harm.
             }
         }
     }

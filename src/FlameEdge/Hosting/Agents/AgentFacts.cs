@@ -3,10 +3,10 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>What an agent is: measured, configured, and changed from afar. Replaced as a whole.</summary>
+/// <summary>An agent's properties, from measurements and from local and remote configuration. A change replaces the whole record.</summary>
 public sealed record AgentFacts
 {
-    /// <summary>What it tells the fleet; the incarnation is counted by the agent itself.</summary>
+    /// <summary>The birth message that the agent publishes. The agent sets the incarnation itself.</summary>
     public required AgentBirth Birth { get; init; }
 
     /// <summary>Datasets on board by name, for jobs that only name them.</summary>
@@ -15,7 +15,7 @@ public sealed record AgentFacts
     /// <summary>Datasets that are collected here while the agent runs, for jobs that only name them.</summary>
     public IReadOnlySet<DatasetId> Collected { get; init; } = new HashSet<DatasetId>();
 
-    /// <summary>What became of the configuration it was given; null for none.</summary>
+    /// <summary>The outcome of the remote configuration; null if the agent has none.</summary>
     public ConfigReport? Config { get; init; }
 
     /// <summary>What a person must change about its datasets; null for nothing.</summary>

@@ -8,7 +8,9 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>A job in an agent's task: its text fetched, its workers as they are listed, and a folder that goes when the job goes.</summary>
+/// <summary>
+/// A job in an agent's task. It fetches the job's text, runs the listed workers, and owns a folder that is deleted when the job is removed.
+/// </summary>
 internal sealed partial class AgentJob : IAsyncDisposable
 {
     private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(3);
@@ -26,15 +28,15 @@ internal sealed partial class AgentJob : IAsyncDisposable
     private string? _read;
     private bool _isTopElsewhere;
 
-    // Until a document says otherwise: before this agent started, the aggregator may have been here.
+    // True until the job's document shows otherwise, because the aggregator may have run here before this agent started.
     private bool _hasTop = true;
     private WorkOrder _known = new() { Desired = DesiredWork.Run, Trouble = "fetching the job's text" };
 
     /// <param name="core">The agent.</param>
-    /// <param name="key">Which submission of which job.</param>
-    /// <param name="job">What the task says of it.</param>
-    /// <param name="controller">Whose task it is.</param>
-    /// <param name="before">Must be over before anything begins: a former submission has the same places on the channels.</param>
+    /// <param name="key">The job and its submission.</param>
+    /// <param name="job">The job's entry in the task.</param>
+    /// <param name="controller">The controller that sent the task.</param>
+    /// <param name="before">Must complete first, because an earlier submission uses the same names on the channels.</param>
     public AgentJob(AgentCore core, JobKey key, TaskJob job, AgentId controller, Task before)
     {
         _core = core;
@@ -44,10 +46,10 @@ internal sealed partial class AgentJob : IAsyncDisposable
         _running = RunAsync(before);
     }
 
-    /// <summary>Which submission of which job.</summary>
+    /// <summary>The job and its submission.</summary>
     public JobKey Key { get; }
 
-    /// <summary>How its workers are.</summary>
+    /// <summary>The status of each worker.</summary>
     public IReadOnlyList<WorkReport> Reports
     {
         get
@@ -59,14 +61,16 @@ internal sealed partial class AgentJob : IAsyncDisposable
         }
     }
 
-    /// <summary>Without word from the broker, its leased workers have stopped before so long.</summary>
+    /// <summary>Without a message from the broker, the job's leased workers stop within this time.</summary>
     public TimeSpan Lease => TimeSpan.FromSeconds(_wish.Job.LeaseSeconds);
 
-    /// <summary>The lease of a worker as the newest task has it, acted on or not: that task is confirmed already. Null for one that is not leased.</summary>
+    /// <summary>
+    /// A worker's lease in the newest task, which is confirmed even if it is not applied yet. Null if the worker is not leased.
+    /// </summary>
     public TimeSpan? LeaseOf(WorkerId worker) =>
         _wish.Job is var job && job.Leased.Contains(worker.Value) ? TimeSpan.FromSeconds(job.LeaseSeconds) : null;
 
-    /// <summary>The task says this of it now.</summary>
+    /// <summary>Applies the job's entry from a new task.</summary>
     public void Set(TaskJob job, AgentId controller)
     {
         lock (_gate)
@@ -83,7 +87,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
         _pulse.Send();
     }
 
-    /// <summary>Something the workers' gates or limits depend on has changed.</summary>
+    /// <summary>Makes the workers check their gates and limits again.</summary>
     public void LookAgain()
     {
         _pulse.Send();
@@ -96,19 +100,19 @@ internal sealed partial class AgentJob : IAsyncDisposable
         }
     }
 
-    /// <summary>Content of the controller.</summary>
-    /// <exception cref="ChannelException">It does not hand it over in time.</exception>
+    /// <summary>Fetches content from the controller by its hash.</summary>
+    /// <exception cref="ChannelException">The controller does not send it in time.</exception>
     public Task<byte[]> FetchAsync(string hash, CancellationToken cancellationToken) =>
         _content?.FetchAsync(hash, cancellationToken)
         ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
 
-    /// <summary>Tells the controller of a snapshot.</summary>
-    /// <exception cref="ChannelException">It is not there.</exception>
+    /// <summary>Notifies the controller of a snapshot.</summary>
+    /// <exception cref="ChannelException">The controller is offline.</exception>
     public Task TellAsync(CheckpointNote note, CancellationToken cancellationToken) =>
         _content?.TellAsync(note, cancellationToken)
         ?? throw new ChannelException($"the spec channel of job '{Key.Job}' is not open yet") { Fault = ChannelFault.PeerLeft };
 
-    /// <summary>Stops everything; its folder stays, and it goes on when the task is read again.</summary>
+    /// <summary>Stops the job. Its folder stays, so it continues when the task is read again.</summary>
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
@@ -184,7 +188,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
         }
         catch (OperationCanceledException) when (!_stopping.IsCancellationRequested)
         {
-            return false; // The wish changed while its text was on the way.
+            return false; // The task changed while the job's text was being fetched.
         }
 
         if (_state is not null)
@@ -192,7 +196,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
             await AlignAsync(task);
             if (_read is not null && _hasTop && _isTopElsewhere)
             {
-                // What it reported from here is out of date.
+                // The aggregator has moved, so its retained messages from this agent are out of date.
                 await _core.ClearNoticesOfAsync(Key.Job);
             }
 
@@ -222,7 +226,7 @@ internal sealed partial class AgentJob : IAsyncDisposable
 
         if (_known.Plan is null)
         {
-            await AlignAsync(task); // They are shown while the text is on its way.
+            await AlignAsync(task); // The workers are already reported while the text is being fetched.
         }
 
         var (document, slice, files) = await _content.DocumentAsync(Key, task.Document, either.Token);
@@ -273,7 +277,8 @@ internal sealed partial class AgentJob : IAsyncDisposable
                 }
                 else
                 {
-                    _workers[name] = new AgentWorker(_core, this, _state!, new WorkerId(name), attempt, order); // not null: opened by who calls
+                    // Not null: the caller has opened it.
+                    _workers[name] = new AgentWorker(_core, this, _state!, new WorkerId(name), attempt, order);
                 }
             }
         }

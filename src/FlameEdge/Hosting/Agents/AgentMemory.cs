@@ -5,7 +5,7 @@ using FlameEdge.State;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>What an agent must not forget: its incarnation, and whom it obeys.</summary>
+/// <summary>Stores an agent's incarnation and the controller that it follows.</summary>
 internal sealed class AgentMemory(IStateStore state)
 {
     private const string Collection = "agent";
@@ -13,7 +13,7 @@ internal sealed class AgentMemory(IStateStore state)
 
     public RememberedAgent Known { get; private set; } = new();
 
-    /// <summary>Reads what is known; nothing known is no error.</summary>
+    /// <summary>Loads the stored values, or defaults if there are none.</summary>
     public async Task LoadAsync(CancellationToken cancellationToken) =>
         Known =
             await state.ReadAsync(Collection, Key, cancellationToken) is { } json
@@ -24,7 +24,7 @@ internal sealed class AgentMemory(IStateStore state)
                 } // Version 6f28c15 took any number from a task.
                 : new();
 
-    /// <summary>Changes it durably.</summary>
+    /// <summary>Stores new values durably.</summary>
     public async Task KeepAsync(RememberedAgent known, CancellationToken cancellationToken)
     {
         await state.CommitAsync(
@@ -42,32 +42,35 @@ internal sealed class AgentMemory(IStateStore state)
     }
 }
 
-/// <summary>An agent's memory.</summary>
+/// <summary>The values that an agent keeps across restarts.</summary>
 internal sealed record RememberedAgent
 {
-    /// <summary>The agent's name; null where the first release stored this.</summary>
+    /// <summary>The agent's name; null if the first release stored this record.</summary>
     public string? Agent { get; init; }
 
-    /// <summary>The last run.</summary>
+    /// <summary>The number of the last run.</summary>
     public long Incarnation { get; init; }
 
-    /// <summary>The highest epoch obeyed.</summary>
+    /// <summary>The highest epoch that the agent has accepted.</summary>
     public long Epoch { get; init; }
 
-    /// <summary>Whose epoch it was.</summary>
+    /// <summary>The controller of that epoch.</summary>
     public string? Controller { get; init; }
 
-    /// <summary>The highest revision of a task obeyed in that epoch, so that an older one sent again changes nothing.</summary>
+    /// <summary>The highest task revision accepted in that epoch, so that a repeated older task changes nothing.</summary>
     public long Revision { get; init; }
 
-    /// <summary>SHA-256 of the last signed task. The same bytes count after the controller's certificate has expired, so that a restart stops no work while the controller is away.</summary>
+    /// <summary>
+    /// SHA-256 of the last signed task. This task stays valid after the controller's certificate expires, so a restart stops no work while
+    /// the controller is offline.
+    /// </summary>
     public string? SignedTask { get; init; }
 }
 
 /// <summary>How a worker ended here, so that the same work is not started twice.</summary>
 internal sealed record EndedWork(int Attempt, Control.Fleet.WorkPhase Phase, string? Reason, int? Round);
 
-/// <summary>JSON of what an agent remembers, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for an agent's stored values.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

@@ -11,14 +11,17 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>One worker in an agent's task: started when it may run, paused when it may not, started again by itself, and never after it has ended.</summary>
+/// <summary>
+/// One worker in an agent's task. It starts, pauses and restarts as its limits allow, and never runs again after it has ended.
+/// </summary>
 internal sealed partial class AgentWorker : IAsyncDisposable
 {
     private const string Ended = "ended";
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_prompt = TimeSpan.FromSeconds(5);
 
-    // Stopped for its memory so often, each time soon after it began: it does not fit, and to begin again only keeps the device busy.
+    // A worker that exceeds the memory limit this often, each time soon after its start, does not fit. More restarts would only keep the
+    // gateway busy.
     private const int MostOverruns = 3;
     private static readonly TimeSpan s_soon = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan s_diskPause = TimeSpan.FromSeconds(5);
@@ -63,16 +66,16 @@ internal sealed partial class AgentWorker : IAsyncDisposable
 
     public WorkerId Id { get; }
 
-    /// <summary>Which placement of the worker this is.</summary>
+    /// <summary>The number of this placement of the worker.</summary>
     public int Attempt { get; }
 
-    /// <summary>How it is.</summary>
+    /// <summary>The worker's current status.</summary>
     public WorkReport Report => _report;
 
-    /// <summary>What it hands to the controller; null where it has nothing to hand over.</summary>
+    /// <summary>Sends the worker's checkpoints to the controller; null if it has none to send.</summary>
     public CheckpointHandover? Handover => _handover;
 
-    /// <summary>It should do this from now on.</summary>
+    /// <summary>Applies a new order.</summary>
     public void Set(WorkOrder latest)
     {
         if (latest != _order)
@@ -82,7 +85,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
     }
 
-    /// <summary>Something a gate or a limit depends on has changed.</summary>
+    /// <summary>Makes the worker check its gates and limits again.</summary>
     public void LookAgain() => _pulse.Send();
 
     /// <summary>Stops it; its state is kept.</summary>
@@ -125,13 +128,14 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
         catch (Exception exception)
         {
-            // Its own fault is not another's: the rest of the agent goes on.
+            // One worker's failure must not stop the rest of the agent.
             LogFailed(Id.Value, exception.Message);
             Tell(WorkPhase.Failed, ReasonOf(exception));
         }
     }
 
-    // It counts as running until its memory is back: who is judged next sees what is really in use. While a run's own method is on its way out, it still refers to the model.
+    // The worker counts as running until its memory is released, so the next worker is judged by the real usage. This is a separate method
+    // because RunOnceAsync refers to the model until it has returned.
     private async Task<bool> RunAndGiveBackAsync()
     {
         var before = _overruns;
@@ -162,11 +166,11 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
     }
 
-    // True where the worker has ended.
+    // True if the worker has ended.
     private async Task<bool> RunOnceAsync()
     {
         var started = _order;
-        var plan = started.Plan!; // The judge has seen it.
+        var plan = started.Plan!; // Not null: the judge has checked it.
         IReadOnlyList<IChannelBackend> backends = [];
         try
         {
@@ -196,14 +200,14 @@ internal sealed partial class AgentWorker : IAsyncDisposable
                 && _report.Phase == WorkPhase.Starting
             )
         {
-            // Without it the worker would begin at the beginning; the controller comes back.
+            // Without its checkpoint or model, the worker would start from the beginning. So wait for the controller to return.
             Tell(WorkPhase.Starting, $"waiting for its {(started.Checkpoint is null ? "model" : "checkpoint")}: {exception.Message}");
             await Signal.AnyAsync(s_look, _core.Setup.Time, _stopping.Token);
             return false;
         }
         catch (StateException exception) when (MayWaitForDisk(plan))
         {
-            // Its data are here and nowhere else: it goes on by itself when there is room.
+            // The worker's data exist only here, so it waits until the disk has room.
             if (_diskFaults?.First == _diskFaults?.Last)
             {
                 LogWaits(Id.Value, exception.Message);
@@ -244,7 +248,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         _brokerWait = (pause, time.GetTimestamp());
     }
 
-    // A worker without data of its own is given to another device when it has failed.
+    // A worker without data of its own is moved to another agent when it has failed.
     private bool MayWaitForDisk(JobPlan plan)
     {
         var now = _core.Setup.Time.GetTimestamp();
@@ -254,7 +258,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
             && (plan.Find(Id)?.Dataset is not null || _core.Setup.Time.GetElapsedTime(_diskFaults.Value.First, now) < s_diskPatience);
     }
 
-    // Stops the run when it may not go on, and tells it of new placements.
+    // Stops the run when it may not continue, and passes new placements to it.
     private async Task GuardAsync(Task run, JobRunner runner, JobPlan plan, CancellationTokenSource stop)
     {
         while (!run.IsCompleted)
@@ -282,7 +286,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         }
     }
 
-    // Much of what is in use may be waste that nobody has collected yet: no reason to stop.
+    // Much of the used memory may be uncollected garbage, so collect before stopping the worker.
     private async Task<WorkHeld?> HoldAsync()
     {
         var hold = _judge.Judge(_order);
@@ -295,7 +299,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         return _judge.Judge(_order);
     }
 
-    // An engine ends its present step first, however long that takes: whoever looks is told that it still does.
+    // An engine finishes its current step first, however long that takes. The worker's status shows this.
     private async Task StopAsync(Task run, WorkHeld? hold, CancellationTokenSource stop)
     {
         await stop.CancelAsync();
@@ -375,10 +379,10 @@ internal sealed partial class AgentWorker : IAsyncDisposable
 
     private void LacksData(string? need) => Lacks(need is null ? null : $"{_core.Agent} {need}");
 
-    // Before its data were touched, no message can quote them.
+    // Before the worker has read its data, no error message can quote them.
     private string ReasonOf(Exception exception) => _faults?.ReasonOf(exception) ?? exception.Message;
 
-    // The plan with the files that it names as they can be read here.
+    // The plan with its file paths resolved for this agent.
     private static JobPlan Readable(JobPlan plan, DataAccess data)
     {
         var job = plan.Job;
@@ -414,7 +418,7 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         await RunSnapshot.PutAsync(_state, Id, content, _stopping.Token);
     }
 
-    // Only who keeps the model starts from the last run's, and only before its own first round.
+    // Only the top aggregator starts from the last run's model, and only before its own first round.
     private async Task<StartModel?> StartOfAsync(WorkOrder started, JobPlan plan)
     {
         // Finished trees leave no room for more, so each run grows its own.
@@ -468,7 +472,10 @@ internal sealed partial class AgentWorker : IAsyncDisposable
         Tell(phase, reason);
     }
 
-    /// <summary>The worker has come so far. A fast job ends ten rounds a second, and each notice costs its device traffic: they are told of once a second.</summary>
+    /// <summary>
+    /// Records the worker's last round. It is published once a second, because a fast job ends ten rounds a second and each notice costs
+    /// traffic.
+    /// </summary>
     internal void Reached(int round)
     {
         _report = _report with { Round = round };

@@ -9,10 +9,13 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Hands a top aggregator's newest committed round to the controller, so that it can go on elsewhere: told by hash, fetched by whoever wants it. The newest replaces what waits.</summary>
+/// <summary>
+/// Offers a top aggregator's newest checkpoint to the controller, so that the aggregator can continue on another agent. The controller gets
+/// the hash and fetches the snapshot. A newer snapshot replaces one that is still waiting.
+/// </summary>
 /// <param name="state">The aggregator's state.</param>
 /// <param name="worker">The aggregator.</param>
-/// <param name="tell">Tells the controller; throws <see cref="ChannelException"/> while it is not there.</param>
+/// <param name="tell">Notifies the controller. It throws <see cref="ChannelException"/> while the controller is offline.</param>
 /// <param name="time">The clock.</param>
 internal sealed class CheckpointHandover(
     IStateStore state,
@@ -21,7 +24,8 @@ internal sealed class CheckpointHandover(
     TimeProvider time
 ) : IJobObserver
 {
-    // A model may be large, and its link slow: the next is not offered before this one is through, nor sooner than this. An aggregator that moves repeats so many seconds of rounds.
+    // The shortest time between two offers, because a model may be large and its link slow. The next offer also waits for the current one.
+    // An aggregator that moves repeats the rounds of this time.
     private static readonly TimeSpan s_pause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan s_retry = TimeSpan.FromSeconds(5);
@@ -38,7 +42,7 @@ internal sealed class CheckpointHandover(
 
     public void Say(WorkerId speaker, string line)
     {
-        // Others tell.
+        // Other observers handle log lines.
     }
 
     public void RoundEnded(WorkerId speaker, RoundResult round) => Commit();
@@ -50,7 +54,7 @@ internal sealed class CheckpointHandover(
 
     public void JobEnded(WorkerId speaker, JobEnd end) => Commit();
 
-    /// <summary>The controller is there again: it may have missed what was told.</summary>
+    /// <summary>Repeats the offer, because the controller has rejoined and may have missed it.</summary>
     public void Again() => _pulse.Send();
 
     /// <summary>A snapshot by its hash: the newest, or the one before; null for all others.</summary>
@@ -61,7 +65,10 @@ internal sealed class CheckpointHandover(
         return found?.ToArray();
     }
 
-    /// <summary>A snapshot as its difference from one that the controller has fetched; null where it has another, or little is the same.</summary>
+    /// <summary>
+    /// A snapshot as its difference from one that the controller has fetched; null if that one is unknown, or if they have little in
+    /// common.
+    /// </summary>
     public byte[]? Difference(string hash, string known)
     {
         SnapshotText? text;
@@ -102,7 +109,9 @@ internal sealed class CheckpointHandover(
         }
     }
 
-    /// <summary>Gets the last committed round through, within a bound: after it the agent says that the work is over, and its folder may go.</summary>
+    /// <summary>
+    /// Delivers the last checkpoint within a time limit. Afterwards the agent reports the work as finished, and its folder may be deleted.
+    /// </summary>
     public async Task FinishAsync(TimeSpan atMost, CancellationToken cancellationToken)
     {
         using var deadline = new Deadline(atMost, time, cancellationToken);
@@ -121,7 +130,7 @@ internal sealed class CheckpointHandover(
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // A controller that is away so long goes on from what it has.
+            // A controller that is offline for this long continues from the checkpoint that it has.
         }
     }
 
@@ -175,7 +184,7 @@ internal sealed class CheckpointHandover(
         }
         catch (StateException)
         {
-            return false; // The worker itself tells of its disk.
+            return false; // The worker itself reports disk errors.
         }
 
         if (taken is null)
@@ -195,7 +204,7 @@ internal sealed class CheckpointHandover(
         return true;
     }
 
-    // True where nothing is left to be told.
+    // True if no offer is left to send.
     private async Task<bool> OfferAsync(CancellationToken cancellationToken)
     {
         if (_newest is not { } offered || IsFetched())

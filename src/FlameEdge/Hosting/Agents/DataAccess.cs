@@ -4,11 +4,14 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>What a job may read on a device: files of the data folder, datasets the device declares, and files the job brings along. Nothing else, whatever its text says.</summary>
+/// <summary>
+/// Limits what a job may read on an agent: files in the data folder, the agent's declared datasets, and files that the job brings. The
+/// job's text cannot extend this.
+/// </summary>
 /// <param name="dataFolder">The data folder; relative paths of the job start there.</param>
-/// <param name="facts">The device at present, with its datasets.</param>
+/// <param name="facts">Returns the agent's current facts, with its datasets.</param>
 /// <param name="brought">Paths of fetched files by the relative path the job has for them.</param>
-/// <param name="names">What the device calls datasets that have another name in the job; null for none.</param>
+/// <param name="names">The agent's names for datasets that have another name in the job; null for none.</param>
 internal sealed class DataAccess(
     string dataFolder,
     Func<AgentFacts> facts,
@@ -21,19 +24,19 @@ internal sealed class DataAccess(
             ? full
             : full + Path.DirectorySeparatorChar;
 
-    /// <summary>Opens what the job names. A path may be in order and its file lie elsewhere, behind a link.</summary>
+    /// <summary>Opens the files that the job names. A valid path may still lead outside through a link.</summary>
     public DataFolder Folder { get; } = new(dataFolder, brought.Values.Select(path => Path.GetDirectoryName(path)).FirstOrDefault());
 
-    /// <summary>True for a dataset the job only names and the device has not got.</summary>
+    /// <summary>True for a dataset that the job only names and the agent does not have.</summary>
     public bool IsAbsent(DatasetSpec dataset) =>
         dataset.Source is null
         && OwnOf(dataset) is var own
         && facts().Datasets.GetValueOrDefault(own)?.Source is null
         && !IsCollected(own, dataset);
 
-    /// <summary>The dataset as it can be read here; without a source where it is collected on board.</summary>
+    /// <summary>The dataset with its paths resolved for this agent. It has no source if it is collected on board.</summary>
     /// <exception cref="TopologyException">It names a file it may not read; the message names it.</exception>
-    /// <exception cref="DatasetException">The job only names it, and it is not on this device.</exception>
+    /// <exception cref="DatasetException">The job only names it, and this agent does not have it.</exception>
     public DatasetSpec Resolve(DatasetSpec dataset)
     {
         if (dataset.Source is null)
@@ -62,8 +65,8 @@ internal sealed class DataAccess(
         };
     }
 
-    /// <summary>A path of the job as it can be read here.</summary>
-    /// <exception cref="TopologyException">It lies outside.</exception>
+    /// <summary>Resolves a path of the job for this agent.</summary>
+    /// <exception cref="TopologyException">The path is outside the data folder.</exception>
     public string Resolve(string path)
     {
         var full = Path.GetFullPath(path);
@@ -82,10 +85,10 @@ internal sealed class DataAccess(
         );
     }
 
-    /// <summary>True for a path as <see cref="Resolve(string)"/> gives it where the job brought the file.</summary>
+    /// <summary>True if a result of <see cref="Resolve(string)"/> is a file that the job brought.</summary>
     public bool IsBrought(string path) => brought.Values.Contains(path, StringComparer.Ordinal);
 
-    /// <summary>A text with the names that the job has for files, in place of their paths on this device.</summary>
+    /// <summary>Replaces local paths in a text by the names that the job has for these files.</summary>
     public string Named(string text)
     {
         foreach (var (name, path) in brought)
@@ -94,7 +97,7 @@ internal sealed class DataAccess(
                 .Replace(Path.GetFileName(path), Path.GetFileName(name), StringComparison.Ordinal);
         }
 
-        // The job names a dataset of the device, not its files.
+        // The job names a dataset of the agent, not its files.
         foreach (var path in facts().Datasets.Values.SelectMany(dataset => dataset.Files))
         {
             text = text.Replace(path, Path.GetFileName(path), StringComparison.Ordinal);

@@ -5,13 +5,15 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>What is wrong with the data of a device: the device's log has it as a whole, and other machines read it without what the files hold.</summary>
+/// <summary>
+/// Reports errors in an agent's data. The local log gets the full text, and other machines get a text without file contents.
+/// </summary>
 /// <param name="access">Knows files by the names that the job has for them.</param>
 /// <param name="model">The job's model file as it is read here; null for a job without one.</param>
-/// <param name="logger">The device's own log.</param>
+/// <param name="logger">The agent's local log.</param>
 internal sealed partial class DataFaults(DataAccess access, string? model, ILogger logger)
 {
-    /// <summary>Reads data. Its errors may be logged and sent by whoever gets them.</summary>
+    /// <summary>Reads data, and makes its errors safe to log and send.</summary>
     /// <exception cref="DatasetException">The data cannot be read.</exception>
     public async Task<T> GuardAsync<T>(Func<Task<T>> read)
     {
@@ -62,7 +64,7 @@ internal sealed partial class DataFaults(DataAccess access, string? model, ILogg
             _ => $"{error.GetType().Name}; the log of the device has the details",
         };
 
-    // A model file of the device may hold anything, and its readers name what they find. One that the job brought is no secret.
+    // A local model file may hold anything, and error messages may quote it. A file that the job brought is not secret.
     private string ModelReasonOf(Exception error, string path) =>
         error.InnerException is FileNotFoundException or DirectoryNotFoundException or RefusedFileException
             ? access.Named(error.Message)

@@ -6,12 +6,12 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>A job's datasets as they can be read on one device. What they say of files may be logged and sent.</summary>
+/// <summary>Reads a job's datasets on one agent. Its reports and errors are safe to log and send.</summary>
 internal sealed class DeviceDatasets(IDescribedDatasets datasets, DataAccess access, DataFaults faults)
     : IDescribedDatasets,
         IFollowedDatasets
 {
-    /// <summary>Receives what the device lacks while a live job waits for its windows; null for nothing.</summary>
+    /// <summary>Receives what the agent lacks while a live job waits for its windows; null for nothing.</summary>
     public Action<string?> Lacks { get; init; } = static _ => { };
 
     /// <inheritdoc/>

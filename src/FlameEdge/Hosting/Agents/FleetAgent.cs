@@ -12,8 +12,11 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>A device in a fleet: it says what it is and how it is, reads what it should run, and runs it, through restarts of everybody.</summary>
-/// <remarks>Runs once. All that it must not forget is in the state store before it is acted on, so it may be killed at any moment.</remarks>
+/// <summary>
+/// An agent in a fleet. It publishes its properties and state, reads its task, and runs the task's workers. The work survives restarts of
+/// the agent, the controller and the broker.
+/// </summary>
+/// <remarks>An instance runs once. It stores everything important before it acts, so it may be killed at any moment.</remarks>
 public sealed partial class FleetAgent : IDisposable
 {
     private static readonly TimeSpan s_turn = TimeSpan.FromSeconds(1);
@@ -21,13 +24,14 @@ public sealed partial class FleetAgent : IDisposable
     private static readonly TimeSpan s_farewell = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan s_countKept = TimeSpan.FromMinutes(1);
 
-    // A former run's birth comes at once; whoever comes later is a second agent of the same name. Two of them must not answer each other more often than this.
+    // The birth of an earlier run arrives at once. A later one comes from a second agent with the same name. Two such agents answer each
+    // other at most this often.
     private static readonly TimeSpan s_lookingBack = TimeSpan.FromSeconds(10);
 
-    // A second agent posts its birth whenever it is connected, which takes it up to a minute: after so long without one it is gone.
+    // A second agent publishes its birth at each connect, which takes up to a minute. After this time without one, it is gone.
     private static readonly TimeSpan s_alarmStays = TimeSpan.FromMinutes(5);
 
-    // It is shifted to make room for the channels' own counts.
+    // The incarnation is shifted left to make room for the channels' own counters.
     private const long HighestIncarnation = 1L << 38;
     private readonly FleetAgentSetup _setup;
     private readonly TimeProvider _time;
@@ -48,7 +52,7 @@ public sealed partial class FleetAgent : IDisposable
     private long _started;
     private long _bytesTold;
 
-    /// <param name="setup">All it needs.</param>
+    /// <param name="setup">The agent's dependencies and settings.</param>
     public FleetAgent(FleetAgentSetup setup)
     {
         _setup = setup;
@@ -61,19 +65,19 @@ public sealed partial class FleetAgent : IDisposable
         _lastTurn = _time.GetTimestamp();
     }
 
-    /// <summary>Completes when birth and state are posted and the task is watched.</summary>
+    /// <summary>Completes when the birth and the state are published, and the agent watches its task.</summary>
     public Task Ready => _ready.Task;
 
     /// <summary>The workers that run now.</summary>
     public IReadOnlyCollection<(JobId Job, WorkerId Worker)> Running => _core.Running;
 
-    /// <summary>Which run of the agent this is; 0 before it runs.</summary>
+    /// <summary>The number of this run of the agent; 0 before it runs.</summary>
     public long Incarnation => _core.Incarnation;
 
-    /// <summary>Time since its main loop last turned, for a watchdog: it turns every second.</summary>
+    /// <summary>The time since the last pass of the main loop, for a watchdog. The loop runs every second.</summary>
     public TimeSpan SinceTurn => _time.GetElapsedTime(Interlocked.Read(ref _lastTurn));
 
-    /// <summary>How it is.</summary>
+    /// <summary>The agent's current state.</summary>
     public AgentState State => StateNow();
 
     // A user's program in the place of a built-in one may read the whole plan.
@@ -88,7 +92,7 @@ public sealed partial class FleetAgent : IDisposable
             Uses = _setup.Models?.Uses is { Count: > 0 } uses ? uses : null,
         };
 
-    /// <summary>It is something else from now on: told to the fleet, and every worker is looked at again.</summary>
+    /// <summary>Replaces the agent's facts, publishes them, and checks again whether each worker may run.</summary>
     public void Change(AgentFacts facts)
     {
         _core.Facts = facts;
@@ -99,8 +103,8 @@ public sealed partial class FleetAgent : IDisposable
     /// <inheritdoc/>
     public void Dispose() => _core.Compute.Dispose();
 
-    /// <summary>Runs until cancelled, then stops its workers and says good-bye.</summary>
-    /// <exception cref="StateException">Its own memory cannot be read or written.</exception>
+    /// <summary>Runs until cancelled. Then stops the workers and publishes the disconnected state.</summary>
+    /// <exception cref="StateException">The agent's state store cannot be read or written.</exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         await _memory.LoadAsync(cancellationToken);
@@ -148,7 +152,8 @@ public sealed partial class FleetAgent : IDisposable
                 Agent = _core.Agent.Value,
             };
 
-    // Subscribed before the birth is posted: what stands there of a former run comes first, and is outdone where the disk has forgotten it.
+    // The retained birth of an earlier run arrives first, because this subscribes before publishing. If the disk has lost that run, the
+    // incarnation is raised above it.
     private async Task WatchBirthAsync(CancellationToken cancellationToken)
     {
         await foreach (var notice in _setup.Bulletin.WatchAsync(BulletinTopic.OfFleet(_core.Agent, BulletinKind.Birth), cancellationToken))
@@ -177,7 +182,7 @@ public sealed partial class FleetAgent : IDisposable
             }
             else
             {
-                // Outdoing each other for ever would help nobody.
+                // Two agents that outbid each other's incarnations would never stop.
                 Interlocked.Exchange(ref _alarmed, _time.GetTimestamp());
                 _alarm =
                     $"another process also runs as agent '{_core.Agent}' (run {seen.Incarnation}): stop one of them, or give it another name";
@@ -213,7 +218,7 @@ public sealed partial class FleetAgent : IDisposable
         await _tasks.TakeAsync(task, cancellationToken);
     }
 
-    // The main loop: what is due is done, and a watchdog sees that it turns.
+    // The main loop. It does periodic work, and a watchdog checks that it keeps running.
     private async Task TurnAsync(CancellationToken cancellationToken)
     {
         var kept = _time.GetTimestamp();
@@ -287,7 +292,7 @@ public sealed partial class FleetAgent : IDisposable
             }
             catch (StateException)
             {
-                // It is counted on in memory, and kept when the disk has room.
+                // Counting continues in memory, and the count is stored when the disk has room.
             }
 
             _bytesTold = bytes.BytesToday;
@@ -314,13 +319,13 @@ public sealed partial class FleetAgent : IDisposable
         }
         catch (Exception exception) when (exception is OperationCanceledException or StateException)
         {
-            // The will says it.
+            // The broker publishes the last will instead.
         }
     }
 
     private AgentState StateNow()
     {
-        // Before the work: what a reader of this revision finds is at least as new.
+        // Read before the work, so that the reports are at least as new as this revision.
         var revision = _tasks.Revision;
         IReadOnlyList<WorkReport> work = _tasks.Reports;
         var (condition, reason) = ConditionOf(work);

@@ -13,58 +13,67 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>All that a fleet agent needs.</summary>
+/// <summary>The dependencies and settings of a fleet agent.</summary>
 public sealed record FleetAgentSetup
 {
-    /// <summary>What it is at start.</summary>
+    /// <summary>The agent's properties at its start.</summary>
     public required AgentFacts Facts { get; init; }
 
-    /// <summary>Where it reads its task and says how it is.</summary>
+    /// <summary>The bulletin on which the agent reads its task and publishes its state.</summary>
     public required IBulletin Bulletin { get; init; }
 
-    /// <summary>Whether the broker is there.</summary>
+    /// <summary>Reports whether the broker is reachable.</summary>
     public required IContact Contact { get; init; }
 
-    /// <summary>Opens the backends of one worker, or of one job's <c>spec</c> channel, which goes over the first of them; disposed with it.</summary>
+    /// <summary>
+    /// Opens the backends for one worker, or for one job's <c>spec</c> channel, which uses the first backend. They are disposed with their
+    /// user.
+    /// </summary>
     public required Func<IReadOnlyList<IChannelBackend>> OpenBackends { get; init; }
 
-    /// <summary>The agent's own durable memory.</summary>
+    /// <summary>The agent's own durable state.</summary>
     public required IStateStore State { get; init; }
 
-    /// <summary>Where its jobs keep theirs.</summary>
+    /// <summary>The folders in which its jobs store their state.</summary>
     public required IJobFolders Folders { get; init; }
 
     /// <summary>The role programs on board.</summary>
     public required RoleCatalog Roles { get; init; }
 
-    /// <summary>What trains and scores models, the preferred one first.</summary>
+    /// <summary>The engines that train and score models, the preferred one first.</summary>
     public required IReadOnlyList<IEngine> Engines { get; init; }
 
     /// <summary>Loads a dataset; safe to call from several workers at once.</summary>
     public required Func<DatasetSpec, CancellationToken, Task<Dataset>> LoadAsync { get; init; }
 
-    /// <summary>The same datasets as they can be described and loaded by a common description; null where <see cref="LoadAsync"/> alone decides what rows are.</summary>
+    /// <summary>Describes datasets and loads them by a common description; null to use only <see cref="LoadAsync"/>.</summary>
     public IDescribedDatasets? Datasets { get; init; }
 
-    /// <summary>The only folder, beside the files a job brings along and the datasets declared here, that jobs may read; full path.</summary>
+    /// <summary>
+    /// The full path of the only folder that jobs may read. Jobs may also read the files that they bring and the agent's declared datasets.
+    /// </summary>
     public required string DataFolder { get; init; }
 
-    /// <summary>What may hold work back, asked at every judgement: limits may change while the agent runs.</summary>
+    /// <summary>
+    /// Returns the gates that may hold work back. It is called at every check, because limits may change while the agent runs.
+    /// </summary>
     public Func<IReadOnlyList<IWorkGate>> Gates { get; init; } = static () => [];
 
-    /// <summary>Counts the day's bytes over the broker; saved every minute and at the end. Null where nobody counts.</summary>
+    /// <summary>Counts the day's bytes over the broker, and is saved every minute and at the end. Null to count nothing.</summary>
     public ByteBudget? Bytes { get; init; }
 
-    /// <summary>Who may be what, asked at every task: the owner may change it while the agent runs.</summary>
+    /// <summary>
+    /// Returns the rules for senders. It is called for every task, because the owner may change them while the agent runs.
+    /// </summary>
     public Func<SenderRules> Senders { get; init; } = static () => SenderRules.Open;
 
-    /// <summary>Why a task is not obeyed at all, for a reason of the program's own; null where it is.</summary>
+    /// <summary>Returns the program's own reason to refuse a task, or null to accept it.</summary>
     public Func<AgentTask, string?> Refuses { get; init; } = static _ => null;
 
-    /// <summary>Keeps the results of a job whose top aggregator runs here; null for nobody.</summary>
+    /// <summary>Returns an observer that stores the results of a job whose top aggregator runs here, or null to store none.</summary>
     public Func<JobPlan, WorkerPlan, IJobObserver?> ResultsOf { get; init; } = static (_, _) => null;
 
-    /// <summary>Figures of the device; null where nobody reads them.</summary>
+    /// <summary>Measures the gateway's memory, processor and temperature; null to measure nothing.</summary>
     public IDeviceVitals? Vitals { get; init; }
 
     /// <summary>Figures of telemetry that are due, asked before each notice of metrics; null for none.</summary>
@@ -73,13 +82,13 @@ public sealed record FleetAgentSetup
     /// <summary>What the agent's monitors watch, asked before each notice of metrics; null for none.</summary>
     public Func<LiveFigures?> Live { get; init; } = static () => null;
 
-    /// <summary>Models of jobs that the device uses on live data; null where nothing uses any.</summary>
+    /// <summary>The models of jobs that the agent uses on live data; null if it uses none.</summary>
     public JobModels? Models { get; init; }
 
     /// <summary>Clock and timers.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;
 
-    /// <summary>Where logs go.</summary>
+    /// <summary>Creates the loggers. By default, nothing is logged.</summary>
     public ILoggerFactory Loggers { get; init; } = NullLoggerFactory.Instance;
 
     /// <summary>False if the agent is cancelled because another part of its program has failed.</summary>

@@ -4,16 +4,18 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Speaks regularly, so that silence of the broker means that it is away: figures for people, an answer for the agent.</summary>
+/// <summary>
+/// Publishes the agent's metrics regularly. The broker's answer shows that it is reachable, so silence means that it is offline.
+/// </summary>
 internal sealed class Heartbeat(AgentCore core, TaskReconciler tasks)
 {
     private static readonly TimeSpan s_longest = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan s_postBound = TimeSpan.FromSeconds(5);
 
-    /// <summary>Time between two figures: a third of the shortest lease, 10 s at most.</summary>
+    /// <summary>The time between two heartbeats: a third of the shortest lease, at most 10 s.</summary>
     public TimeSpan Interval => tasks.Jobs.Select(job => job.Lease / 3).Append(s_longest).Min();
 
-    /// <summary>Speaks until cancelled.</summary>
+    /// <summary>Publishes heartbeats until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var time = core.Setup.Time;
@@ -24,7 +26,7 @@ internal sealed class Heartbeat(AgentCore core, TaskReconciler tasks)
                 await PostAsync(cancellationToken);
             }
 
-            // In small steps: a job with a shorter lease may come meanwhile.
+            // Waits in small steps, because a job with a shorter lease may arrive meanwhile.
             var spoken = time.GetTimestamp();
             do
             {

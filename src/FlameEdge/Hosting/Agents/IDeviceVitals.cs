@@ -1,14 +1,14 @@
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>What can be read of the device and this process right now.</summary>
+/// <summary>Measures the current load of the gateway and of this process.</summary>
 public interface IDeviceVitals
 {
-    /// <summary>Reads the figures; those the device does not tell are null.</summary>
+    /// <summary>Reads the figures. Those that the system does not provide are null.</summary>
     DeviceVitals Measure();
 }
 
-/// <summary>Figures of the moment.</summary>
-/// <param name="MemoryBytes">Memory the process has resident.</param>
+/// <summary>The current load of a gateway.</summary>
+/// <param name="MemoryBytes">The resident memory of the process.</param>
 /// <param name="Processor">Share of all cores the process used since it was last asked, in [0, 1].</param>
 /// <param name="TemperatureCelsius">The processor's temperature.</param>
 public readonly record struct DeviceVitals(long? MemoryBytes, double? Processor, double? TemperatureCelsius);

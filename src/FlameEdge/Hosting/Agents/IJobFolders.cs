@@ -3,7 +3,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Where an agent keeps what its jobs leave: a folder with a state store for each submission of a job.</summary>
+/// <summary>The folders of an agent's jobs. Each submission of a job has one, with its own state store.</summary>
 public interface IJobFolders
 {
     /// <summary>The submissions that have a folder.</summary>
@@ -16,7 +16,7 @@ public interface IJobFolders
     /// <summary>A path for a file the job brings along, inside the submission's folder; the folder exists.</summary>
     string FileOf(JobKey job, string name);
 
-    /// <summary>Removes a submission's folder with all it holds; its state is closed. Absent folders are no error.</summary>
+    /// <summary>Deletes a submission's folder and its content. Its state must be closed. A missing folder is not an error.</summary>
     void Delete(JobKey job);
 }
 

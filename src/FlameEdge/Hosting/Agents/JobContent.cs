@@ -26,16 +26,16 @@ internal sealed class JobContent : IAsyncDisposable
         Controller = controller;
     }
 
-    /// <summary>Who serves it.</summary>
+    /// <summary>The controller that serves the content.</summary>
     public AgentId Controller { get; }
 
-    /// <summary>Takes the agent's place on the channel.</summary>
+    /// <summary>Joins the job's channel.</summary>
     /// <param name="core">The agent.</param>
     /// <param name="job">The job.</param>
-    /// <param name="controller">Who serves it.</param>
+    /// <param name="controller">The controller that serves the content.</param>
     /// <param name="find">Content this side serves.</param>
     /// <param name="differences">The difference of content from what the controller has; null for none.</param>
-    /// <param name="joined">Told when the controller is there (again).</param>
+    /// <param name="joined">Called each time the controller joins.</param>
     /// <param name="cancellationToken">Gives up.</param>
     public static async Task<JobContent> OpenAsync(
         AgentCore core,
@@ -67,9 +67,9 @@ internal sealed class JobContent : IAsyncDisposable
         }
     }
 
-    /// <summary>The job's document with its slice and the paths of its files, fetched as far as they are not here yet.</summary>
+    /// <summary>Returns the job's document with its slice and the paths of its files. Fetches those that are not here yet.</summary>
     /// <exception cref="ChannelException">The controller does not hand it over in time.</exception>
-    /// <exception cref="TopologyException">It is no document, or another job's.</exception>
+    /// <exception cref="TopologyException">The content is not a document of this job.</exception>
     public async Task<(JobDocument Document, JobSlice? Slice, Dictionary<string, string> Files)> DocumentAsync(
         JobKey job,
         string hash,
@@ -93,7 +93,7 @@ internal sealed class JobContent : IAsyncDisposable
         var files = new Dictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, content) in document.Files)
         {
-            // With its ending: readers tell by it what is packed.
+            // Keep the extension, because readers recognise compressed files by it.
             files[name] = await FileAsync(job, content, Ending(name), cancellationToken);
         }
 
@@ -101,19 +101,19 @@ internal sealed class JobContent : IAsyncDisposable
         return (slice?.AddTo(document) ?? document, slice, files);
     }
 
-    /// <summary>Content of the controller.</summary>
+    /// <summary>Fetches content from the controller by its hash.</summary>
     /// <exception cref="ChannelException">The controller does not hand it over in time.</exception>
     public Task<byte[]> FetchAsync(string hash, CancellationToken cancellationToken) =>
         _exchange.FetchAsync(ContentEndpoint.Controller, hash, s_fetchBound, cancellationToken);
 
-    /// <summary>Tells the controller of a snapshot it can fetch.</summary>
-    /// <exception cref="ChannelException">It is not there.</exception>
+    /// <summary>Notifies the controller of a snapshot that it can fetch.</summary>
+    /// <exception cref="ChannelException">The controller is offline.</exception>
     public Task TellAsync(CheckpointNote note, CancellationToken cancellationToken) =>
         _exchange.TellAsync(ContentEndpoint.Controller, FleetJson.Write(note, FleetJson.Default.CheckpointNote), cancellationToken);
 
     public ValueTask DisposeAsync() => CloseAsync(_exchange, _backends);
 
-    // Only letters and digits: the name is somebody else's text.
+    // Only letters and digits, because the name is untrusted.
     private static string Ending(string name)
     {
         var ending = Path.GetExtension(name);

@@ -8,7 +8,7 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Makes a job's plan of the document a controller hands out.</summary>
+/// <summary>Builds a job's plan from the controller's document.</summary>
 internal static class JobText
 {
     private const int MostWorkers = 1_000_000;
@@ -42,13 +42,13 @@ internal static class JobText
         return new JobPlan(job, [.. document.Workers.Select(worker => worker.ToPlan())]);
     }
 
-    // On a fleet devices are away for hours, and a job goes on when they return, unless it says after how many rounds it is given up.
+    // In a fleet, agents may be offline for hours. A job waits for them unless it sets maxFailures.
     private static bool NamesMaxFailures(JobDocument document) =>
         document.Text.TryGetProperty("rounds", out var rounds)
         && rounds.ValueKind == JsonValueKind.Object
         && rounds.TryGetProperty("maxFailures", out _);
 
-    // A worker of a role the job has not, or in a group of a channel it has not, would fail deep inside a role.
+    // A worker with an unknown role or channel would otherwise fail deep inside its role.
     private static void Check(JobSpec job, JobDocument document)
     {
         var roles = job.Graph.Roles.Select(role => role.Name.Value).ToHashSet(StringComparer.Ordinal);

@@ -3,8 +3,10 @@ using FlameEdge.Channels.Transfer;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Gives the memory of workers that have ended back to the system: neither the collector nor the C library does so by itself while the process is idle.</summary>
-/// <param name="collect">Does it once.</param>
+/// <summary>
+/// Returns the memory of ended workers to the system. Neither the garbage collector nor the C library does so while the process is idle.
+/// </summary>
+/// <param name="collect">Runs one collection.</param>
 internal sealed class MemoryReturn(Action collect)
 {
     private const int PauseMilliseconds = 10_000;
@@ -13,7 +15,7 @@ internal sealed class MemoryReturn(Action collect)
     private bool _hasBegun = true;
     private long _last;
 
-    /// <summary>The one of this process. A collection stops all its agents, so they share each.</summary>
+    /// <summary>The instance of this process. A collection pauses all its agents, so they share each one.</summary>
     public static MemoryReturn Shared { get; } = new(Collect);
 
     /// <summary>Completes when unused memory is given back. All callers share the next collection, and hold no thread meanwhile.</summary>

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Fetches the models that a device uses on live data and its controller has, also those of jobs without work here.</summary>
+/// <summary>Fetches from the controller the models that the agent uses on live data, including those of jobs with no worker here.</summary>
 internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, JobModels models)
 {
     private static readonly TimeSpan s_look = TimeSpan.FromSeconds(2);
@@ -58,7 +58,7 @@ internal sealed partial class ModelFetch(AgentCore core, TaskReconciler tasks, J
         }
     }
 
-    // An agent has one place on a job's channel.
+    // An agent can join a job's channel only once, so a running job's connection is used.
     private async Task<byte[]> FetchAsync(JobId job, string hash, CancellationToken cancellationToken)
     {
         if (tasks.Jobs.FirstOrDefault(work => work.Key.Job == job) is { } work)

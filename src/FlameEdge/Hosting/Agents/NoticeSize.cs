@@ -3,13 +3,15 @@ using FlameEdge.Control.Fleet;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Cuts what an agent says to what a retained notice holds; counts always stay whole.</summary>
+/// <summary>Shortens an agent's birth and state to fit a retained message. Counts are always kept.</summary>
 internal static class NoticeSize
 {
     private const int LongestReason = 200;
     private static readonly int s_limit = BulletinTopic.MaximumWrittenBytes;
 
-    /// <summary>The birth with as many datasets as fit, and where even that is too much, without labels of them, then without labels.</summary>
+    /// <summary>
+    /// Encodes the birth with as many datasets as fit. If none fits, the datasets' labels are dropped, and then the agent's labels.
+    /// </summary>
     public static byte[] Fit(AgentBirth birth)
     {
         var whole = birth with { DatasetCount = birth.Datasets.Count };
@@ -54,7 +56,10 @@ internal static class NoticeSize
             );
     }
 
-    /// <summary>The state with as much work as fits, and counts by phase where some is left out. The phase that most work is in comes last, so that what is left out is all in that one.</summary>
+    /// <summary>
+    /// Encodes the state with as many workers as fit, plus counts by phase if some are left out. The most common phase comes last, so
+    /// workers in that phase are left out first.
+    /// </summary>
     public static byte[] Fit(AgentState state)
     {
         var most = state
@@ -74,7 +79,7 @@ internal static class NoticeSize
             return json;
         }
 
-        // What sites know goes first: the controller needs the rest.
+        // The sites' known classes are dropped first, because the controller needs the rest.
         var bare = work.ConvertAll(static report => report with { Known = null });
         if (Cut(work, whole => Write(all with { Work = [.. whole, .. bare.Skip(whole.Count)] })) is { } shorter)
         {
@@ -93,10 +98,10 @@ internal static class NoticeSize
         work.CountBy(report => report.Phase)
             .ToDictionary(count => count.Key.ToString().ToLowerInvariant(), count => count.Value, StringComparer.Ordinal);
 
-    /// <summary>At most 200 characters.</summary>
+    /// <summary>Shortens a reason to at most 200 characters.</summary>
     public static string? Short(string? reason) => reason is { Length: > LongestReason } ? reason[..(LongestReason - 1)] + "…" : reason;
 
-    // The longest beginning of a list whose text fits, found by halving; null where even none of it does.
+    // Finds the longest prefix of a list whose JSON fits, by binary search; null if even the empty list does not fit.
     private static (byte[] Json, int Kept)? Cut<T>(IReadOnlyList<T> items, Func<IReadOnlyList<T>, byte[]> write)
     {
         var fits = -1;

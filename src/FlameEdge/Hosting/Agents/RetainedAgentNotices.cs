@@ -4,7 +4,7 @@ using FlameEdge.Waiting;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Keeps an agent's birth and state at the broker as they are: posted when they change, many changes in a row as one.</summary>
+/// <summary>Keeps an agent's retained birth and state up to date. Changes in quick succession are published as one.</summary>
 internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirth> birth, Func<AgentState> state)
 {
     private static readonly TimeSpan s_settling = TimeSpan.FromMilliseconds(100);
@@ -16,7 +16,7 @@ internal sealed class RetainedAgentNotices(FleetAgentSetup setup, Func<AgentBirt
     /// <summary>Something has changed.</summary>
     public void Changed() => _pulse.Send();
 
-    /// <summary>Posts the birth again, though it is the same: somebody else has written in its place.</summary>
+    /// <summary>Publishes the unchanged birth again, because another client has overwritten it.</summary>
     public void RepeatBirth()
     {
         _mustRepeatBirth = true;

@@ -7,7 +7,9 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Everything that watches one run of a worker: its log and, for a top aggregator, notices, results and the handing over of checkpoints.</summary>
+/// <summary>
+/// The observers of one run of a worker: its log and, for a top aggregator, notices, results and the checkpoint handover.
+/// </summary>
 internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
 {
     private static readonly TimeSpan s_lastWord = TimeSpan.FromSeconds(20);
@@ -48,31 +50,31 @@ internal sealed partial class RunWatch : IJobObserver, IAsyncDisposable
         }
     }
 
-    /// <summary>Who the runner tells.</summary>
+    /// <summary>The observer to pass to the runner.</summary>
     public IJobObserver Observer { get; }
 
-    /// <summary>What hands checkpoints over; null for a worker that is no top aggregator.</summary>
+    /// <summary>Sends checkpoints to the controller; null unless the worker is a top aggregator.</summary>
     public CheckpointHandover? Handover { get; }
 
     public void Say(WorkerId speaker, string line)
     {
-        // The log tells.
+        // The worker's log handles lines.
     }
 
     public void RoundEnded(WorkerId speaker, RoundResult round) => _worker.Reached(round.Round);
 
     public void RoundProgress(WorkerId speaker, int round, int present, int counted, int expected)
     {
-        // Too fine.
+        // Progress changes too often to be reported.
     }
 
     public void JobEnded(WorkerId speaker, JobEnd end)
     {
-        // The runner's end says so.
+        // The end of the runner's task signals this.
     }
 
-    /// <summary>Gets the last checkpoint through, within a bound.</summary>
-    /// <param name="isDone">False where the run was stopped: then somebody waits for the stop.</param>
+    /// <summary>Delivers the last checkpoint within a time limit.</summary>
+    /// <param name="isDone">False if the run was stopped. The limit is then shorter, because the caller waits for the stop.</param>
     /// <param name="cancellationToken">Gives up.</param>
     public async Task FinishAsync(bool isDone, CancellationToken cancellationToken)
     {

@@ -10,10 +10,10 @@ internal static class SnapshotDifference
     // The records of all rounds grow at their end, and the data's description stays as it is.
     private static readonly byte[][] s_marks = ["\"rounds\":{"u8.ToArray(), "\"description\":"u8.ToArray()];
 
-    /// <summary>The difference; null where little is the same.</summary>
+    /// <summary>Computes the difference; null if the snapshots have little in common.</summary>
     public static byte[]? Make(SnapshotText known, TakenSnapshot snapshot)
     {
-        // Nothing is saved on a model, which may be large.
+        // A difference saves nothing on the model, which may be large.
         var text = snapshot.Text;
         if (
             known.Records != text.Records

@@ -4,14 +4,14 @@ using FlameEdge.Topology.Reading;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Whether a task can be acted on at all: names become folders and topics, so they are looked at first.</summary>
+/// <summary>Validates a task before the agent acts on it, because its names become folders and topics.</summary>
 internal static class TaskChecks
 {
     private const int HashLength = 64;
     private const int GenerationLength = 12;
     private static readonly System.Buffers.SearchValues<char> s_hex = System.Buffers.SearchValues.Create("0123456789abcdef");
 
-    /// <summary>What is wrong with it; null where nothing is.</summary>
+    /// <summary>Describes the task's first fault; null if it is valid.</summary>
     public static string? Fault(AgentTask task)
     {
         if (task.Epoch < 0 || task.Revision < 0 || !SafeName.IsSafe(task.Controller))

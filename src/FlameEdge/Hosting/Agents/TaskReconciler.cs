@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Takes an agent's tasks: checks who gives them, and keeps a job running for each that is listed. One caller at a time.</summary>
+/// <summary>Applies an agent's tasks: checks their sender, and keeps each listed job running. Calls must not overlap.</summary>
 internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
 {
     private static readonly TimeSpan s_sayBound = TimeSpan.FromSeconds(5);
@@ -18,10 +18,10 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
     /// <summary>The revision of the task it last acted on; 0 for none in this session.</summary>
     public long Revision { get; private set; }
 
-    /// <summary>Whose task it acts on; null for none in this session.</summary>
+    /// <summary>The controller of the current task; null if no task has arrived in this session.</summary>
     public AgentId? Controller { get; private set; }
 
-    /// <summary>The jobs in work.</summary>
+    /// <summary>The jobs of the current task.</summary>
     public IReadOnlyList<AgentJob> Jobs
     {
         get
@@ -33,7 +33,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         }
     }
 
-    /// <summary>How all workers are, also those that are to stop and have not ended their present step.</summary>
+    /// <summary>The status of all workers, including those that are stopping and have not finished their current step.</summary>
     public IReadOnlyList<WorkReport> Reports
     {
         get
@@ -45,12 +45,12 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         }
     }
 
-    /// <summary>Acts on a task as it was read. Read twice, it is acted on once.</summary>
+    /// <summary>Applies a received task. Receiving the same task again changes nothing.</summary>
     public async Task TakeAsync(Bulletin notice, CancellationToken cancellationToken)
     {
         if (notice.Json.IsEmpty)
         {
-            return; // A broker that lost it: the controller posts it again.
+            return; // The broker has lost the task. The controller publishes it again.
         }
 
         var task = FleetJson.Read(notice.Json.Span, FleetJson.Default.AgentTask);
@@ -91,7 +91,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         }
     }
 
-    /// <summary>Has every job look again at what may hold it.</summary>
+    /// <summary>Makes every job check its gates and limits again.</summary>
     public void LookAgain()
     {
         foreach (var job in Jobs)
@@ -128,7 +128,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             return fault;
         }
 
-        // What a controller claimed that is no longer listed binds nobody: taking its name off the list repairs the fleet.
+        // The epoch of a controller that is no longer allowed is ignored. Removing its name from the list thus repairs the fleet.
         var known = memory.Known is { Controller: { } former } && !senders.MayControl(former) ? new() : memory.Known;
         return task.Epoch < known.Epoch
                 ? $"{task.Controller} sent epoch {task.Epoch}, but the agent follows {known.Controller} with epoch {known.Epoch}"
@@ -166,7 +166,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
 
     private Task OverOf(JobId job) => _ending.TryGetValue(job, out var former) ? former.Over : Task.CompletedTask;
 
-    // On its own: a worker whose step takes long holds up nobody but its own job's next submission.
+    // Runs in the background, so a worker with a long step delays only its own job's next submission.
     private async Task EndAsync(AgentJob job, Task before)
     {
         await Task.Yield();
@@ -179,7 +179,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
             LogNotRemoved(job.Key.Job.Value, error);
         }
 
-        await core.Memory.GiveBackAsync(); // What its store and its content held.
+        await core.Memory.GiveBackAsync(); // Releases the memory of the job's store and content.
         lock (_gate)
         {
             if (_ending.TryGetValue(job.Key.Job, out var last) && last.Job == job)
@@ -191,7 +191,7 @@ internal sealed partial class TaskReconciler(AgentCore core, AgentMemory memory)
         core.Changed();
     }
 
-    // Folders of jobs that ended, or went elsewhere, while the agent was away. The names of those that are gone.
+    // Deletes the folders of jobs that ended or moved while the agent was offline. Returns the names of the jobs that are gone.
     private List<JobId> Sweep(AgentTask task)
     {
         if (_hasSwept)

@@ -7,17 +7,19 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>Whether a worker may run now. Asked before it starts, every second while it runs, and when its lease ends.</summary>
+/// <summary>
+/// Decides whether a worker may run now. It is asked before the worker starts, every second while it runs, and when its lease ends.
+/// </summary>
 /// <param name="core">The agent.</param>
 /// <param name="worker">The worker.</param>
-/// <param name="lease">How long it may go on without the broker, as its task says at this moment; null for ever.</param>
+/// <param name="lease">Returns how long the worker may run without the broker, by the current task; null for no limit.</param>
 internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?> lease)
 {
-    // Stopping takes a moment, and clocks differ a little: it begins before the lease is over.
+    // The stop begins this long before the lease ends, because stopping takes time and clocks differ slightly.
     private static readonly TimeSpan s_margin = TimeSpan.FromSeconds(1);
     private long _readsAtLoss = -1;
 
-    /// <summary>Time until the worker must stop unless the broker speaks; zero where it is over, null for never.</summary>
+    /// <summary>The time until the worker must stop unless the broker sends a message; zero if it is over, null without a lease.</summary>
     public TimeSpan? Left =>
         lease() is { } whole
             ? StopAfter(whole) - core.Setup.Contact.Silence is var left && left > TimeSpan.Zero
@@ -28,8 +30,7 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
     /// <summary>Silence of the broker after which a leased worker stops: a second before the lease is over, half of a short one.</summary>
     public static TimeSpan StopAfter(TimeSpan lease) => lease > 2 * s_margin ? lease - s_margin : lease / 2;
 
-    /// <summary>Null where it may run; else in which phase it waits, and why.</summary>
-    /// <param name="order">What it should do.</param>
+    /// <summary>Returns the phase in which the worker waits, and why; null if it may run.</summary>
     public WorkHeld? Judge(WorkOrder order)
     {
         if (order.Desired == DesiredWork.Pause)
@@ -44,7 +45,7 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
 
         if (plan.Find(worker) is not { } own || own.RunsOn != core.Agent)
         {
-            // The newest document and the task are on their way apart.
+            // The task and the newest document arrive separately.
             return new(WorkPhase.Starting, "the job's document does not place it here");
         }
 
@@ -99,7 +100,7 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
         return named.OfType<DatasetId>().Select(id => plan.Job.Datasets.GetValueOrDefault(id)).OfType<DatasetSpec>();
     }
 
-    // Who could run elsewhere may have been given to somebody else meanwhile.
+    // After its lease, a movable worker may have been given to another agent.
     private WorkHeld? Silence()
     {
         if (Left == TimeSpan.Zero)
@@ -131,11 +132,11 @@ internal sealed class WorkJudge(AgentCore core, WorkerId worker, Func<TimeSpan?>
     }
 }
 
-/// <summary>What keeps a worker from running.</summary>
-/// <param name="Phase">In which phase it waits.</param>
-/// <param name="Reason">Why, for people; null where the phase says it.</param>
+/// <summary>The reason why a worker may not run.</summary>
+/// <param name="Phase">The phase in which it waits.</param>
+/// <param name="Reason">An explanation for people; null if the phase is enough.</param>
 internal sealed record WorkHeld(WorkPhase Phase, string? Reason)
 {
-    /// <summary>True where it waits for memory.</summary>
+    /// <summary>True if the worker waits for memory.</summary>
     public bool IsOfMemory => Phase == WorkPhase.Waiting && Reason?.StartsWith(MemoryGate.ReasonStart, StringComparison.Ordinal) == true;
 }

@@ -18,15 +18,15 @@ internal sealed record WorkOrder
     /// <summary>True if an agent of the job, or its controller, knows only the former rules for files.</summary>
     public bool HasFormerRules { get; init; }
 
-    /// <summary>The job; null while it is not there.</summary>
+    /// <summary>The job's plan; null until it has been fetched.</summary>
     public JobPlan? Plan { get; init; }
 
-    /// <summary>What the job may read here; there where the plan is.</summary>
+    /// <summary>The data that the job may read here; set together with the plan.</summary>
     public DataAccess? Data { get; init; }
 
     /// <summary>Why there is no plan.</summary>
     public string? Trouble { get; init; }
 
-    /// <summary>True where waiting does not make a plan of it.</summary>
+    /// <summary>True if the job's text is invalid, so that waiting does not help.</summary>
     public bool IsRefused { get; init; }
 }

@@ -9,7 +9,10 @@ using Microsoft.Extensions.Logging;
 
 namespace FlameEdge.Hosting.Agents;
 
-/// <summary>What a worker says and warns of, as events of its job, so that it can be read at the broker: at most so many lines a second, the rest only counted. Everything also goes to the agent's own log.</summary>
+/// <summary>
+/// Publishes a worker's lines and warnings as events of its job. Lines beyond a limit per second are only counted. Log entries also go to
+/// the agent's own log.
+/// </summary>
 internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
 {
     private const int LinesPerSecond = 20;
@@ -36,17 +39,17 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
 
     public void RoundEnded(WorkerId speaker, RoundResult round)
     {
-        // Notices of their own tell of rounds.
+        // Rounds have their own notices.
     }
 
     public void RoundProgress(WorkerId speaker, int round, int present, int counted, int expected)
     {
-        // Too fine for a broker.
+        // Progress changes too often to be published.
     }
 
     public void JobEnded(WorkerId speaker, JobEnd end)
     {
-        // The state says so.
+        // The job's state reports its end.
     }
 
     public ILogger CreateLogger(string categoryName) => new Line(this, _core.Setup.Loggers.CreateLogger(categoryName));
@@ -56,7 +59,7 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
         // The agent's own log has the providers.
     }
 
-    /// <summary>Says one line, unless there were too many.</summary>
+    /// <summary>Queues one line, or counts it as dropped if the queue is full.</summary>
     public void Tell(LogLevel level, string line)
     {
         var text = line.ReplaceLineEndings(" ");
@@ -76,7 +79,7 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
 
     public void Dispose()
     {
-        // Disposed asynchronously, by who made it.
+        // The owner calls DisposeAsync instead.
     }
 
     public async ValueTask DisposeAsync()
@@ -87,7 +90,7 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
         _stopping.Dispose();
     }
 
-    // What waits when a second begins is sent within it; what then still comes finds the queue full.
+    // Sends the waiting lines once a second. Lines that find the queue full are dropped.
     private async Task PumpAsync()
     {
         try
@@ -119,7 +122,7 @@ internal sealed class WorkerLog : ILoggerFactory, IJobObserver, IAsyncDisposable
         }
         catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
         {
-            // Said enough.
+            // The time limit is over.
         }
     }
 

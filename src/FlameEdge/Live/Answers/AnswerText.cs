@@ -7,7 +7,7 @@ namespace FlameEdge.Live.Answers;
 /// <summary>An answer that names a question or a time. A plain word, such as <c>usual</c>, is an answer too.</summary>
 internal sealed record AnswerText
 {
-    /// <summary>What can be written.</summary>
+    /// <summary>The hint that describes valid answers.</summary>
     public const string Form =
         """write a class, usual or unusual, or JSON such as {"from":"2026-11-23T14:00:00Z","to":"2026-11-23T15:30:00Z","class":"bearing"}""";
 
@@ -20,7 +20,7 @@ internal sealed record AnswerText
     /// <summary>The class of an equally long time before the answered one, such as <c>ok</c>.</summary>
     public string? Before { get; init; }
 
-    /// <summary>Mark of the question or of the alarm.</summary>
+    /// <summary>Identifier of the question or of the alarm.</summary>
     public string? Id { get; init; }
 
     /// <summary>Beginning of the time that the answer is about, such as <c>2026-11-23T14:00:00Z</c>.</summary>
@@ -32,7 +32,7 @@ internal sealed record AnswerText
     /// <summary>When the answer was given, if that was earlier than now. It is then about what the device showed until that time.</summary>
     public string? At { get; init; }
 
-    /// <summary>Reads a text; null where it is none.</summary>
+    /// <summary>Parses an answer; null if the text is not one.</summary>
     public static AnswerText? Read(string text)
     {
         if (!text.TrimStart().StartsWith('{'))
@@ -50,11 +50,11 @@ internal sealed record AnswerText
         }
     }
 
-    /// <summary>Whether it names a time.</summary>
+    /// <summary>True if the answer names a period.</summary>
     [JsonIgnore]
     public bool HasPeriod => From is not null || To is not null;
 
-    /// <summary>The time that it names, up to now; null where it cannot be.</summary>
+    /// <summary>The period that the answer names, cut off at the present; null if it is invalid.</summary>
     public (DateTimeOffset From, DateTimeOffset To)? Period(DateTimeOffset now)
     {
         var from = TimeOf(From);
@@ -67,10 +67,10 @@ internal sealed record AnswerText
         return from <= to ? (from.Value, to.Value) : null;
     }
 
-    /// <summary>When it was given, up to now; null if <see cref="At"/> is no time.</summary>
+    /// <summary>The time of the answer, at most the present; null if <see cref="At"/> is not a valid time.</summary>
     public DateTimeOffset? Given(DateTimeOffset now) => At is null || TimeOf(At) > now ? now : TimeOf(At);
 
-    // A time without an offset is that of the person's clock, which the agent does not know.
+    // A time without an offset is rejected, because the agent does not know the person's time zone.
     private static DateTimeOffset? TimeOf(string? text) =>
         DateTime.TryParse(text, CultureInfo.InvariantCulture, DateTimeStyles.RoundtripKind, out var time)
         && time.Kind != DateTimeKind.Unspecified

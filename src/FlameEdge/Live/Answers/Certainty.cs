@@ -1,17 +1,17 @@
 namespace FlameEdge.Live.Answers;
 
-/// <summary>How sure a model must be, so that its class counts.</summary>
+/// <summary>Finds the confidence that a model needs for its class to count.</summary>
 internal static class Certainty
 {
-    /// <summary>Without judged rows: one class outweighs all others together.</summary>
+    /// <summary>The limit without judged rows: one class must outweigh all others together.</summary>
     public const double Unjudged = 0.5;
 
-    // Fewer rows say more about chance than about a model: one wrong answer of a person could silence it.
+    // With fewer rows, chance dominates: one wrong answer from a person could silence the model.
     private const int FewestRows = 10;
 
-    /// <summary>The confidence that best separates right from wrong answers: above it as many as possible are right, and below it wrong.</summary>
+    /// <summary>The confidence that best separates right from wrong answers, with right ones above it and wrong ones below.</summary>
     /// <param name="answers">Whether each was right, and how sure the model was.</param>
-    /// <returns>Of several that are as good, the one nearest to 0.5.</returns>
+    /// <returns>Among equally good limits, the one nearest to 0.5.</returns>
     public static double Of(IReadOnlyList<(bool IsRight, double Confidence)> answers)
     {
         if (answers.Count < FewestRows)
@@ -19,7 +19,7 @@ internal static class Certainty
             return Unjudged;
         }
 
-        // Walking up, each right answer that falls below the limit is lost, and each wrong one is won.
+        // As the limit rises, each right answer below it costs a point, and each wrong one gains a point.
         var best = 0;
         var limit = 0.0;
         var balance = 0;

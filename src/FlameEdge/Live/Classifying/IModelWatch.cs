@@ -2,16 +2,16 @@ using FlameEdge.Diagnostics;
 
 namespace FlameEdge.Live.Classifying;
 
-/// <summary>Where a monitor's model comes from. One caller.</summary>
+/// <summary>The source of a monitor's model. It has one caller.</summary>
 internal interface IModelWatch
 {
-    /// <summary>The model where another is to be used from now on; null where nothing has changed.</summary>
-    /// <exception cref="ModelMismatchException">It cannot be used; the one in use stays.</exception>
+    /// <summary>Returns a new model to use from now on; null if nothing has changed.</summary>
+    /// <exception cref="ModelMismatchException">The new model cannot be used. The current one stays.</exception>
     Task<IWindowClassifier?> LookAsync(CancellationToken cancellationToken);
 
-    /// <summary>Gives the last one again at the next look: it could not be used yet.</summary>
+    /// <summary>Makes the next check return the last model again, because it could not be used yet.</summary>
     void Again();
 
-    /// <summary>Completes what people are told of the model.</summary>
+    /// <summary>Adds this source's details to the published description of the model.</summary>
     LiveModel Describe(LiveModel told) => told;
 }

@@ -6,23 +6,23 @@ public interface IWindowClassifier : IDisposable
     /// <summary>The classes that it knows.</summary>
     IReadOnlyList<string> Classes { get; }
 
-    /// <summary>True for a model whose devices each used a scale of their own: it must see windows of this one first.</summary>
+    /// <summary>True if each device scaled its own data for this model. The model then needs windows of this device first.</summary>
     bool NeedsScale => false;
 
-    /// <summary>Takes the scale from windows.</summary>
+    /// <summary>Computes the scale from a device's windows.</summary>
     void ScaleBy(IReadOnlyList<float[]> windows)
     {
-        // Most models have their own.
+        // Most models have their own scale.
     }
 
-    /// <summary>The most probable class and its probability; null where the window lacks a value that nothing stands in for.</summary>
+    /// <summary>The most probable class and its probability; null if the window lacks a value that has no substitute.</summary>
     (string Class, double Confidence)? Classify(ReadOnlySpan<float> window);
 }
 
 /// <summary>Opens a model for live windows.</summary>
 /// <param name="content">The bytes of its file.</param>
-/// <param name="name">What messages call it.</param>
+/// <param name="name">The model's name in error messages.</param>
 /// <param name="values">The names of a window's values.</param>
 /// <param name="classes">The classes of the dataset, for a model that does not name its own.</param>
-/// <exception cref="Diagnostics.ModelMismatchException">It is no model, or it takes other values.</exception>
+/// <exception cref="Diagnostics.ModelMismatchException">The bytes are not a model, or the model takes other values.</exception>
 public delegate IWindowClassifier OpenClassifier(byte[] content, string name, IReadOnlyList<string> values, IReadOnlyList<string> classes);

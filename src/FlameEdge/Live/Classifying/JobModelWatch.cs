@@ -3,12 +3,15 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Classifying;
 
-/// <summary>The model of a job: the first is used at once, each later one after a day beside the one in use, and only where it is no worse.</summary>
-/// <param name="dataset">Whose windows it classifies.</param>
+/// <summary>
+/// Follows the models of a job. The first is used at once. Each later one is on trial for a day, and replaces the current one only if it is
+/// no worse.
+/// </summary>
+/// <param name="dataset">The dataset whose windows are classified.</param>
 /// <param name="name">The model as the configuration names it.</param>
-/// <param name="models">Where files come from.</param>
+/// <param name="models">Provides the model files.</param>
 /// <param name="open">Opens a file for the dataset's windows.</param>
-/// <param name="judge">Why the second of two models may not take the place of the first; null where it may.</param>
+/// <param name="judge">Returns why the second model may not replace the first; null if it may.</param>
 /// <param name="time">The clock.</param>
 internal sealed class JobModelWatch(
     string dataset,
@@ -22,7 +25,7 @@ internal sealed class JobModelWatch(
     /// <summary>How long a new model is tried.</summary>
     public static readonly TimeSpan Trial = TimeSpan.FromDays(1);
 
-    // Made for other windows: with other settings of the dataset they may fit.
+    // Models that were made for other windows. They may fit after the dataset's settings change.
     private readonly HashSet<string> _unfit = new(StringComparer.Ordinal);
     private ModelMemory? _memory;
     private string? _opened;
@@ -111,7 +114,7 @@ internal sealed class JobModelWatch(
 
     private async Task<IWindowClassifier?> SwitchAsync(string hash, CancellationToken cancellationToken)
     {
-        // Null while it is on its way.
+        // Null while the file is being fetched.
         var model = _unfit.Contains(hash) ? null : await OpenAsync(hash, cancellationToken);
         if (model is not null)
         {
@@ -173,7 +176,7 @@ internal sealed class JobModelWatch(
         }
     }
 
-    // On disk first: a restart goes on with what people were told.
+    // Stored first, so that a restart continues with what was published.
     private async Task RememberAsync(ModelMemory changed, CancellationToken cancellationToken)
     {
         await models.RememberAsync(dataset, changed, cancellationToken);

@@ -6,8 +6,11 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Live.Classifying;
 
-/// <summary>Models of jobs that a device's monitors use: the agent hears which there are and fetches them, the monitors open them. Thread-safe.</summary>
-/// <param name="state">Where they are kept.</param>
+/// <summary>
+/// Stores the models of jobs that an agent's monitors use. The agent fetches the models that its controller offers, and the monitors open
+/// them. Thread-safe.
+/// </summary>
+/// <param name="state">The store for the models.</param>
 public sealed class JobModels(IStateStore state)
 {
     private const string Collection = "live_models";
@@ -18,10 +21,10 @@ public sealed class JobModels(IStateStore state)
     /// <summary>The models that monitors want, such as <c>machines</c> or <c>machines@3fa1c0de</c>.</summary>
     public IReadOnlyList<string> Uses => _uses;
 
-    /// <summary>The controller has these for them, by SHA-256.</summary>
+    /// <summary>Records the models that the controller offers: the SHA-256 of each, by name.</summary>
     public void Offer(IReadOnlyDictionary<string, string> models) => _offered = models;
 
-    /// <summary>What is offered and not here yet.</summary>
+    /// <summary>The wanted models that are offered but not stored yet.</summary>
     /// <exception cref="StateException">The disk cannot be read.</exception>
     public async Task<IReadOnlyList<(string Model, string Hash)>> MissingAsync(CancellationToken cancellationToken)
     {
@@ -37,15 +40,15 @@ public sealed class JobModels(IStateStore state)
     /// <summary>The newest version of a model that is offered; null for none.</summary>
     internal string? NewestOf(string model) => _offered.GetValueOrDefault(model);
 
-    /// <summary>The file here whose SHA-256 begins so; null for none.</summary>
+    /// <summary>The SHA-256 of the stored file that begins with this version; null for none.</summary>
     internal async Task<string?> FindAsync(string version, CancellationToken cancellationToken) =>
         (await _blobs.ListAsync(cancellationToken)).FirstOrDefault(hash => hash.StartsWith(version, StringComparison.Ordinal));
 
-    /// <summary>A file; null while it is not here.</summary>
+    /// <summary>Reads a model's file; null if it is not stored.</summary>
     internal async Task<byte[]?> ReadAsync(string hash, CancellationToken cancellationToken) =>
         await _blobs.ReadAsync(hash, cancellationToken);
 
-    /// <summary>Monitors of these datasets want these models; what others had is given up.</summary>
+    /// <summary>Sets the model that each dataset's monitor wants, and deletes the records of all other datasets.</summary>
     internal async Task UseAsync(IReadOnlyDictionary<string, string> models, CancellationToken cancellationToken)
     {
         _uses = [.. models.Values.Distinct().Order(StringComparer.Ordinal)];
@@ -60,13 +63,13 @@ public sealed class JobModels(IStateStore state)
         }
     }
 
-    /// <summary>What the monitor of a dataset had; new where it used another model, or none.</summary>
+    /// <summary>Loads the record of a dataset's monitor; a new record if it used another model or none.</summary>
     internal async Task<ModelMemory> RecallAsync(string dataset, string model, CancellationToken cancellationToken) =>
         Read(await state.ReadAsync(Collection, dataset, cancellationToken)) is { } memory && memory.Model == model
             ? memory
             : new() { Model = model };
 
-    /// <summary>Remembers what a monitor has, and gives up files that none needs.</summary>
+    /// <summary>Stores a monitor's record, and deletes files that no monitor needs.</summary>
     internal async Task RememberAsync(string dataset, ModelMemory memory, CancellationToken cancellationToken)
     {
         await state.CommitAsync(
@@ -91,7 +94,7 @@ public sealed class JobModels(IStateStore state)
         }
     }
 
-    // What is damaged is made anew from what the controller offers.
+    // A damaged record is rebuilt from what the controller offers.
     private static ModelMemory? Read(byte[]? json)
     {
         try

@@ -2,13 +2,13 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Classifying;
 
-/// <summary>Names classes by a model that learns all the time.</summary>
+/// <summary>Classifies windows with a model that learns continuously.</summary>
 internal sealed class LearnerClassifier(IWindowLearner learner) : IWindowClassifier
 {
     /// <inheritdoc/>
     public IReadOnlyList<string> Classes => learner.Classes;
 
-    /// <summary>The same as <see cref="Classify"/>, for a device, with the neighbour whose model says so.</summary>
+    /// <summary>Like <see cref="Classify"/>, but for a given device, and with the neighbour whose model named the class.</summary>
     public NamedClass? Name(string? device, ReadOnlySpan<float> window) => learner.Name(device, window);
 
     /// <inheritdoc/>
@@ -18,6 +18,6 @@ internal sealed class LearnerClassifier(IWindowLearner learner) : IWindowClassif
     /// <inheritdoc/>
     public void Dispose()
     {
-        // The job's worker ends it.
+        // The job's worker owns the learner.
     }
 }

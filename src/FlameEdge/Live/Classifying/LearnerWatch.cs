@@ -2,10 +2,10 @@ using FlameEdge.Telemetry;
 
 namespace FlameEdge.Live.Classifying;
 
-/// <summary>The model of a job: the one that learns here while the job runs, else what completed runs have left.</summary>
+/// <summary>Provides a job's model: the one that learns here while the job runs, and otherwise that of a completed run.</summary>
 /// <param name="job">The job's name.</param>
-/// <param name="learner">Who learns from the dataset at present.</param>
-/// <param name="stored">What completed runs have left.</param>
+/// <param name="learner">Returns the dataset's current learner, if any.</param>
+/// <param name="stored">Provides the models of completed runs.</param>
 /// <param name="time">The clock.</param>
 internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IModelWatch stored, TimeProvider time) : IModelWatch
 {
@@ -45,7 +45,7 @@ internal sealed class LearnerWatch(string job, Func<IWindowLearner?> learner, IM
             return stored.Describe(now);
         }
 
-        // They change with each label, and a retained message is no place for that.
+        // The figures change with each label, which is too often for a retained message.
         if (_told.Figures is null || time.GetElapsedTime(_told.At) >= s_news)
         {
             _told = (live.Figures is { } figures ? Of(figures) : null, time.GetTimestamp());

@@ -3,7 +3,7 @@ using FlameEdge.Files;
 
 namespace FlameEdge.Live.Classifying;
 
-/// <summary>A model file in the data folder: opened when it is there, and again when it is another.</summary>
+/// <summary>Watches a model file in the data folder, and opens it when it appears or changes.</summary>
 /// <param name="folder">The data folder.</param>
 /// <param name="name">The file's path in it.</param>
 /// <param name="open">Opens its bytes.</param>
@@ -14,7 +14,7 @@ internal sealed class ModelFileWatch(string folder, string name, Func<byte[], IW
     /// <summary>Lets the same file count as a new one.</summary>
     public void Again() => _seen = null;
 
-    /// <summary>The model where there is a new one; null where nothing has changed.</summary>
+    /// <summary>Returns the model if the file is new; null if nothing has changed.</summary>
     /// <exception cref="ModelMismatchException">It cannot be used; it is not tried again before the file changes.</exception>
     public async Task<IWindowClassifier?> LookAsync(CancellationToken cancellationToken)
     {

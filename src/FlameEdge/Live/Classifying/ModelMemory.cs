@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace FlameEdge.Live.Classifying;
 
-/// <summary>Which models of a job a monitor has used, by their files' SHA-256: what a restart must not lose.</summary>
+/// <summary>The stored record of the models that a monitor has used. Each is named by its file's SHA-256.</summary>
 internal sealed record ModelMemory
 {
     private const int MostLeft = 16;
@@ -10,27 +10,27 @@ internal sealed record ModelMemory
     /// <summary>The model as the configuration names it.</summary>
     public required string Model { get; init; }
 
-    /// <summary>The one in use; null before the first.</summary>
+    /// <summary>The model in use; null before the first.</summary>
     public string? Current { get; init; }
 
-    /// <summary>The one before.</summary>
+    /// <summary>The previous model.</summary>
     public string? Previous { get; init; }
 
-    /// <summary>The one that is tried beside it.</summary>
+    /// <summary>The model on trial.</summary>
     public ModelTrial? Trial { get; init; }
 
-    /// <summary>Those that are not used again.</summary>
+    /// <summary>The models that are not used again.</summary>
     public IReadOnlyList<string> Left
     {
         get;
         init => field = value ?? [];
     } = [];
 
-    /// <summary>All that are still needed.</summary>
+    /// <summary>The models whose files are still needed.</summary>
     [JsonIgnore]
     public IEnumerable<string> Needed => new[] { Current, Previous, Trial?.Hash }.OfType<string>();
 
-    /// <summary>Uses another one from now on.</summary>
+    /// <summary>Returns the record after a change to another model.</summary>
     public ModelMemory With(string hash) =>
         hash == Previous
             ? this with
@@ -47,7 +47,7 @@ internal sealed record ModelMemory
                 Trial = null,
             };
 
-    /// <summary>Never uses the one that is tried.</summary>
+    /// <summary>Returns the record after the model on trial is rejected.</summary>
     public ModelMemory WithoutTrial() => this with { Trial = null, Left = LeftWith(Trial?.Hash) };
 
     private IReadOnlyList<string> LeftWith(string? hash) => hash is null ? Left : [hash, .. Left.Take(MostLeft - 1)];
@@ -58,7 +58,7 @@ internal sealed record ModelMemory
 /// <param name="Until">When it is judged.</param>
 internal sealed record ModelTrial(string Hash, DateTimeOffset Until);
 
-/// <summary>JSON of it, generated ahead of time.</summary>
+/// <summary>Source-generated JSON for a monitor's record of models.</summary>
 [JsonSourceGenerationOptions(
     GenerationMode = JsonSourceGenerationMode.Metadata,
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

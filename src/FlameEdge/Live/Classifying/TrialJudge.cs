@@ -2,14 +2,14 @@ using FlameEdge.Telemetry.Collecting;
 
 namespace FlameEdge.Live.Classifying;
 
-/// <summary>Says whether a new model may take the place of the one in use.</summary>
+/// <summary>Decides whether a new model may replace the current one.</summary>
 /// <param name="current">The one in use.</param>
 /// <param name="tried">The new one.</param>
 internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tried)
 {
-    /// <summary>Why it may not; null where it may.</summary>
-    /// <param name="judged">Windows whose class people have told, and that no model has learned.</param>
-    /// <param name="windows">What the devices have shown of late.</param>
+    /// <summary>Returns why the new model may not replace the current one; null if it may.</summary>
+    /// <param name="judged">Windows that people have labelled, and that no model has learned from.</param>
+    /// <param name="windows">The devices' recent windows.</param>
     public string? Fault(IReadOnlyList<LabelledRow> judged, IReadOnlyList<float[]> windows)
     {
         if (current.Classes.Except(tried.Classes).FirstOrDefault() is { } gone)
@@ -43,7 +43,8 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
             return $"it has no answer for {silent} of the last {shown.Count} windows";
         }
 
-        // Nobody has judged these classes: then the model in use is the best judge. One that has never learned a class may call half of its windows right by chance.
+        // These classes have no labelled windows, so the current model is the best reference. A model that never learned a class may get
+        // half of its windows right by chance.
         foreach (
             var one in shown.Where(answer => !known.Contains(answer.Old!)).GroupBy(static answer => answer.Old!, StringComparer.Ordinal)
         ) // not null: left out above
@@ -57,7 +58,7 @@ internal sealed class TrialJudge(IWindowClassifier current, IWindowClassifier tr
         return null;
     }
 
-    // No number, no answer.
+    // A confidence that is not finite counts as no answer.
     private static string? Named(IWindowClassifier model, float[] window) =>
         model.Classify(window) is { } answer && double.IsFinite(answer.Confidence) ? answer.Class : null;
 }

@@ -3,12 +3,12 @@ using FlameEdge.Models.Description;
 
 namespace FlameEdge.Live.Classifying;
 
-/// <summary>Refuses a model of other windows. Their values have the same names, but another meaning.</summary>
+/// <summary>Refuses a model that has learned from other windows, whose values have the same names but another meaning.</summary>
 internal static class WindowFit
 {
     /// <summary>The model, if it fits.</summary>
-    /// <param name="model">What was opened; closed if it is refused.</param>
-    /// <param name="name">What messages call it.</param>
+    /// <param name="model">The opened model. It is disposed if it is refused.</param>
+    /// <param name="name">The model's name in error messages.</param>
     /// <param name="own">The dataset's windows; null for windows by time.</param>
     /// <exception cref="ModelMismatchException">Its windows have another length.</exception>
     public static IWindowClassifier Checked(IWindowClassifier model, string name, DescribedWindow? own)

@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>Which checks of a device are on. All times are of the clock of <c>raiseAfter</c>.</summary>
+/// <summary>Tracks which checks of a device are on. All times use the same clock as <c>raiseAfter</c>.</summary>
 internal sealed class CheckAlarms
 {
     // Without clearAfter a check goes off after so many windows, within these times.
@@ -13,9 +13,9 @@ internal sealed class CheckAlarms
     // The checks that were on when the values stopped.
     private CheckMemory[] _suspended = [];
 
-    /// <param name="settings">How long a cause must last, and be over.</param>
-    /// <param name="memory">What an earlier run knew.</param>
-    /// <param name="now">The clock.</param>
+    /// <param name="settings">How long a cause must last to raise an alarm, and be absent to clear it.</param>
+    /// <param name="memory">The state that an earlier run stored.</param>
+    /// <param name="now">The current time.</param>
     public CheckAlarms(DetectorSettings settings, IReadOnlyList<CheckMemory> memory, TimeSpan now)
     {
         _settings = settings;
@@ -73,11 +73,7 @@ internal sealed class CheckAlarms
     /// <summary>The state of one check.</summary>
     public HeldState this[Check check] => _states[(int)check];
 
-    /// <summary>Takes whether a check's cause is there now.</summary>
-    /// <param name="check">The check.</param>
-    /// <param name="isSo">Whether it is.</param>
-    /// <param name="step">The usual time between windows.</param>
-    /// <param name="now">The clock.</param>
+    /// <summary>Records whether a check's cause is present now. <paramref name="step"/> is the usual time between windows.</summary>
     public void Update(Check check, bool isSo, TimeSpan step, TimeSpan now)
     {
         var state = this[check];
@@ -95,7 +91,7 @@ internal sealed class CheckAlarms
         }
     }
 
-    /// <summary>A window has come after a silence. A check that was on goes on at once if its cause is still there.</summary>
+    /// <summary>Resumes after a silence. A check that was on is turned on again at once if its cause is still present.</summary>
     public void Resume(Func<Check, bool> isStillSo, TimeSpan now)
     {
         var still = _suspended.Where(check => CheckSet.Find(check.Check) is { } known && isStillSo(known));
@@ -113,7 +109,7 @@ internal sealed class CheckAlarms
         }
     }
 
-    /// <summary>What must be known after a restart.</summary>
+    /// <summary>The state to store for a restart.</summary>
     public CheckMemory[] Save(TimeSpan now) =>
         IsSuspended
             ? _suspended

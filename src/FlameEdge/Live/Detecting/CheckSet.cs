@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>Some of the checks, and their names in settings and messages.</summary>
+/// <summary>A set of checks, with their names in settings and messages.</summary>
 /// <param name="Bits">One bit for each <see cref="Check"/>.</param>
 internal readonly record struct CheckSet(int Bits)
 {

@@ -3,7 +3,7 @@ namespace FlameEdge.Live.Detecting;
 /// <summary>The limit of <see cref="Check.Range"/>, from the highest score of each day.</summary>
 internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
 {
-    // No limit lies within a usual range. It also gives a value that never changes a limit.
+    // The limit never lies inside the usual range. This also gives a limit to a value that never changes.
     private const double LeastScore = 1;
 
     private readonly List<double> _days = [.. memory.Days];
@@ -15,7 +15,7 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     /// <summary>The limit; null until a day is over.</summary>
     public double? Value { get; private set; } = Of([.. memory.Days], settings);
 
-    /// <summary>The highest score of a middle day.</summary>
+    /// <summary>The median of the days' highest scores.</summary>
     public double Ordinary { get; private set; } = OrdinaryOf([.. memory.Days]);
 
     /// <summary>True once the first day's highest score has been found from the history.</summary>
@@ -27,7 +27,7 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
     /// <summary>Whether the first day is over and not settled.</summary>
     public bool IsToSettle(TimeSpan age) => !IsSettled && DayOf(age) > 0;
 
-    /// <summary>The time until a day ends at which it may be settled; null if it is.</summary>
+    /// <summary>The time until the next end of a day, when the limit may be settled; null if it is settled.</summary>
     public TimeSpan? UntilSettling(TimeSpan age) => IsSettled ? null : _begun + (settings.Day * (DayOf(age) + 1)) - age;
 
     /// <summary>The age at which a device with this time between its windows has enough of them for a first limit.</summary>
@@ -48,7 +48,7 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
 
     /// <summary>Counts a score for the day's highest, if it lasts long enough for an alarm.</summary>
     /// <param name="score">The score.</param>
-    /// <param name="age">How long the device has been watched in all, on a clock that is never set.</param>
+    /// <param name="age">The total time for which the device has been watched, on a monotonic clock.</param>
     /// <param name="isAlarm">True while the check is on. The score then stops at the limit.</param>
     /// <param name="keepsLimit">True if a day that ends now does not count, because a higher limit could end the alarm.</param>
     public void Count(double score, TimeSpan age, bool isAlarm, bool keepsLimit = false)
@@ -68,7 +68,7 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
         _highest = Math.Max(_highest, isAlarm && Value is { } limit ? Math.Min(level, limit) : level);
     }
 
-    /// <summary>What it has counted, without the modes.</summary>
+    /// <summary>The state to store, without the modes.</summary>
     public UsualMemory Save() =>
         new()
         {
@@ -88,7 +88,7 @@ internal sealed class DailyLimit(DetectorSettings settings, UsualMemory memory)
 
     private long DayOf(TimeSpan age) => (age.Ticks - _begun.Ticks) / settings.Day.Ticks;
 
-    // A day without a score that lasted is no day.
+    // A day in which no score lasted long enough does not count.
     private void Close()
     {
         if (_highest > 0)

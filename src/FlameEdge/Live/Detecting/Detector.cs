@@ -9,7 +9,7 @@ namespace FlameEdge.Live.Detecting;
 /// <param name="pace">The time between windows.</param>
 internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, CheckAlarms alarms, WindowPace pace)
 {
-    // On a slow device one window decides, so a check stays on down to this part of its limit.
+    // On a slow device one window decides, so a check stays on until its score falls to this fraction of its limit.
     private const double SlowEnd = 0.8;
 
     // With a lower end, the slow change of the seasons would keep `range` on for weeks.
@@ -31,7 +31,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
     /// <summary>The checks that learn once a day; null if none is chosen.</summary>
     public DailyChecks? Daily { get; set; }
 
-    /// <summary>The highest score of the last window as a part of its limit; null while that is not known.</summary>
+    /// <summary>The highest score of the last window as a fraction of its limit; null while that is not known.</summary>
     public double? OfLimit
     {
         get
@@ -83,7 +83,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         _windowsAbove = judged?.OfLimit > 1 ? Math.Min(_windowsAbove + 1, WindowsBetweenModes) : 0;
         if (judged is { } found && isLearned && range.HasRange)
         {
-            // On a fast device `range` raises alarms alone. There only a higher limit ends a false one after a drift.
+            // On a fast device `range` raises alarms alone. There, only a higher limit can end a false alarm after a drift.
             var isOn = alarms[Check.Range].IsOn;
             range.Count(found.Score, age, isOn, keepsLimit: isOn && IsSlow);
         }
@@ -97,7 +97,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         _windowsAbove = 0;
     }
 
-    /// <summary>Lets the checks go on and off by the last window. <c>range</c> comes last, because it depends on the others.</summary>
+    /// <summary>Turns the checks on or off by the last window. <c>range</c> comes last, because it depends on the others.</summary>
     public void Tick(TimeSpan now)
     {
         for (var check = Check.Stuck; check <= Check.Range; check++)
@@ -108,7 +108,7 @@ internal sealed class Detector(DetectorSettings settings, UsualBehaviour range, 
         _isLasting = now - alarms[Check.Range].Since >= settings.Hour * LastingHours;
     }
 
-    /// <summary>Whether the last window keeps a check on that was on.</summary>
+    /// <summary>True if the last window's score keeps an active check on.</summary>
     public bool Keeps(Check check) => settings.Checks.Has(check) && _ofLimit[(int)check] > EndOf(check);
 
     private double ShareOf(Check check) =>

@@ -1,18 +1,21 @@
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>How often unusual behaviour may be a false alarm, and what counts as lasting.</summary>
+/// <summary>The settings of the checks: the rate of false alarms, and how long a cause must last.</summary>
 internal sealed record DetectorSettings
 {
     /// <summary>False alarms per device in seven <see cref="Day"/>s: 0.05 to 5.</summary>
     public double FalseAlarmsPerWeek { get; init; } = 1;
 
-    /// <summary>The stretch of time whose highest score counts once.</summary>
+    /// <summary>The length of a day. Each day contributes its highest score to the limit.</summary>
     public TimeSpan Day { get; init; } = TimeSpan.FromDays(1);
 
     /// <summary>How long a score must last before it raises an alarm; a shorter one does not count for the limit either.</summary>
     public TimeSpan RaiseAfter { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>The part of a mode's windows that lies within each value's usual range. A smaller one lets faults of noisy values show less, those of steady values more.</summary>
+    /// <summary>
+    /// The share of a mode's windows within each value's usual range. A smaller share makes faults of noisy values less visible, and those
+    /// of steady values more visible.
+    /// </summary>
     public double UsualPart { get; init; } = 0.94;
 
     /// <summary>The part of <see cref="Day"/> that counts as an hour.</summary>

@@ -3,7 +3,7 @@ namespace FlameEdge.Live.Detecting;
 /// <summary>A value that a check finds unusual.</summary>
 /// <param name="Check">The check.</param>
 /// <param name="Value">The value's name.</param>
-/// <param name="Is">What it is.</param>
+/// <param name="Is">The current value.</param>
 /// <param name="Low">The lowest number that is usual for this check now.</param>
 /// <param name="High">The highest one.</param>
 internal sealed record Finding(Check Check, string Value, double Is, double Low, double High)
@@ -11,7 +11,7 @@ internal sealed record Finding(Check Check, string Value, double Is, double Low,
     /// <summary>A lower number raises an alarm; null for a check without such a limit.</summary>
     public double? AlarmBelow { get; init; }
 
-    /// <summary>The same for a higher number.</summary>
+    /// <summary>A higher number raises an alarm; null for a check without such a limit.</summary>
     public double? AlarmAbove { get; init; }
 
     /// <summary>What the other values, the last hour or the time of day predict.</summary>

@@ -1,26 +1,29 @@
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>The level that a score has kept for long enough: its lowest value over that time. A score above a limit for that long and a held level above it are the same.</summary>
+/// <summary>
+/// Tracks the lowest value of a score over a given time. This level exceeds a limit exactly if the score has exceeded it for that whole
+/// time.
+/// </summary>
 /// <param name="time">How long a level must last.</param>
-/// <param name="memory">What an earlier run followed; null for nothing.</param>
+/// <param name="memory">The levels that an earlier run stored; null for none.</param>
 internal sealed class HeldLevel(TimeSpan time, HeldScore[]? memory = null)
 {
-    // Steps of time that a rising score is followed in; a finer one would only cost memory.
+    // A rising score is tracked in this many steps of time. Finer steps would only cost memory.
     private const int Steps = 32;
 
-    // Since when the score has been at least so high; both rise.
+    // Each level with the time since which the score has been at least that high. Both are ascending.
     private readonly List<(TimeSpan Since, double Level)> _levels =
     [
         .. (memory ?? []).Select(static held => (TimeSpan.FromSeconds(held.Since), held.Level)),
     ];
 
-    /// <summary>Levels that it follows.</summary>
+    /// <summary>The number of tracked levels.</summary>
     public int Count => _levels.Count;
 
-    /// <summary>What must be known after a restart.</summary>
+    /// <summary>The state to store for a restart.</summary>
     public HeldScore[] Save() => [.. _levels.Select(static entry => new HeldScore(entry.Since.TotalSeconds, entry.Level))];
 
-    /// <summary>Takes the score from now on and returns the level held until now; 0 where none has lasted long enough.</summary>
+    /// <summary>Records the current score, and returns the level held until now; 0 if none has lasted long enough.</summary>
     public double Update(double score, TimeSpan now)
     {
         var held = _levels.Count - 1;

@@ -1,42 +1,44 @@
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>A state that changes only after its reason has lasted, so that an alarm does not flicker.</summary>
-/// <param name="raiseAfter">How long something must be so before the state is on.</param>
-/// <param name="clearAfter">How long it must not be so before the state is off.</param>
-/// <param name="onSince">Since when it is on already; null where it is off.</param>
+/// <summary>A state that changes only after its condition has lasted, so that an alarm does not flicker.</summary>
+/// <param name="raiseAfter">How long the condition must be true before the state turns on.</param>
+/// <param name="clearAfter">How long it must be false before the state turns off.</param>
+/// <param name="onSince">The time since which the state is already on; null if it is off.</param>
 internal sealed class HeldState(TimeSpan raiseAfter, TimeSpan clearAfter, TimeSpan? onSince = null)
 {
     private TimeSpan? _changing;
 
-    /// <summary>How long it must not be so before the state is off.</summary>
+    /// <summary>How long the condition must be false before the state turns off.</summary>
     public TimeSpan ClearAfter { get; set; } = clearAfter;
 
-    /// <summary>True from <c>raiseAfter</c> after it began to be so until <c>clearAfter</c> after it ended.</summary>
+    /// <summary>True from <c>raiseAfter</c> after the condition began until <c>clearAfter</c> after it ended.</summary>
     public bool IsOn { get; private set; } = onSince is not null;
 
-    /// <summary>When what the state reports began, on the caller's clock; null while the state is off.</summary>
+    /// <summary>The time at which the condition began, on the caller's clock; null while the state is off.</summary>
     public TimeSpan? Since { get; private set; } = onSince;
 
-    /// <summary>Since when it is about to change; null while it is not.</summary>
+    /// <summary>The time since which the condition differs from the state; null while they agree.</summary>
     public TimeSpan? ChangingSince => _changing;
 
-    /// <summary>What held at the last call.</summary>
+    /// <summary>The condition at the last update.</summary>
     public bool IsSo => IsOn ? _changing is null : _changing is not null;
 
-    /// <summary>When it changes, unless something else holds before; null while it is not about to change.</summary>
+    /// <summary>The time at which the state changes if the condition stays as it is; null if no change is pending.</summary>
     public TimeSpan? ChangesAt => _changing + (IsOn ? ClearAfter : raiseAfter);
 
-    /// <summary>Goes on where an earlier run stopped; without a memory it is off.</summary>
+    /// <summary>Restores the state of an earlier run. Without a stored state, it is off.</summary>
     public static HeldState Of(TimeSpan raiseAfter, TimeSpan clearAfter, HeldMemory? memory, TimeSpan now) =>
         new(raiseAfter, clearAfter, Before(now, memory?.OnSeconds)) { _changing = Before(now, memory?.ChangingSeconds) };
 
-    /// <summary>What must be known after a restart; null while it is off and stays so.</summary>
+    /// <summary>The state to store for a restart; null if it is off and no change is pending.</summary>
     public HeldMemory? Save(TimeSpan now) =>
         IsOn || _changing is not null ? new((now - Since)?.TotalSeconds, (now - _changing)?.TotalSeconds) : null;
 
-    /// <summary>Takes what holds now and returns <see cref="IsOn"/>. What was so at the last call counts as so until this one.</summary>
-    /// <param name="isSo">Whether it is so.</param>
-    /// <param name="now">The time, on a clock that is never set.</param>
+    /// <summary>
+    /// Records the current condition and returns <see cref="IsOn"/>. The previous condition counts as lasting until this call.
+    /// </summary>
+    /// <param name="isSo">The condition.</param>
+    /// <param name="now">The time on a monotonic clock.</param>
     public bool Update(bool isSo, TimeSpan now)
     {
         if (isSo == IsOn)

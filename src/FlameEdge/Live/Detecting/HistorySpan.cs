@@ -11,11 +11,15 @@ internal static class HistorySpan
     // A device that sends only for minutes a day never fills a day. Rows of so many days show its habits too.
     private const int EnoughDays = 5;
 
-    /// <summary>True for rows that make a first limit: three quarters of a day, where a break counts as a quarter at most.</summary>
+    /// <summary>
+    /// True if the rows are enough for a first limit: they cover three quarters of a day. A break counts as at most a quarter.
+    /// </summary>
     public static bool IsEnoughForLimit(IReadOnlyList<HistoryRow> rows, TimeSpan day) =>
         rows.Count >= FewestRows && Covered(rows, day / 4, day / 4) >= day * 0.75;
 
-    /// <summary>True for rows that may replace what is known: a whole day without its breaks, or parts of most days of a week.</summary>
+    /// <summary>
+    /// True if the rows may replace what was learned: they cover a whole day without its breaks, or parts of most days of a week.
+    /// </summary>
     public static bool HoldsADay(IReadOnlyList<HistoryRow> rows, TimeSpan day) =>
         rows.Count >= FewestRows
         && (Covered(rows, day / 4, TimeSpan.Zero) >= day || rows.DistinctBy(row => row.Time.UtcTicks / day.Ticks).Count() >= EnoughDays);

@@ -1,11 +1,11 @@
 namespace FlameEdge.Live.Detecting;
 
 /// <summary>Finds a check's limit: the score that a day's highest one exceeds as rarely as the settings ask.</summary>
-/// <remarks>Windows follow from each other, so their number tells nothing about chance. Days depend on each other much less.</remarks>
-/// <param name="Part">The check's part of the false alarms that were asked for.</param>
+/// <remarks>Consecutive windows are strongly correlated, so they are not independent samples. Days are much less correlated.</remarks>
+/// <param name="Part">The check's share of the allowed false alarms.</param>
 /// <param name="AssumedSpread">The scale of the days' logarithms that is assumed until there are enough days.</param>
 /// <param name="AssumedDays">For how many days that assumption counts.</param>
-/// <param name="Caution">How much higher the limit is after one day, as a part of it. This fades with the number of days.</param>
+/// <param name="Caution">The fraction by which the limit is raised after one day. It fades with the number of days.</param>
 /// <param name="Tail">How much more often very high scores come than the distribution predicts.</param>
 /// <seealso href="https://en.wikipedia.org/wiki/Gumbel_distribution">The distribution of highest values</seealso>
 internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedDays, double Caution, double Tail)
@@ -31,7 +31,7 @@ internal sealed record LimitRule(double Part, double AssumedSpread, int AssumedD
     /// <summary>The limit, at least 1.</summary>
     /// <param name="days">Natural logarithms of the last days' highest scores; at least one.</param>
     /// <param name="allDays">How many days the check has seen.</param>
-    /// <param name="falseAlarmsPerWeek">What was asked for.</param>
+    /// <param name="falseAlarmsPerWeek">The allowed rate of false alarms.</param>
     public double Of(IReadOnlyList<double> days, int allDays, double falseAlarmsPerWeek)
     {
         // The fit uses the middle and the lowest tenth. Days with faults are among the highest, and would lift the limit.

@@ -2,21 +2,26 @@ using System.Runtime.CompilerServices;
 
 namespace FlameEdge.Live.Detecting;
 
-/// <summary>Finds a machine's operating modes among its windows: it cuts them in two at one value, again and again, and keeps the most groups that are clearly apart.</summary>
-/// <remarks>Modes that overlap would hide faults: each has a smaller range, and a fault between two of them looks usual.
-/// k-means over all values at once often misses a rare mode, because the noise of the values that do not tell the modes apart outweighs the one that does.</remarks>
+/// <summary>
+/// Finds a machine's operating modes. It repeatedly splits the windows at one value, and keeps the largest number of groups that are
+/// clearly apart.
+/// </summary>
+/// <remarks>
+/// Overlapping modes would hide faults: each has a smaller range, and a fault between two of them looks usual. k-means over all values
+/// often misses a rare mode, because the noise of the other values outweighs the one value that separates the modes.
+/// </remarks>
 internal static class ModeFinder
 {
     // Groups are apart where a value's means differ by more than this many times the sum of both deviations. Numbers that are spread evenly, as after a drift, reach 1.7.
     private const double Apart = 6;
 
-    // What sensors hardly resolve, as a part of a value: two numbers side by side are no modes.
+    // The resolution of sensors, as a fraction of a value. Two adjacent readings are not two modes.
     private const double Resolution = 1e-3;
 
-    // A mode shows itself in at least this part of the windows; less is noise or a fault.
+    // A mode has at least this share of the windows. Anything rarer is noise or a fault.
     private const double LeastPart = 0.05;
 
-    /// <summary>One to <paramref name="most"/> modes of at least one window.</summary>
+    /// <summary>Finds one to <paramref name="most"/> modes in at least one window.</summary>
     /// <param name="rows">The windows.</param>
     /// <param name="valueCount">Values of each.</param>
     /// <param name="most">How many modes there may be.</param>
@@ -27,7 +32,8 @@ internal static class ModeFinder
         var groups = new List<Group> { new(SortedColumn.Of(rows, valueCount), rows.Count, least) };
         Group[] apart = [.. groups];
 
-        // Of three modes in a row, two lie in one half and make it wide. So the cuts go on, and the groups are judged when they are all there.
+        // With three modes in a row, the first cut leaves two in one wide half. So the cuts continue, and the groups are judged after each
+        // cut.
         while (groups.Count < most && groups.MaxBy(group => group.Cut.Distance) is { } widest && widest.Cut.Distance > 0)
         {
             groups.Remove(widest);
@@ -41,7 +47,7 @@ internal static class ModeFinder
         return [.. apart.Select(group => OperatingMode.Of(group.Numbers, group.Count, usualPart, isKept: false))];
     }
 
-    // Each two differ clearly in some value.
+    // True if every two groups differ clearly in some value.
     private static bool AreApart(List<Group> groups) =>
         groups
             .Index()
@@ -71,7 +77,7 @@ internal static class ModeFinder
             return best;
         }
 
-        // Distances from a number among them: the squares of large numbers would swallow a small deviation.
+        // Work relative to the median, because the squares of large numbers would swallow a small deviation.
         double middle = column[column.Length / 2];
         var sum = 0.0;
         var squares = 0.0;

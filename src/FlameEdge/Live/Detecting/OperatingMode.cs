@@ -4,10 +4,10 @@ namespace FlameEdge.Live.Detecting;
 /// <param name="lows">The lower end for each value; NaN for one that was always missing.</param>
 /// <param name="highs">The upper end, above the lower one.</param>
 /// <param name="windows">How many windows it was made from.</param>
-/// <param name="isKept">True where a person called it usual: it stays.</param>
+/// <param name="isKept">True if a person marked the mode as usual, so that it is kept.</param>
 internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bool isKept)
 {
-    // A value that never changed has a range too: a part of it that sensors hardly resolve, or for 0 the least number that differs.
+    // The smallest range, for a value that never changed: the sensor's resolution as a fraction of the value, or a tiny constant for 0.
     private const double LeastPart = 3e-3;
     private const double Least = 3e-6;
 
@@ -23,24 +23,29 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
     /// <summary>How many windows it was made from.</summary>
     public int Windows => windows;
 
-    /// <summary>True where a person called it usual: it stays.</summary>
+    /// <summary>True if a person marked the mode as usual, so that it is kept.</summary>
     public bool IsKept => isKept;
 
     /// <summary>Orders the modes by when a window was last nearest to them; the highest is the latest.</summary>
     public long LastSeen { get; set; }
 
-    /// <summary>The mode of some windows.</summary>
+    /// <summary>Creates the mode of a set of windows.</summary>
     /// <param name="columns">Their numbers by value, in order and without the missing ones.</param>
     /// <param name="windows">How many windows they are.</param>
-    /// <param name="usualPart">The part of them that lies within each range. Deviations would not do: rare high numbers rule them, and some values have many more of those than others.</param>
-    /// <param name="isKept">True where a person called it usual.</param>
+    /// <param name="usualPart">
+    /// The share of the windows within each range. Standard deviations would not work: rare high numbers dominate them, and some values
+    /// have many more of those.
+    /// </param>
+    /// <param name="isKept">True if a person marked the mode as usual.</param>
     public static OperatingMode Of(float[][] columns, int windows, double usualPart, bool isKept)
     {
         var ranges = Array.ConvertAll(columns, column => RangeOf(column, (1 - usualPart) / 2));
         return new(Array.ConvertAll(ranges, range => range.Low), Array.ConvertAll(ranges, range => range.High), windows, isKept);
     }
 
-    /// <summary>The same mode with ranges at least as wide as another one's: a few windows in a row differ less than those of a week.</summary>
+    /// <summary>
+    /// Widens the ranges to at least those of another mode, because a few consecutive windows vary less than those of a week.
+    /// </summary>
     public OperatingMode AtLeastAsWideAs(OperatingMode other)
     {
         var wide = new OperatingMode([.. lows], [.. highs], windows, isKept);
@@ -57,15 +62,15 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         return wide;
     }
 
-    /// <summary>The same mode for windows of which only the first values are the same; the others are not known yet.</summary>
+    /// <summary>Adapts the mode to windows that keep only its first values. The other values are not known yet.</summary>
     public OperatingMode With(int kept, int valueCount)
     {
         float[] missing = [.. Enumerable.Repeat(float.NaN, valueCount - kept)];
         return new([.. lows.AsSpan(0, kept), .. missing], [.. highs.AsSpan(0, kept), .. missing], windows, isKept) { LastSeen = LastSeen };
     }
 
-    /// <summary>How far the window is out: for each value its distance from the middle of the range in halves of the range, of which the largest counts. 1 is at the range's end.</summary>
-    /// <returns>Null where the window shares no value with the mode.</returns>
+    /// <summary>The largest distance of any value from the middle of its range, in half ranges. 1 is at the end of the range.</summary>
+    /// <returns>Null if the window shares no value with the mode.</returns>
     public double? Score(ReadOnlySpan<float> window)
     {
         var score = -1.0;
@@ -94,7 +99,8 @@ internal sealed class OperatingMode(float[] lows, float[] highs, int windows, bo
         var high = Quantiles.At<float>(column, 1 - outside);
         var middle = (low + high) / 2;
 
-        // What is rare but comes every day, such as a door that opens, lies outside the range. A part of the deviation widens the range, or the scores of such events would hide all other values.
+        // Rare daily events, such as an opening door, lie outside the range. A part of the deviation widens the range, so that their scores
+        // do not hide all other values.
         var squares = 0.0;
         foreach (var number in column)
         {

@@ -3,7 +3,7 @@ using FlameEdge.Telemetry;
 namespace FlameEdge.Live.Detecting;
 
 /// <summary>What is usual for one device: up to four operating modes, and a limit for alarms from the highest score of each day.</summary>
-/// <remarks>Not thread-safe. Missing values (NaN) count for nothing.</remarks>
+/// <remarks>Not thread-safe. Missing values (NaN) are ignored.</remarks>
 internal sealed class UsualBehaviour
 {
     /// <summary>A range of fewer windows is far too narrow.</summary>
@@ -11,7 +11,7 @@ internal sealed class UsualBehaviour
 
     private const int MostModes = 4;
 
-    // Learning takes a moment however long the history is.
+    // Limits the windows of a fit, so that learning is quick for a history of any length.
     private const int EnoughForFit = 2000;
 
     // Windows within so many times the limit hardly widen a range.
@@ -43,7 +43,7 @@ internal sealed class UsualBehaviour
         });
     }
 
-    /// <summary>The score above which a window is unusual; null on the first day: there is no such alarm then.</summary>
+    /// <summary>The score above which a window is unusual; null on the first day, which has no such alarm.</summary>
     public double? Limit => _limit.Value;
 
     /// <inheritdoc cref="DailyLimit.Ordinary"/>
@@ -52,7 +52,7 @@ internal sealed class UsualBehaviour
     /// <summary>True if it knows more than one mode.</summary>
     public bool HasModes => _modes.Length > 1;
 
-    /// <summary>The windows that the modes were made from.</summary>
+    /// <summary>The number of windows that the modes were made from.</summary>
     public int Windows => _modes.Sum(static mode => mode.Windows);
 
     /// <summary>True if the modes come from enough windows that scores against them may count for the limit.</summary>
@@ -67,10 +67,10 @@ internal sealed class UsualBehaviour
     /// <inheritdoc cref="DailyLimit.ExpectedAt"/>
     public TimeSpan ExpectedAt(TimeSpan step) => _limit.ExpectedAt(step);
 
-    /// <summary>Windows have other values from now on.</summary>
-    /// <param name="kept">The first of them are the same as before.</param>
-    /// <param name="valueCount">Their number.</param>
-    /// <param name="age">How long the device has been watched, where the limit is to be learned anew; null where it stays.</param>
+    /// <summary>Adapts the modes to windows with other values.</summary>
+    /// <param name="kept">The number of leading values that are the same as before.</param>
+    /// <param name="valueCount">The new number of values.</param>
+    /// <param name="age">The time for which the device has been watched, to learn the limit again; null to keep the limit.</param>
     public void Change(int kept, int valueCount, TimeSpan? age)
     {
         _valueCount = valueCount;
@@ -145,7 +145,9 @@ internal sealed class UsualBehaviour
         }
     }
 
-    /// <summary>A person called these windows usual: they become a mode, which then stays. Of four modes the one seen least recently gives way.</summary>
+    /// <summary>
+    /// Makes a permanent mode of windows that a person marked as usual. With four modes, the one seen least recently is dropped.
+    /// </summary>
     public void Accept(IReadOnlyList<float[]> windows)
     {
         if (windows.Count == 0)
@@ -153,7 +155,7 @@ internal sealed class UsualBehaviour
             return;
         }
 
-        // A place is left for what the history shows.
+        // Leave one place for a mode from the history.
         var kept = _modes.Where(mode => mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MostModes - 2).ToArray();
         var found = _modes.Where(mode => !mode.IsKept).OrderByDescending(mode => mode.LastSeen).Take(MostModes - 1 - kept.Length);
         var accepted = OperatingMode.Of(ModeFinder.Columns(windows, _valueCount), windows.Count, _settings.UsualPart, isKept: true);
@@ -166,12 +168,12 @@ internal sealed class UsualBehaviour
         _modes = [accepted, .. kept, .. found];
     }
 
-    /// <summary>A person called these windows unusual: a mode that an earlier answer made of such windows goes.</summary>
+    /// <summary>Handles windows that a person marked as unusual: removes a mode that an earlier answer made of such windows.</summary>
     public void Reject(IReadOnlyList<float[]> windows) =>
         _modes = Array.FindAll(_modes, mode => !mode.IsKept || windows.Count(window => mode.Score(window) <= 1) * 2 <= windows.Count);
 
-    /// <summary>For each value what is usual, and from where on it would raise an alarm now.</summary>
-    /// <param name="window">Names the mode: the one nearest to it. Empty for the most common mode.</param>
+    /// <summary>The usual range and the current alarm limits of each value.</summary>
+    /// <param name="window">Selects the nearest mode; empty for the most common mode.</param>
     /// <returns>One range for each value that the mode has; none while nothing is known.</returns>
     public IReadOnlyList<UsualRange> Ranges(ReadOnlySpan<float> window)
     {
@@ -201,7 +203,7 @@ internal sealed class UsualBehaviour
         return ranges;
     }
 
-    /// <summary>What it has learned, to be kept on disk.</summary>
+    /// <summary>The learned state, for storing on disk.</summary>
     public UsualMemory Save() =>
         _limit.Save() with
         {
@@ -227,12 +229,13 @@ internal sealed class UsualBehaviour
         var highest = rows.TakeLast(Math.Max(ofDay, FewestForRange))
             .Max(row => held.Update(Nearest(row.Values)?.Score ?? 0, row.Time - rows[0].Time));
 
-        // In the history, one window stands for a minute, so a brief peak seems to last. The scores of all windows show that it did not,
-        // if they have counted for most of the day.
+        // The history has one window per minute, so a brief peak seems to last. The scores of all windows correct this, if they were
+        // counted for most of the day.
         return ofDay >= 4 * FewestForRange && _limit.Highest is { } counted ? Math.Min(highest, counted) : highest;
     }
 
-    // The first windows of a fault come before its alarm, and would widen a range for a week. What comes again may be a new mode.
+    // The first windows of a fault come before its alarm, and would widen a range for a week. Outliers that recur may be a new mode, so
+    // they stay.
     private List<float[]> WithoutLoneFault(List<float[]> windows)
     {
         var isGross = windows.ConvertAll(IsGross);

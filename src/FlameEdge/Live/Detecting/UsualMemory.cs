@@ -11,16 +11,16 @@ internal sealed record UsualMemory
     /// <summary>Natural logarithms of the highest scores of the last days, the oldest first.</summary>
     public float[] Days { get; init; } = [];
 
-    /// <summary>How long the device had been watched when the first day began, in seconds; later than 0 where a further value was to be judged from then on.</summary>
+    /// <summary>The device's watched time at the start of the first day, in seconds. It is above 0 if a value was added then.</summary>
     public double Begun { get; init; }
 
-    /// <summary>Values that are judged beside those of a window, the modes' last ones; null for none.</summary>
+    /// <summary>The names of extra values that are judged with a window. They are the last values of the modes; null for none.</summary>
     public string[]? Differences { get; init; }
 
-    /// <summary>The names of a window's values, the modes' first ones; null in the state of a released agent.</summary>
+    /// <summary>The names of a window's values, which are the first values of the modes; null in the state of a released agent.</summary>
     public string[]? Values { get; init; }
 
-    /// <summary>The number of the day that is not over.</summary>
+    /// <summary>The number of the current day.</summary>
     public long Day { get; init; }
 
     /// <summary>Its highest score so far; 0 for none.</summary>
@@ -32,7 +32,7 @@ internal sealed record UsualMemory
     /// <summary>True if <see cref="Days"/> come from ranges of the first hours, and the history has not confirmed them yet.</summary>
     public bool IsProvisional { get; init; }
 
-    /// <summary>The same for windows with these values. If one is new, the limit is learned anew from this age on.</summary>
+    /// <summary>Adapts the state to windows with these values. If a value is new, the limit is learned again from this age on.</summary>
     public UsualMemory For(IReadOnlyList<string> values, TimeSpan age)
     {
         if (Values is not { } known || known.SequenceEqual(values))
@@ -49,10 +49,10 @@ internal sealed record UsualMemory
     }
 }
 
-/// <summary>Since which age of the device, in seconds, its score has been at least so high.</summary>
+/// <summary>A level, and the device's age in seconds since which its score has been at least that high.</summary>
 internal sealed record HeldScore(double Since, double Level);
 
-/// <summary>An operating mode on disk. NaN stands for a value that was always missing.</summary>
+/// <summary>An operating mode on disk. NaN marks a value that was always missing.</summary>
 [JsonNumberHandling(JsonNumberHandling.AllowNamedFloatingPointLiterals)]
 internal sealed record ModeMemory
 {
@@ -65,6 +65,6 @@ internal sealed record ModeMemory
     /// <summary>How many windows it was made from.</summary>
     public int Windows { get; init; }
 
-    /// <summary>True where a person called it usual: it stays.</summary>
+    /// <summary>True if a person marked the mode as usual, so that it is kept.</summary>
     public bool IsKept { get; init; }
 }

@@ -5,7 +5,7 @@ internal sealed class WindowPace
 {
     private const int MostGaps = 15;
 
-    // A longer time without a window is a break, in steps.
+    // A gap of more than this many steps is a break.
     private const double LongestGap = 2;
 
     // Windows of one message, or of one backlog, arrive together.

@@ -4,10 +4,10 @@ using System.Runtime.InteropServices;
 
 namespace FlameEdge.Federated.Trees.Growing;
 
-/// <summary>Adds up the slopes, curvatures and rows of one device for each cell and leaf. Not thread-safe.</summary>
+/// <summary>Adds up the slopes, curvatures and rows of one trainer for each cell and leaf. Not thread-safe.</summary>
 /// <remarks>
-/// A cell has outputs + 2 sums: the slopes, the rows and the mean curvature. They are padded to whole vectors, so one instruction
-/// adds a row to several of them. Each sum adds its rows in their order, which gives the same bits for every width of vector.
+/// A cell has outputs + 2 sums: the slopes, the rows and the mean curvature. They are padded to whole vectors, so one instruction adds a
+/// row to several of them. Each sum adds its rows in their order, which gives the same bits for every width of vector.
 /// </remarks>
 internal sealed class DeviceSums
 {

@@ -1,6 +1,6 @@
 namespace FlameEdge.Federated.Trees.Growing;
 
-/// <summary>The sums over the rows of all devices, and the splits and leaves that follow from them.</summary>
+/// <summary>The sums over the rows of all trainers, and the splits and leaves that follow from them.</summary>
 /// <remarks>Codecs round the sums, and a damaged update may hold any finite values. All results are finite nevertheless.</remarks>
 /// <param name="shape">The model's shape.</param>
 /// <param name="mean">The mean of the updates, weighted by rows.</param>

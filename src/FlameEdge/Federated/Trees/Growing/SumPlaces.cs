@@ -1,6 +1,6 @@
 namespace FlameEdge.Federated.Trees.Growing;
 
-/// <summary>Where the tensors of <see cref="TreeShape.Sums"/> begin in an update.</summary>
+/// <summary>The offsets of the tensors of <see cref="TreeShape.Sums"/> in an update.</summary>
 /// <remarks>A slope is the loss's negative gradient by an output, and a curvature is its second derivative.</remarks>
 internal readonly struct SumPlaces(TreeShape shape)
 {

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace FlameEdge.Federated.Trees.Growing;
 
-/// <summary>The bins of a standardized value. All features have the same limits, so devices need not agree on any.</summary>
+/// <summary>The bins of a standardized value. All features have the same limits, so trainers need not agree on any.</summary>
 internal static class TreeBins
 {
     public const int Count = 128;

@@ -87,7 +87,7 @@ internal sealed class TreeGrower(TreeShape shape, double learningRate, ulong see
             {
                 var value = (float)Math.Clamp(learningRate * sums.Step(leaf, output), -TreeModel.LargestLeaf, TreeModel.LargestLeaf);
 
-                // A device that adds the model's change to zero gets +0 for −0, and would hold other bits than the aggregator.
+                // A trainer that adds the model's change to zero gets +0 for −0, and would hold other bits than the aggregator.
                 leaves[(leaf * shape.Outputs) + output] = value == 0 ? 0 : value;
             }
         }

@@ -20,7 +20,7 @@ internal sealed record TreeShape(int Trees, int Depth, int Features, int Outputs
     // The bins of a block of rows then fit in one array, and a float32 holds each feature's number exactly.
     private const int MostFeatures = 1 << 20;
 
-    // 64 MB and 16 MB. Every device holds the model and sends an update in each round.
+    // 64 MB and 16 MB. Every trainer holds the model and sends an update in each round.
     private const int MostModelValues = 1 << 24;
     private const int MostUpdateValues = 1 << 22;
 

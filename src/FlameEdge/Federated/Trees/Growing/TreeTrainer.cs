@@ -6,7 +6,7 @@ using FlameEdge.Topology;
 
 namespace FlameEdge.Federated.Trees.Growing;
 
-/// <summary>A device's side of boosted trees: it scores the model, and sums its rows for the next round. Not thread-safe.</summary>
+/// <summary>A trainer's side of boosted trees: it scores the model, and sums its rows for the next round. Not thread-safe.</summary>
 /// <remarks>The same model and rows give the same sums on every processor, whatever the trainer has loaded before.</remarks>
 internal sealed class TreeTrainer(TreeShape shape, TrainingSpec training) : ITrainer
 {

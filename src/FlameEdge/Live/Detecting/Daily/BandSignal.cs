@@ -1,6 +1,6 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>What is made of each value before it is compared with earlier days.</summary>
+/// <summary>The signals that are derived from each value and compared with earlier days.</summary>
 internal enum BandSignal
 {
     /// <summary>The value itself.</summary>

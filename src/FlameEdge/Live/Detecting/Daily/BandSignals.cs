@@ -84,8 +84,8 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         _profile.Walk(state);
     }
 
-    // A value that returns from a lasting or known fault makes no jump.
-    // A single spike has moved the mean by only its part. Its trace stays, and joins the spikes of one fault into one alarm.
+    // A value that returns from a lasting or known fault makes no jump. A single spike moves the mean only by its weight. That shift stays,
+    // and joins the spikes of one fault into one alarm.
     private static bool EndsFault(double number, double last, double mean, double calm, double part)
     {
         var moved = Math.Abs(mean - calm);
@@ -94,7 +94,7 @@ internal sealed class BandSignals(int count, DetectorSettings settings)
         return isNearer && wasAway >= StillAway * moved && moved > LongerThanSpike * part * wasAway;
     }
 
-    // How much this window counts in the moving means. After a break they begin anew, as plain means: what has changed in it is no jump.
+    // The weight of this window in the moving means. After a break they restart as plain means, so a change during the break is not a jump.
     private double PartOf(in Moment moment)
     {
         var longestGap = Math.Max(settings.Hour.Ticks, FewestForMean * moment.Step.Ticks);

@@ -7,7 +7,7 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="settings">How often a false alarm may come.</param>
 internal sealed class CheckLimit(LimitRule rule, DetectorSettings settings)
 {
-    // The logarithm of 0 is no number.
+    // Keeps the logarithm finite.
     private const double LeastScore = 1e-3;
     private readonly List<double> _days = [];
     private readonly HeldLevel _held = new(settings.RaiseAfter);

@@ -5,7 +5,7 @@ internal sealed class DailyBands
 {
     private const int Signals = BandSignals.Signals;
 
-    // The profile of the hours is too uncertain before.
+    // With fewer days, the hourly profile is too uncertain.
     private const int DaysForClock = 4;
     private readonly ValueChoice _values;
     private readonly int _count;
@@ -36,7 +36,7 @@ internal sealed class DailyBands
     public bool IsReady(BandSignal signal) =>
         _bands[(int)signal].Limit.Value > 0 && (signal != BandSignal.Clock || _allDays >= DaysForClock);
 
-    /// <summary>The last window's score as a part of the limit; NaN if that is not known.</summary>
+    /// <summary>The last window's score as a fraction of the limit; NaN if that is not known.</summary>
     public double OfLimit(BandSignal signal) => IsReady(signal) ? _ofLimit[(int)signal] : double.NaN;
 
     /// <summary>Judges a window, and notes it for the end of the day.</summary>
@@ -78,12 +78,14 @@ internal sealed class DailyBands
         Array.ForEach(Array.FindAll(_bands, static band => band.IsKnown), static band => band.Limit.EndDay());
     }
 
-    /// <summary>People call an alarm of this time usual: the bands include the extremes of its days, while they keep them.</summary>
+    /// <summary>
+    /// Handles an alarm that people marked as usual. The bands include the extremes of its days for as long as those days are kept.
+    /// </summary>
     public void Accept(DateTimeOffset from, DateTimeOffset to)
     {
         if (HasDay && _today.Overlaps(from, to))
         {
-            // What comes later on this day is not answered.
+            // The answer does not cover the rest of this day.
             KeepToday();
         }
 
@@ -91,7 +93,9 @@ internal sealed class DailyBands
         Fit();
     }
 
-    /// <summary>People call these windows unusual: the bands forget their days, and days whose like windows were called usual.</summary>
+    /// <summary>
+    /// Handles windows that people marked as unusual. The bands forget their days, and days on which similar windows were marked as usual.
+    /// </summary>
     public void Reject(DateTimeOffset from, DateTimeOffset to, IReadOnlyList<float[]> windows)
     {
         if (_today.Overlaps(from, to))

@@ -4,10 +4,10 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <remarks>A window allocates nothing. Missing values (NaN) are neither judged nor learned.</remarks>
 internal sealed class DailyChecks
 {
-    // Of the binary state. A later form needs a reader for this one.
+    // The version of the binary state. A later version must still read this one.
     private const int Version = 1;
 
-    // On the first day after a start the state is also stored after each quarter: a device may lose its power every evening.
+    // On the first day after a start, the state is also stored after each quarter, because a gateway may lose its power every evening.
     private const int Quarters = 4;
     private readonly DetectorSettings _settings;
     private readonly string _sampling;
@@ -39,7 +39,7 @@ internal sealed class DailyChecks
     /// <summary>Starts without knowledge, or with what fits of a stored state.</summary>
     /// <param name="settings">How often a false alarm may come.</param>
     /// <param name="names">The values of a window. Stored ones are found by name.</param>
-    /// <param name="sampling">How windows are cut. Nothing fits of a state with other windows.</param>
+    /// <param name="sampling">Describes how windows are cut. A state stored with other windows is ignored.</param>
     /// <param name="state">What <see cref="Save"/> has returned; null for nothing.</param>
     public static DailyChecks Of(DetectorSettings settings, IReadOnlyList<string> names, string sampling, byte[]? state = null)
     {
@@ -68,7 +68,7 @@ internal sealed class DailyChecks
             _ => _bands.IsReady(SignalOf(check)),
         };
 
-    /// <summary>A check's score after the last window, as a part of its limit; NaN if that is not known.</summary>
+    /// <summary>A check's score after the last window, as a fraction of its limit; NaN if that is not known.</summary>
     public double OfLimit(Check check) =>
         check switch
         {
@@ -103,7 +103,7 @@ internal sealed class DailyChecks
         }
     }
 
-    /// <summary>People call an alarm of this time usual.</summary>
+    /// <summary>Handles an alarm that people marked as usual.</summary>
     /// <param name="from">When its cause began.</param>
     /// <param name="to">Its end.</param>
     /// <param name="isRelationOn">True lets <c>relation</c> start afresh.</param>

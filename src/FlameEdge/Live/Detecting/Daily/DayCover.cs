@@ -1,7 +1,9 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
 /// <summary>Whether the windows since the last day's end are enough to count as a day. Otherwise they join the next one.</summary>
-/// <remarks>A trial of some minutes is no first day, and what a crash has left of a day is no later one.</remarks>
+/// <remarks>
+/// A trial of a few minutes does not count as the first day. The remainder of a day after a crash does not count as a later one.
+/// </remarks>
 /// <param name="day">The length of a day.</param>
 internal sealed class DayCover(TimeSpan day)
 {

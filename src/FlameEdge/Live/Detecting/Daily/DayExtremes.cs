@@ -35,7 +35,7 @@ internal sealed class DayExtremes(int length)
         _toTicks = Math.Max(_toTicks, utc.UtcTicks);
     }
 
-    /// <summary>People have called its alarm usual. So is the way back: each jump also counts in the other direction.</summary>
+    /// <summary>Marks the day's alarm as usual. Each jump then also counts in the opposite direction, so the return is usual too.</summary>
     public void Accept()
     {
         _isAccepted = true;

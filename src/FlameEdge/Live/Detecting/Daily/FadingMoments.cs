@@ -14,7 +14,7 @@ internal sealed class FadingMoments(int length)
     private readonly double[] _products = new double[length * (length + 1) / 2];
     private double _count;
 
-    /// <summary>How many rows count.</summary>
+    /// <summary>The weighted number of rows.</summary>
     public double Count => _count;
 
     /// <summary>Adds a row.</summary>
@@ -37,7 +37,7 @@ internal sealed class FadingMoments(int length)
     /// <summary>The standard deviation of one number.</summary>
     public double Deviation(int i) => Math.Sqrt(Math.Max(0, Covariance(i, i)));
 
-    /// <summary>Lets all rows so far count by this part.</summary>
+    /// <summary>Multiplies the weight of all rows so far by this factor.</summary>
     public void Fade(double part)
     {
         _count *= part;

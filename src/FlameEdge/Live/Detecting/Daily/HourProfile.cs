@@ -7,13 +7,15 @@ internal sealed class HourProfile(int count, TimeSpan day)
 {
     private const int Hours = 24;
 
-    // What is left of the earlier days after each day: about a week counts.
+    // The daily factor on the weight of earlier days. About a week counts.
     private const double Fade = 6.0 / 7;
     private readonly double[] _sums = new double[Hours * count];
     private readonly double[] _counts = new double[Hours * count];
     private readonly float[] _means = Row.Unknown<float>(Hours * count);
 
-    /// <summary>Writes what is usual at this time, between the middles of two hours. NaN for a value without a day.</summary>
+    /// <summary>
+    /// Writes the usual values for this time, interpolated between the middles of two hours. NaN for a value with no learned day.
+    /// </summary>
     public void At(DateTimeOffset utc, Span<float> usual)
     {
         var place = HourOf(utc) + Hours - 0.5;

@@ -7,7 +7,7 @@ internal struct MissSum
     /// <summary>A miss within so many deviations lets the sums fall.</summary>
     public const double Slack = 2;
 
-    // One gross window counts as no more than this.
+    // A single outlier counts as at most this many deviations.
     private const double MostDeviations = 4;
 
     // The other values explain a value if its misses vary by less than this part of its own deviation.
@@ -55,7 +55,7 @@ internal struct MissSum
 
     /// <summary>Learns the day.</summary>
     /// <param name="valueDeviation">The deviation of the value itself.</param>
-    /// <param name="least">A deviation that means nothing; NaN for a value that is left out.</param>
+    /// <param name="least">The smallest meaningful deviation; NaN for a value that is left out.</param>
     public void EndDay(double valueDeviation, double least)
     {
         Mean = _sum / _count;

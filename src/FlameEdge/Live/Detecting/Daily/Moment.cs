@@ -1,7 +1,7 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>When a window has come, and whether the checks may learn it.</summary>
-/// <param name="Age">How long the device has been watched, on a clock that is never set.</param>
+/// <summary>The time of a window, and whether the checks may learn from it.</summary>
+/// <param name="Age">The time for which the device has been watched, on a monotonic clock.</param>
 /// <param name="Utc">The date.</param>
 /// <param name="Step">The usual time between its windows.</param>
 /// <param name="Passed">The time that this window covers.</param>

@@ -2,7 +2,9 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>The check <c>relation</c>: for hours, a mean has not been what the other means, and those of the peers, predict.</summary>
+/// <summary>
+/// The check <c>relation</c>. It finds a mean that has differed for hours from what the other means and the peers predict.
+/// </summary>
 internal sealed class Relation
 {
     // A miss of three deviations adds 1 to the score in so many hours.
@@ -46,7 +48,7 @@ internal sealed class Relation
     /// <summary>True if the other inputs explain a value.</summary>
     public bool IsReady => Array.Exists(_sums, static sum => sum.Deviation > 0);
 
-    /// <summary>The score as a part of the limit; NaN before a day is learned.</summary>
+    /// <summary>The score as a fraction of the limit; NaN before a day is learned.</summary>
     public double OfLimit => Score / _limit.Value;
 
     private double Score

@@ -5,7 +5,7 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="count">The number of inputs.</param>
 internal sealed class RelationInputs(int own, int count)
 {
-    // Peers may all stand still for a weekend or a calm week.
+    // All peers may be idle for a weekend or a calm week.
     private const int DaysWithoutPeers = 7;
     private readonly byte[] _isLeftOut = new byte[count];
     private readonly long[] _seen = new long[count];
@@ -30,7 +30,7 @@ internal sealed class RelationInputs(int own, int count)
         return isWhole;
     }
 
-    /// <summary>Leaves out what was missing all day, and takes back what half of the day's windows had.</summary>
+    /// <summary>Drops inputs that were missing all day, and restores those that were in half of the day's windows.</summary>
     /// <param name="isFitted">False before a relation is learned. Then each input needs half of the windows.</param>
     public (bool HasLost, bool HasGained) EndDay(bool isFitted)
     {

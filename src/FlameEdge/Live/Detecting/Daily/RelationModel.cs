@@ -8,7 +8,7 @@ namespace FlameEdge.Live.Detecting.Daily;
 /// <param name="inputs">The number of inputs.</param>
 internal sealed class RelationModel(int own, int inputs)
 {
-    // What is left of the earlier days after each day: about two months count.
+    // The daily factor on the weight of earlier days. About two months count.
     private const double Fade = 59.0 / 60;
 
     // Keeps the matrix invertible if two inputs are the same.
@@ -62,7 +62,7 @@ internal sealed class RelationModel(int own, int inputs)
     }
 
     /// <summary>Learns from all windows so far.</summary>
-    /// <param name="least">For each input a deviation that means nothing; NaN for one that is left out.</param>
+    /// <param name="least">The smallest meaningful deviation of each input; NaN for one that is left out.</param>
     public void Fit(double[] least)
     {
         for (var input = 0; input < inputs; input++)

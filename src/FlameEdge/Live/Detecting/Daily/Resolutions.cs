@@ -1,10 +1,11 @@
 namespace FlameEdge.Live.Detecting.Daily;
 
-/// <summary>For each value the smallest difference that means something. It follows from the value's size on its first day.</summary>
+/// <summary>The smallest meaningful difference of each value. It follows from the value's size on its first day.</summary>
 /// <param name="count">The number of values.</param>
 internal sealed class Resolutions(int count)
 {
-    // Sensors hardly resolve less than this part of a value. For 0 it is a little more than a float resolves beside 1.
+    // Sensors hardly resolve less than this fraction of a value. For a value of 0, the constant is a little above a float's resolution near
+    // 1.
     private const double Part = 3e-3;
     private const double Least = 3e-6;
     private readonly double[] _known = Row.Unknown<double>(count);

@@ -15,7 +15,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
     private readonly double[] _runs = new double[names.Length];
     private readonly double[] _limits = Row.Unknown<double>(names.Length);
 
-    // 1 while the run of a value goes on that people have called usual.
+    // 1 while a value's run that people have marked as usual continues.
     private readonly byte[] _accepted = new byte[names.Length];
 
     // The longest run of each value on each day. It is NaN if the value did not come.
@@ -26,7 +26,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
     /// <summary>True if a value is lively.</summary>
     public bool IsReady { get; private set; }
 
-    /// <summary>The longest present run as a part of its limit; NaN if no lively value has come.</summary>
+    /// <summary>The longest current run as a fraction of its limit; NaN if no lively value has arrived.</summary>
     public double OfLimit { get; private set; } = double.NaN;
 
     /// <summary>Takes the means of a window.</summary>
@@ -65,7 +65,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         OfLimit = highest;
     }
 
-    /// <summary>Learns the day. It does not count for a value beyond its limit, and that limit stays while the run lasts.</summary>
+    /// <summary>Learns the day. For a value beyond its limit, the day does not count, and the limit stays while the run lasts.</summary>
     public void EndDay()
     {
         for (var value = 0; value < names.Length; value++)
@@ -94,7 +94,7 @@ internal sealed class StuckValues(DetectorSettings settings, string[] names)
         NoteLimits();
     }
 
-    /// <summary>People call the alarm usual: the runs that have passed their limit count, for as long as they go on.</summary>
+    /// <summary>Handles an alarm that people marked as usual. Runs beyond their limit are learned for as long as they continue.</summary>
     public void Accept()
     {
         for (var value = 0; value < names.Length; value++)

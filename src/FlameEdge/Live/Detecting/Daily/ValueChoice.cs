@@ -26,7 +26,7 @@ internal sealed class ValueChoice
     public static ValueChoice Means(IReadOnlyList<string> names) =>
         new(names.Index().Where(static value => value.Item.EndsWith(Mean, StringComparison.Ordinal)).Take(Most));
 
-    /// <summary>All values. Of more than 64 it takes the means, the deviations and the differences from a model.</summary>
+    /// <summary>All values. If there are more than 64, only the means, the deviations and the differences from a model.</summary>
     public static ValueChoice ForBands(IReadOnlyList<string> names)
     {
         var essential = names.Index().Where(static value => s_essential.Any(end => value.Item.EndsWith(end, StringComparison.Ordinal)));
