@@ -133,7 +133,7 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
         if (Agent is null || Job == s_anyJobName || Kind == BulletinKind.Alive)
         {
             throw new InvalidOperationException(
-                "a notice is posted by one agent about one thing; name them in the topic. Life signs belong to the transport"
+                "to post a notice, its topic must name one agent and at most one job. Only the transport posts the kind Alive"
             );
         }
 
@@ -159,6 +159,6 @@ public readonly record struct BulletinTopic(JobId? Job, AgentId? Agent, Bulletin
                     or BulletinKind.Task
                     or BulletinKind.Config
                     or BulletinKind.Alive;
-        return fits ? kind : throw new ArgumentException($"{kind} is no notice of {(ofJob ? "a job" : "the fleet")}", nameof(kind));
+        return fits ? kind : throw new ArgumentException($"{kind} is not a kind of notice for {(ofJob ? "a job" : "the fleet")}", nameof(kind));
     }
 }

@@ -41,7 +41,7 @@ public sealed class Site : ISite
         {
             throw new ModelMismatchException(
                 $"{setup.Name}: the network takes {model.FeatureCount} features and knows {model.ClassCount} classes, "
-                    + $"the site's rows have {setup.RowSize} values and {setup.Classes.Count}"
+                    + $"the site's rows have {setup.RowSize} values and {setup.Classes.Count} classes"
             );
         }
 

@@ -36,8 +36,8 @@ internal sealed class SiteSnapshot(
     /// <summary>Restores the site, and returns how many batches it had learned.</summary>
     public long Read(SnapshotReader reader)
     {
-        SnapshotReader.Require(reader.Hash() == setup.InputContract, "its rows meant something else");
-        SnapshotReader.Require(reader.Long() == lineage.Id, "its network began elsewhere");
+        SnapshotReader.Require(reader.Hash() == setup.InputContract, "it was made for other inputs");
+        SnapshotReader.Require(reader.Long() == lineage.Id, "its network had other initial parameters");
         var batches = reader.Long();
         ReadModel(reader);
         foreach (var part in parts)

@@ -49,7 +49,7 @@ internal static class ChunkRequest
     {
         if (payload.Length < FixedBytes || payload.Length % 8 != 0 || payload.Length > FixedBytes + MaximumBits / 8)
         {
-            throw new PayloadException($"a request of {payload.Length} bytes has no bitmap of whole words");
+            throw new PayloadException($"a request for chunks has an invalid length of {payload.Length} bytes");
         }
 
         var credit = BinaryPrimitives.ReadInt32LittleEndian(payload);

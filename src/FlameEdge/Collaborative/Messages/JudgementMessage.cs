@@ -35,7 +35,7 @@ internal static class JudgementMessage
         var refusal = reader.Byte();
         if (refusal != Accepted && refusal > (byte)Refusal.Unreadable)
         {
-            throw reader.Fault($"{refusal} is no refusal");
+            throw reader.Fault($"the refusal code {refusal} is unknown");
         }
 
         var label = reader.Long();

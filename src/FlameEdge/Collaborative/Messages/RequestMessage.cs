@@ -58,7 +58,7 @@ internal static class RequestMessage
         var budget = reader.Int();
         if (factor is 0 or > 64 || budget is < LeastBudget or > MostBudget)
         {
-            throw reader.Fault($"averaging over {factor} or a budget of {budget} bytes cannot be");
+            throw reader.Fault($"the averaging factor {factor} or the budget of {budget} bytes is out of range");
         }
 
         var holds = (flags & WithHeld) != 0;

@@ -31,7 +31,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
     public int Count(int most, int size)
     {
         int count = Byte();
-        return count <= most && count * size <= _rest.Length ? count : throw Fault($"{count} items cannot be");
+        return count <= most && count * size <= _rest.Length ? count : throw Fault($"a count of {count} items is too large");
     }
 
     /// <summary>The name of a worker.</summary>
@@ -67,7 +67,7 @@ internal ref struct WireReader(ReadOnlySpan<byte> bytes, string what)
         }
     }
 
-    public readonly PayloadException Fault(string why) => new($"no {what}: {why}");
+    public readonly PayloadException Fault(string why) => new($"invalid {what}: {why}");
 
     // A role's name, an underscore and an index.
     private const int WorkerNameBytes = 48;
