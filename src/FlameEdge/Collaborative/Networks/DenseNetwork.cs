@@ -114,7 +114,7 @@ public sealed class DenseNetwork : ISiteModel, IRemembered
     {
         if (samples.Length % FeatureCount != 0)
         {
-            throw new ArgumentException($"{samples.Length} values are no whole rows of {FeatureCount}", nameof(samples));
+            throw new ArgumentException($"{samples.Length} values do not divide into rows of {FeatureCount}", nameof(samples));
         }
 
         _samples = samples;

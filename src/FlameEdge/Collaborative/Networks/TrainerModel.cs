@@ -191,14 +191,14 @@ public sealed class TrainerModel : ISiteModel
         {
             throw new ModelMismatchException(
                 $"'{place.Weight}' [{string.Join(", ", weight.Shape)}] and '{place.Bias}' [{string.Join(", ", bias.Shape)}] "
-                    + "are no layer: weights [units, inputs…] are needed with the biases [units] right behind them"
+                    + "do not form a layer: the weights [units, inputs…] must be followed directly by the biases [units]"
             );
         }
 
         if (place.Convolution is { } sliding && !weight.Shape.Skip(1).SequenceEqual([sliding.Channels, sliding.Window, sliding.Window]))
         {
             throw new ModelMismatchException(
-                $"'{place.Weight}' [{string.Join(", ", weight.Shape)}] is no convolution of {sliding.Channels} channels with windows of {sliding.Window}"
+                $"'{place.Weight}' [{string.Join(", ", weight.Shape)}] is not a convolution of {sliding.Channels} channels with windows of {sliding.Window}"
             );
         }
 

@@ -46,7 +46,7 @@ public ref partial struct PacketReader
     private ValueOutput Value(IReadOnlyList<QuantizedLayer> layers) =>
         layers.Count > 0
             ? new ValueOutput(Scale(), Signed(layers[^1].Units), Finite(BitConverter.UInt32BitsToSingle(Int())))
-            : throw Fault("a region's value stands on whole units, not on single weights");
+            : throw Fault("a region's value needs whole units, but the packet has single weights");
 
     private ClassKnowledge Structured(int inputs)
     {
@@ -82,7 +82,7 @@ public ref partial struct PacketReader
                     : throw Fault($"single weights of a network of {size} parameters, more than {MostScattered}");
             if (layers[i].Values.Length != width * (inputs + 1))
             {
-                throw Fault($"a layer of {width} units with {inputs} inputs has not {layers[i].Values.Length} parameters");
+                throw Fault($"a layer of {width} units with {inputs} inputs cannot have {layers[i].Values.Length} parameters");
             }
 
             inputs = width;

@@ -8,13 +8,13 @@ public ref partial struct PacketReader
     private int Next(int last, int limit)
     {
         var next = last + 1L + Varint();
-        return next < limit ? (int)next : throw Fault($"place {next} is behind the end");
+        return next < limit ? (int)next : throw Fault($"index {next} is out of range");
     }
 
     private Half Scale()
     {
         var scale = BitConverter.UInt16BitsToHalf(Short());
-        return Half.IsFinite(scale) && !Half.IsNegative(scale) ? scale : throw Fault("a scale is negative or no number");
+        return Half.IsFinite(scale) && !Half.IsNegative(scale) ? scale : throw Fault("a scale is negative or not finite");
     }
 
     private uint Varint()
@@ -33,10 +33,10 @@ public ref partial struct PacketReader
         throw Fault("a number is longer than five bytes");
     }
 
-    private readonly float Finite(float value) => float.IsFinite(value) ? value : throw Fault("a bias is no number");
+    private readonly float Finite(float value) => float.IsFinite(value) ? value : throw Fault("a bias is not finite");
 
     private readonly int Count(uint value, int least, long most, string what) =>
-        value >= (uint)least && value <= most ? (int)value : throw Fault($"{value} {what} cannot be");
+        value >= (uint)least && value <= most ? (int)value : throw Fault($"{value} {what} is out of range");
 
     private sbyte[] Signed(int length) => System.Runtime.InteropServices.MemoryMarshal.Cast<byte, sbyte>(Take(length)).ToArray();
 

@@ -31,7 +31,7 @@ public ref partial struct PacketReader
     {
         if (bytes.Length < 8 || bytes[0] != PacketWriter.Magic)
         {
-            throw Fault("these bytes are no knowledge packet");
+            throw Fault("these bytes are not a knowledge packet");
         }
 
         if (bytes[1] != PacketWriter.Version || bytes[3] > PacketSignature.Signed)
@@ -99,7 +99,7 @@ public ref partial struct PacketReader
             Classes =
                 classes.DistinctBy(knowledge => knowledge.LabelId).Count() == classes.Length
                     ? classes
-                    : throw Fault("a class stands twice in it"),
+                    : throw Fault("a class occurs twice"),
         };
     }
 
@@ -119,7 +119,7 @@ public ref partial struct PacketReader
             contract,
             created,
             lifetime,
-            classes.DistinctBy(refresh => refresh.LabelId).Count() == classes.Length ? classes : throw Fault("a class stands twice in it")
+            classes.DistinctBy(refresh => refresh.LabelId).Count() == classes.Length ? classes : throw Fault("a class occurs twice")
         );
     }
 
@@ -129,7 +129,7 @@ public ref partial struct PacketReader
         var lifetime = Int();
         return created <= (ulong)DateTimeOffset.MaxValue.ToUnixTimeMilliseconds() / 2 && lifetime <= int.MaxValue
             ? ((long)created, (int)lifetime)
-            : throw Fault($"made at {created} ms and lasting {lifetime} s cannot be");
+            : throw Fault($"the creation time {created} ms or the lifetime {lifetime} s is out of range");
     }
 
     private ModelPacket Model()

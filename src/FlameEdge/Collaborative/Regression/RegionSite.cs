@@ -173,8 +173,8 @@ public sealed class RegionSite : ISite
 
     void IRemembered.Read(SnapshotReader reader)
     {
-        SnapshotReader.Require(reader.Hash() == _setup.InputContract, "its rows meant something else");
-        SnapshotReader.Require(reader.Long() == _desk.Lineage, "its network began elsewhere");
+        SnapshotReader.Require(reader.Hash() == _setup.InputContract, "it was made for other inputs");
+        SnapshotReader.Require(reader.Long() == _desk.Lineage, "its network had other initial parameters");
         Batches = reader.Long();
         foreach (var part in Parts)
         {

@@ -68,7 +68,7 @@ internal sealed class RelativeDemand(int classCount, TimeProvider time) : IRemem
     {
         foreach (var (label, helper, since) in reader.Items(() => (reader.Whole(), reader.Text(), reader.Long())))
         {
-            SnapshotReader.Require(since >= 0 && since <= DateTimeOffset.MaxValue.ToUnixTimeSeconds(), "a time cannot be");
+            SnapshotReader.Require(since >= 0 && since <= DateTimeOffset.MaxValue.ToUnixTimeSeconds(), "a time is out of range");
             _pauses[(label, helper)] = new(DateTimeOffset.FromUnixTimeSeconds(since), s_refused);
         }
     }

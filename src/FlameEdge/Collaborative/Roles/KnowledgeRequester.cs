@@ -105,7 +105,7 @@ internal sealed class KnowledgeRequester(
         var packet = System.Buffers.BuffersExtensions.ToArray(message.Body);
         if (!Errands.Answer(number, helper.Value, packet))
         {
-            throw reader.Fault("nothing was asked of it");
+            throw reader.Fault("it answers no open request to this helper");
         }
 
         if (packet.Length > 0)

@@ -94,7 +94,7 @@ internal sealed class SiteEvents(RoleContext context, IReadOnlyList<string> clas
                 Reason = isUsed ? null : "NoBetterThanGuessing",
             },
             isUsed
-                ? $"goes by the model of {Agent(helper)}"
+                ? $"uses the model of {Agent(helper)}"
                 : $"does not use the models of {Agent(helper)}: they were right no more often than guessing"
         );
 

@@ -71,7 +71,7 @@ internal sealed class SnapshotReader(ReadOnlyMemory<byte> bytes)
     private int Count()
     {
         var count = Whole();
-        Require(count >= 0 && count <= _rest.Length, "a count is beyond its end");
+        Require(count >= 0 && count <= _rest.Length, "a count exceeds the stored bytes");
         return count;
     }
 

@@ -102,7 +102,7 @@ internal static class StreamFiles
             }
             catch (JsonException error)
             {
-                throw SourceFile.Fault(path, $"the file is no stored stream ({error.Message})", error);
+                throw SourceFile.Fault(path, $"the file is not a stored stream ({error.Message})", error);
             }
         });
 }
