@@ -49,7 +49,8 @@ internal static class ExternalData
         if (location is "" or "." or ".." || location.AsSpan().ContainsAny('/', '\\', '\0'))
         {
             throw new ModelMismatchException(
-                $"{where}: the values of '{tensor.Name}' lie in '{location}'; only files in the model's own folder are read: export it again with its data beside it"
+                $"{where}: the values of '{tensor.Name}' lie in '{location}'; "
+                    + "only files in the model's own folder are read: export it again with its data beside it"
             );
         }
 
@@ -68,7 +69,8 @@ internal static class ExternalData
             ? (offset.Value, length)
             : throw ModelFile.Damaged(
                 where,
-                $"'{tensor.Name}' claims [{string.Join(", ", tensor.Dims)}], {length} bytes, but its place in '{LocationOf(tensor)}' is '{Find(tensor, "offset")}' with a length of '{Find(tensor, "length")}'"
+                $"'{tensor.Name}' claims [{string.Join(", ", tensor.Dims)}], {length} bytes, but its place "
+                    + $"in '{LocationOf(tensor)}' is '{Find(tensor, "offset")}' with a length of '{Find(tensor, "length")}'"
             );
 
         long? Number(string key) =>

@@ -84,7 +84,8 @@ internal static class ModelFile
         if (model.Functions.Count > 0 || model.Graph.SparseInitializer.Count > 0)
         {
             throw new ModelMismatchException(
-                $"{where}: local functions and sparse tensors are not supported; export the model without them (in PyTorch 2.5 or later: torch.onnx.export with dynamo=True)"
+                $"{where}: local functions and sparse tensors are not supported; export the model without them "
+                    + "(in PyTorch 2.5 or later: torch.onnx.export with dynamo=True)"
             );
         }
 

@@ -49,7 +49,8 @@ internal static class NodeChecks
             )
             {
                 throw new ModelMismatchException(
-                    $"{where}: {node.OpType} '{node.Name}' holds a graph or a sparse tensor of its own, which is not supported; export the model without branches and loops"
+                    $"{where}: {node.OpType} '{node.Name}' holds a graph or a sparse tensor of its own, which is not supported; "
+                        + "export the model without branches and loops"
                 );
             }
 

@@ -109,7 +109,8 @@ internal static class SizeLimits
         if (count > MaxValuesPerSample)
         {
             throw new ModelMismatchException(
-                $"{forward.Name}: {node.OpType} '{node.Name}' makes '{output}' with {count:0} values per sample; at most {MaxValuesPerSample} are allowed: use smaller samples or layers"
+                $"{forward.Name}: {node.OpType} '{node.Name}' makes '{output}' with {count:0} values per sample; "
+                    + $"at most {MaxValuesPerSample} are allowed: use smaller samples or layers"
             );
         }
     }

@@ -145,7 +145,9 @@ internal sealed class CheckValues(
             wished.Count == stated.Count && stated.Zip(wished, (size, wish) => !size.HasDimValue || size.DimValue == wish).All(fits => fits)
             ? [.. wished]
             : throw new ModelMismatchException(
-                $"{graph.Name}: the input '{input.Name}' takes [{string.Join(", ", stated.Select(size => size.HasDimValue ? $"{size.DimValue}" : "?"))}], not [{string.Join(", ", wished)}]"
+                $"{graph.Name}: the input '{input.Name}' takes "
+                    + $"[{string.Join(", ", stated.Select(size => size.HasDimValue ? $"{size.DimValue}" : "?"))}], "
+                    + $"not [{string.Join(", ", wished)}]"
             );
     }
 

@@ -46,7 +46,8 @@ internal sealed class OwnClassifier : IWindowClassifier
             if (_session.InputMetadata.Count != 1)
             {
                 throw new ModelMismatchException(
-                    $"{name} has {_session.InputMetadata.Count} inputs ({string.Join(", ", _session.InputNames)}); export it with one that takes rows of {valueCount} float numbers"
+                    $"{name} has {_session.InputMetadata.Count} inputs ({string.Join(", ", _session.InputNames)}); "
+                        + $"export it with one that takes rows of {valueCount} float numbers"
                 );
             }
 

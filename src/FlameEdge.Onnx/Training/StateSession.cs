@@ -71,7 +71,8 @@ internal sealed class StateSession : IDisposable
         if (!fits)
         {
             throw new DatasetException(
-                $"the input '{input}' takes {takes.ElementDataType} [{string.Join(", ", takes.Dimensions)}], not {value.ElementDataType} [{string.Join(", ", value.Shape)}]"
+                $"the input '{input}' takes {takes.ElementDataType} [{string.Join(", ", takes.Dimensions)}], "
+                    + $"not {value.ElementDataType} [{string.Join(", ", value.Shape)}]"
             );
         }
     }

@@ -63,7 +63,8 @@ internal sealed class ControllerService(MqttOptions mqtt, ControllerOptions opti
         if (!policy.Senders.MayControl(options.Name))
         {
             throw new TopologyException(
-                $"{options.Policy} does not list the controller '{options.Name}'; add it to 'controllers' there and on the devices, or start it under a listed name"
+                $"{options.Policy} does not list the controller '{options.Name}'; "
+                    + "add it to 'controllers' there and on the devices, or start it under a listed name"
             );
         }
 

@@ -50,7 +50,8 @@ internal sealed class ControllerConfigs
         if (!notices.ContainsKey(birth))
         {
             throw new TopologyException(
-                $"controller '{session.Controller}' has never connected to this broker with this {session.Names.Prefix}; {session.Names.Controller} names another one"
+                $"controller '{session.Controller}' has never connected to this broker with this {session.Names.Prefix}; "
+                    + $"{session.Names.Controller} names another one"
             );
         }
 

@@ -66,7 +66,9 @@ internal static class JobList
             : job with
             {
                 Doubt =
-                    $"controller '{status.Controller}' {fault}; {(StatusReading.TimeOf(notice) is { } time ? $"at {time.UtcDateTime:u}" : "before that")} the job was {status.State.ToString().ToLowerInvariant()}",
+                    $"controller '{status.Controller}' {fault}; "
+                        + $"{(StatusReading.TimeOf(notice) is { } time ? $"at {time.UtcDateTime:u}" : "before that")} "
+                        + $"the job was {status.State.ToString().ToLowerInvariant()}",
             };
     }
 }

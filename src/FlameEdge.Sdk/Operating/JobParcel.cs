@@ -43,7 +43,8 @@ internal sealed record JobParcel(
         return reading.Plan is not { } plan ? throw new TopologyException(string.Join('\n', reading.Found.All))
             : plan.Job.Model?.Path is { } file
                 ? throw new TopologyException(
-                    $"{name} needs the model file '{Path.GetFileName(file)}', which its text cannot bring along. Use 'flame-edge job submit' with the job's folder"
+                    $"{name} needs the model file '{Path.GetFileName(file)}', which its text cannot bring along. "
+                        + "Use 'flame-edge job submit' with the job's folder"
                 )
             : Of(reading, Path.DirectorySeparatorChar.ToString(), isWithData: false);
     }
@@ -110,7 +111,8 @@ internal sealed record JobParcel(
             )
             {
                 throw new DatasetException(
-                    $"{source} {(File.Exists(source) ? $"has more than {LargestFile >> 20} MB" : "does not exist")}; correct the path in the job, or copy it to the devices and declare it there"
+                    $"{source} {(File.Exists(source) ? $"has more than {LargestFile >> 20} MB" : "does not exist")}; "
+                        + "correct the path in the job, or copy it to the devices and declare it there"
                 );
             }
 

@@ -56,7 +56,8 @@ internal static class JobStates
             ? $" (did you mean '{near}'?)"
             : "";
         return new(
-            $"controller '{session.Controller}' has no job '{name}'{nearest}; `flame-edge job list` shows those it has, {session.Names.Controller} names another controller"
+            $"controller '{session.Controller}' has no job '{name}'{nearest}; "
+                + $"`flame-edge job list` shows those it has, {session.Names.Controller} names another controller"
         );
     }
 }

@@ -152,7 +152,9 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         }
 
         throw new JobFailedException(
-            $"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; is it running on this broker, with the same {Names.Prefix}, and may '{Self}' write to job/{job}/{Self}/desired? ({Names.Controller} names another one)"
+            $"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; "
+                + $"is it running on this broker, with the same {Names.Prefix}, "
+                + $"and may '{Self}' write to job/{job}/{Self}/desired? ({Names.Controller} names another one)"
         )
         {
             IsTimeout = true,
@@ -211,7 +213,8 @@ internal sealed class OperatorSession(MqttSession session, AgentId controller, T
         }
 
         throw new JobFailedException(
-            $"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; is it running on this broker, with the same {Names.Prefix}? ({Names.Controller} names another one)"
+            $"controller '{Controller}' did not answer within {timeout.TotalSeconds:0.#} s; "
+                + $"is it running on this broker, with the same {Names.Prefix}? ({Names.Controller} names another one)"
         )
         {
             IsTimeout = true,

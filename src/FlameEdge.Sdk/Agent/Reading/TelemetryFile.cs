@@ -17,7 +17,8 @@ internal static class TelemetryFile
         return reading.Refused.Count == 0
             ? reading.Sources
             : throw new TopologyException(
-                $"{path}: {string.Join("; ", reading.Refused.Select(refusal => $"{refusal.Key}: {refusal.Why}"))}. docs/reference/configuration.md lists the keys."
+                $"{path}: {string.Join("; ", reading.Refused.Select(refusal => $"{refusal.Key}: {refusal.Why}"))}. "
+                    + "docs/reference/configuration.md lists the keys."
             );
     }
 

@@ -126,6 +126,7 @@ internal sealed class AgentParts(HostParts host, AgentPolicy policy, FirmwarePro
     private static string Version()
     {
         var program = Assembly.GetEntryAssembly()?.GetName();
-        return $"{program?.Name ?? "flame-edge-agent"} {program?.Version?.ToString(3) ?? "unknown"} ({RuntimeInformation.RuntimeIdentifier}, {(RuntimeFeature.IsDynamicCodeCompiled ? "just-in-time" : "native")})";
+        return $"{program?.Name ?? "flame-edge-agent"} {program?.Version?.ToString(3) ?? "unknown"} "
+            + $"({RuntimeInformation.RuntimeIdentifier}, {(RuntimeFeature.IsDynamicCodeCompiled ? "just-in-time" : "native")})";
     }
 }

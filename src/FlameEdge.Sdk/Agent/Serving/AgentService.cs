@@ -344,7 +344,8 @@ internal sealed partial class AgentService(
     private static string StatusOf(FleetAgent agent, MqttSession session)
     {
         var state = agent.State;
-        return $"{(session.IsConnected ? state.State.ToString().ToLowerInvariant() : "waiting for the broker")}; {state.Work.Count} workers{(state.Reason is { } reason ? $"; {reason}" : string.Empty)}";
+        return $"{(session.IsConnected ? state.State.ToString().ToLowerInvariant() : "waiting for the broker")}; "
+            + $"{state.Work.Count} workers{(state.Reason is { } reason ? $"; {reason}" : string.Empty)}";
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "{Agent} has joined the fleet at {Broker} as its run {Incarnation}.")]
