@@ -9,7 +9,8 @@ try
 {
     await using var server = await ViewServer.StartAsync(new ConfigurationBuilder().AddCommandLine(args).Build(), log, TimeProvider.System);
     Console.WriteLine(
-        $"Open this address in a browser{(server.Address.IsLoopback ? " on this machine" : string.Empty)}. Ctrl-C ends the page.{Environment.NewLine}{server.Address}"
+        $"Open this address in a browser{(server.Address.IsLoopback ? " on this machine" : string.Empty)}. "
+            + $"Ctrl-C ends the page.{Environment.NewLine}{server.Address}"
     );
     await server.RunAsync(Console.IsInputRedirected ? Console.OpenStandardInput() : null);
     return ExitCode.Ok;

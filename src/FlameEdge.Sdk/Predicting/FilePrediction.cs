@@ -36,7 +36,12 @@ internal sealed class FilePrediction(Predictor predictor, MeasuredFile file)
     public string? Gaps =>
         _firstGap is null
             ? null
-            : $"{_firstGap}; rows without {(IsOfNumbers ? "a value" : "a class")}: {_gaps}. {(_lacksOlder ? "Begin the file that much earlier." : "Fill such cells, or learn the model with 'standardize', which makes a missing value the mean.")}";
+            : $"{_firstGap}; rows without {(IsOfNumbers ? "a value" : "a class")}: {_gaps}. "
+                + (
+                    _lacksOlder
+                        ? "Begin the file that much earlier."
+                        : "Fill such cells, or learn the model with 'standardize', which makes a missing value the mean."
+                );
 
     /// <summary>The confusion matrix; null if the file has no labels that the model knows.</summary>
     public ConfusionMatrix? Matrix => _scored == 0 || IsOfNumbers ? null : _score.ToMatrix().Named(predictor.Classes);

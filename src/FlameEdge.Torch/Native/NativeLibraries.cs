@@ -76,7 +76,8 @@ internal static partial class NativeLibraries
     {
         if (MissingVersion().Match(complaint) is { Success: true } version)
         {
-            return $"{path} asks for {version.Groups["wanted"].Value} but {version.Groups["library"].Value} has only {NewestVersion(version.Groups["library"].Value)}; "
+            return $"{path} asks for {version.Groups["wanted"].Value} "
+                + $"but {version.Groups["library"].Value} has only {NewestVersion(version.Groups["library"].Value)}; "
                 + "the program was built without TorchNative.targets: import it and publish again, or bring the libstdc++ of GCC 13.2 or newer";
         }
 

@@ -33,7 +33,9 @@ internal sealed record PageEntrance(IPEndPoint Endpoint, PagePassword? Password,
         if (!IPAddress.IsLoopback(endpoint.Address) && (files.PasswordFile is null || files.CertificateFile is null))
         {
             throw new TopologyException(
-                $"other machines can reach --address {endpoint.Address}, so the page needs a password and TLS: add --page-password-file, --page-cert-file and --page-key-file. Or keep the page on this machine and open it through SSH: ssh -L 8080:127.0.0.1:8080 HOST, with --port 8080 here"
+                $"other machines can reach --address {endpoint.Address}, so the page needs a password and TLS: "
+                    + "add --page-password-file, --page-cert-file and --page-key-file. "
+                    + "Or keep the page on this machine and open it through SSH: ssh -L 8080:127.0.0.1:8080 HOST, with --port 8080 here"
             );
         }
 

@@ -60,8 +60,10 @@ export class Chart {
   get stops() { return this.#model.stops; }
 
   /**
-   * Shows `{ x: "time" | "number", xName, lines: [{ name, unit, points: [[x, y or null], …], usual: [low, high], panel }], bands: [{ from, to, state, text, row }] }`.
-   * Times are milliseconds or ISO texts. Lines with the same `panel`, else with the same unit, share an axis. States are those of devices/states.js.
+   * Shows `{ x: "time" | "number", xName, lines: [{ name, unit, points: [[x, y or null], …], usual: [low, high], panel }],
+   * bands: [{ from, to, state, text, row }] }`.
+   * Times are milliseconds or ISO texts. Lines with the same `panel`, else with the same unit, share an axis.
+   * States are those of devices/states.js.
    * A band's `caption` names its row, and `short` replaces its text inside the band.
    * `from` and `to` are the axis's ends, else those of the values; `nothing` is shown where there is no line.
    */

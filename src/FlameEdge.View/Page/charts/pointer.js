@@ -4,7 +4,10 @@ const shortestDrag = 5;
 const edgeShare = 0.5;
 const jumps = { ArrowLeft: -1, ArrowRight: 1, PageUp: -0.1, PageDown: 0.1, Home: -Infinity, End: Infinity };
 
-/** @param target The element that receives input. @param chart Has `placeOf(x)`, `read(at)`, `mark(from, to, isDone)`, `leave()`, `stops` and `position`. */
+/**
+ * @param target The element that receives input.
+ * @param chart Has `placeOf(x)`, `read(at)`, `mark(from, to, isDone)`, `leave()`, `stops` and `position`.
+ */
 export function follow(target, chart) {
   let start = null;
   let anchor = null;

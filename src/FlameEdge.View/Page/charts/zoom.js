@@ -25,7 +25,11 @@ export class Zoom {
   view = null;
   element = element("div", { class: "zoom", role: "group", "aria-label": "Zoom" }, ...Object.values(this.#buttons));
 
-  /** @param target The element that receives input. @param chart Has `placeOf(x)`, `position` and `marked`. @param changed Called after each change. */
+  /**
+   * @param target The element that receives input.
+   * @param chart Has `placeOf(x)`, `position` and `marked`.
+   * @param changed Called after each change.
+   */
   constructor(target, chart, changed) {
     Object.assign(this, { chart, changed });
     target.addEventListener("keydown", event => this.#press(event));
