@@ -82,7 +82,9 @@ internal sealed class CohortMembers(RoleContext context, ChannelInbox inbox)
                 var groups = Groups;
                 var missing = cohort.Where(worker => !inbox.Present.Keys.Any(other => groups.Of(other) == groups.Of(worker))).Take(5);
                 throw new JobFailedException(
-                    $"{context.Worker.Id} met {present} of {expected} {(groups.HasRings ? "groups" : "workers")} within {patience.TotalSeconds:0} s and needs {quorum}; missing: {string.Join(", ", missing)}. Start them, raise rounds.patience or lower rounds.quorum."
+                    $"{context.Worker.Id} met {present} of {expected} {(groups.HasRings ? "groups" : "workers")} "
+                        + $"within {patience.TotalSeconds:0} s and needs {quorum}; missing: {string.Join(", ", missing)}. "
+                        + "Start them, raise rounds.patience or lower rounds.quorum."
                 )
                 {
                     IsTimeout = true,

@@ -152,6 +152,44 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             return verdict;
         }
 
+        var refusal =
+            CheckSender(round, required, worker, head, report) ?? AddToSum(round, layout, worker, head, arrived.Message.Body);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var update = new StoredUpdate
+        {
+            Member = worker.Value,
+            Round = round.Terms.Round,
+            Run = head.Run,
+            Base = head.Base,
+            Samples = head.Samples,
+            Loss = head.Loss is { } loss && double.IsFinite(loss) ? loss : null,
+            SquaredLoss = head.SquaredLoss is { } squared && double.IsFinite(squared) && squared >= 0 ? squared : null,
+            Sampled = sinceSent is not null && head.Sampled is { IsSound: true } sampled ? sampled : null,
+            Effort = (round.Choice?.SinceSent(worker) ?? sinceSent) is { } since
+                ? new(since.TotalSeconds, modelBytes + arrived.Message.Body.Length, head.Trained ?? 0)
+                : null,
+            Plan = head.Plan,
+            Blob = string.Empty,
+            Report = head.HasReport ? report : null,
+        };
+        update = await _store.AddAsync(update, arrived.Message.Body, cancellationToken);
+        round.Count(worker, update, arrived.Message.Body.Length);
+        return new VerdictHead("counted", null) { OnTheWay = sinceSent is null ? null : update.Effort?.OnTheWay };
+    }
+
+    // Returns a refusal, or null if this worker may add its samples to the round.
+    private VerdictHead? CheckSender(
+        CollectedRound round,
+        HashSet<WorkerId> required,
+        WorkerId worker,
+        UpdateHead head,
+        List<WorkerVerdict>? report
+    )
+    {
         if (head.Samples <= 0)
         {
             return Refuse(
@@ -181,7 +219,19 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
             );
         }
 
-        switch (_guard.Fold(_codec, arrived.Message.Body, layout, head.Samples, round.Sum!))
+        return null;
+    }
+
+    // Returns a refusal, or null if the update was added.
+    private VerdictHead? AddToSum(
+        CollectedRound round,
+        ParameterLayout layout,
+        WorkerId worker,
+        UpdateHead head,
+        ReadOnlySequence<byte> body
+    )
+    {
+        switch (_guard.Fold(_codec, body, layout, head.Samples, round.Sum!))
         {
             case SumRefusal.ValueOutOfRange:
                 return Refuse(
@@ -199,26 +249,7 @@ internal sealed partial class UpdateIntake(RoleContext context, IChannel channel
                 );
         }
 
-        var update = new StoredUpdate
-        {
-            Member = worker.Value,
-            Round = round.Terms.Round,
-            Run = head.Run,
-            Base = head.Base,
-            Samples = head.Samples,
-            Loss = head.Loss is { } loss && double.IsFinite(loss) ? loss : null,
-            SquaredLoss = head.SquaredLoss is { } squared && double.IsFinite(squared) && squared >= 0 ? squared : null,
-            Sampled = sinceSent is not null && head.Sampled is { IsSound: true } sampled ? sampled : null,
-            Effort = (round.Choice?.SinceSent(worker) ?? sinceSent) is { } since
-                ? new(since.TotalSeconds, modelBytes + arrived.Message.Body.Length, head.Trained ?? 0)
-                : null,
-            Plan = head.Plan,
-            Blob = string.Empty,
-            Report = head.HasReport ? report : null,
-        };
-        update = await _store.AddAsync(update, arrived.Message.Body, cancellationToken);
-        round.Count(worker, update, arrived.Message.Body.Length);
-        return new VerdictHead("counted", null) { OnTheWay = sinceSent is null ? null : update.Effort?.OnTheWay };
+        return null;
     }
 
     // Null if the replica's update is judged like any other.

@@ -183,7 +183,8 @@ internal sealed class CoordinatedPlan : Participation
             if (_plan is null)
             {
                 throw new JobFailedException(
-                    $"{_context.Worker.Id} received no plan from its {_channel.Endpoint.OtherRole} within {_context.Job.Rounds.Patience.TotalSeconds:0} s. Start it, or raise rounds.patience."
+                    $"{_context.Worker.Id} received no plan from its {_channel.Endpoint.OtherRole} "
+                        + $"within {_context.Job.Rounds.Patience.TotalSeconds:0} s. Start it, or raise rounds.patience."
                 )
                 {
                     IsTimeout = true,

@@ -118,7 +118,9 @@ internal sealed class CoordinatorChannels : IAsyncDisposable
         return found is [var only]
             ? _context.Channels[only.Name]
             : throw new TopologyException(
-                $"role '{_context.Worker.Role}' coordinates and needs one channel each to the top aggregator, the aggregators in the middle and the trainers; it has {found.Length} of the {(seat == Seat.Top ? "first" : seat == Seat.Middle ? "second" : "third")} kind"
+                $"role '{_context.Worker.Role}' coordinates and needs one channel each to the top aggregator, "
+                    + "the aggregators in the middle and the trainers; "
+                    + $"it has {found.Length} of the {(seat == Seat.Top ? "first" : seat == Seat.Middle ? "second" : "third")} kind"
             );
 
         Seat SeatOf(RoleName role) =>

@@ -234,7 +234,7 @@ internal sealed class Planner(CoordinationSettings settings)
         };
     }
 
-    private Dictionary<WorkerId, List<WorkerId>> Assign(
+    private static Dictionary<WorkerId, List<WorkerId>> Assign(
         CoordinatorState state,
         PlannedGroup group,
         int round,
@@ -248,7 +248,7 @@ internal sealed class Planner(CoordinationSettings settings)
             known[absent.Value] = Of(absent) with { Why = "it is offline" };
         }
 
-        var (regular, trial) = Parts(there.Count > 0 ? there : group.Aggregators);
+        var (regular, trial) = SplitByStatus(there.Count > 0 ? there : group.Aggregators, round, Of);
         List<WorkerId> trainers = [.. group.Trainers.Where(present.Contains)];
         var pace = regular.Concat(trial).Select(name => Of(name).Pace).OfType<double>().DefaultIfEmpty(1).Average();
         var bytes = group
@@ -257,10 +257,11 @@ internal sealed class Planner(CoordinationSettings settings)
             .DefaultIfEmpty(1)
             .Average();
         var guests = trainers.ToDictionary(name => name, GuestOf);
-        var tried = Tried();
+        var tried = AssignTrials(state, group, trainers, trial);
         List<AssignedTrainerLoad> rest = [.. trainers.Except(tried.Values.SelectMany(few => few)).Select(name => guests[name])];
         List<Host> hosts = [.. regular.Select(HostOf)];
-        var chosen = Kept() ?? Balance.Assign(rest, hosts);
+        var kept = tried.Count == 0 ? KeepPrevious(state, hosts, guests, rest) : null;
+        var chosen = kept ?? Balance.Assign(rest, hosts);
         var assignment = chosen.Concat(tried).ToDictionary(entry => entry.Key, entry => entry.Value.ToList());
 
         // An offline trainer is assigned too, because it may return within the round.
@@ -296,53 +297,66 @@ internal sealed class Planner(CoordinationSettings settings)
             state.Trainers.GetValueOrDefault(name.Value) is { } trainer
                 ? new(name, trainer.Bytes > 0 ? trainer.Bytes / bytes : 1, host => trainer.ReadyAt(host.Value))
                 : new(name, 1, static _ => 0);
+    }
 
-        // At least one aggregator must take part. If all are left out, the one whose back-off ends first returns.
-        (List<WorkerId> Regular, List<WorkerId> Trial) Parts(IReadOnlyList<WorkerId> there)
+    // At least one aggregator must take part. If all are left out, the one whose back-off ends first returns.
+    private static (List<WorkerId> Regular, List<WorkerId> Trial) SplitByStatus(
+        IReadOnlyList<WorkerId> candidates,
+        int round,
+        Func<WorkerId, KnownAggregator> statusOf
+    )
+    {
+        List<WorkerId> usual = [.. candidates.Where(name => statusOf(name).Strikes == 0)];
+        List<WorkerId> back = [.. candidates.Where(name => statusOf(name) is { Strikes: > 0 } one && one.From <= round)];
+        return usual.Count > 0 ? (usual, back)
+            : back.Count > 0 ? (back, [])
+            : ([candidates.MinBy(name => (statusOf(name).From, name.Value))], []);
+    }
+
+    // A trial gets only a few of the fastest trainers, so that another slow round of the aggregator costs little.
+    private static Dictionary<WorkerId, List<WorkerId>> AssignTrials(
+        CoordinatorState state,
+        PlannedGroup group,
+        List<WorkerId> trainers,
+        List<WorkerId> trial
+    )
+    {
+        var few = Math.Max(1, trainers.Count / (FewAreAQuarter * Math.Max(1, group.Aggregators.Count)));
+        var quick = new Queue<WorkerId>(
+            trainers
+                .OrderBy(name => state.Trainers.GetValueOrDefault(name.Value)?.ReadyAt(string.Empty) ?? 0)
+                .ThenBy(name => name.Value, StringComparer.Ordinal)
+        );
+        return trial
+            .Where(_ => quick.Count > few)
+            .ToDictionary(name => name, _ => Enumerable.Range(0, few).Select(_ => quick.Dequeue()).ToList());
+    }
+
+    // The previous assignment of the same workers; null if they have changed, or if a new one would finish clearly sooner.
+    private static Dictionary<WorkerId, List<WorkerId>>? KeepPrevious(
+        CoordinatorState state,
+        List<Host> hosts,
+        Dictionary<WorkerId, AssignedTrainerLoad> guests,
+        List<AssignedTrainerLoad> rest
+    )
+    {
+        var former = hosts.ToDictionary(
+            host => host.Worker,
+            host =>
+                (state.Assignment.GetValueOrDefault(host.Worker.Value) ?? [])
+                    .Select(name => new WorkerId(name))
+                    .Where(guests.ContainsKey)
+                    .ToList()
+        );
+        if (
+            former.Values.Sum(members => members.Count) != rest.Count
+            || former.Values.SelectMany(members => members).Distinct().Count() != rest.Count
+        )
         {
-            List<WorkerId> usual = [.. there.Where(name => Of(name).Strikes == 0)];
-            List<WorkerId> back = [.. there.Where(name => Of(name) is { Strikes: > 0 } one && one.From <= round)];
-            return usual.Count > 0 ? (usual, back)
-                : back.Count > 0 ? (back, [])
-                : ([there.MinBy(name => (Of(name).From, name.Value))], []);
+            return null;
         }
 
-        // A trial gets only a few of the fastest trainers, so that another slow round of the aggregator costs little.
-        Dictionary<WorkerId, List<WorkerId>> Tried()
-        {
-            var few = Math.Max(1, trainers.Count / (FewAreAQuarter * Math.Max(1, group.Aggregators.Count)));
-            var quick = new Queue<WorkerId>(
-                trainers
-                    .OrderBy(name => state.Trainers.GetValueOrDefault(name.Value)?.ReadyAt(string.Empty) ?? 0)
-                    .ThenBy(name => name.Value, StringComparer.Ordinal)
-            );
-            return trial
-                .Where(_ => quick.Count > few)
-                .ToDictionary(name => name, _ => Enumerable.Range(0, few).Select(_ => quick.Dequeue()).ToList());
-        }
-
-        // The previous assignment of the same workers; null if a new one would finish clearly sooner.
-        IReadOnlyDictionary<WorkerId, List<WorkerId>>? Kept()
-        {
-            var former = hosts.ToDictionary(
-                host => host.Worker,
-                host =>
-                    (state.Assignment.GetValueOrDefault(host.Worker.Value) ?? [])
-                        .Select(name => new WorkerId(name))
-                        .Where(guests.ContainsKey)
-                        .ToList()
-            );
-            if (
-                tried.Count > 0
-                || former.Values.Sum(members => members.Count) != rest.Count
-                || former.Values.SelectMany(members => members).Distinct().Count() != rest.Count
-            )
-            {
-                return null;
-            }
-
-            return EndOf(Balance.Assign(rest, hosts)) < WorthMoving * EndOf(former) ? null : former;
-        }
+        return EndOf(Balance.Assign(rest, hosts)) < WorthMoving * EndOf(former) ? null : former;
 
         double EndOf(IReadOnlyDictionary<WorkerId, List<WorkerId>> members) =>
             hosts.Max(host => Balance.EndOf(host, members[host.Worker].Select(name => guests[name])));

@@ -84,7 +84,8 @@ internal sealed class FairTraining : IDisposable
         return names.IndexOf(spec.Feature) is var column and >= 0
             ? column
             : throw new TopologyException(
-                $"optimizer: fedgft: dataset '{dataset.Id}' names no feature '{spec.Feature}'; {(names.Count == 0 ? "list its features" : $"it has {string.Join(", ", names)}")}"
+                $"optimizer: fedgft: dataset '{dataset.Id}' names no feature '{spec.Feature}'; "
+                    + (names.Count == 0 ? "list its features" : $"it has {string.Join(", ", names)}")
             );
     }
 

@@ -38,10 +38,8 @@ internal sealed class DeviceScores(LocalModel local, UpdateSender sender, Datase
             );
             if (HeldScores.IsSecret(_context.Job))
             {
-                _context.Observer.Say(
-                    _context.Worker.Id,
-                    $"{(score.Numbers is { } numbers ? string.Join(", ", numbers) : $"accuracy {score.Accuracy:0.0000}")} on the {score.Samples} rows that it holds out"
-                );
+                var figures = score.Numbers is { } numbers ? string.Join(", ", numbers) : $"accuracy {score.Accuracy:0.0000}";
+                _context.Observer.Say(_context.Worker.Id, $"{figures} on the {score.Samples} rows that it holds out");
                 return;
             }
 

@@ -54,7 +54,8 @@ public sealed class MaskedRing
         if (!(Parameters.ParameterMath.LargestMagnitude(values) <= limit))
         {
             throw new ArgumentException(
-                $"a value is not finite or beyond ±{limit:G4}, the largest that {clients} clients can add with {FractionBits} fraction bits; clip it, or use fewer bits",
+                $"a value is not finite or beyond ±{limit:G4}, "
+                    + $"the largest that {clients} clients can add with {FractionBits} fraction bits; clip it, or use fewer bits",
                 nameof(values)
             );
         }

@@ -17,7 +17,8 @@ internal sealed class LocalTraining : IDisposable
         if (local.Step.Travel != Layout || local.Step.State.Count > 0)
         {
             throw new TopologyException(
-                $"optimizer '{local.Context.Job.Optimizer.Kind}' sends more than a change, which is not possible in a ring; use fedavg, fedavgm, fedadagrad, fedadam, fedyogi or fedprox"
+                $"optimizer '{local.Context.Job.Optimizer.Kind}' sends more than a change, which is not possible in a ring; "
+                    + "use fedavg, fedavgm, fedadagrad, fedadam, fedyogi or fedprox"
             );
         }
     }

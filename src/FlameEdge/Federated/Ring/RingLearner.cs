@@ -174,7 +174,8 @@ internal sealed class RingLearner : IRingWork, IDisposable
         {
             // The optimizer's step cannot be undone, so the member must restart from its checkpoint.
             throw new ModelMismatchException(
-                $"{_context.Worker.Id} makes another model of round {outcome.Round}'s mean than {outcome.Attempt.Coordinator}: run the same version on the same kind of processor in the whole ring"
+                $"{_context.Worker.Id} makes another model of round {outcome.Round}'s mean than {outcome.Attempt.Coordinator}: "
+                    + "run the same version on the same kind of processor in the whole ring"
             );
         }
 
