@@ -121,7 +121,8 @@ public sealed class JobRunner(JobSetup setup)
             .. setup.Workers.Select(id =>
                 setup.Plan.Find(id)
                 ?? throw new TopologyException(
-                    $"the job has no worker '{id}'; it has {string.Join(", ", setup.Plan.Workers.Take(8).Select(worker => worker.Id))}{(setup.Plan.Workers.Count > 8 ? ", …" : string.Empty)}"
+                    $"the job has no worker '{id}'; it has {string.Join(", ", setup.Plan.Workers.Take(8).Select(worker => worker.Id))}"
+                        + (setup.Plan.Workers.Count > 8 ? ", …" : string.Empty)
                 )
             ),
         ];
@@ -196,7 +197,8 @@ public sealed class JobRunner(JobSetup setup)
             throw new UserCodeException(
                 kind,
                 name,
-                $"'{context.Worker.Id}': the {kind} '{name}' failed with {error.GetType().Name}: {error.Message.TrimEnd('.')}. Correct the program that adds it, or its settings in the job",
+                $"'{context.Worker.Id}': the {kind} '{name}' failed with {error.GetType().Name}: {error.Message.TrimEnd('.')}. "
+                    + "Correct the program that adds it, or its settings in the job",
                 error
             );
         }
@@ -237,7 +239,8 @@ public sealed class JobRunner(JobSetup setup)
         return setup.Backends.TryGetValue(name, out var backend)
             ? backend
             : throw new TopologyException(
-                $"channel '{spec.Name}' asks for the backend '{name}', which this run does not have; it has {(setup.Backends.Count == 0 ? "none" : string.Join(", ", setup.Backends.Keys))}"
+                $"channel '{spec.Name}' asks for the backend '{name}', which this run does not have; "
+                    + $"it has {(setup.Backends.Count == 0 ? "none" : string.Join(", ", setup.Backends.Keys))}"
             );
     }
 
@@ -306,7 +309,9 @@ public sealed class JobRunner(JobSetup setup)
             ? setup.Engines[0]
             : setup.Engines.FirstOrDefault(engine => engine.Name == runtime)
                 ?? throw new TopologyException(
-                    $"'{worker.Id}' asks for the runtime '{runtime}', which this program does not include; it has {string.Join(", ", setup.Engines.Select(engine => engine.Name))}. Run the worker with a program that has it, or change training.runtime"
+                    $"'{worker.Id}' asks for the runtime '{runtime}', which this program does not include; "
+                        + $"it has {string.Join(", ", setup.Engines.Select(engine => engine.Name))}. "
+                        + "Run the worker with a program that has it, or change training.runtime"
                 );
 
     // The incarnation does not come from the clock, which a gateway may lack. It exceeds both the stored number and the number that peers

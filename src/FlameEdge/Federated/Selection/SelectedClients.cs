@@ -139,8 +139,12 @@ internal sealed class SelectedClients : Participation
         var chosen = await Task.Run(() => _selector.Select(number, candidates), cancellationToken).WaitAsync(cancellationToken);
         if (chosen.Count == 0 && candidates.Count > 0 && !IsPoisson)
         {
+            var cause = _spec.Own is null
+                ? $"the selector's {_spec.Bytes} bytes are not enough for any of its workers, "
+                    + $"the cheapest of which needs {candidates.Min(candidate => candidate.Cost):0}. Raise bytes of the selector"
+                : $"the selector '{_spec.Kind}' wants none of those present. Correct its settings";
             throw new JobFailedException(
-                $"{_context.Worker.Id} chose no worker for round {terms.Round}: {(_spec.Own is null ? $"the selector's {_spec.Bytes} bytes are not enough for any of its workers, the cheapest of which needs {candidates.Min(candidate => candidate.Cost):0}. Raise bytes of the selector" : $"the selector '{_spec.Kind}' wants none of those present. Correct its settings")} and go on with --resume."
+                $"{_context.Worker.Id} chose no worker for round {terms.Round}: {cause} and go on with --resume."
             );
         }
 

@@ -81,7 +81,8 @@ internal sealed class DataAccess(
         }
 
         throw new TopologyException(
-            $"the job names {path}, which is outside this device's data folder {_root}; a job reads that folder, the device's declared datasets and files it brings along"
+            $"the job names {path}, which is outside this device's data folder {_root}; "
+                + "a job reads that folder, the device's declared datasets and files it brings along"
         );
     }
 

@@ -27,7 +27,8 @@ internal static class JobText
         if (job is null || !found.IsEmpty)
         {
             throw new TopologyException(
-                $"{(found.All is [var first, ..] ? first.ToString() : "the job's text is no job")}{(found.Count > 1 ? $" (and {found.Count - 1} more)" : string.Empty)}"
+                (found.All is [var first, ..] ? first.ToString() : "the job's text is no job")
+                    + (found.Count > 1 ? $" (and {found.Count - 1} more)" : string.Empty)
             );
         }
 
